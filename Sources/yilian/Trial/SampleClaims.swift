@@ -75,7 +75,7 @@ struct SampleClaims: Sendable {
     }
     guard sample.stage != .returned else {
       guard claim.status == .assessed else { return }
-      return try await take("return", Claims.self, name, as: "review-1", "请与本人核对收款账号后补正")
+      return try await take("return", Claims.self, name, as: "review-1", "请与本人再核对票据和险种")
     }
     if claim.status == .assessed {
       let (patient, first) = (sample.visit.patient, try session("review-1"))

@@ -53,7 +53,7 @@ struct TrialBureau: Sendable {
           + "code \(StandInSMS.code)"
       )
     }
-    Terminal.print("Logins", "\(StartHint.command(dir: dir))")
+    Terminal.print("Logins", "all others are listed by '\(StartHint.command(dir: dir))'")
   }
 
   private var tour: TrialTour {

@@ -95,6 +95,7 @@ import Testing
     try await counter.submit(application, granting: (100, "清单"))
     let claim = try nation.claim(Self.name, on: "hainan")
     #expect(claim.status == .assessed && claim.grantedFen == 100)
+    #expect(try await nation.counter(Self.name, in: "hainan", as: "review-1").inspect().isTyped)
   }
 
   private func nation(rules: UInt64) async throws -> Nation {

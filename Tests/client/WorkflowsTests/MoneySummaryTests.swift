@@ -57,12 +57,15 @@ import Wording
     }
   }
 
-  @Test("A refused claim has approved and paid nothing")
+  @Test("A refused claim has paid nothing, and a paid one names what came back")
   func refusedClaim() {
     var claim = ClaimState()
     (claim.status, claim.facts.askedFen, claim.facts.assessment.grantedFen) = (.refused, 500, 291)
     let summary = MoneySummary(
       claim, named: "claim/1", atMs: 0, organisations: [:], time: { "\($0)" })
     #expect(summary?.figures.map(\.fen) == [500, 0, 0])
+    (claim.status, claim.recovery.paidFen) = (.paid, 100)
+    let paid = MoneySummary(claim, named: "claim/1", atMs: 0, organisations: [:], time: { "\($0)" })
+    #expect(paid?.lines.map(\.description) == ["1.00 yuan of the payment have come back."])
   }
 }

@@ -56,6 +56,25 @@ class Counter(unittest.TestCase):
         other = body | {"grantedFen": 1, "reason": "特批"}
         self.assertEqual(self.handler.refusal(make, other), (409, "application.other_amount"))
 
+    def test_a_typed_amount_leaves_room_for_earlier_postings(self):
+        body, make = self.application(3), "/v1/claim/460000:C5/make"
+        invoice = f"/v1/invoice/{body['invoices'][0]}"
+        total = self.handler.done(invoice)["value"]["facts"]["amountFen"]
+        self.handler.done(invoice + "/post", {"amountFen": total - 100, "postingId": "V1"})
+        typed = body | {"grantedFen": 101, "reason": "特批"}
+        self.assertEqual(self.handler.refusal(make, typed), (409, "claim.sums_differ"))
+        self.handler.done(make, typed | {"grantedFen": 100})
+
+    def test_a_name_is_proposed_only_for_the_invoices_own_person(self):
+        body = self.application(4)
+        asked = {"invoices": body["invoices"], "identityNumber": applicants.person(4)}
+        payer = "/v1/claim/460000:C6/payer"
+        self.assertEqual(self.handler.done(payer, asked)["name"], "周伟")
+        self.assertEqual(
+            self.handler.done(payer, asked | {"identityNumber": applicants.person(9)}), {}
+        )
+        self.assertEqual(self.handler.ask("/v1/claim/anything/payer", asked).status, 400)
+
     def test_two_handlers_with_one_invoice_make_one_claim_which_is_paid_to_its_payee(self):
         body, names = self.application(2), ["460000:C2", "460000:C3"]
         with concurrent.futures.ThreadPoolExecutor(2) as pool:

@@ -171,7 +171,10 @@ class Counter(Story):
         reviewer.fills(holder="陈立", account=ACCOUNT)
         self.chooses(reviewer, relation="proxy")
         reviewer.presses("Confirm")
-        reviewer.sees("claim.no_proxy")
+        reviewer.sees("has not named this proxy")
+        expect(reviewer.front.locator('[name="relation"]')).to_have_attribute(
+            "aria-invalid", "true"
+        )
         reviewer.was_answered(422)
         self.chooses(reviewer, relation="guardian")
         reviewer.inspect("payee-guardian")

@@ -95,7 +95,7 @@ class FirstDay(Story):
 
     def every_post_has_work(self):
         for login, member, desk, task in [
-            ("admin", "insurance", "insurance", "核定"),
+            ("admin", "insurance", "insurance", "补正"),
             ("review-2", "review-2", "insurance", "终审"),
             ("review-3", "review-3", "insurance", "初审"),
             ("treasurer", "treasurer", "insurance", "拨付"),

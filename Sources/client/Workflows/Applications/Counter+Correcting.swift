@@ -127,5 +127,8 @@ extension Counter {
       "update", of: Claims.name, call, sealing: contents, owner: session.member(),
       by: session.identity)
     try await session.submit(Plan(prepared))
+    // The counter's own post may have to correct it again.
+    guard claim.head.owner != session.identity.member, !contents.isEmpty else { return }
+    try await session.submit(session.addReader(claim.head.owner, to: asset))
   }
 }

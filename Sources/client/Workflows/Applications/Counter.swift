@@ -31,6 +31,8 @@ package struct Counter: Sendable {
     package var applicant: (name: String, identityNumber: String, region: String)?
     /// The holder's relation to the patient, as it was stated last.
     package var relation: PayeeRelation?
+    /// Whether the ledger says that the handler typed the amount.
+    package var isTyped: Bool = false
     /// `nil` if the invoices cannot be opened.
     var work: AssessClaim?
   }
@@ -205,8 +207,12 @@ package struct Counter: Sendable {
   func own(_ grant: Grant, by papers: Papers) async throws -> (fen: Int64, reason: String)? {
     var assessment = papers.calculation?.assessment
     let tooHigh = LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
+    if grant.reason != nil, papers.work != nil {
+      let invoices = try await ledger.invoices(of: .with { $0.facts = papers.facts })
+      let roomFen = invoices.map { $0.postableFen + $0.postedFen(for: name) }.sum
+      guard 0...max(0, min(roomFen, papers.facts.askedFen)) ~= grant.fen else { throw tooHigh }
+    }
     if assessment == nil, var work = papers.work, let reason = grant.reason {
-      guard 0...max(0, papers.facts.askedFen) ~= grant.fen else { throw tooHigh }
       work.decide(by: intake.person, basedOn: 0, own: (grant.fen, reason))
       assessment = try await work.withFallbacks {
         try await $0.calculate(papers.facts, in: session).assessment
@@ -222,7 +228,7 @@ package struct Counter: Sendable {
       }
       return nil
     }
-    guard 0...max(0, min(assessment.eligibleFen, papers.facts.askedFen)) ~= grant.fen else {
+    guard 0...max(0, assessment.eligibleFen) ~= grant.fen else {
       throw tooHigh
     }
     return (grant.fen, reason)
@@ -293,6 +299,7 @@ package struct Counter: Sendable {
         ClaimState(stored: value.value)?.awaitsAssessment == false
       {
         work.repeatStatements(of: value.calculation)
+        papers.isTyped = value.calculation.typed
       }
       papers.work = work
       papers.calculation = try await work.calculate(facts, in: session)

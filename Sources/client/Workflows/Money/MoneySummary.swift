@@ -94,7 +94,8 @@ package struct MoneySummary: Encodable, Sendable {
     }
     if !invoice.link.differing.isEmpty { lines.append("It differs from its settlement.") }
     if invoice.head.hasOrigin {
-      lines.append("This is a copy: the chain that recorded the invoice has the last word.")
+      let chain = invoice.head.origin.chain.octets.prefix(4).hex
+      lines.append("This is a copy: chain \(chain), which recorded the invoice, has the last word.")
     }
   }
 
@@ -113,7 +114,15 @@ package struct MoneySummary: Encodable, Sendable {
     } else if !claim.isGranted {
       lines.append("The claim is not approved yet: its assessment may change.")
     }
-    if claim.status == .recovered { lines.append("The payment was recovered.") }
+    if !claim.facts.invoices.isEmpty {
+      let invoices = claim.facts.invoices.joined(separator: " ")
+      lines.append("What remains of each invoice is in its own proof: \(invoices).")
+    }
+    if claim.status == .recovered {
+      lines.append("The payment was recovered.")
+    } else if claim.recovery.paidFen != 0 {
+      lines.append("\(Fen(rawValue: claim.recovery.paidFen)) yuan of the payment have come back.")
+    }
   }
 }
 

@@ -63,7 +63,12 @@ extension Desk {
     guard known.contains(call.key) else {
       throw Problem.invalid("key", .text(call.key), oneOf: known)
     }
-    let profile = try call.fields["profile"].map { try BankProfile($0.encoded) }
+    let profile = try call.fields["profile"].map { given in
+      guard case .object = given else {
+        throw Problem.invalid("profile", given, remedy: "give a JSON object")
+      }
+      return try BankProfile(given.encoded)
+    }
     let file = profileFile(ofBank: call.key)
     try await blocking(on: .home) {
       let files = FileManager.default

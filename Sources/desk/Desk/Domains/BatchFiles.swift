@@ -122,8 +122,11 @@ extension Desk {
     let payer = try Call.payingAccount(call.fields["account"] ?? "")
     let given = try call.fields["profile"].map { try BankProfile($0.encoded) }
     let batch = try await ledger.existing(FundState.self, Funds.asset(call.key))
-    var profile: BankProfile? =
-      if let given { given } else { try await storedProfile(ofBank: batch.facts.bank) }
+    let stored = try await storedProfile(ofBank: batch.facts.bank)
+    guard given == nil || stored == nil || given == stored else {
+      throw Problem.invalid("profile", "", remedy: "a manager has stored this bank's: leave it out")
+    }
+    var profile = given ?? stored
     let named = call.fields["format"] ?? .text("\(profile?.format ?? .text)")
     guard let format = BankOrder.Format.allCases.first(where: { "\($0)" == named.text }) else {
       throw Problem.invalid("format", named, oneOf: BankOrder.Format.allCases.map { "\($0)" })
@@ -206,7 +209,11 @@ extension Call {
       guard let claim = try item.word("claim"), claims.contains(claim),
         let bank = try item.word("bank")
       else { throw Problem.invalid("banks", item, remedy: "name a picked claim, and its bank") }
-      banks[claim.inPlace(of: key)] = (bank, try item.word("city"))
+      let city = try item.word("city")
+      guard (bank + (city ?? "")).isPlain, !bank.allSatisfy(\.isWhitespace) else {
+        throw Problem.invalid("banks", item, remedy: "give bank and city as one line of text each")
+      }
+      banks[claim.inPlace(of: key)] = (bank, city)
     }
     return banks
   }

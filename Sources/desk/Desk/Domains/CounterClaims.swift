@@ -124,7 +124,7 @@ extension Desk {
         ])), "visits": visitsField, "notes": .array(.problem),
     ]), "problem": .problem, "withoutPatient": .boolean, "insurance": .string,
     "applicant": .shape(["name": .string, "identityNumber": .string]), "region": .string,
-    "relation": Call.relation,
+    "relation": Call.relation, "typed": .boolean,
   ]
 
   private func counter(_ call: Call, on ledger: RemoteLedger) throws -> Counter {
@@ -144,6 +144,8 @@ extension Desk {
   }
 
   private func proposePayer(_ call: Call) async throws -> WebResponse {
+    // The reading is recorded under the claim's name.
+    try await Self.asRequest { try Application.check(number: call.claimNumber) }
     let invoices = try call.fields.words("invoices")
     guard invoices.count <= ClaimContract.Limit.records,
       invoices.allSatisfy({ AssetID(named: "\(InvoiceContract.name)/\($0)") != nil })
@@ -215,6 +217,7 @@ extension Counter.Papers {
     json["payee"] = payee.map { ["name": .text($0.name), "account": .text($0.account)] }
     if isWithoutPatient { json["withoutPatient"] = true }
     json["insurance"] = insurance.map { .text($0) }
+    if isTyped { json["typed"] = true }
     json["relation"] = relation.map { .text($0.rawValue) }
     if let applicant {
       json["applicant"] = [

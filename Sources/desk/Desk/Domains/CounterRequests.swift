@@ -39,10 +39,12 @@ extension Call {
       overLimitFen: parts[0] ?? 0, classBFen: parts[1] ?? 0, uncoveredFen: parts[2] ?? 0)
   }
 
+  var claimNumber: String { String(key.drop { $0 != ":" }.dropFirst()) }
+
   /// The claim's number is the application's.
   func order() throws -> ApplicationOrder {
     var json = JSON.object(fields.fields.filter { Desk.applicationFields[$0.key] != nil })
-    json["number"] = .text(String(key.drop { $0 != ":" }.dropFirst()))
+    json["number"] = .text(claimNumber)
     // A correction without a payee keeps the claim's.
     if fields["version"] != nil, json["payee"] == nil {
       let (name, account) = Application.anyPayee

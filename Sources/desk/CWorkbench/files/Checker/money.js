@@ -10,7 +10,7 @@ import { amount, day, dayAt, t, time, yuan } from '../words.js';
 
 /** @param {any} posting */
 function postingLine({ timeMs, unit, chain, amountFen, postingId }) {
-  const who = chain ? t(['链 ', recorded(chain.slice(0, 8)), ' 的 ', recorded(unit)],
+  const who = chain ? t(['链 ', h('code', chain.slice(0, 8)), ' 的 ', recorded(unit)],
     [recorded(unit), ' of chain ', recorded(chain.slice(0, 8))]) : organisation(unit);
   return [day(dayAt(Number(timeMs))), t('：', ': '), who,
     t(`已报销 ${yuan(amountFen)}，凭证 `, ` reimbursed ${yuan(amountFen)}, as `), recorded(postingId),
@@ -22,6 +22,7 @@ function ofInvoice({ value, proof }) {
   const [{ fund, posted, left, elsewhere }, ended] = [shares(value), endingOf(value)];
   const heldMs = Math.max(Number(value.hold?.expiresMs ?? 0), Number(value.use?.lockedUntilMs ?? 0));
   const [isLocked, isUnknown] = [heldMs > proof.timeMs, value.lacksShare && !ended];
+  const origin = value.head?.origin && h('code', value.head.origin.chain.slice(0, 8));
   const differs = value.link?.differing.length > 0;
   const state = isLocked
     ? t(`已为报销锁定，到 ${time(heldMs)}。`, `It is locked for a reimbursement until ${time(heldMs)}.`)
@@ -43,15 +44,15 @@ function ofInvoice({ value, proof }) {
         && t(`他链单位已报销 ${yuan(elsewhere)}。`, `Units of other chains reimbursed ${yuan(elsewhere)}.`),
       ended ? [ended.brief, t('，不能使用。', '; it cannot be used.')] : state,
       differs && t('与结算不符。', 'It differs from its settlement.'),
-      value.head?.origin
-        && t('这是副本，以开票链为准。', 'This is a copy: the chain that recorded the invoice has the last word.'),
+      origin && t(['这是副本，以开票的链 ', origin, ' 为准。'],
+        ['This is a copy: chain ', origin, ', which recorded the invoice, has the last word.']),
     ],
     isWary: posted > 0 || Boolean(ended) || isLocked || isUnknown || differs,
   };
 }
 
 /** @type {(record: any) => Money} */
-function ofClaim({ value: { status, facts, overpaid } }) {
+function ofClaim({ value: { status, facts, overpaid, recovery } }) {
   const fen = facts.assessment?.grantedFen ?? 0;
   const isPaid = ['PAID', 'RECOVERED'].includes(status);
   const isGranted = isPaid || ['APPROVED', 'PAYING'].includes(status);
@@ -62,7 +63,10 @@ function ofClaim({ value: { status, facts, overpaid } }) {
     lines: [
       !isGranted && (hasEnded ? t('报销单已终止，没有核准任何金额。', 'The claim has ended without a grant.')
         : t('尚未终审，核定金额可能改变。', 'The claim is not approved yet: its assessment may change.')),
-      status === 'RECOVERED' && t('已付的金额已追回。', 'The payment was recovered.'),
+      facts.invoices.length > 0 && [t('各票据还可报销多少，见其各自的证明：', 'What remains of each invoice is in its own proof: '),
+        recorded(facts.invoices.join(' '))],
+      status === 'RECOVERED' ? t('已付的金额已追回。', 'The payment was recovered.') : recovery?.paidFen > 0
+        && t(`其中 ${yuan(recovery.paidFen)}已追回。`, `${yuan(recovery.paidFen)} of the payment have come back.`),
     ],
     isWary: !isGranted,
   };

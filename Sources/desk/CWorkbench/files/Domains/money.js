@@ -36,7 +36,8 @@ function claimTask(record) {
   const step = claims.dueStep(record);
   const stage = step === 'grant' && status === 'SUBMITTED' ? 'accept' : STAGES[step] ?? 'review';
   const address = step === 'pay' ? `/payable?insurance=${facts.insurance}` : undefined;
-  return step && { stage, act: word(`claim.${step}`), fen, address };
+  const act = word(step === 'grant' && claims.isReturned(record) ? 'claim.update' : `claim.${step}`);
+  return step && { stage, act, fen, address };
 }
 
 function batchTask(record) {

@@ -39,6 +39,11 @@ export const grantedOf = ({ value }) => value.facts.assessment?.grantedFen;
 /** @param {Proven} record */
 const isDecided = ({ value }) =>
   value.status === 'REVIEWED' && value.decision?.version === value.head.version;
+/**
+ * A return clears the list of those who handled a claim.
+ * @param {Proven} record
+ */
+export const isReturned = ({ value }) => value.status === 'SUBMITTED' && value.head.hands.length === 0;
 /** @param {Proven} record */
 export const lacksSecondPayee = ({ value }) =>
   Boolean(value.payee?.enteredBy) && !value.payee.confirmedBy;
@@ -86,6 +91,9 @@ export function verdict(record) {
     APPROVED: waits('拨付', 'payment'), PAYING: t('，已列入批次，等银行支付。', '; it is in a batch.'),
     PAID: payment ? t('，银行已支付。', '; the bank has paid.') : t('，已办结。', '; nothing is paid.'),
   };
+  if (isReturned(record) && !record.value.head.origin) {
+    return { tone: 'wait', answer: [t('已退回', 'Returned'), waits('补正', 'correction')], brief: t('已退回', 'Returned') };
+  }
   if (isDecided(record)) {
     const answer = [sum, t('，终审已通过，正在票据上入账。', '; it is decided, and being posted.')];
     return { answer, brief: t('入账中', 'Being posted') };
@@ -174,11 +182,14 @@ function dueButton(record, papers, stated) {
   if (step === 'grant' && papers.payers?.length > 0) {
     const canGrant = papers.calculation || BY_HAND.includes(papers.problem?.code);
     const isStated = papers.problem || stated;
+    const correct = papers.applicant && !record.value.facts.corrects
+      && (() => go(`${addressOf(record)}?correct`));
+    const isDue = correct && isReturned(record);
     return [
-      papers.applicant && !record.value.facts.corrects
-        && button(word('claim.update'), () => go(`${addressOf(record)}?correct`), { key: 'E' }),
       isStated && button(t('补充说明', 'Further facts'), () => statementDialog(stated)),
-      canGrant && grantButton(record, papers.calculation?.grantedFen, stated),
+      correct && !isDue && button(word('claim.update'), correct),
+      canGrant && grantButton(record, papers.calculation?.grantedFen, stated, !isDue),
+      isDue && mainButton(word('claim.update'), correct),
     ];
   }
   const name = step === 'grant' ? (record.value.status === 'SUBMITTED' ? 'accept' : 'assess') : step;
@@ -194,8 +205,8 @@ const statementDialog = (stated = {}) => dialog(t('补充说明', 'Further facts
     return redraw({ stated: values });
   }));
 
-/** @type {(record: Proven, grantedFen?: number, stated?: object) => unknown} */
-function grantButton(record, grantedFen, stated) {
+/** @type {(record: Proven, grantedFen: number | undefined, stated: any, isMain: boolean) => unknown} */
+function grantButton(record, grantedFen, stated, isMain) {
   const isByHand = grantedFen === undefined;
   const title = isByHand ? t('手工核定并送审', 'Assess by hand') : t('核定并送审', 'Assess and send for review');
   const controls = () => [
@@ -206,7 +217,7 @@ function grantButton(record, grantedFen, stated) {
   ];
   const question = isByHand ? t('算不出金额。审核岗会看到提示。', 'Nothing is calculated. The reviewers see a mark.')
     : t(`按目录和政策应付 ${yuan(grantedFen)}。`, `Catalogue and policy give ${yuan(grantedFen)}.`);
-  return mainButton(title, () => ask(title, question, async (values, say) => {
+  return (isMain ? mainButton : button)(title, () => ask(title, question, async (values, say) => {
     await run(record, 'grant', { ...stated, ...values, version: record.value.head.version }, 'assess', say);
     document.querySelector('dialog')?.close();
     await redraw({});
@@ -225,7 +236,7 @@ function correctionPage(record, { applicant, region, relation }, visit) {
 }
 
 /** @type {(record: Proven, papers: any, stored: any) => unknown} */
-function calculationSection(record, { calculation, problem }, stored) {
+function calculationSection(record, { calculation, problem, typed }, stored) {
   const { assessment, totalFen, invoices } = record.value.facts;
   const isOpen = ['SUBMITTED', 'ACCEPTED'].includes(record.value.status);
   const figures = (isOpen && calculation)
@@ -236,7 +247,7 @@ function calculationSection(record, { calculation, problem }, stored) {
   const differs = !isOpen && calculation && calculation.grantedFen !== assessment?.grantedFen
     && ['ASSESSED', 'REVIEWED'].includes(record.value.status);
   const isUncalculated = !isOpen && BY_HAND.includes(problem?.code);
-  const isByHand = !isOpen && assessment && (!assessment.catalogue || isUncalculated);
+  const isByHand = !isOpen && assessment && (typed || !assessment.catalogue || isUncalculated);
   return section(title,
     badge(figures === calculation ? 'reported' : 'proven'),
     isByHand && payNothing('wait', t('这是手工核定的。请对照费用清单原件；理由见轨迹。',

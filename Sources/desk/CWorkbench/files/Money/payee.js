@@ -38,6 +38,23 @@ export function checkedPayee({ payee, payers, withoutPatient }) {
 }
 
 /**
+ * The desk's own sentences for these refusals name commands.
+ * @param {any} problem
+ */
+function inClerksWords(problem) {
+  const code = /^claim\.\w+/.exec(problem.remedy ?? '')?.[0] ?? '';
+  const [field, what, remedy] = {
+    'claim.other_payee': ['account', t('户名或账号与受理岗录入的不同。', "Holder or account differs from the handler's entry."),
+      t('请再对一遍原件。仍然不同的，请退回这张报销单。', 'Check the originals again. If it still differs, return the claim.')],
+    'claim.no_relation': ['relation', t('户名不是本人。', 'The holder is not the patient.'),
+      t('请验原件后选择其身份，或退回这张报销单。', 'See the originals and choose the relation, or return the claim.')],
+    'claim.no_proxy': ['relation', t('本人没有用短信验证码指定这个代领账户。', 'The patient has not named this proxy with a code by SMS.'),
+      t('请不予支付，由本人到窗口重新申报。', 'Refuse the claim; the patient makes it again at the counter.')],
+  }[code] ?? [];
+  return field ? Object.assign(problem.saying(what, remedy), { code, field, value: '' }) : problem;
+}
+
+/**
  * Has the reviewer type the payee from the patient's papers.
  * @param {string} title
  * @param {{ payers?: string[], relation?: string }} papers
@@ -56,7 +73,8 @@ export function askForPayee(title, { payers, relation: stated }, confirm) {
   return ask(title,
     t('请照本人的银行卡或材料原件录入，不要用受理岗给的抄件、扫描件或表格。',
       "Type it from the patient's bank card or original papers, not from the handler's copy."),
-    (values, say) => confirm({ ...values, account: values.account.replaceAll(' ', '') }, say),
+    (values, say) => confirm({ ...values, account: values.account.replaceAll(' ', '') }, say)
+      .catch((problem) => { throw inClerksWords(problem); }),
     {
       controls: [holder, account, relation],
       above: [stated && note(t('受理岗登记的收款人：', 'The handler states the holder: '), relationWord(stated)),

@@ -56,6 +56,8 @@ function profileDialog(bank, { formats, profiles }) {
   }
   dialog(t('银行参数', 'Bank profile'),
     note(organisation(bank), t('。各项的值见与银行的协议。', '. Your contract with the bank has the values.')),
+    note(t('请先下达已生成的批次：它们可能缺收款人的开户行，按新参数写不出文件。',
+      "Have the open batches ordered first: they may lack the payees' banks, which a profile needs.")),
     form([format, { name: 'elements', element: box, read: () => undefined }], t('保存', 'Save'), save));
 }
 

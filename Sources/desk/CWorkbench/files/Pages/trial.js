@@ -30,20 +30,22 @@ function stops({ payingAccount }) {
   const claim = (/** @type {Progress} */ now) => `/claim/${now.claim}`;
   const batch = (/** @type {Progress} */ now) => `/fund/${now.batch}`;
   const press = t('按蓝色按钮。', 'Press the blue button.');
+  const review = t('三个人各自看到要付给谁、付多少，与报销单逐笔核对过。', 'Three people each see who gets how much, compared with the claims. ') + press;
   return [
     ['admin', t('受理岗：扫票据', 'Handler: scan the invoice'),
-      t('票据已扫入，参保人和账号已填好。看看金额是怎么算的，再按蓝色按钮。',
-        'The invoice is scanned, and the entries are typed. Read the calculation, then press the blue button.'),
+      t('票据已扫入，参保人和账号已填好。等试算出来，再按它下面的蓝色按钮。',
+        'The invoice is scanned, and the entries are typed. Wait for the calculation, then press the blue button below it.'),
       (/** @type {Progress} */ now) => (now.claim ? claim(now) : atCounter(now))],
     ['review-1', t('审核一岗：初审', 'First reviewer: check the claim'),
-      t('按蓝色按钮，照本人的银行卡录入账户。', "Press the blue button, and type the account from the patient's card."), claim],
-    ['review-2', t('审核二岗：终审', 'Second reviewer: approve it'), press, claim],
+      t('按蓝色按钮，照本人的银行卡录入户名和账号。', "Press the blue button, and type holder and account from the patient's card."), claim],
+    ['review-2', t('审核二岗：终审', 'Second reviewer: approve it'),
+      t('终审后金额先在财政链的票据上入账，别处就不能再报。', 'The amount is then posted on the invoice at finance, so nobody else pays it. ') + press, claim],
     ['treasurer', t('基金财务岗：生成批次', 'Treasurer: make a batch'),
       t(`付款账号是 ${payingAccount}。`, `The paying account is ${payingAccount}. `) + press,
       (/** @type {Progress} */ now) => `/payable?insurance=${now.papers.insurance}`],
-    ['review-1', t('审核一岗：批次初审', 'First reviewer: review the batch'), press, batch],
-    ['review-2', t('审核二岗：批次复审', 'Second reviewer: recheck it'), press, batch],
-    ['review-3', t('审核三岗：批次复核', 'Third reviewer: approve it'), press, batch],
+    ['review-1', t('审核一岗：批次初审', 'First reviewer: review the batch'), review, batch],
+    ['review-2', t('审核二岗：批次复审', 'Second reviewer: recheck it'), review, batch],
+    ['review-3', t('审核三岗：批次复核', 'Third reviewer: approve it'), review, batch],
     ['treasurer', t('基金财务岗：下达', "Treasurer: save the bank's file"), press, batch],
     ['treasurer', t('银行：回盘', 'Bank: answer'),
       t('真实的银行在自己的工作台拖入回盘文件。这里按“下一步”，以银行的密钥回盘为已支付。',
@@ -119,7 +121,7 @@ export async function trialPage() {
   const at = now.claimStatus === 'PAID' ? Math.max(AGAIN, underWay()?.at ?? 0) : due(now);
   const isDone = at >= all.length;
   function begin() {
-    if (at >= AGAIN) sessionStorage.tour = JSON.stringify({ at: at - 1, papers: now.papers });
+    if (at >= AGAIN) sessionStorage.tour = JSON.stringify({ at: isDone ? ANSWER : at - 1, papers: now.papers });
     return goOn();
   }
   return h('div.prose',
@@ -129,10 +131,11 @@ export async function trialPage() {
       below: t(['海南的参保人', recorded(now.papers.name), '看病垫付了全款，现在来窗口报销。您依次担任每个岗位，每一步都记在各自的工号下。数据都是虚构的。'],
         [recorded(now.papers.name), ', insured in Hainan, paid a hospital in full, and comes to the counter. You take each post in turn, '
           + 'under its own staff number. All data is invented.']),
-      actions: !isDone && button(at > 0 ? t('继续', 'Go on') : t('开始', 'Begin'), begin, { key: 'A', look: 'main' }),
+      actions: isDone ? button(t('再看最后两步', 'The last two steps again'), begin)
+        : button(at > 0 ? t('继续', 'Go on') : t('开始', 'Begin'), begin, { key: 'A', look: 'main' }),
     }),
     section(t('步骤', 'The steps'), null, h('ol.stops', all.map(({ title }, index) =>
-      h('li', { 'aria-current': index === at && 'step' }, title, index < at && h('small', t(' 已办', ' done')))))),
+      h('li', { 'aria-current': index === at && 'step' }, title, index < Math.min(at, AGAIN) && h('small', t(' 已办', ' done')))))),
     note(link('/reports', t('统计', 'Reports')), t('有本月的报销和拦下的重复报销；', ' has the sums and the stopped double claims; '),
       link('/', t('待办', 'To do')), t('里还有别的报销单。', ' has further claims.')));
 }
