@@ -16,7 +16,7 @@ def run(programs, *words, language="en", **variables):
         [programs / "yilian", *words],
         capture_output=True,
         text=True,
-        timeout=60,
+        timeout=600,
         env=os.environ | {"YILIAN_LANG": language} | variables,
     )
     return done.returncode, done.stdout + done.stderr

@@ -6,7 +6,7 @@ import { factsOf, member, rowsOf, statusOf } from '../kinds.js';
 import { badge, note, pairs, recorded, section, signedBy, table } from '../parts.js';
 import { chain } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
-import { counted, duration, happened, t, time, word } from '../words.js';
+import { counted, duration, happened, t, time, word, yuan } from '../words.js';
 import { legacyInvoice } from './legacy.js';
 import { moneyBox, moneyOf } from './money.js';
 import { publicKey } from './sheet.js';
@@ -59,11 +59,14 @@ export function sentence(facts, records) {
     const title = t('已证明：当时账本里没有这条记录。', 'Proven: the ledger had no such record then.');
     return { tone: 'wait', title, answer: [nameOf(record), t('。', '. '), asOf] };
   }
+  const money = moneyOf(record);
+  const lead = money?.figures.slice(-2).map(([label, fen]) => `${label} ${yuan(fen)}`).join(t('，', '. '));
   return {
-    tone: ENDED.includes(record.value.status) || moneyOf(record)?.isWary ? 'wait' : 'ok',
+    tone: ENDED.includes(record.value.status) || money?.isWary ? 'wait' : 'ok',
     title: [t('记录确在账本中，', 'The record is on the ledger; '), h('wbr'), trailWords(record),
       t('。', '.')],
-    answer: [nameOf(record), t('，', ', '), h('strong', statusOf(record)), t('。', '. '), asOf],
+    answer: [lead && [h('strong', lead), t('。', '. ')],
+      nameOf(record), t('，', ', '), h('strong', statusOf(record)), t('。', '. '), asOf],
   };
 }
 
