@@ -12,7 +12,7 @@ import ports
 from clerk import PHONE, WIDE, Story
 from network import FIXTURES
 
-HOME = network.FOLDER / "nation"
+HOME = network.FOLDER / "bureau"
 BUREAU = HOME / "beijing"
 PATIENT = "460106201101199865"
 INVOICE = "46060125:3361672518"
