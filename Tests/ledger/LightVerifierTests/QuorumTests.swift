@@ -142,6 +142,13 @@ struct QuorumTests {
     let refusal = ProofFault.malformed(
       .invalid(field: "header.suite", value: "2", remedy: "the chain's suite is nist"))
     let honest = proven(try world.certificate(for: finalize))
-    #expect(throws: refusal) { try LightVerifier(genesis: nist.genesis).verify(honest) }
+    let (own, other) = (world.genesis.chainID, nist.genesis.chainID)
+    let epochs = TrustedEpochs(
+      chainID: own, suite: nist.genesis.suite, from: Epoch(first: nist.genesis))
+    #expect(throws: refusal) { try LightVerifier(epochs: epochs).verify(honest) }
+    // A true header of another chain is not called malformed.
+    #expect(throws: ProofFault.otherChain(expected: other.hex, found: own.hex)) {
+      try LightVerifier(genesis: nist.genesis).verify(honest)
+    }
   }
 }

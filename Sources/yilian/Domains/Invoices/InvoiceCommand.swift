@@ -22,10 +22,10 @@ struct InvoiceCommand: ParsableCommand {
 
 /// The arguments that name an invoice: CODE NUMBER, or CODE:NUMBER as pages and proofs print it.
 struct InvoiceName: ParsableArguments {
-  @Argument(help: "The invoice's code (票据代码), or CODE:NUMBER.")
+  @Argument(help: "The invoice's code (票据代码).")
   var code: String
 
-  @Argument(help: "The invoice's number (票据号码).")
+  @Argument(help: "The invoice's number (票据号码), unless the first argument is CODE:NUMBER.")
   var number: String = ""
 
   mutating func validate() throws {

@@ -196,7 +196,7 @@ import Testing
     let table = """
       票据代码,票据号码,开票日期,就诊日期,医疗类别,医疗机构,医疗机构名称,身份证号,姓名,金额,基金支付,其中大病保险
       46060125,6000000007,2025-03-10,2025-03-10,住院,\(bill.hospital),示例医院,\
-      \(bill.person),示例人,100000,75000,15000
+      \(bill.person),\(Visit.patientName),100000,75000,15000
       """
     let papers = try PaperInvoice.all(in: Array(table.utf8), today: province.handler.today)
     for member in ["insurance", "review-1"] {
