@@ -31,7 +31,7 @@ class Admission(unittest.TestCase):
         return names(admitted(made(ready), made(running), LIMITS | limits))
 
     def test_stages_start_in_order_until_the_slots_are_taken(self):
-        self.assertEqual(self.starting([stages.NETWORK] * 9, [stages.NATION]), [0, 1, 2])
+        self.assertEqual(self.starting([stages.NETWORK] * 9, [{"slots": 2}]), [0, 1, 2])
 
     def test_a_stage_passes_those_that_wait_for_another_resource(self):
         ready = [{"nations": 1, "slots": 2}] * 4 + [stages.NETWORK]
