@@ -133,7 +133,7 @@ struct AuthoriseInvoice: AsyncParsableCommand {
     aliases: ["add-reader"])
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
-  @Option(name: [.customLong("reader"), .long], help: "The member who may read.")
+  @Option(name: [.long, .customLong("reader")], help: "The member who may read.")
   var grantee: String
   @OptionGroup var crossing: CrossingOptions
   @OptionGroup var options: CallOptions
@@ -155,7 +155,7 @@ struct RevokeInvoice: AsyncParsableCommand {
     aliases: ["remove-reader"])
   @OptionGroup var invoice: InvoiceName
   @OptionGroup var connection: ConnectionOptions
-  @Option(name: [.customLong("reader"), .long], help: "The member who may no longer read.")
+  @Option(name: [.long, .customLong("reader")], help: "The member who may no longer read.")
   var grantee: String
   @OptionGroup var crossing: CrossingOptions
   @OptionGroup var options: CallOptions
