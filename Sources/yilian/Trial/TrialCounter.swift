@@ -15,7 +15,7 @@ struct TrialCounter: Sendable {
 
     let calculation: Calculation?
     let problem: Problem?
-    /// Of a refused request.
+    /// The code of a refused request.
     let code: String?
   }
 
