@@ -241,7 +241,7 @@ let client = area(
       name: "LedgerClient",
       dependencies: [
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wire", "Cryptography",
-        "Telemetry", "OutboundHTTP", "ForeignChains", "Clocks", "NetworkLayout",
+        "Telemetry", "OutboundHTTP", "ForeignChains", "Clocks", "NetworkLayout", "Merkle",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),

@@ -27,4 +27,8 @@ final class EpochGuide: Sendable {
   func remember(_ bundle: WireProofBundle, _ verified: VerifiedBundle) {
     current.withLock { $0.remember(bundle.header, verified) }
   }
+
+  func remember(_ wire: WireProvenHeader, as header: BlockHeader) {
+    current.withLock { $0.remember(wire, as: header) }
+  }
 }

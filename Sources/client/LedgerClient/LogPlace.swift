@@ -17,6 +17,9 @@ package struct LogMark: Hashable, Sendable {
 /// others. A position alone cannot show that.
 /// - Source: docs/spec/32-projections.md, rule PR7.
 package struct LogPlace: Hashable, Sendable {
+  /// A place that has only passed the events of others is stored this much later.
+  package static let lagMs: UInt64 = 5_000
+
   package private(set) var position: UInt64
   /// The marks of one history, the oldest first. A position that 0.2.0 stored has none.
   package private(set) var marks: [LogMark] = []
@@ -90,7 +93,7 @@ package struct LogNotHeld: Error, CustomStringConvertible {
 }
 
 extension LogMark {
-  fileprivate init(_ header: BlockHeader) {
+  init(_ header: BlockHeader) {
     self.init(
       height: header.height, timeMs: header.timeMs, logSize: header.executed.logSize,
       logRoot: header.executed.logRoot.hex)
@@ -107,9 +110,7 @@ extension LogMark {
 
 extension RemoteLedger {
   /// Whether the newest header continues a mark. Only proven headers can say that it does not.
-  fileprivate func has(_ mark: LogMark, below newest: LogMark, heldFrom: UInt64) async throws
-    -> Bool
-  {
+  func has(_ mark: LogMark, below newest: LogMark, heldFrom: UInt64) async throws -> Bool {
     if newest.logRoot == mark.logRoot { return true }
     // A successor's log has all records of its predecessor's, at the same positions.
     if let predecessor = genesis.predecessor, mark.logSize <= predecessor.logSize { return true }

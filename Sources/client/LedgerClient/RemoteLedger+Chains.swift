@@ -11,7 +11,10 @@ extension RemoteLedger {
   public func message<M: Message>(
     _ type: M.Type, of asset: AssetID
   ) async throws(LedgerClientFault) -> (message: M?, answer: ProvenAnswer<ProvenValue>) {
-    let answer = try await value(of: asset)
+    let isRegistered =
+      [Channel.asset(asset.key), Member.asset(asset.key)].contains(asset)
+      || asset.namespace == TrustedChain.asset([]).namespace
+    let answer = isRegistered ? try await registered(asset) : try await value(of: asset)
     guard let value = answer.fact else { return (nil, answer) }
     do {
       return (try M(strict: value.value, limit: Limits.valueBytes), answer)

@@ -94,9 +94,9 @@ extension RemoteLedger {
     _ attachment: [UInt8]?, of record: AssetID, under use: AssetID, by identity: Identity,
     timeMs: UInt64, suites: [[UInt8]: any CryptoSuite] = [:]
   ) async throws(LedgerClientFault) -> OpenedRecord {
-    let (value, packet, response) = try await sealed(
-      record, attachment, under: use, by: identity, timeMs: timeMs)
-    let ciphertext = response.ciphertext.octets
+    let response = try await sealed(
+      SealedName(record: record, attachment: attachment, use: use), by: identity, timeMs: timeMs)
+    let (value, packet, ciphertext) = (response.value, response.packet, response.ciphertext)
     let head = try recordHead(value)
     let own = head.contents(readableBy: identity.member)
     let all = own.isEmpty ? try await releasedContents(of: record, head, under: use) : own
@@ -175,34 +175,6 @@ extension RemoteLedger {
       throw .notProven(.malformedPart("\(value.asset) is not a record"))
     }
     return head
-  }
-
-  private func sealed(
-    _ asset: AssetID, _ attachment: [UInt8]?, under use: AssetID, by identity: Identity,
-    timeMs: UInt64
-  ) async throws(LedgerClientFault) -> (ProvenValue, packet: ProvenValue?, WireSealedResponse) {
-    var body = WireQueryBody()
-    body.chainID = genesis.chainID.bytes.data
-    body.member = identity.member
-    body.timeMs = timeMs
-    body.namespace = asset.namespace
-    body.key = asset.key
-    if let attachment { body.attachment = attachment.data }
-    body.use.namespace = use.namespace
-    body.use.key = use.key
-    let query = try signed(body, by: identity)
-    let seen = seenState
-    let response = try await asking { () async throws(ClientFault) in
-      try await connection.sealed(query)
-    }
-    let verified = try checked(response.bundle, since: seen)
-    guard case .value(let value) = verified.facts.first, value.asset == asset else {
-      throw .notProven(.otherAnswer(expected: "\(asset)", found: "something else"))
-    }
-    guard case .value(let packet) = verified.facts.dropFirst().first else {
-      return (value, nil, response)
-    }
-    return (value, packet, response)
   }
 
   /// The content of a record that another chain shared: it is sealed as its packet's content.

@@ -9,7 +9,7 @@ public import Wire
 extension RemoteLedger {
   /// The settings, the organisations and their registers that are in force.
   public func standing() async throws(LedgerClientFault) -> Standing {
-    let values = try await values(of: Standing.assets).values
+    let values = try await registered(Standing.assets).values
     do {
       return try Standing { asset in values.first { $0?.asset == asset }??.value }
     } catch {
@@ -97,7 +97,7 @@ extension RemoteLedger {
   public func registers() async throws(LedgerClientFault) -> (
     registers: Registers, answer: ProvenAnswer<ProvenValue>
   ) {
-    let answer = try await value(of: Registers.asset)
+    let answer = try await registered(Registers.asset)
     guard let value = answer.fact else { return (Registers(), answer) }
     do {
       return (try Registers(decoding: value.value), answer)
@@ -152,7 +152,7 @@ extension RemoteLedger {
 
   /// An asset that every chain has from its genesis on.
   private func needed(_ asset: AssetID) async throws(LedgerClientFault) -> [UInt8] {
-    guard let value = try await value(of: asset).fact else {
+    guard let value = try await registered(asset).fact else {
       throw .notProven(.otherAnswer(expected: "\(asset)", found: "its absence"))
     }
     return value.value

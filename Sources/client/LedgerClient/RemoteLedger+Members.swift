@@ -9,7 +9,7 @@ public import Wire
 extension RemoteLedger {
   /// The member of this id, proven.
   public func member(_ id: String) async throws(LedgerClientFault) -> Member {
-    guard let value = try await value(of: Member.asset(id)).fact else {
+    guard let value = try await registered(Member.asset(id)).fact else {
       throw .refused(.unknownMember, field: "member", value: id)
     }
     do { return try Member(decoding: value.value) } catch { throw .notProven(.malformed(error)) }
@@ -81,7 +81,7 @@ extension RemoteLedger {
 
   /// Who has the key of the blind index, and which it is; nobody and 0 if there is none.
   public func indexKey() async throws(LedgerClientFault) -> WireIndexKey {
-    guard let value = try await value(of: BlindIndexKey.asset).fact else { return WireIndexKey() }
+    guard let value = try await registered(BlindIndexKey.asset).fact else { return WireIndexKey() }
     do {
       return try BlindIndexKey.record(decoding: value.value)
     } catch {

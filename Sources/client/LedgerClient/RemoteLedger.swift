@@ -21,9 +21,13 @@ public struct RemoteLedger: Sendable {
   public var submitting: Submitting = { (_, submit) async throws(LedgerClientFault) in
     try await submit()
   }
+  /// The values that need not be asked for again.
+  var memory: ValueMemory?
+  /// The sealed contents that came in a batch.
+  var fetched: [SealedName: ProvenSealed] = [:]
   private var nodes: NodeRing
-  private let guide: EpochGuide
-  private let seen: SeenState
+  private var guide: EpochGuide
+  private var seen: SeenState
   private let freshness: Freshness?
 
   /// - Parameter submit: Submits the transaction and returns its proven receipts.
@@ -58,6 +62,13 @@ public struct RemoteLedger: Sendable {
     return copy
   }
 
+  /// The same client, which proves no header and no epoch again that another has proven.
+  package func sharingProofs(with other: RemoteLedger) -> RemoteLedger {
+    var copy = self
+    (copy.guide, copy.seen) = (other.guide, other.seen)
+    return copy
+  }
+
   /// Asks the next node from now on, if this one is still the one that is asked.
   public func leave(_ node: NodeConnection) { nodes.moveOn(from: node) }
 
@@ -67,6 +78,7 @@ public struct RemoteLedger: Sendable {
   /// The asset's value now, or `nil` if it is proven not to exist.
   public func value(of asset: AssetID) async throws(LedgerClientFault) -> ProvenAnswer<ProvenValue>
   {
+    if memory != nil { return try await values(of: [asset]).first }
     let (bundle, verified) = try await proven { (height) async throws(ClientFault) in
       try await connection.asset(namespace: asset.namespace, key: asset.key, atLeast: height)
     }
@@ -87,6 +99,15 @@ public struct RemoteLedger: Sendable {
   ///   - told: A height at which something was recorded, as a node tells.
   public func values(
     of assets: [AssetID], atLeast told: UInt64 = 0
+  ) async throws(LedgerClientFault) -> ProvenAnswers {
+    guard let memory else { return try await ask(for: assets, atLeast: told) }
+    return try await memory.values(of: assets, atLeast: told) {
+      () async throws(LedgerClientFault) in try await ask(for: assets, atLeast: told)
+    }
+  }
+
+  private func ask(
+    for assets: [AssetID], atLeast told: UInt64
   ) async throws(LedgerClientFault) -> ProvenAnswers {
     var request = WireAssetsRequest()
     request.assets = assets.map { asset in
@@ -247,6 +268,23 @@ public struct RemoteLedger: Sendable {
     }
   }
 
+  /// A header with a certificate of its own. The same bytes are judged once.
+  func proven(_ wire: WireProvenHeader) async throws(LedgerClientFault) -> BlockHeader {
+    if let known = guide.verifier.recall(wire) { return known }
+    guard let header = try await proven([wire]).first else {
+      throw .notProven(.malformedPart("no header"))
+    }
+    guide.remember(wire, as: header)
+    return header
+  }
+
+  /// Takes note of a proven header whose log is known to have all that this client has seen.
+  func note(_ header: BlockHeader) { seen.raise(to: header) }
+
+  func isFresh(_ header: BlockHeader) -> Bool {
+    freshness.map { (try? $0.check(header)) != nil } ?? true
+  }
+
   /// An epoch of the chain, led to if it is not known yet.
   func epoch(_ number: UInt64) async throws(LedgerClientFault) -> Epoch {
     let newest = guide.verifier.epochs.newest
@@ -279,7 +317,7 @@ public struct RemoteLedger: Sendable {
     at height: UInt64? = nil, by identity: Identity
   ) async throws(LedgerClientFault) -> [Receipt] {
     // The height is the node's word.
-    let newest = if let height { height } else { try await status().height }
+    let newest = if let height { height } else { try await recentHeight() }
     let (last, overflow) = newest.addingReportingOverflow(Self.validBlocks)
     let transaction = try sign(
       calls, attachments: attachments, allOrNothing: allOrNothing,
@@ -307,7 +345,8 @@ public struct RemoteLedger: Sendable {
   private func submitAndProve(
     _ transaction: Transaction
   ) async throws(LedgerClientFault) -> [Receipt] {
-    try await submitting(transaction) { () async throws(LedgerClientFault) in
+    defer { memory?.forgetState() }
+    return try await submitting(transaction) { () async throws(LedgerClientFault) in
       let response = try await submit(transaction.encoded())
       guard response.transactionID.octets == transaction.id.bytes else {
         throw .notProven(
@@ -436,7 +475,7 @@ public struct RemoteLedger: Sendable {
   }
 
   /// Asks one node after the other, each once, until one can help.
-  private func withNodes<Value>(
+  func withNodes<Value>(
     _ body: () async throws(LedgerClientFault) -> Value
   ) async throws(LedgerClientFault) -> Value {
     var others = nodes.count - 1

@@ -99,7 +99,7 @@ package struct Session: Sendable {
 
   /// Signs a plan, for a caller who keeps the transaction before submitting it.
   package func sign(_ plan: Plan) async throws -> Transaction {
-    let height = min(try await ledger.status().height, .max / 2)
+    let height = min(try await ledger.recentHeight(), .max / 2)
     return try ledger.sign(
       plan.calls, attachments: plan.attachments, allOrNothing: plan.isJoint,
       validUntil: height + RemoteLedger.validBlocks, by: identity)

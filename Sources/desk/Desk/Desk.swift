@@ -26,7 +26,11 @@ public final class Desk: Service {
   let rules: Rulebook
   let store: HomeStore
   let todos: TodoList
+  /// The member's part of the feed that all posts share.
+  let following: MemberFeed
   let watch: LogWatch
+  /// The rules whose to-dos are under review.
+  let reviewing: Mutex<Set<String>> = Mutex([])
   let followers: FollowerStates = FollowerStates()
   let identity: Identity
   let ledger: RemoteLedger
@@ -62,18 +66,16 @@ public final class Desk: Service {
     try checkPosts()
   }
 
-  /// - Parameter bureau: The logins of the desk in which this one is a post.
-  private init(home: URL, logger: Logger, clock: ProgramClock, postWith bureau: Logins?) throws {
+  /// - Parameter bureau: The logins and the feed of the desk in which this one is a post.
+  private init(
+    home: URL, logger: Logger, clock: ProgramClock,
+    postWith bureau: (logins: Logins, feed: LogFeed)?
+  ) throws {
     let nowMs = clock.nowMs
     let configuration = try DeskConfiguration(home: home)
     let homes = bureau == nil ? configuration.posts ?? [] : []
-    let logins = bureau ?? Logins(home: home, hasPosts: !homes.isEmpty)
+    let logins = bureau?.logins ?? Logins(home: home, hasPosts: !homes.isEmpty)
     self.logins = logins
-    posts = try homes.map { path in
-      var logger = logger
-      logger[metadataKey: "post"] = "\(path)"
-      return try Desk(home: home.resolving(path), logger: logger, clock: clock, postWith: logins)
-    }
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
     self.clock = clock
     invoices = InvoiceParser(
@@ -106,12 +108,21 @@ public final class Desk: Service {
     let first = try NodeConnection(
       url: configuration.nodes[0],
       ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path })
-    let ledger = RemoteLedger(
+    let nodes = RemoteLedger(
       nodes: [first] + (try configuration.nodes.dropFirst().map { try first.sibling(url: $0) }),
       genesis: genesis, freshness: Freshness(maxAgeMs: 300_000, nowMs: nowMs)
-    ).asked(by: Asker(nowMs: nowMs) { identity })
+    )
+    let (feed, asker) = (bureau?.feed ?? LogFeed(nodes), Asker(nowMs: nowMs) { identity })
+    let ledger = nodes.sharingProofs(with: feed.ledger).asked(by: asker)
     self.ledger = ledger
-    watch = LogWatch(ledger, store: store, clock: clock, logger: logger) { [clock] in
+    following = MemberFeed(of: asker, in: feed, namespaces: Self.followed)
+    posts = try homes.map { path in
+      var logger = logger
+      logger[metadataKey: "post"] = "\(path)"
+      return try Desk(
+        home: home.resolving(path), logger: logger, clock: clock, postWith: (logins, feed))
+    }
+    watch = LogWatch(feed, store: store, logger: logger) { [clock] in
       try await Session(ledger, as: identity, clock: clock).holdOrdersAfterLoss()
     }
     provider = try configuration.provider.map { try IdentityProvider($0, home: home) }
@@ -127,6 +138,8 @@ public final class Desk: Service {
         await self.every(.seconds(1)) { await ThreadLane.home.run(self.logins.reread) }
       }
       tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
+      tasks.addTask { await self.every(Health.interval, self.watchNodes) }
+      tasks.addTask { await self.following.feed.follow(for: self.following) }
       for post in allPosts { tasks.addTask { await post.work() } }
       do { return .success(try await listen()) } catch { return .failure(error) }
     }
@@ -145,11 +158,7 @@ public final class Desk: Service {
       tasks.addTask {
         await self.every(.seconds(3_600)) { await onThread(self.importLists.expire) }
       }
-      tasks.addTask { await self.every(Health.interval, self.watchNodes) }
-      let flows = flows
-      for rule in flows.allRules {
-        tasks.addTask { await self.every(.seconds(1)) { await flows.reviewTodos(of: rule) } }
-      }
+      tasks.addTask { await self.reviewTodos() }
       tasks.addTask { await self.watchLog() }
       // A failover of the database is noticed also while nothing is written or searched.
       tasks.addTask { await self.every(.seconds(2)) { _ = try? await self.checkedPosition() } }

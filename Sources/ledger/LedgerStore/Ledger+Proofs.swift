@@ -1,4 +1,4 @@
-internal import Cryptography
+package import Cryptography
 public import LedgerModel
 internal import Merkle
 internal import PagedIndex
@@ -138,19 +138,23 @@ extension Ledger {
   ) throws(LedgerFault) -> WireProofItem {
     let headers = older <= anchor.proven.header.height ? try headers(from: older, limit: 1) : []
     guard let first = headers.first else { throw .notAvailable(what: "header \(older)") }
-    let proof: ConsistencyProof
-    do {
-      proof = try now().log.consistencyProof(
-        from: first.header.executed.logSize, to: anchor.proven.header.executed.logSize,
-        pages: LogPages(store: store))
-    } catch {
-      throw LedgerFault(error)
-    }
+    let path = try logPath(from: first.header.executed.logSize, at: anchor)
     var item = WireProofItem()
     item.consistency.older = first.wire
     item.consistency.descendants = headers.dropFirst().map(\.wire)
-    item.consistency.path = proof.path.map { $0.bytes.data }
+    item.consistency.path = path.map { $0.bytes.data }
     return item
+  }
+
+  /// The nodes that show that the anchor's log begins with the log of an earlier size.
+  package func logPath(from size: UInt64, at anchor: Anchor) throws(LedgerFault) -> [Digest] {
+    do {
+      return try now().log.consistencyProof(
+        from: size, to: anchor.proven.header.executed.logSize, pages: LogPages(store: store)
+      ).path
+    } catch {
+      throw LedgerFault(error)
+    }
   }
 
   /// The asset's path in the anchor's index, and its state there.

@@ -43,9 +43,19 @@ public struct LightVerifier: Sendable {
 
   /// Takes note of a header that a verified bundle came with: the same bytes are not judged again.
   public mutating func remember(_ wire: WireProvenHeader, _ verified: VerifiedBundle) {
-    guard !remembered.contains(where: { $0.wire == wire }) else { return }
-    remembered.insert((wire, verified.header), at: 0)
+    remember(wire, as: verified.header)
+  }
+
+  /// The same for a header that was proven alone.
+  package mutating func remember(_ wire: WireProvenHeader, as header: BlockHeader) {
+    guard recall(wire) == nil else { return }
+    remembered.insert((wire, header), at: 0)
     if remembered.count > Self.rememberedMax { remembered.removeLast() }
+  }
+
+  /// The header, if these bytes were proven lately.
+  package func recall(_ wire: WireProvenHeader) -> BlockHeader? {
+    remembered.first { $0.wire == wire }?.header
   }
 
   /// P1. A header is proven when a quorum of its epoch's validators signed its hash.

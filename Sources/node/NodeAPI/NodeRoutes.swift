@@ -40,6 +40,7 @@ struct NodeRoutes: Sendable {
       Route(.get, "/v1/transactions/{id}", handler: receipts),
       Route(.get, "/v1/assets/{namespace}/{key}", parameters: ["at_least"], handler: asset),
       Route(.post, "/v1/assets", handler: assets),
+      Route(.post, "/v1/log/pages", handler: page),
       Route(.get, "/v1/assets/{namespace}/{key}/trail", parameters: ["at_least"], handler: trail),
       Route(.get, "/v1/assets/{namespace}/{key}/listed", parameters: ["at_least"], handler: listed),
       Route(.get, "/v1/assets/{namespace}/{key}/contents/{digest}", handler: document),
@@ -52,6 +53,7 @@ struct NodeRoutes: Sendable {
       Route(.get, "/v1/contracts", handler: contracts),
       Route(.get, "/v1/trails/{position}", handler: trailPage),
       Route(.post, "/v1/sealed", handler: sealed),
+      Route(.post, "/v1/contents", handler: contents),
       Route(.post, "/v1/packets", handler: packets),
       Route(.get, "/v1/log/{position}", handler: logRecord),
       Route(.get, "/v1/consistency", parameters: ["from"], handler: consistency),
@@ -190,6 +192,27 @@ struct NodeRoutes: Sendable {
       memory: memory
     ) { bytes in
       try Answer.message(try await service.sealed(bytes), as: call.form)
+    }
+  }
+
+  @Sendable private func contents(_ call: Call) async throws -> Response {
+    try await call.withBody(
+      WireSignedQuery.self, limit: limits.questionBytes, json: limits.jsonBytes,
+      memory: memory
+    ) { bytes in
+      try Answer.message(try await service.contents(bytes), as: call.form)
+    }
+  }
+
+  @Sendable private func page(_ call: Call) async throws -> Response {
+    try await call.withBody(
+      WireLogPageRequest.self, limit: limits.questionBytes, json: limits.jsonBytes,
+      memory: memory
+    ) { bytes in
+      let request = try WireLogPageRequest(checking: bytes)
+      let answering = try await service.answering(call.question(body: bytes))
+      try await request.wait(at: answering, in: events.places, on: call.connection)
+      return try Answer.message(try await answering.page(request), as: call.form)
     }
   }
 

@@ -83,11 +83,30 @@ public protocol NodeService: Sendable {
   func feed(
     from position: UInt64, limit: Int, waitMs: Int
   ) async throws(Problem) -> [WireFeedItem]
+  /// Several sealed contents under one use, asked for by an encoded `SignedQuery`.
+  func contents(_ query: [UInt8]) async throws(Problem) -> WireContentsResponse
+  /// Waits until the log has a record at the request's position, or for `waitMs` milliseconds.
+  /// - Returns: Whether there is such a record, or another header than the caller knows.
+  func hasNews(for request: WireLogPageRequest, waitMs: Int) async -> Bool
+  /// Events that the caller may see, under the newest header.
+  func page(_ request: WireLogPageRequest) async throws(Problem) -> WireLogPage
   /// Metrics in the Prometheus text format.
   func metrics() async -> String
 }
 
 extension NodeService {
+  /// Leaves the caller to ask for each content.
+  public func contents(_ query: [UInt8]) async throws(Problem) -> WireContentsResponse {
+    throw .unknownRoute("/v1/contents")
+  }
+
+  public func hasNews(for request: WireLogPageRequest, waitMs: Int) async -> Bool { true }
+
+  /// Leaves the caller to read the event stream.
+  public func page(_ request: WireLogPageRequest) async throws(Problem) -> WireLogPage {
+    throw .unknownRoute("/v1/log/pages")
+  }
+
   /// Leaves the records to a further question.
   public func listed(
     namespace: String, key: String, atLeast height: UInt64

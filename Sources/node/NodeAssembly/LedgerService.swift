@@ -226,17 +226,17 @@ struct LedgerService: NodeService {
     // What is proven must be as new as what was judged, or a revocation could be missed.
     try await waitUntilProven(question.judgedHeight)
     return try await read { () throws(LedgerFault) in
-      let anchor = try anchor()
-      var response = WireSealedResponse()
-      response.bundle = anchor.bundle([
-        try ledger.prove(question.asset, at: anchor, showsClosed: question.seesClosedPart)
-      ])
-      // Readers and grantees need it to open the content, and may not ask for packets.
-      if let packet = question.packet {
-        response.bundle.items.append(try ledger.prove(packet, at: anchor, showsClosed: false))
-      }
-      response.ciphertext = try ledger.content(question.attachment).data
-      return response
+      try question.answer(from: ledger, at: anchor())
+    }
+  }
+
+  func contents(_ query: [UInt8]) async throws(Problem) -> WireContentsResponse {
+    let question = try await work { () throws(Problem) in
+      try ContentsQuery(decoding: query, admission: admission, ledger: ledger, nowMs: clock())
+    }
+    try await waitUntilProven(question.judgedHeight)
+    return try await read { () throws(LedgerFault) in
+      try question.answer(from: ledger, at: anchor())
     }
   }
 
@@ -277,6 +277,24 @@ struct LedgerService: NodeService {
         items.append(item)
       }
       return items
+    }
+  }
+
+  func hasNews(for request: WireLogPageRequest, waitMs: Int) async -> Bool {
+    guard await logged.wait(for: min(request.from, .max - 1) + 1, milliseconds: waitMs) else {
+      return proven.value != request.knownHeight
+    }
+    // A page ends where the newest header does, which follows a record within milliseconds.
+    if ledger.tip?.header.executed.logSize ?? 0 > request.from { return true }
+    return await proven.wait(for: ledger.executed.height, milliseconds: waitMs)
+  }
+
+  func page(_ request: WireLogPageRequest) async throws(Problem) -> WireLogPage {
+    try await waitUntilProven(0)
+    // The caller may have waited, and is judged as of now.
+    let reader = try await work { () throws(Problem) in try self.reader.renewed(admission) }
+    return try await read { () throws(LedgerFault) in
+      try ledger.page(request, for: reader, at: anchor())
     }
   }
 

@@ -33,6 +33,13 @@ struct SealedQuery: Sendable {
     let member = try signed.asker(
       body.member, chainID: body.chainID.octets, timeMs: body.timeMs, admission: admission,
       ledger: ledger, nowMs: nowMs)
+    try self.init(body, of: member, admission: admission, ledger: ledger, nowMs: nowMs)
+  }
+
+  /// Checks the right to read of a member whose signature was checked.
+  init(
+    _ body: WireQueryBody, of member: Member, admission: Admission, ledger: Ledger, nowMs: UInt64
+  ) throws(Problem) {
     let asset = AssetID(namespace: body.namespace, key: body.key)
     self.asset = asset
     seesClosedPart = !member.wrappedIndexKey.isEmpty
@@ -74,6 +81,22 @@ struct SealedQuery: Sendable {
         value: body.attachment.octets.hex, remedy: "name a content of this record")
     }
     self.attachment = attachment
+  }
+
+  /// The content, with the proof of its record.
+  func answer(
+    from ledger: Ledger, at anchor: Ledger.Anchor
+  ) throws(LedgerFault) -> WireSealedResponse {
+    var response = WireSealedResponse()
+    response.bundle = anchor.bundle([
+      try ledger.prove(asset, at: anchor, showsClosed: seesClosedPart)
+    ])
+    // Readers and grantees need it to open the content, and may not ask for packets.
+    if let packet {
+      response.bundle.items.append(try ledger.prove(packet, at: anchor, showsClosed: false))
+    }
+    response.ciphertext = try ledger.content(attachment).data
+    return response
   }
 
   /// C9. Refuses unless an asset says on the ledger that the member opens the record.

@@ -42,8 +42,8 @@ struct Answering: Sendable {
   private func answer(
     _ serving: Serving, _ view: ChannelView, _ record: WireRouterRecord
   ) async throws -> WireRouterAnswer {
-    // Without anything to prove the newest header is still worth telling.
-    let names = serving.assets.isEmpty ? [Channel.asset(view.id)] : serving.assets
+    // Without anything to prove the newest header is still worth telling. All channels share it.
+    let names = serving.assets.isEmpty ? [ChainSettings.asset] : serving.assets
     let timeMs = clock().wallMs
     // The node has none for packets without content, and passes over those that we may not open.
     async let given = chain.contents(view.id, serving.packets, timeMs: timeMs)

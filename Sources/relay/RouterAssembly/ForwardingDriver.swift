@@ -13,31 +13,45 @@ internal import Wire
 /// search from the beginning.
 /// - Source: docs/spec/21-routers.md, "Forwarding".
 actor ForwardingDriver {
+  /// How often changes that wait are looked at.
   private static let pause: Duration = .milliseconds(500)
+  /// Without a rest after work, each block of a busy chain would cost a transaction.
+  private static let restMs: UInt64 = 100
   private static let pauseAfterFailureMs: UInt64 = 2_000
+
+  /// A lane whose place is confirmed in this run.
+  private struct Progress {
+    var queue: ForwardingQueue<LogChange>
+    /// As the store has it.
+    var place: LogPlace
+    /// When a place that has only passed other events is to be stored.
+    var storeMs: UInt64?
+
+    var hasRoom: Bool { queue.count < ForwardingQueue<LogChange>.capacity }
+  }
 
   private let channel: String
   private let sharer: SharingDriver.Sharer
-  private let log: any LogSource
   private let store: any PlaceStore
   private let clock: ProgramClock
   private let watch: RouterWatch
   private let logger: Logger
+  private var log: MemberLog
   /// By the name of their lane.
-  private var queues: [String: ForwardingQueue<LogChange>] = [:]
-  /// By the name of their lane: what the store holds.
-  private var places: [String: LogPlace] = [:]
-  /// The channel as it was when the log had this size.
-  private var seen: (logSize: UInt64, forwarder: Forwarder)?
+  private var progress: [String: Progress] = [:]
+  /// The lanes of the channel's terms. They hold for their epoch, or without one for their log.
+  private var seen: (epoch: FollowedState.Epoch?, logSize: UInt64, lanes: [Forwarder.Lane])?
+  /// The end of the log in the last round.
+  private var logSize: UInt64 = 0
   private var isStalled: Bool = false
 
   init(
-    channel: String, sharer: SharingDriver.Sharer, log: any LogSource, store: any PlaceStore,
-    clock: ProgramClock, watch: RouterWatch, logger: Logger
+    channel: String, sharer: SharingDriver.Sharer, store: any PlaceStore, clock: ProgramClock,
+    watch: RouterWatch, logger: Logger
   ) {
     self.channel = channel
     self.sharer = sharer
-    self.log = log
+    log = sharer.chain.following.log
     self.store = store
     self.clock = clock
     self.watch = watch
@@ -50,7 +64,9 @@ actor ForwardingDriver {
     while !Task.isCancelled {
       switch await step() {
       case .worked: break
-      case .idle: try? await clock.sleep(Self.pause)
+      case .idle:
+        let waits = progress.values.contains { $0.queue.count > 0 || $0.storeMs != nil }
+        await log.wait(for: logSize, atMost: waits ? Self.pause : nil)
       case .notBefore(let ms): try? await clock.sleep(.milliseconds(ms - min(ms, clock.steadyMs())))
       }
     }
@@ -59,10 +75,12 @@ actor ForwardingDriver {
   /// Gives each lane one turn.
   func step() async -> StepResult {
     do {
-      let isBusy = try await round()
+      let result = try await round()
       if isStalled { logger.info("forwarding resumed") }
       isStalled = false
-      return isBusy ? .worked : .idle
+      return result
+    } catch is RunEnded {
+      return .worked
     } catch {
       if !isStalled, !Task.isCancelled {
         logger.warning("forwarding stalled", metadata: ["reason": "\(wordsForOperators(error))"])
@@ -73,94 +91,104 @@ actor ForwardingDriver {
     }
   }
 
-  /// - Returns: Whether more is to be done at once.
-  private func round() async throws -> Bool {
-    let ledger = sharer.chain.ledger
-    let logSize = try await ledger.status().logSize
-    let hasChanged = seen?.logSize != logSize
-    // After a failure the chain may have been restored to below what the router has seen.
-    if seen == nil, !places.isEmpty { _ = try await log.mark(covering: 0) }
-    if hasChanged {
-      let forwarder = try await Forwarder(
-        over: channel, on: ledger, as: sharer.chain.identity, policy: sharer.policy,
-        nowMs: clock.nowMs)
-      seen = (logSize, forwarder)
-    }
-    guard let lanes = (seen?.forwarder).map(sharer.lanes) else { return false }
-    queues = queues.filter { name, _ in lanes.contains { $0.name == name } }
-    places = places.filter { name, _ in lanes.contains { $0.name == name } }
-    var (isBusy, failure): (Bool, (any Error)?) = (false, nil)
-    for lane in lanes {
+  private func round() async throws -> StepResult {
+    if log.hasEnded { (log, progress, seen) = (sharer.chain.following.log, [:], nil) }
+    logSize = try await log.mark(covering: 0).logSize
+    var (isBusy, hasWorked, failure): (Bool, Bool, (any Error)?) = (false, false, nil)
+    for lane in try await lanes() {
       do {
-        if hasChanged || places[lane.name]?.marks.last?.logSize != logSize {
-          try await confirm(lane)
-        }
-        if try await advance(lane) { isBusy = true }
+        let count = try await advance(lane)
+        let isBehind = progress[lane.name].map { $0.hasRoom && $0.queue.unread < logSize } ?? false
+        isBusy = isBusy || isBehind || count == lane.roundCount
+        hasWorked = hasWorked || count > 0
       } catch {
         failure = error
       }
     }
     watch.setForwarding(
-      channel, waiting: queues.values.reduce(0) { $0 + $1.count },
-      failing: queues.values.reduce(0) { $0 + $1.failing })
+      channel, waiting: progress.values.reduce(0) { $0 + $1.queue.count },
+      failing: progress.values.reduce(0) { $0 + $1.queue.failing })
     if let failure { throw failure }
-    return isBusy
+    return isBusy ? .worked : hasWorked ? .notBefore(ms: clock.steadyMs() + Self.restMs) : .idle
   }
 
-  private func advance(_ lane: Forwarder.Lane) async throws -> Bool {
-    guard let place = places[lane.name], var mark = place.marks.last else { return false }
-    var queue = queues[lane.name] ?? ForwardingQueue(from: place.position)
-    defer { queues[lane.name] = queue }
-    let (before, room) = (queue.resumption, ForwardingQueue<LogChange>.capacity - queue.count)
-    if room > 0, queue.unread < mark.logSize {
-      let unread = place.advanced(to: queue.unread, under: mark)
+  private func lanes() async throws -> [Forwarder.Lane] {
+    let ledger = sharer.chain.ledger
+    let epoch = ledger.followed?.epoch
+    if let seen, seen.epoch == epoch, epoch != nil || seen.logSize == logSize { return seen.lanes }
+    let lanes = sharer.lanes(
+      of: try await Forwarder(
+        over: channel, on: ledger, as: sharer.chain.identity, policy: sharer.policy,
+        nowMs: clock.nowMs))
+    for name in Set(progress.keys).subtracting(lanes.map(\.name)) {
+      progress[name] = nil
+      log.forget(name)
+    }
+    seen = (epoch, logSize, lanes)
+    return lanes
+  }
+
+  /// - Returns: The number of changes that it has handled.
+  private func advance(_ lane: Forwarder.Lane) async throws -> Int {
+    var own = if let known = progress[lane.name] { known } else { try await confirm(lane) }
+    defer { progress[lane.name] = own }
+    if own.hasRoom, own.queue.unread < logSize {
       let page = try await log.page(
-        PageRequest(for: lane.name, from: unread, calls: room, where: lane.concerns))
+        PageRequest(for: lane.name, from: own.queue.unread, where: lane.concerns))
+      let room = ForwardingQueue<LogChange>.capacity - own.queue.count
       let (changes, next) = lane.changes(in: page, most: room)
-      mark = page.mark
-      queue.add(changes.map { ($0.position, $0) }, next: next)
+      own.queue.add(changes.map { ($0.position, $0) }, next: next)
     }
-    let due = queue.takeDue(atMs: clock.steadyMs(), most: lane.roundCount)
+    let due = own.queue.takeDue(atMs: clock.steadyMs(), most: lane.roundCount)
     for (change, outcome) in zip(due, due.isEmpty ? [] : try await lane.handle(due)) {
-      switch outcome {
-      case .done:
-        queue.finish(change.position)
-        guard let tracer = Tracer.shared else { break }
-        tracer.record(
-          TraceSpan(
-            "forward", of: change.transaction, startNs: tracer.pastNs(change.timeMs),
-            attributes: ["yilian.channel": channel]))
-      case .waiting: break
-      case .failed(let reason):
-        queue.fail(change.position, atMs: clock.steadyMs())
-        logger.warning(
-          "forwarding failed, retrying",
-          metadata: ["record": "\(change.assets[0])", "reason": "\(reason)"])
-      }
+      note(outcome, of: change, in: &own.queue)
     }
-    if queue.resumption != before {
-      await keep(place.advanced(to: queue.resumption, under: mark), of: lane)
+    guard own.queue.resumption != own.place.position else { return due.count }
+    let storeMs = own.storeMs ?? clock.steadyMs() + LogPlace.lagMs
+    own.storeMs = storeMs
+    guard !due.isEmpty || clock.steadyMs() >= storeMs else { return 0 }
+    // The mark covers the states in which changes were found to be delivered.
+    let mark = try await log.mark(
+      covering: max(own.queue.resumption, sharer.chain.ledger.provenLogSize))
+    (own.place, own.storeMs) = (own.place.advanced(to: own.queue.resumption, under: mark), nil)
+    await keep(own.place, of: lane)
+    return due.count
+  }
+
+  private func note(
+    _ outcome: Forwarder.Outcome, of change: LogChange, in queue: inout ForwardingQueue<LogChange>
+  ) {
+    switch outcome {
+    case .done:
+      queue.finish(change.position)
+      guard let tracer = Tracer.shared else { break }
+      tracer.record(
+        TraceSpan(
+          "forward", of: change.transaction, startNs: tracer.pastNs(change.timeMs),
+          attributes: ["yilian.channel": channel]))
+    case .waiting: break
+    case .failed(let reason):
+      queue.fail(change.position, atMs: clock.steadyMs())
+      logger.warning(
+        "forwarding failed, retrying",
+        metadata: ["record": "\(change.assets[0])", "reason": "\(reason)"])
     }
-    return due.count == lane.roundCount
   }
 
   /// Compares a lane's place with the chain. After a restore it begins with the log again: a record
   /// may be there whose packet is lost.
-  private func confirm(_ lane: Forwarder.Lane) async throws {
-    let former =
-      if let place = places[lane.name] { place } else { try await store.place(of: lane.name) }
+  private func confirm(_ lane: Forwarder.Lane) async throws -> Progress {
+    let former = try await store.place(of: lane.name)
     var (place, newest, wentBack) = try await log.confirm(former)
     if wentBack {
       logger.warning("the ledger has lost records: forwarding from the log's beginning")
       place = LogPlace().advanced(to: 0, under: newest)
-      queues[lane.name] = nil
     }
-    places[lane.name] = place
     if place != former { await keep(place, of: lane) }
+    return Progress(queue: ForwardingQueue(from: place.position), place: place)
   }
 
   private func keep(_ place: LogPlace, of lane: Forwarder.Lane) async {
-    places[lane.name] = place
     // A disk that fails costs a longer search after the next start, and nothing else.
     try? await store.store(place, of: lane.name)
   }

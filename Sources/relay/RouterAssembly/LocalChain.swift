@@ -12,6 +12,7 @@ internal import Wire
 final class LocalChain: Sendable {
   let ledgers: [RemoteLedger]
   let identity: Identity
+  let following: MemberFeed
   /// Index of the node that answered last.
   private let current = Mutex(0)
   /// The newest height that the log of events told of: older answers are not taken.
@@ -19,9 +20,13 @@ final class LocalChain: Sendable {
   /// The newest header that was proven; `nil` before the first.
   private let reached = Mutex<UInt64?>(nil)
 
-  init(ledgers: [RemoteLedger], identity: Identity) {
-    let asker = Asker(nowMs: { RouterClock.now().wallMs }, identity: { identity })
-    self.ledgers = ledgers.map { $0.asked(by: asker) }
+  /// - Parameter following: The member's part of the router's feed.
+  init(ledgers: [RemoteLedger], identity: Identity, following: MemberFeed) {
+    self.ledgers = ledgers.map {
+      $0.sharingProofs(with: following.feed.ledger).asked(by: following.asker)
+        .readingOnce(in: following)
+    }
+    self.following = following
     self.identity = identity
   }
 

@@ -14,16 +14,17 @@ struct PacketTraces {
 
   init(_ tracer: Tracer) { self.tracer = tracer }
 
-  mutating func note(_ event: WireAssetEvent) {
-    guard ["relay.sent", "relay.received"].contains(event.namespace), event.operation != "giveUp",
-      let transaction = Digest(event.transactionID.octets)
-    else { return }
-    let (packet, timeNs) = (event.key, tracer.pastNs(event.timeMs))
+  mutating func note(_ event: AssetEvent) {
+    let (namespace, transaction) = (event.asset.namespace, event.transactionID)
+    guard ["relay.sent", "relay.received"].contains(namespace), event.operation != "giveUp" else {
+      return
+    }
+    let (packet, timeNs) = (event.asset.key, tracer.pastNs(event.timeMs))
     tracer.record(
       TraceSpan(
         "packet \(event.operation)", of: transaction, startNs: timeNs,
         attributes: ["yilian.packet": packet]))
-    guard event.namespace == "relay.sent" else { return }
+    guard namespace == "relay.sent" else { return }
     if event.operation == "send" {
       guard tracer.traces(transaction), sent.count < Self.packetsMax else { return }
       sent[packet] = (transaction, timeNs)

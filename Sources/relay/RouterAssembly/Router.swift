@@ -65,7 +65,14 @@ public final class Router: Service {
       throw .links("\(error)")
     }
     let workers = NIOThreadPool(numberOfThreads: ProcessInfo.processInfo.activeProcessorCount)
-    chain = LocalChain(ledgers: parts.ledgers, identity: parts.identity)
+    let feed = LogFeed(RemoteLedger(nodes: parts.ledgers.map(\.connection), genesis: parts.genesis))
+    func following(_ identity: Identity, _ namespaces: Set<String>) -> MemberFeed {
+      let asker = Asker(nowMs: { RouterClock.now().wallMs }, identity: { identity })
+      return MemberFeed(of: asker, in: feed, namespaces: namespaces)
+    }
+    chain = LocalChain(
+      ledgers: parts.ledgers, identity: parts.identity,
+      following: following(parts.identity, ChannelNews.namespaces))
     let carrier = PacketCarrier(
       keys: parts.keys, member: parts.configuration.member, opening: parts.memberSealing,
       suite: parts.genesis.suite,
@@ -81,10 +88,13 @@ public final class Router: Service {
       chain: chain, carrier: carrier, keys: parts.keys, links: links, board: board,
       workers: workers, watch: watch, logger: logger, clock: RouterClock.now)
     var sharers: [String: SharingDriver.Sharer] = [:]
+    var members: [String: MemberFeed] = [:]
     for shares in parts.configuration.shares ?? [] {
       guard let identity = parts.sharers[shares.channel] else { continue }
+      let member = members[identity.member] ?? following(identity, Forwarder.namespaces)
+      members[identity.member] = member
       sharers[shares.channel] = SharingDriver.Sharer(
-        chain: LocalChain(ledgers: parts.ledgers, identity: identity),
+        chain: LocalChain(ledgers: parts.ledgers, identity: identity, following: member),
         policy: shares.policy ?? RouterConfiguration.Shares.standardPolicy,
         hasSubscription: shares.subscription ?? false)
     }
@@ -92,7 +102,7 @@ public final class Router: Service {
       sharers: sharers, watch: watch, logger: logger, clock: RouterClock.now)
     forwarding = sharers.map { channel, sharer in
       ForwardingDriver(
-        channel: channel, sharer: sharer, log: NodeLog { sharer.chain.ledger },
+        channel: channel, sharer: sharer,
         store: LanePlaces(home: home, genesis: parts.genesis, workers: workers), clock: .system,
         watch: watch, logger: logger)
     }
@@ -126,7 +136,13 @@ public final class Router: Service {
           group.addTask { await self.driver.start() }
           group.addTask { for await event in self.inbox { await self.driver.take(event) } }
           group.addTask { await self.tick() }
-          group.addTask { await self.follow() }
+          let carried = Set(parts.configuration.channels)
+          // A place without a chain may ask for invoices too.
+          let news = ChannelNews(
+            chain: chain, carried: carried, channels: carried.union(parts.sharers.keys),
+            board: board, driver: driver, sharing: sharing, logger: logger)
+          group.addTask { await news.follow() }
+          group.addTask { [member = chain.following] in await member.feed.follow(for: member) }
           for driver in forwarding { group.addTask { await driver.run() } }
           for bridge in bridges { group.addTask { await bridge.run() } }
           // Ends with the first that fails; starting the driver ends at once.
@@ -145,61 +161,6 @@ public final class Router: Service {
     while (try? await Task.sleep(for: Self.tickInterval)) != nil {
       await driver.tick()
       await sharing.tick()
-    }
-  }
-
-  /// Follows what is executed on the own chain, and tells the driver which channels it concerns.
-  private func follow() async {
-    let carried = Set(parts.configuration.channels)
-    // A place without a chain may ask for invoices too.
-    let channels = carried.union(parts.sharers.keys)
-    var traces = Tracer.shared.map(PacketTraces.init)
-    while !Task.isCancelled {
-      do {
-        let connection = chain.ledger.connection
-        let from = try await connection.status().logSize
-        // What happened while nobody followed.
-        for channel in channels {
-          if carried.contains(channel) { await driver.changed(channel) }
-          await sharing.changed(channel)
-        }
-        var events = try await connection.events(from: from).makeAsyncIterator()
-        while let item = try await events.next() {
-          guard item.kind == .event,
-            let event = try? WireAssetEvent(
-              strict: item.record.octets, limit: Limits.valueBytes)
-          else { continue }
-          traces?.note(event)
-          guard let (channel, sequence) = Self.place(event), channels.contains(channel) else {
-            continue
-          }
-          chain.want(height: event.height)
-          if event.namespace == "relay.sent" {
-            if let sequence, carried.contains(channel) { await driver.settled(channel, sequence) }
-            continue
-          }
-          if carried.contains(channel) { await driver.changed(channel) }
-          await sharing.changed(channel, height: event.height)
-        }
-      } catch {
-        logger.info("the node's events ended", metadata: ["reason": "\(error)"])
-        chain.moveOn()
-      }
-      try? await Task.sleep(for: .milliseconds(500))
-    }
-  }
-
-  /// The channel that an event is about, and the packet.
-  private static func place(_ event: WireAssetEvent) -> (channel: String, sequence: UInt64?)? {
-    switch event.namespace {
-    case "relay.channel", "registry.channel": return (event.key, nil)
-    case "relay.received", "relay.sent":
-      guard event.namespace == "relay.received" || !["send", "giveUp"].contains(event.operation),
-        // The id of a channel may have colons itself.
-        let colon = event.key.lastIndex(of: ":")
-      else { return nil }
-      return (String(event.key[..<colon]), UInt64(event.key[event.key.index(after: colon)...]))
-    default: return nil
     }
   }
 }

@@ -31,6 +31,12 @@ actor RouterDriver {
   /// Channels that are being read, and whether they changed since.
   private var looks: [String: Bool] = [:]
 
+  /// The chain's state before each channel was read, unless it may have changed since.
+  private var readAt: [String: FollowedState] = [:]
+
+  /// A node may withhold events, so a quiet channel is still read after this much of the chain's time.
+  private static let quietMs: UInt64 = 10_000
+
   private struct AnswerKey: Hashable {
     let channel: String
     let router: RouterID
@@ -153,7 +159,7 @@ actor RouterDriver {
   private func perform(_ effects: [RouterCore.Effect]) {
     for effect in effects {
       switch effect {
-      case .look(let channel): look(channel)
+      case .look(let channel): lookUnlessQuiet(channel)
       case .recover(let channel, let newest, let count):
         attempt(channel, .recovering) { [chain] in
           .recovered(
@@ -201,8 +207,23 @@ actor RouterDriver {
       } catch {
         event = .failed(channel: channel, work, reason: wordsForOperators(error))
       }
+      if work == .submitting { readAt[channel] = nil }
       handle(event)
     }
+  }
+
+  /// The core asks after each answer, also after an empty one. Reading each quiet channel again
+  /// after each block would make a hub's cost grow with its provinces.
+  private func lookUnlessQuiet(_ channel: String) {
+    guard looks[channel] == nil, let last = board.version(of: channel).view,
+      let then = readAt[channel], let now = chain.ledger.followed, now.epoch == then.epoch,
+      now.timeMs < last.timeMs + Self.quietMs
+    else { return look(channel) }
+    handle(
+      .looked(
+        ChannelView(
+          terms: last.terms, state: last.state, chain: last.chain, client: last.client,
+          timeMs: max(last.timeMs, now.timeMs))))
   }
 
   /// Reads a channel, once more if it changed while it was read.
@@ -211,7 +232,8 @@ actor RouterDriver {
       looks[channel] = true
       return
     }
-    looks[channel] = false
+    (looks[channel], readAt[channel]) = (false, nil)
+    let state = chain.ledger.followed
     Task {
       do {
         let last = board.version(of: channel).view
@@ -220,6 +242,7 @@ actor RouterDriver {
           board.show(view)
           if isNew { links.recheck() }
           if view.terms.mechanism == keys.suite.id.name {
+            readAt[channel] = state
             handle(.looked(view))
           } else {
             handle(

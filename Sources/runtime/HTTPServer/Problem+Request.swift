@@ -3,7 +3,7 @@ internal import NIOHTTP1
 // What the API itself refuses, before the node is asked.
 
 extension Problem {
-  static func unknownRoute(_ path: String) -> Problem {
+  package static func unknownRoute(_ path: String) -> Problem {
     Problem(
       "request.unknown_route", status: 404, field: "path", value: path,
       remedy: "use a path of docs/openapi.yaml, with every placeholder filled")

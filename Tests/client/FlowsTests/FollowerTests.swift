@@ -25,11 +25,11 @@ import Workflows
     try await nation.record(invoice: Visit(1).invoiceFile())
     let (desk, seen) = (nation.desk("finance/finance"), Shared<[AssetID]>([]))
     let context = desk.context
-    let watch = LogWatch(
-      context.ledger, store: desk.home, clock: context.clock, logger: desk.logger)
-    let log = SharedLog(watch) { [line = desk.line] in
-      try line.log(from: $0, for: "finance") { _ in true }
-    }
+    let (nodes, asker) = (desk.line.ledger(), Asker(nowMs: { 0 }, identity: { context.identity }))
+    let feed = LogFeed(nodes.sharingProofs(with: context.ledger))
+    let log = SharedLog(
+      LogWatch(feed, store: desk.home, logger: desk.logger),
+      member: MemberFeed(of: asker, in: feed, namespaces: ["invoice"]).log)
     var follower = context.follower("test", of: ["invoice"]) { events in
       seen.value += events.assets
       if seen.value.count < 3 { throw LedgerClientFault.node(.away) }

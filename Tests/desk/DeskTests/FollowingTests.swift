@@ -1,4 +1,5 @@
 import Foundation
+import LedgerClient
 import NetworkLayout
 import Testing
 
@@ -37,7 +38,7 @@ import Testing
     size.halve(after: 1)
     #expect(size.notices == 1)
     for _ in 0..<1_000 { size.noteAccepted(size.notices) }
-    #expect(size.notices == Feed.pageEvents)
+    #expect(size.notices == EventPage.eventsMax)
   }
 
   @Test("An id from before a restore resumes before the loss, and a later one right after itself")

@@ -43,6 +43,10 @@ package struct Follower: Sendable {
   let handle: @Sendable (LogEvents, Stride) async throws -> LogPlace
   /// `nil` until it is compared with the chain, and again after a failure.
   private var place: LogPlace?
+  /// How far it has passed the events of others since then, and when that is to be stored.
+  private var passed: (next: UInt64, storeMs: UInt64)?
+  /// Whether its stored place may lag. That of a database may not, because searches state it.
+  fileprivate var storesLate: Bool = false
   private var backoff: Backoff = Backoff()
 
   package init(
@@ -54,6 +58,11 @@ package struct Follower: Sendable {
     (self.resume, self.rewind, self.handle) = (resume, rewind, handle)
   }
 
+  /// An idle follower has work again when the log has a record at this position, or at this time.
+  package var nextWork: (position: UInt64, atMs: UInt64?) {
+    (passed?.next ?? place?.position ?? 0, passed?.storeMs)
+  }
+
   /// Handles one page. After a failure the next step resumes from the stored place.
   /// - Throws: Only if the task is cancelled, or the log's run has ended.
   package mutating func step(
@@ -63,21 +72,30 @@ package struct Follower: Sendable {
     do {
       let start = if let place { place } else { try await confirm(on: log, context.logger, report) }
       place = start
+      let position = nextWork.position
       let page = try await log.page(
-        PageRequest(for: name, from: start, calls: Feed.pageEvents) { [namespaces] in
+        PageRequest(for: name, from: position) { [namespaces] in
           namespaces.contains($0.asset.namespace)
         })
       guard page.next > start.position else { return .idle }
+      let nowMs = context.clock.steadyMs()
+      let storeMs = passed?.storeMs ?? nowMs + LogPlace.lagMs
+      if storesLate, page.events.isEmpty, nowMs < storeMs {
+        passed = (page.next, storeMs)
+        report(.advanced(position: page.next))
+        return page.next > position ? .worked : .idle
+      }
       place = try await handle(page.events, Stride(start: start, next: page.next, log: log))
-      backoff = Backoff()
+      (passed, backoff) = (nil, Backoff())
       report(.advanced(position: page.next))
-      let isShort = page.next - start.position < Feed.pageEvents
+      if storesLate, page.events.isEmpty { return .worked }
+      let isShort = page.next - position < EventPage.eventsMax
       return isShort ? .notBefore(ms: context.clock.steadyMs() + Self.restMs) : .worked
     } catch {
-      place = nil
-      if Task.isCancelled || error is LogWatch.RunEnded { throw error }
+      (place, passed) = (nil, nil)
+      if Task.isCancelled || error is RunEnded { throw error }
       report(.failed(error))
-      if error is LedgerClientFault || error is LogNotHeld { context.ledger.leave(node) }
+      if error is LedgerClientFault { context.ledger.leave(node) }
       let pause = backoff.nextSeconds()
       context.logger.warning(
         "following the log failed",
@@ -115,7 +133,7 @@ extension FlowContext {
     _ name: String, of namespaces: Set<String>,
     _ handle: @escaping @Sendable (LogEvents) async throws -> Void
   ) -> Follower {
-    Follower(name: name, namespaces: namespaces) {
+    var follower = Follower(name: name, namespaces: namespaces) {
       try await places.place(of: name)
     } rewind: { _ in
       try await places.store(LogPlace(), of: name)
@@ -126,6 +144,8 @@ extension FlowContext {
       try await places.store(place, of: name)
       return place
     }
+    follower.storesLate = true
+    return follower
   }
 }
 

@@ -1,42 +1,39 @@
-package import Clocks
 package import LedgerClient
 package import Logging
 internal import Synchronization
 
-/// Notices when the chain has been restored from a backup, and remembers that in its store.
+/// Compares the chain with the log that a member's desk has seen, also across restarts, and remembers
+/// each restore in its store. It asks a node only when the feed begins a run.
 ///
-/// Followers work in a *run*, within which the log only grows. A restore ends the run, and each
-/// follower begins the next by confirming its own place.
+/// A restore ends its own run, and each follower begins the next by confirming its place.
 /// - Source: docs/spec/32-projections.md, rule PR7.
 package final class LogWatch: Sendable {
-  /// The run that a follower belongs to has ended.
-  struct RunEnded: Error {}
-
   private struct State {
     /// The end of the log.
     var end: LogPlace
     var restores: [Restore]
     var run: Int = 0
+    /// The feed's run in which `end` was confirmed.
+    var feedRun: Int?
     var isLooking: Bool = false
   }
 
-  let ledger: RemoteLedger
+  private let feed: LogFeed
   private let store: any FlowStore
-  private let clock: ProgramClock
   private let logger: Logger
   private let onLoss: @Sendable () async throws -> Void
   private let state: Mutex<State>
+  private let turns: WakeUp = WakeUp()
 
   /// Reads the store. Blocks.
   /// - Parameter onLoss: Runs before a restore is remembered, and again until it has succeeded.
   package init(
-    _ ledger: RemoteLedger, store: any FlowStore, clock: ProgramClock, logger: Logger,
+    _ feed: LogFeed, store: any FlowStore, logger: Logger,
     onLoss: @escaping @Sendable () async throws -> Void = {}
   ) {
     self.onLoss = onLoss
-    self.ledger = ledger
+    self.feed = feed
     self.store = store
-    self.clock = clock
     self.logger = logger
     let stored = store.history()
     let end = LogPlace(position: stored?.position ?? 0, history: stored?.history ?? "")
@@ -48,55 +45,64 @@ package final class LogWatch: Sendable {
   package var restores: [Restore] { state.withLock { $0.restores } }
 
   /// Makes all followers resume from what they have stored.
-  package func endRun() { state.withLock { $0.run += 1 } }
-
-  /// The newest mark, which covers a log of this length.
-  /// - Throws: `RunEnded`, or why the node cannot prove that much.
-  func mark(covering size: UInt64, in run: Int) async throws -> LogMark {
-    try await look(unlessCovering: size)
-    let (end, current) = state.withLock { ($0.end, $0.run) }
-    guard current == run else { throw RunEnded() }
-    guard let mark = end.marks.last, mark.logSize >= size else {
-      throw LedgerClientFault.node(
-        .unreachable(url: ledger.connection.url, reason: "its log is shorter than it was"))
-    }
-    return mark
+  package func endRun() {
+    state.withLock { $0.run += 1 }
+    feed.wakeUp.wake()
   }
 
-  /// Compares the chain with what was seen of it. Callers take turns.
+  /// Asks a node for the end of the log.
   /// - Returns: The proven length of the log.
   @discardableResult
-  package func look(unlessCovering size: UInt64 = .max) async throws -> UInt64 {
+  package func look() async throws -> UInt64 {
+    try await mark(covering: feed.look().logSize).logSize
+  }
+
+  /// Takes the end of the log from the feed.
+  /// - Returns: The proven length of the log.
+  @discardableResult
+  package func keepUp() async throws -> UInt64 {
+    try await mark(covering: feed.end().logSize).logSize
+  }
+
+  /// A stored mark that covers a log of this length, or the first mark after a restore. Callers take
+  /// turns.
+  package func mark(covering size: UInt64) async throws -> LogMark {
     while true {
-      let (end, isMine) = state.withLock { state in
-        let isMine = !state.isLooking && state.end.position < size
-        if isMine { state.isLooking = true }
-        return (state.end, isMine)
+      try Task.checkCancellation()
+      let newest = try await feed.end(covering: size)
+      let (known, isMine): (LogMark?, Bool) = state.withLock { state in
+        if state.feedRun == newest.run, state.end.position >= min(size, newest.logSize) {
+          return (state.end.marks.last, false)
+        }
+        defer { state.isLooking = true }
+        return (nil, !state.isLooking)
       }
-      if isMine {
-        defer { state.withLock { $0.isLooking = false } }
-        return try await compare(end)
+      if let known { return known }
+      guard isMine else {
+        await turns.sleep { state.withLock { !$0.isLooking } }
+        continue
       }
-      if end.position >= size { return end.position }
-      try await clock.sleep(.milliseconds(5))
+      defer {
+        state.withLock { $0.isLooking = false }
+        turns.wake()
+      }
+      return try await advance(to: newest)
     }
   }
 
-  private func compare(_ former: LogPlace) async throws -> UInt64 {
-    let found: (place: LogPlace, newest: LogMark, wentBack: Bool)
-    let node = ledger.connection
-    do {
-      found = try await former.confirmed(by: ledger)
-    } catch is LogNotHeld {
-      // This node cannot tell. Each follower finds one that can, or stops.
-      found = try await LogPlace().confirmed(by: ledger)
-      endRun()
-    } catch let fault as LedgerClientFault {
-      if !Task.isCancelled { ledger.leave(node) }
-      throw fault
+  private func advance(to newest: LogFeed.End) async throws -> LogMark {
+    let (former, feedRun) = state.withLock { ($0.end, $0.feedRun) }
+    var found = (place: former, newest: newest.mark, wentBack: false)
+    if feedRun != newest.run {
+      do {
+        found = try await feed.confirm(former, in: newest.run)
+      } catch is LogNotHeld {
+        // This node cannot tell. Each follower finds one that can, or stops.
+        found.place = LogPlace()
+        endRun()
+      }
     }
     let end = found.place.advanced(to: found.newest.logSize, under: found.newest)
-    guard end != former else { return end.position }
     var restores = restores
     if found.wentBack {
       try await onLoss()
@@ -107,15 +113,17 @@ package final class LogWatch: Sendable {
     }
     let stored = LogHistory(position: end.position, history: end.history, restores: restores)
     do {
-      try await store.store(stored)
+      if end != former { try await store.store(stored) }
     } catch {
       logger.warning("storing the log's history failed", metadata: ["reason": "\(error)"])
     }
     state.withLock { state in
       state.end = end
       state.restores = restores
+      state.feedRun = newest.run
       if found.wentBack { state.run += 1 }
     }
-    return end.position
+    if found.wentBack { feed.wakeUp.wake() }
+    return found.newest
   }
 }

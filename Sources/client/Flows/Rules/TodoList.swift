@@ -66,6 +66,14 @@ package final class TodoList: Sendable {
     try await store.removeTodo(of: job)
   }
 
+  /// The names of the rules that have a job whose review is due.
+  package var rulesToReview: Set<String> {
+    let now = clock.steadyMs()
+    return entries.withLock { entries in
+      Set(entries.values.filter { $0.reviewedMs + $0.pauseMs <= now }.map(\.todo.job.rule))
+    }
+  }
+
   /// The jobs whose review is due, the oldest first. Each waits twice as long for its next one.
   func takeReviews(of rule: Rule) -> [Job] {
     let now = clock.steadyMs()

@@ -4,6 +4,13 @@ internal import SwiftProtobuf
 internal import Wire
 
 extension Forwarder {
+  /// The namespaces of all events that concern any lane.
+  package static let namespaces: Set<String> = Set(
+    RecordRoute.namespaces.values + [
+      PublicationContract.items, InvoiceContract.name, SettlementContract.name,
+      PassedDocument.voucher.asset("").namespace,
+    ])
+
   /// All that the channel's terms ask of this member; nothing while the channel is closed.
   public var lanes: [Lane] {
     guard !way.terms.closed else { return [] }

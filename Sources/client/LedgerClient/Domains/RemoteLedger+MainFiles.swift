@@ -26,7 +26,7 @@ extension RemoteLedger {
   /// Files that are in memory together: each may have 2 MiB.
   private static let filesAtOnce: Int = 16
 
-  /// Opens the main files of many records: one use for 64 of them, and several requests at once.
+  /// Opens the main files of many records: one use and one request for 64 of them.
   /// - Parameters:
   ///   - opening: Records on the ledger that the member opens these records.
   ///   - take: Gets the next few in their order: each file, or why it alone stays closed.
@@ -43,13 +43,21 @@ extension RemoteLedger {
     var rest = Array(zip(records, uses))[...]
     var suites: [[UInt8]: any CryptoSuite] = [:]
     var checked: [CheckedEvidence] = []
-    while !rest.isEmpty {
+    var batch = (ledger: self, count: 0)
+    while let first = rest.first {
+      if batch.count == 0, case .success(let use) = first.1 {
+        batch = try await fetching(
+          rest.prefix { (try? $0.1.get()) == use }.map(\.0), under: use, by: identity,
+          timeMs: nowMs()
+        ) { $0 == SealedContent.standardForm }
+      }
       // The first file of a chain's records finds that chain's suite for the others.
-      let next = Array(rest.prefix(rest.count == records.count ? 1 : Self.filesAtOnce))
-      rest = rest.dropFirst(next.count)
-      let files = try await next.mapTogether { [suites] record, use in
+      let count = rest.count == records.count ? 1 : min(max(1, batch.count), Self.filesAtOnce)
+      let next = Array(rest.prefix(count))
+      (rest, batch.count) = (rest.dropFirst(count), max(0, batch.count - count))
+      let files = try await next.mapTogether { [suites, ledger = batch.ledger] record, use in
         try await Self.forOneRecord { () async throws(LedgerClientFault) in
-          try await mainFile(
+          try await ledger.mainFile(
             of: record, under: use.get(), by: identity, timeMs: nowMs(), suites: suites,
             confirms: false)
         }

@@ -7,25 +7,24 @@ package typealias LogEvents = [(position: UInt64, event: AssetEvent)]
 package struct PageRequest: Sendable {
   /// The follower's name, by which a source knows which pages are still needed.
   package let follower: String
-  /// Where the page begins, with the newest mark that the follower has confirmed.
-  package let place: LogPlace
-  /// The calls that the follower has room for. A source may end a page sooner or later.
-  package let calls: Int
+  package let position: UInt64
   package let concerns: @Sendable (AssetEvent) -> Bool
 
   package init(
-    for follower: String, from place: LogPlace, calls: Int,
+    for follower: String, from position: UInt64,
     where concerns: @escaping @Sendable (AssetEvent) -> Bool
   ) {
     self.follower = follower
-    self.place = place
-    self.calls = calls
+    self.position = position
     self.concerns = concerns
   }
 }
 
 /// A part of the log. Its mark is proven; that no event is missing is the node's word.
 package struct EventPage: Sendable {
+  /// Events that a node is asked for at once. A page ends between two calls, so it may have more.
+  package static let eventsMax: Int = 1_024
+
   /// The events that concern the follower, without their details.
   package let events: LogEvents
   /// The position of the next page.
@@ -43,12 +42,17 @@ package struct EventPage: Sendable {
 /// A chain's log as one member sees it. Followers and lanes read the log in no other way, so a
 /// source can read each page, and prove each header, once for all of them.
 package protocol LogSource: Sendable {
-  /// At the end of the log a source either waits, or gives a page that ends where it begins.
+  /// At the end of the log, the page ends where it begins.
   func page(_ request: PageRequest) async throws -> EventPage
   /// The newest mark, which covers a log of this length.
   func mark(covering size: UInt64) async throws -> LogMark
   /// Compares a stored place with the chain, as `LogPlace.confirmed(by:)` does.
   func confirm(_ place: LogPlace) async throws -> (place: LogPlace, newest: LogMark, wentBack: Bool)
+}
+
+/// The log is no longer known to be the one that a follower has read. It must confirm its place.
+package struct RunEnded: Error {
+  package init() {}
 }
 
 /// Keeps the places of followers across restarts.
@@ -66,14 +70,4 @@ package enum StepResult: Hashable, Sendable {
   case idle
   /// The next step should wait for this time of the steady clock.
   case notBefore(ms: UInt64)
-}
-
-extension AssetEvent {
-  /// Details can be large, and followers read proven values instead.
-  package var withoutDetails: AssetEvent {
-    AssetEvent(
-      asset: asset, sequence: sequence, previous: previous, previousPosition: previousPosition,
-      operation: operation, valueDigest: valueDigest, actor: actor, transactionID: transactionID,
-      callIndex: callIndex, height: height, timeMs: timeMs, details: [], origin: origin)
-  }
 }

@@ -142,6 +142,11 @@ public struct Forwarder: Sendable {
     var places: [Int] = []
     let use = try await open(dispatches)
     try await open(documents: dispatches.compactMap(\.document))
+    var ledger = ledger
+    if let use {
+      let records = dispatches.compactMap(\.contents?.record).filter { !$0.isPublic }
+      ledger = try await ledger.fetching(records, under: use, by: identity, timeMs: nowMs()).ledger
+    }
     for dispatch in dispatches where bytes < Self.contentBytes {
       var (packet, content, outcome) = (dispatch.packet, [UInt8]?.none, Outcome.waiting)
       if let document = dispatch.document {

@@ -85,7 +85,6 @@ extension LogEvents {
 
 extension AssetEvent {
   fileprivate func continues(_ other: AssetEvent?) -> Bool {
-    transactionID == other?.transactionID && callIndex == other?.callIndex
-      && asset.namespace == other?.asset.namespace
+    isOfSameCall(as: other) && asset.namespace == other?.asset.namespace
   }
 }

@@ -233,7 +233,10 @@ extension Session {
       while !rest.isEmpty {
         var calls: [(record: AssetID, call: PreparedCall)] = []
         var bytes = 0
-        while bytes < bytesMax, let (asset, head) = rest.popFirst() {
+        let (ledger, count) = try await ledger.fetching(
+          rest.map(\.asset), under: use, by: identity, timeMs: clock.nowMs())
+        let left = rest.count - count
+        while bytes < bytesMax, rest.count > left, let (asset, head) = rest.popFirst() {
           do throws(LedgerClientFault) {
             let call = try await ledger.prepareAdoption(
               of: asset, head, under: use, by: identity, timeMs: clock.nowMs())

@@ -8,7 +8,8 @@ internal import Wording
 extension Session {
   /// The packets that tell another chain who may read the member's invoice (S07): each grant in
   /// force that it does not have, and the end of each that it has.
-  /// - Parameter grantee: Only this member's grants; `nil` for all.
+  /// - Parameter grantee: Only this member's grants. With `nil`, all but those within the owner's
+  ///   organisation: the invoice does not leave it, and the trail has them.
   package func grantSteps(for asset: AssetID, of grantee: String? = nil, over crossing: Crossing)
     async throws -> [SyncStep]
   {
@@ -26,9 +27,11 @@ extension Session {
       grant.number = invoice.facts.number
       grant.grantee = call.member
       grant.sinceMs = event.timeMs
+      let isInForce = invoice.head.reader(call.member)?.sinceMs == event.timeMs
+      if isInForce, grantee == nil, try await isColleague(call.member) { continue }
       var plan = try maker.plan("invoice.authorise", grant)
       var use = try await keyUse(of: plan)
-      if invoice.head.reader(call.member)?.sinceMs != event.timeMs {
+      if !isInForce {
         guard use?.released == false else { continue }
         plan = try maker.plan("invoice.revoke", grant)
         use = try await keyUse(of: plan)
@@ -69,6 +72,10 @@ extension Session {
     guard try await member().roles.contains(RelayContract.sender) else {
       throw Objection("\(identity.member) cannot send packets: it needs the role sender")
     }
+  }
+
+  private func isColleague(_ id: String) async throws -> Bool {
+    try await ledger.member(id).organisation == member().organisation
   }
 
   private func keyUse(of plan: Plan) async throws -> RelayBusinessKeyUse? {

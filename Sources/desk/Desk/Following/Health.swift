@@ -88,24 +88,33 @@ struct Health {
 }
 
 extension Desk {
-  /// Asks all nodes at once. One that is silent for five seconds counts as down.
+  /// Asks the nodes of all posts at once. One that is silent for five seconds counts as down.
   func watchNodes() async {
-    let (urls, connection) = (configuration.nodes, ledger.connection)
-    var statuses = [WireStatusResponse?](repeating: nil, count: urls.count)
-    await withTaskGroup(of: (place: Int, status: WireStatusResponse?)?.self) { tasks in
-      for (place, url) in urls.enumerated() {
-        tasks.addTask { (place, try? await connection.sibling(url: url).status()) }
+    var connections: [String: NodeConnection] = [:]
+    for post in allPosts {
+      for url in post.configuration.nodes where connections[url] == nil {
+        connections[url] = try? post.ledger.connection.sibling(url: url)
+      }
+    }
+    var statuses: [String: WireStatusResponse] = [:]
+    await withTaskGroup(of: (url: String, status: WireStatusResponse?)?.self) { tasks in
+      for (url, connection) in connections {
+        tasks.addTask { (url, try? await connection.status()) }
       }
       tasks.addTask {
         try? await Task.sleep(for: .seconds(5))
         return nil
       }
-      for _ in urls {
+      for _ in connections {
         guard let answer = await tasks.next() ?? nil else { break }
-        statuses[answer.place] = answer.status
+        statuses[answer.url] = answer.status
       }
       tasks.cancelAll()
     }
+    for post in allPosts { await post.note(statuses) }
+  }
+
+  private func note(_ statuses: [String: WireStatusResponse]) async {
     let now = nowMs()
     let projector = followers[Self.projector()]
     let isStopped =
@@ -114,7 +123,7 @@ extension Desk {
     let json = health.withLock { health in
       health.projected = projector.position
       health.isProjectionStopped = isStopped
-      health.note(Array(zip(urls, statuses)), atMs: now)
+      health.note(configuration.nodes.map { ($0, statuses[$0]) }, atMs: now)
       return health.json + ["validators": health.validators(configuration)]
     }
     let response = await ThreadLane.home.run { WebResponse(json + ["nowMs": .number(now)]) }

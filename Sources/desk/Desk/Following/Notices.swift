@@ -73,11 +73,12 @@ extension Desk {
     try await write(heartbeat())
     while !Task.isShuttingDownGracefully {
       _ = try admit(call.request, isActivity: false)
-      var page: Feed.Page = ([], position)
-      // Asked only when there is more, so that it does not wait.
-      if try await ledger.status().logSize > position {
+      var page: (events: LogEvents, next: UInt64) = ([], position)
+      await following.log.wait(for: position, atMost: .seconds(1))
+      // Asked only when there is more, so that it does not wait. The feed's events have no details.
+      if try await watch.keepUp() > position {
         page = try await ledger.events(from: position, in: notices.namespaces, most: 1_024)
-        try await watch.look(unlessCovering: page.next)
+        _ = try await watch.mark(covering: page.next)
       }
       let current = watch.restores
       if current != restores {

@@ -52,7 +52,7 @@ extension Desk {
       return LogPlace()
     } handle: { [self] events, stride in
       // In halves, so that the node proves one while the desk checks the other.
-      let assets = events.assets
+      let (assets, session) = (events.assets, followersSession)
       async let later = session.visible(Array(assets.dropFirst(assets.count / 2))).values
       let values = try await session.visible(Array(assets.prefix(assets.count / 2))).values + later
       // Values can be newer than the events that named them.

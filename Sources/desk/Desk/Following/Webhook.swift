@@ -29,7 +29,7 @@ final class Webhook: Sendable {
     /// After so many full batches in a row, one of twice the size is tried.
     private static let growthAfter: Int = 32
 
-    private(set) var notices: Int = Feed.pageEvents
+    private(set) var notices: Int = EventPage.eventsMax
     private var accepted: Int = 0
 
     mutating func halve(after count: Int) {
@@ -41,7 +41,7 @@ final class Webhook: Sendable {
       guard count == notices else { return }
       accepted += 1
       guard accepted == Self.growthAfter else { return }
-      notices = min(2 * notices, Feed.pageEvents)
+      notices = min(2 * notices, EventPage.eventsMax)
       accepted = 0
     }
   }

@@ -120,7 +120,7 @@ extension Desk {
     // A feed from the end of the log would wait for its next record.
     let size = ledger.provenLogSize
     for _ in 0..<Self.logPagesMax where position < size && positions.count <= Self.shownMax {
-      let page = try await ledger.events(from: position, in: namespaces, most: Feed.pageEvents)
+      let page = try await ledger.events(from: position, in: namespaces, most: EventPage.eventsMax)
       // The proof of an access has its purpose.
       positions += page.events.filter {
         place($0.event) == .within && (showsPurposes || !$0.event.isAccess)

@@ -11,6 +11,8 @@ internal import Workflows
 
 /// The rules in force. A change is in `desk.json` before the desk acts on it.
 final class Rulebook: Sendable {
+  /// Rings after each change.
+  let changed: WakeUp = WakeUp()
   private let home: URL
   private let rules: Mutex<Rules>
   /// Held while the file is written, so that nobody who only reads waits for the disk.
@@ -30,14 +32,15 @@ final class Rulebook: Sendable {
   /// Replaces the rules that `fields` names. Blocks.
   func change(_ fields: JSON) throws {
     try writing.withLock { _ in
-      let changed = try current.replacing(fields)
+      let replaced = try current.replacing(fields)
       // Other settings may have been edited for the next start.
       var configuration = try DeskConfiguration(home: home)
-      configuration.rules = changed
+      configuration.rules = replaced
       try configuration.write(home: home)
-      rules.withLock { $0 = changed }
+      rules.withLock { $0 = replaced }
     }
     changes.add(1, ordering: .releasing)
+    changed.wake()
   }
 }
 
@@ -143,11 +146,11 @@ extension Desk {
       todos.reviewAllSoon()
       await withTaskGroup { tasks in
         tasks.addTask { await self.deleteTexts(except: current.index) }
-        for follower in flows.followers + indexing(current) {
+        for follower in flows(in: followersSession).followers + indexing(current) {
           assert(Self.followed.isSuperset(of: follower.namespaces))
           tasks.addTask { await self.run(follower, on: log) }
         }
-        await wait { rules.revision != revision }
+        await rules.changed.sleep { rules.revision != revision }
         tasks.cancelAll()
       }
     }

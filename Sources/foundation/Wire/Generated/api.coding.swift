@@ -242,6 +242,7 @@ extension WireQueryBody: WireMessage {
     if let value = reader.string(7) { self.target = value }
     if let value = reader.data(8) { self.content = value }
     if let value = reader.message(9, WireAssetName.self) { self.use = value }
+    while let value = reader.message(10, WireContentName.self) { self.contents.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -254,6 +255,21 @@ extension WireQueryBody: WireMessage {
     writer.string(7, self.target)
     writer.data(8, self.content)
     if self.hasUse { writer.message(9, self.use) }
+    for value in self.contents { writer.message(10, value) }
+  }
+}
+
+extension WireContentName: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.namespace = value }
+    if let value = reader.string(2) { self.key = value }
+    if let value = reader.data(3) { self.attachment = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.namespace)
+    writer.string(2, self.key)
+    writer.data(3, self.attachment)
   }
 }
 
@@ -266,6 +282,32 @@ extension WireSealedResponse: WireMessage {
   public func write(to writer: inout WireWriter) {
     if self.hasBundle { writer.message(1, self.bundle) }
     writer.data(2, self.ciphertext)
+  }
+}
+
+extension WireContentsResponse: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, WireProofBundle.self) { self.bundle = value }
+    while let value = reader.message(2, WireContentAnswer.self) { self.answers.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasBundle { writer.message(1, self.bundle) }
+    for value in self.answers { writer.message(2, value) }
+  }
+}
+
+extension WireContentAnswer: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.ciphertext = value }
+    if let value = reader.uint32(2) { self.items = value }
+    if let value = reader.message(3, WireProblem.self) { self.problem = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.ciphertext)
+    writer.uint32(2, self.items)
+    if self.hasProblem { writer.message(3, self.problem) }
   }
 }
 
@@ -346,6 +388,42 @@ extension WireFeedItem: WireMessage {
     writer.uint64(1, self.position)
     writer.enumeration(2, self.kind)
     writer.data(3, self.record)
+  }
+}
+
+extension WireLogPageRequest: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint64(1) { self.from = value }
+    while let value = reader.string(2, evenEmpty: true) { self.namespaces.append(value) }
+    if let value = reader.uint32(3) { self.limit = value }
+    if let value = reader.uint32(4) { self.waitMs = value }
+    if let value = reader.uint64(5) { self.knownSize = value }
+    if let value = reader.uint64(6) { self.knownHeight = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint64(1, self.from)
+    for value in self.namespaces { writer.string(2, value, evenEmpty: true) }
+    writer.uint32(3, self.limit)
+    writer.uint32(4, self.waitMs)
+    writer.uint64(5, self.knownSize)
+    writer.uint64(6, self.knownHeight)
+  }
+}
+
+extension WireLogPage: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, WireFeedItem.self) { self.events.append(value) }
+    if let value = reader.uint64(2) { self.next = value }
+    if let value = reader.message(3, WireProvenHeader.self) { self.header = value }
+    while let value = reader.data(4, evenEmpty: true) { self.path.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.events { writer.message(1, value) }
+    writer.uint64(2, self.next)
+    if self.hasHeader { writer.message(3, self.header) }
+    for value in self.path { writer.data(4, value, evenEmpty: true) }
   }
 }
 

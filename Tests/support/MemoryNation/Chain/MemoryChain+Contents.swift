@@ -14,12 +14,19 @@ import Wire
 extension MemoryChain.State {
   mutating func sealed(_ body: [UInt8]) throws -> WireSealedResponse {
     let query = try admitted(body, SealedQuery.init(decoding:admission:ledger:nowMs:))
-    var response = WireSealedResponse()
-    response.bundle = try prove(
-      [query.asset] + (query.packet.map { [$0] } ?? []), showsClosed: query.seesClosedPart)
-    response.ciphertext = try chain.ledger.content(query.attachment).data
+    let response = try query.answer(from: chain.ledger, at: chain.ledger.existingAnchor())
     let asked = try WireQueryBody(serializedBytes: WireSignedQuery(serializedBytes: body).body)
     handouts.append(MemoryChain.Handout(member: asked.member, asset: query.asset))
+    return response
+  }
+
+  mutating func contents(_ body: [UInt8]) throws -> WireContentsResponse {
+    let query = try admitted(body, ContentsQuery.init(decoding:admission:ledger:nowMs:))
+    let response = try query.answer(from: chain.ledger, at: chain.ledger.existingAnchor())
+    let asked = try WireQueryBody(serializedBytes: WireSignedQuery(serializedBytes: body).body)
+    for case (.success(let one), _) in zip(query.queries, response.answers) {
+      handouts.append(MemoryChain.Handout(member: asked.member, asset: one.asset))
+    }
     return response
   }
 

@@ -138,7 +138,9 @@ extension MemoryChain.State {
     let from = url.queryItems?.first { $0.name == "from" }?.value.flatMap { UInt64($0) } ?? 0
     let reader = try member.map { try self.reader($0) }
     let bytes = try answer(path, from: from, body, for: reader).encoded
-    if ["assets", "headers", "status"].contains(path.first) { proofs.answers[query] = bytes }
+    if ["assets", "headers", "status", "log"].contains(path.first) {
+      proofs.answers[query] = bytes
+    }
     return bytes
   }
 
@@ -189,6 +191,11 @@ extension MemoryChain.State {
       let (asset, anchor) = (try asset(path[1], path[2]), try ledger.existingAnchor())
       return anchor.bundle([try ledger.proveTrail(asset, at: anchor, showsClosed: showsClosed)])
     case ("sealed", 1): return try sealed(body)
+    case ("contents", 1): return try contents(body)
+    case ("log", 2) where path[1] == "pages":
+      return try ledger.page(
+        WireLogPageRequest(serializedBytes: body), for: reader ?? Reader(stranger: ledger),
+        at: ledger.existingAnchor())
     case ("packets", 1): return try packets(body)
     default: break
     }

@@ -1,3 +1,4 @@
+import BuiltinContracts
 import Clocks
 import Documents
 import LedgerClient
@@ -13,9 +14,16 @@ final class MemoryDesk: Program {
   /// All that a start makes.
   private struct Life {
     let context: FlowContext
+    /// The same for followers, which read each value once.
+    let followers: FlowContext
+    let feed: FeedDriver
     let watch: LogWatch
     var log: SharedLog?
   }
+
+  private static let followed = Set(
+    BuiltinContracts.all.compactMap(\.assets.first?.namespace) + FlowContext.domainNamespaces
+  ).union(PacketNamespace.both)
 
   let name: String
   let member: Participants.Member
@@ -68,27 +76,35 @@ final class MemoryDesk: Program {
 
   private func newLife() -> Life {
     let identity = line.chain[member.id].identity
-    let ledger = line.ledger().asked(by: Asker(nowMs: clock.nowMs) { identity })
-    var context = FlowContext(
-      Session(ledger, as: identity, clock: clock), invoices: InvoiceParser(), places: home,
-      todos: TodoList(home, clock: clock), finder: finder, logger: logger
-    ) { [rules] in rules.value }
-    context.jobsAtOnce = 1
+    let (nodes, asker) = (line.ledger(), Asker(nowMs: clock.nowMs) { identity })
+    let (ledger, feed, todos) = (
+      nodes.asked(by: asker), LogFeed(nodes), TodoList(home, clock: clock)
+    )
+    let following = MemberFeed(of: asker, in: feed, namespaces: Self.followed)
+    func context(on ledger: RemoteLedger) -> FlowContext {
+      var context = FlowContext(
+        Session(ledger, as: identity, clock: clock), invoices: InvoiceParser(), places: home,
+        todos: todos, finder: finder, logger: logger
+      ) { [rules] in rules.value }
+      context.jobsAtOnce = 1
+      return context
+    }
     return Life(
-      context: context, watch: LogWatch(ledger, store: home, clock: clock, logger: logger))
+      context: context(on: ledger), followers: context(on: ledger.readingOnce(in: following)),
+      feed: FeedDriver(for: following, on: line.chain, clock: clock),
+      watch: LogWatch(feed, store: home, logger: logger))
   }
 
   private func follow() {
-    let (context, watch, chain) = (context, life.watch, line.chain)
+    let (context, feed, watch, chain) = (life.followers, life.feed, life.watch, line.chain)
     let followers = context.followers.map { plant($0, home) }
-    let namespaces = Set(followers.flatMap(\.namespaces))
-    let log = SharedLog(watch) { [line, id = member.id] position in
-      try line.log(from: position, for: id) { namespaces.contains($0.asset.namespace) }
-    }
+    precondition(followers.allSatisfy { $0.namespaces.isSubset(of: Self.followed) })
+    let log = SharedLog(watch, member: feed.member.log)
     life.log = log
     context.todos.reviewAllSoon()
     workers = followers.map(Shared.init).map { follower in
       Worker("\(name) \(follower.value.name)", on: chain) { [errors] in
+        await feed.catchUp()
         let result = try? await follower.value.step(on: log, in: context) { report in
           if case .failed(let error) = report { errors.value.append("\(error)") }
         }
@@ -97,7 +113,8 @@ final class MemoryDesk: Program {
     }
     workers.append(
       Worker("\(name) to-dos", on: chain) {
-        _ = try? await watch.look()
+        await feed.catchUp()
+        _ = try? await watch.keepUp()
         for rule in context.allRules { await context.reviewTodos(of: rule) }
         return .idle
       })

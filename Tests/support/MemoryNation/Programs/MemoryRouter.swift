@@ -27,36 +27,29 @@ final class MemoryRouter: Program {
 
   func start() {
     let ledger = line.ledger()
+    let feed = LogFeed(ledger)
+    var members: [String: MemberFeed] = [:]
+    var first: FeedDriver?
     workers = shares.map { share in
+      let identity = line.chain[share.member].identity
+      let member =
+        members[share.member]
+        ?? MemberFeed(
+          of: Asker(nowMs: clock.nowMs) { identity }, in: feed, namespaces: Forwarder.namespaces)
+      members[share.member] = member
+      let waiting = first ?? FeedDriver(for: member, on: line.chain, clock: clock)
+      first = waiting
       let sharer = SharingDriver.Sharer(
-        chain: LocalChain(ledgers: [ledger], identity: line.chain[share.member].identity),
+        chain: LocalChain(ledgers: [ledger], identity: identity, following: member),
         policy: RouterConfiguration.Shares.standardPolicy,
         hasSubscription: share.subscription ?? false)
       let driver = ForwardingDriver(
-        channel: share.channel, sharer: sharer,
-        log: LaneLog(line: line, member: share.member, node: NodeLog { ledger }), store: home,
-        clock: clock, watch: RouterWatch(), logger: logger)
-      return Worker("\(name) \(share.channel)", on: line.chain) { await driver.step() }
+        channel: share.channel, sharer: sharer, store: home, clock: clock, watch: RouterWatch(),
+        logger: logger)
+      return Worker("\(name) \(share.channel)", on: line.chain) {
+        await waiting.catchUp()
+        return await driver.step()
+      }
     }
-  }
-}
-
-/// Takes its events from memory, because a chain there has no event stream.
-private struct LaneLog: LogSource {
-  let line: Line
-  let member: String
-  let node: NodeLog
-
-  func page(_ request: PageRequest) async throws -> EventPage {
-    let end = if let last = request.place.marks.last { last } else { try await mark(covering: 0) }
-    let all = try line.log(from: request.place.position, for: member, where: request.concerns)
-    return EventPage(all.events.filter { $0.position < end.logSize }, next: end.logSize, mark: end)
-  }
-
-  func mark(covering size: UInt64) async throws -> LogMark { try await node.mark(covering: size) }
-
-  func confirm(_ place: LogPlace) async throws -> (place: LogPlace, newest: LogMark, wentBack: Bool)
-  {
-    try await node.confirm(place)
   }
 }

@@ -1,5 +1,7 @@
+import Clocks
 import LedgerClient
 import LedgerModel
+import LedgerStore
 import Logging
 import Synchronization
 
@@ -34,6 +36,8 @@ final class Line: Sendable {
   }
 
   let chain: MemoryChain
+  /// The path of each request, without its query.
+  let requests = Shared<[String]>([])
   private let state = Mutex(State())
 
   init(to chain: MemoryChain) { self.chain = chain }
@@ -49,6 +53,7 @@ final class Line: Sendable {
   func ledger() -> RemoteLedger {
     let connection = NodeConnection { [self] (path, body, member) throws(ClientFault) in
       try check()
+      requests.value.append(String(path.prefix { $0 != "?" }))
       let answer = try chain.node.answer(path, body ?? [], for: member)
       if path == "/v1/transactions", let breach = state.withLock({ $0.breach.take() }) {
         state.withLock { $0.failing = breach.requests - 1 }
@@ -60,18 +65,32 @@ final class Line: Sendable {
     return RemoteLedger(connection: connection, genesis: chain.ledger.genesis)
   }
 
-  func log(from position: UInt64, for member: String, where concerns: (AssetEvent) -> Bool) throws
-    -> (events: LogEvents, next: UInt64)
-  {
-    do { try check() } catch { throw LedgerClientFault.node(error) }
-    return try chain.log(from: position, for: member, where: concerns)
-  }
-
   private func check() throws(ClientFault) {
     let fails = state.withLock { state in
       defer { state.failing = max(0, state.failing - 1) }
       return state.failing > 0
     }
     if fails || chain.isAway { throw .away }
+  }
+}
+
+/// Stands for a feed's wait at its node, which would end as soon as the chain has changed.
+final class FeedDriver: Sendable {
+  let member: MemberFeed
+  private let chain: MemoryChain
+  private let clock: ProgramClock
+  private let seen = Shared<[UInt64]>([])
+
+  init(for member: MemberFeed, on chain: MemoryChain, clock: ProgramClock) {
+    (self.member, self.chain, self.clock) = (member, chain, clock)
+  }
+
+  /// Runs before each step of a program's workers.
+  func catchUp() async {
+    // A restored chain can have the same height again. An idle one has a heartbeat each minute.
+    let tip = chain.stored.tip?.header
+    let now = [tip?.height ?? 0, tip?.timeMs ?? 0, clock.nowMs() / 60_000]
+    guard now != seen.value || chain.isAway else { return }
+    seen.value = (try? await member.feed.look(for: member)) == nil ? [] : now
   }
 }

@@ -56,7 +56,7 @@ extension Desk {
   /// Adds those of the records that the member may see, and the settlements of posted invoices.
   func read(_ assets: [AssetID], into values: inout TalliedValues) async throws {
     var linked: Set<AssetID> = []
-    for value in try await session.visible(assets).values {
+    for value in try await followersSession.visible(assets).values {
       let key = value.asset.key
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let claim as ClaimState: values.claims[key] = claim

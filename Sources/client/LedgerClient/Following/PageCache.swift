@@ -1,16 +1,12 @@
-package import LedgerClient
 internal import LedgerModel
 internal import Synchronization
 
-/// The chain's log for all followers of a desk. A node judges each event for each reader, so the
-/// first follower that needs a page reads it, and the others get it from memory.
+/// Pages of the log for all followers of one member. A node judges each event for each reader, so
+/// the first follower that needs a page reads it, and the others get it from memory.
 ///
 /// Nobody waits for a slow follower. If memory is full, the pages that are needed last are dropped.
-package final class Feed: Sendable {
-  package typealias Page = (events: LogEvents, next: UInt64)
-
-  /// Most events that a read should return.
-  package static let pageEvents = 1_024
+final class PageCache: Sendable {
+  typealias Page = (events: LogEvents, next: UInt64)
 
   private struct State {
     var pages: [(start: UInt64, events: LogEvents, next: UInt64)] = []
@@ -34,7 +30,7 @@ package final class Feed: Sendable {
     (self.pagesMax, self.read) = (pagesMax, read)
   }
 
-  /// The next events from a position on, without their details. Waits until the log has grown.
+  /// The next events from a position on. The log must have a record there.
   func page(from position: UInt64, for follower: String) async throws -> Page {
     while true {
       try Task.checkCancellation()
@@ -49,8 +45,7 @@ package final class Feed: Sendable {
             other.finish()
           }
         }
-        let (events, next) = try await read(position)
-        let page: Page = (events.map { ($0, $1.withoutDetails) }, next)
+        let page = try await read(position)
         keep(page, from: position)
         return page
       }
@@ -67,7 +62,7 @@ package final class Feed: Sendable {
       state.positions[follower] = position
       // Small pages are joined, or a follower that rests after each would never catch up.
       var found: Page = ([], position)
-      while found.events.count < Self.pageEvents,
+      while found.events.count < EventPage.eventsMax,
         let page = state.pages.first(where: { ($0.start..<$0.next).contains(found.next) })
       {
         found = (found.events + page.events.filter { $0.position >= found.next }, page.next)
@@ -82,7 +77,8 @@ package final class Feed: Sendable {
     }
   }
 
-  private func keep(_ page: Page, from start: UInt64) {
+  /// Takes a page, unless all followers have passed it.
+  func keep(_ page: Page, from start: UInt64) {
     state.withLock { state in
       let positions = Array(state.positions.values)
       // How far the nearest follower has to go to each page; none comes back to one it has passed.

@@ -3,13 +3,13 @@ import LedgerModel
 import Synchronization
 import Testing
 
-@testable import Flows
+@testable import LedgerClient
 
 /// A log with an event at each position, read ten at a time.
 private final class Log: Sendable {
   let reads = Mutex<[UInt64]>([])
 
-  func read(from position: UInt64) -> Feed.Page {
+  func read(from position: UInt64) -> PageCache.Page {
     reads.withLock { $0.append(position) }
     let events = (position..<position + 10).map { position in
       let event = AssetEvent(
@@ -22,10 +22,10 @@ private final class Log: Sendable {
   }
 }
 
-@Suite("The feed of a desk") struct FeedTests {
+@Suite("The pages of a member") struct PageCacheTests {
   private let log = Log()
 
-  private func follow(_ feed: Feed, as name: String, _ range: Range<UInt64>) async throws {
+  private func follow(_ feed: PageCache, as name: String, _ range: Range<UInt64>) async throws {
     var (position, seen) = (range.lowerBound, [UInt64]())
     while position < range.upperBound {
       let page = try await feed.page(from: position, for: name)
@@ -37,7 +37,7 @@ private final class Log: Sendable {
 
   @Test("Three followers get every event, and the node is asked for each page once")
   func shared() async throws {
-    let feed = Feed { [log] in log.read(from: $0) }
+    let feed = PageCache { [log] in log.read(from: $0) }
     try await follow(feed, as: "a", 0..<10)
     try await follow(feed, as: "b", 0..<10)
     try await follow(feed, as: "c", 5..<10)
@@ -50,7 +50,7 @@ private final class Log: Sendable {
 
   @Test("A follower that runs ahead pushes out no page that a slow one needs next")
   func bounded() async throws {
-    let feed = Feed(pagesMax: 4) { [log] in log.read(from: $0) }
+    let feed = PageCache(pagesMax: 4) { [log] in log.read(from: $0) }
     try await follow(feed, as: "slow", 0..<10)
     try await follow(feed, as: "fast", 0..<100)
     log.reads.withLock { $0 = [] }
@@ -61,7 +61,7 @@ private final class Log: Sendable {
   @Test("When the follower that reads is cancelled, another one reads in its place")
   func cancelled() async throws {
     let (begun, signal) = AsyncStream<Void>.makeStream()
-    let feed = Feed { [log] position in
+    let feed = PageCache { [log] position in
       let page = log.read(from: position)
       guard log.reads.withLock({ $0.count }) == 1 else { return page }
       signal.finish()

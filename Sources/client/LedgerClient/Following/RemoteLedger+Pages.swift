@@ -1,0 +1,76 @@
+internal import Cryptography
+internal import LedgerModel
+internal import LightVerifier
+internal import Merkle
+internal import Wire
+
+/// A node's answer to a request for a page. Its header is proven; its events are the node's word.
+struct NodePage {
+  let events: LogEvents
+  let next: UInt64
+  let header: BlockHeader
+  /// Whether the header's log is proven to begin with the one that the caller knew.
+  let continuesKnown: Bool
+}
+
+extension RemoteLedger {
+  /// Asks one node for a page of the log, and proves its header.
+  /// - Parameters:
+  ///   - known: The newest header that the caller has proven.
+  ///   - waitMs: How long the node may wait for a record at the position, or for another header.
+  /// - Returns: `nil` if the node is of a release without pages.
+  func page(
+    from position: UInt64, in namespaces: Set<String>, knowing known: BlockHeader?,
+    waitMs: UInt32 = 0, at node: NodeConnection
+  ) async throws(LedgerClientFault) -> NodePage? {
+    var request = WireLogPageRequest()
+    (request.from, request.namespaces) = (position, namespaces.sorted())
+    (request.limit, request.waitMs) = (UInt32(EventPage.eventsMax), waitMs)
+    request.knownSize = known?.executed.logSize ?? 0
+    request.knownHeight = known?.executed.height ?? 0
+    let answer: WireLogPage
+    do {
+      answer = try await node.ask(
+        WireLogPage.self, "/v1/log/pages", post: request.encoded, isPublic: namespaces.isEmpty)
+    } catch {
+      guard error.lacksRoute else { throw .node(error) }
+      return nil
+    }
+    let header = try await proven(answer.header)
+    let size = header.executed.logSize
+    guard position < size ? (position + 1...size).contains(answer.next) : answer.next == position
+    else { throw .node(.protocolViolation(reason: "its page ends outside the proven log")) }
+    var events: LogEvents = []
+    for item in answer.events {
+      guard item.position >= events.last.map({ $0.position + 1 }) ?? position,
+        item.position < answer.next, let event = try? AssetEvent(decoding: item.record.octets),
+        namespaces.contains(event.asset.namespace)
+      else { throw .node(.protocolViolation(reason: "its page has an event that is out of place")) }
+      events.append((item.position, event.withoutDetails))
+    }
+    return NodePage(
+      events: events, next: answer.next, header: header,
+      continuesKnown: known.map { header.continues($0, by: answer, suite: suite) } ?? true)
+  }
+}
+
+extension BlockHeader {
+  fileprivate func continues(_ older: BlockHeader, by page: WireLogPage, suite: any CryptoSuite)
+    -> Bool
+  {
+    let (old, new) = (older.executed, executed)
+    let proof = ConsistencyProof(
+      oldSize: old.logSize, newSize: new.logSize, path: page.path.compactMap { Digest($0.octets) })
+    return proof.verify(
+      from: LogHead(size: old.logSize, root: old.logRoot),
+      to: LogHead(size: new.logSize, root: new.logRoot), suite: suite)
+  }
+}
+
+extension ClientFault {
+  /// Whether the node is of a release that does not have the route.
+  var lacksRoute: Bool {
+    guard case .refused(let report) = self else { return false }
+    return ["request.unknown_route", "request.wrong_method"].contains(report.code)
+  }
+}

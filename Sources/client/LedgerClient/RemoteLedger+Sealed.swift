@@ -1,0 +1,123 @@
+internal import BuiltinContracts
+internal import Cryptography
+package import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
+
+// Sealed contents as nodes hand them out: one by one, or in batches.
+
+struct SealedName: Hashable, Sendable {
+  let record: AssetID
+  /// `nil` for the main content.
+  let attachment: [UInt8]?
+  let use: AssetID
+}
+
+/// A ciphertext with the proven record that names it.
+struct ProvenSealed: Sendable {
+  let value: ProvenValue
+  /// The packet that brought the content, while it is sealed as that packet's.
+  let packet: ProvenValue?
+  /// Proves both.
+  let bundle: WireProofBundle
+  let ciphertext: [UInt8]
+
+  fileprivate init(
+    _ record: AssetID, facts: ArraySlice<ProvenFact>, bundle: WireProofBundle, ciphertext: [UInt8]
+  ) throws(LedgerClientFault) {
+    guard case .value(let value) = facts.first, value.asset == record else {
+      throw .notProven(.otherAnswer(expected: "\(record)", found: "something else"))
+    }
+    packet = if case .value(let packet) = facts.dropFirst().first { packet } else { nil }
+    (self.value, self.bundle, self.ciphertext) = (value, bundle, ciphertext)
+  }
+}
+
+extension RemoteLedger {
+  func sealed(_ name: SealedName, by identity: Identity, timeMs: UInt64)
+    async throws(LedgerClientFault) -> ProvenSealed
+  {
+    if let known = fetched[name] { return known }
+    var body = question(under: name.use, by: identity, timeMs: timeMs)
+    (body.namespace, body.key) = (name.record.namespace, name.record.key)
+    body.attachment = (name.attachment ?? []).data
+    let (query, seen) = (try signed(body, by: identity), seenState)
+    let response = try await asking { () async throws(ClientFault) in
+      try await connection.sealed(query)
+    }
+    return try ProvenSealed(
+      name.record, facts: checked(response.bundle, since: seen).facts[...], bundle: response.bundle,
+      ciphertext: response.ciphertext.octets)
+  }
+
+  /// Asks for the contents of the first of these records in two requests at most.
+  ///
+  /// A content that is missing afterwards is asked for alone when it is opened, and then has its own
+  /// refusal. At a node of an older release, all are.
+  /// - Parameter isWanted: Chooses the further contents, by their schema.
+  /// - Returns: A client that has the contents, and the number of records that it was asked for.
+  package func fetching(
+    _ records: [AssetID], under use: AssetID, by identity: Identity, timeMs: UInt64,
+    further isWanted: (UInt32) -> Bool = { _ in true }
+  ) async throws(LedgerClientFault) -> (ledger: RemoteLedger, count: Int) {
+    var copy = self
+    copy.fetched = [:]
+    let mains = records.map { SealedName(record: $0, attachment: nil, use: use) }
+    let count = try await copy.fetch(mains, by: identity, timeMs: timeMs)
+    let further = mains.prefix(count).flatMap { name in
+      let head = copy.fetched[name].flatMap { Records.head(of: $0.value.value) }
+      return (head?.contents(readableBy: identity.member) ?? []).dropFirst()
+        .filter { isWanted($0.content.schema) }
+        .map { SealedName(record: name.record, attachment: $0.content.attachment.octets, use: use) }
+    }
+    _ = try await copy.fetch(further, by: identity, timeMs: timeMs)
+    return (copy, count)
+  }
+
+  /// - Returns: How many of the first names need no further batch.
+  private mutating func fetch(_ all: [SealedName], by identity: Identity, timeMs: UInt64)
+    async throws(LedgerClientFault) -> Int
+  {
+    let names = all.prefix(AuthorisationContract.Limit.records)
+    guard names.count > 1 else { return names.count }
+    var body = question(under: names[0].use, by: identity, timeMs: timeMs)
+    body.contents = names.map { name in
+      WireContentName.with {
+        ($0.namespace, $0.key) = (name.record.namespace, name.record.key)
+        $0.attachment = (name.attachment ?? []).data
+      }
+    }
+    let (query, seen) = (try signed(body, by: identity), seenState)
+    let response: WireContentsResponse
+    do {
+      response = try await asking { [self] () async throws(ClientFault) in
+        try await connection.ask(WireContentsResponse.self, "/v1/contents", post: query)
+      }
+    } catch {
+      guard case .node(.refused) = error else { throw error }
+      return names.count
+    }
+    let items = response.bundle.items
+    let facts = items.isEmpty ? [] : try checked(response.bundle, since: seen).facts
+    guard 1...names.count ~= response.answers.count, facts.count == items.count,
+      response.answers.reduce(0, { $0 + Int($1.items) }) == items.count
+    else { throw .notProven(.otherAnswer(expected: "contents", found: "something else")) }
+    var (bundle, start) = (response.bundle, 0)
+    for (name, answer) in zip(names, response.answers) where answer.items > 0 {
+      let own = start..<start + Int(answer.items)
+      (bundle.items, start) = (Array(items[own]), own.upperBound)
+      fetched[name] = try ProvenSealed(
+        name.record, facts: facts[own], bundle: bundle, ciphertext: answer.ciphertext.octets)
+    }
+    return response.answers.count
+  }
+
+  private func question(under use: AssetID, by identity: Identity, timeMs: UInt64) -> WireQueryBody
+  {
+    var body = WireQueryBody()
+    (body.chainID, body.member, body.timeMs) = (genesis.chainID.bytes.data, identity.member, timeMs)
+    (body.use.namespace, body.use.key) = (use.namespace, use.key)
+    return body
+  }
+}
