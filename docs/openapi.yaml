@@ -430,6 +430,35 @@ paths:
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
         "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/contents:
+    post:
+      operationId: contents
+      summary: Several sealed contents under one access.
+      description: >-
+        The member signs the query, a QueryBody of at most 32 KiB with `use` and 1 to 64 `contents`. Each is
+        judged as by /v1/sealed. The answer covers the first of them, up to 8 MiB, and at least one.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/SignedQuery"}}
+          application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+      responses:
+        "200":
+          description: A ciphertext or a problem for each, and the proven assets.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/ContentsResponse"}}
+            application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "409": {$ref: "#/components/responses/OtherChain"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
   /v1/packets:
     post:
       operationId: packets
@@ -505,6 +534,35 @@ paths:
         "405": {$ref: "#/components/responses/WrongMethod"}
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
+  /v1/log/pages:
+    post:
+      operationId: logPage
+      summary: Events of some namespaces that the caller may see, under the newest header.
+      description: >-
+        A page ends between two calls: after `limit` events, 16,384 records or 32 MiB of records, or where the
+        header's log ends. A request that waits takes the place of an event stream.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/LogPageRequest"}}
+          application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+      responses:
+        "200":
+          description: The page. That it lacks no event is not proven.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/LogPage"}}
+            application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "409": {$ref: "#/components/responses/OtherChain"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
   /v1/events:
     get:
       operationId: events
@@ -1003,6 +1061,21 @@ components:
       properties:
         bundle: {$ref: "#/components/schemas/ProofBundle"}
         ciphertext: {$ref: "#/components/schemas/Bytes"}
+    ContentsResponse:
+      type: object
+      additionalProperties: false
+      properties:
+        bundle:
+          $ref: "#/components/schemas/ProofBundle"
+          description: "the items of each answer in turn, as a SealedResponse has them"
+        answers: {type: array, items: {$ref: "#/components/schemas/ContentAnswer"}}
+    ContentAnswer:
+      type: object
+      additionalProperties: false
+      properties:
+        ciphertext: {$ref: "#/components/schemas/Bytes"}
+        items: {type: integer, description: "how many of the bundle's items are its own; 0 if it is refused"}
+        problem: {type: object, description: "why this content alone is refused: code, status, field, value, remedy"}
     AssetsRequest:
       description: >-
         Names of assets to be proven together.
@@ -1128,6 +1201,24 @@ components:
         merkle_ns: {$ref: "#/components/schemas/UInt64"}
         store_ns: {$ref: "#/components/schemas/UInt64"}
         sign_ns: {$ref: "#/components/schemas/UInt64"}
+    LogPageRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        from: {$ref: "#/components/schemas/UInt64", description: "the first position"}
+        namespaces: {type: array, maxItems: 64, items: {type: string}, description: "without any, only the header is answered"}
+        limit: {type: integer, minimum: 1, maximum: 1024}
+        wait_ms: {type: integer, maximum: 25000, description: "for a record at `from`, or another header"}
+        known_size: {$ref: "#/components/schemas/UInt64", description: "of the log, in the newest header that the caller has proven"}
+        known_height: {$ref: "#/components/schemas/UInt64", description: "the executed height of that header"}
+    LogPage:
+      type: object
+      additionalProperties: false
+      properties:
+        events: {type: array, items: {$ref: "#/components/schemas/FeedItem"}, description: "without their details"}
+        next: {$ref: "#/components/schemas/UInt64", description: "resume here"}
+        header: {$ref: "#/components/schemas/ProvenHeader"}
+        path: {type: array, items: {$ref: "#/components/schemas/Bytes"}, description: "consistency from `known_size`"}
     FeedItem:
       type: object
       additionalProperties: false

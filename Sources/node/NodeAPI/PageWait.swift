@@ -16,10 +16,14 @@ extension WireLogPageRequest {
 
   init(checking bytes: [UInt8]) throws(Problem) {
     do {
-      try self.init(
-        strict: bytes, limit: bytes.count, counts: FieldCounts(most: [2: Self.namespacesMax]))
+      try self.init(strict: bytes, limit: bytes.count)
     } catch {
       throw .malformedBody("LogPageRequest", reason: "\(error)")
+    }
+    guard namespaces.count <= Self.namespacesMax else {
+      throw Problem(
+        "request.invalid", status: 400, field: "namespaces", value: "\(namespaces.count)",
+        remedy: "name at most \(Self.namespacesMax) namespaces")
     }
     guard Self.limits.contains(limit) else {
       throw Problem(

@@ -223,13 +223,13 @@ class Collecting(Stories):
         self.finance.done("/v1/invoice", invoice(51, person(50)))
         self.insurance.done("/v1/settlement", settlement("S50", person(50)))
         self.insurance.kill()
-        self.hainan("invoice", "authorise", *name(50), "--grantee", "review-1")
+        self.hainan("invoice", "authorise", *name(50), "--grantee", "bank")
         self.nation.start()
 
         eventually(lambda: self.numbers(person(50)) == [50, 51])
         eventually(lambda: self.at_finance(50).get("upload", {}).get("id") == "S50")
-        eventually(lambda: self.readers_at_finance(50) == ["review-1"])
-        self.hainan("invoice", "revoke", *name(50), "--grantee", "review-1")
+        eventually(lambda: self.readers_at_finance(50) == ["bank"])
+        self.hainan("invoice", "revoke", *name(50), "--grantee", "bank")
         self.hainan("settlement", "revoke", "460100:S50")
         eventually(lambda: "upload" not in self.at_finance(50) and not self.readers_at_finance(50))
 

@@ -11,20 +11,20 @@ import unittest
 from nation import Nation, chain, member, shipped
 
 
-def add_tianjin(whole):
-    """A second province behind the hub. Its members have the ids of Beijing's, and no desk."""
+def add_province(whole, name, code):
+    """A further province behind the hub. Its members have the ids of Beijing's, and no desk."""
 
-    def twin(part, key, name):
-        text = json.dumps(next(each for each in whole[part] if each[key] == name))
-        whole[part].append(json.loads(text.replace("beijing", "tianjin").replace('"11', '"12')))
+    def twin(part, key, model):
+        text = json.dumps(next(each for each in whole[part] if each[key] == model))
+        whole[part].append(json.loads(text.replace("beijing", name).replace('"11', f'"{code}')))
 
     twin("chains", "name", "beijing")
     twin("routers", "name", "beijing-router")
     twin("channels", "id", "beijing-national")
     hub = next(each for each in whole["routers"] if each["chain"] == "national")
-    hub["shares"].append({"channel": "tianjin-national", "member": "insurance"})
-    chain(whole, "tianjin")["desks"] = []
-    for entry in chain(whole, "tianjin")["participants"]["members"]:
+    hub["shares"].append({"channel": f"{name}-national", "member": "insurance"})
+    chain(whole, name)["desks"] = []
+    for entry in chain(whole, name)["participants"]["members"]:
         entry.pop("desk", None)
         entry.pop("flows", None)
 
@@ -32,7 +32,7 @@ def add_tianjin(whole):
 class SharedNation(Nation):
     def __init__(self):
         whole = shipped()
-        add_tianjin(whole)
+        add_province(whole, "tianjin", 12)
         # Finance competes with the provinces for an invoice.
         member(whole, "finance", "finance")["roles"].append("reimburser")
         # One treasurer works at the bureau's desk, and the other at a separate one.

@@ -41,6 +41,17 @@ struct BadRequest: CustomTestStringConvertible, Sendable {
 
   static let all: [BadRequest] = [
     post("JSON that is none", "{nonsense", value: "JSON: malformedString"),
+    post(
+      "A page of too many events", #"{"limit":1025}"#, code: "request.invalid", field: "limit",
+      value: "1025", remedy: "ask for 1 to 1024 events", path: "/v1/log/pages"),
+    post(
+      "A page that waits too long", #"{"limit":1,"wait_ms":25001}"#, code: "request.invalid",
+      field: "wait_ms", value: "25001", remedy: "wait for at most 25000 ms, and ask again",
+      path: "/v1/log/pages"),
+    post(
+      "A page of too many namespaces",
+      #"{"limit":1,"namespaces":\#(Array(repeating: "a", count: 65))}"#, code: "request.invalid",
+      field: "namespaces", value: "65", remedy: "name at most 64 namespaces", path: "/v1/log/pages"),
     post("JSON cut short", #"{"body":"Ym9keQ=="#, value: "JSON: malformedString"),
     post("JSON of another kind", "[1, 2]", value: "JSON: failure"),
     post("JSON with more behind it", "{} {}", value: "JSON: trailingGarbage"),

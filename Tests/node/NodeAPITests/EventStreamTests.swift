@@ -1,3 +1,4 @@
+import AsyncHTTPClient
 import Foundation
 import HTTPServer
 import NodeAPI
@@ -105,6 +106,13 @@ struct EventStreamTests {
           let third = try await send("GET", "/v1/events", port: port)
           #expect(third.status == 503)
           #expect(third.headers["retry-after"] == "1")
+          // A request for a page takes a place only if it waits. This node has no pages.
+          for (waitMs, status) in [(1, 503), (0, 404)] {
+            let page = try await send(
+              "POST", "/v1/log/pages", port: port, headers: [("content-type", "application/json")],
+              body: .bytes(Array(#"{"limit":1,"wait_ms":\#(waitMs)}"#.utf8)))
+            #expect(page.status == status)
+          }
         }
       }
       // Both have hung up.

@@ -1,3 +1,5 @@
+import BuiltinContracts
+import Clocks
 import LedgerClient
 import LedgerModel
 import LightVerifier
@@ -45,6 +47,44 @@ extension EndToEnd {
         var iterator = feed.makeAsyncIterator()
         #expect(try await iterator.next()?.position == size)
       }
+    }
+
+    @Test("A process hears of each record, also at a node without pages", arguments: [true, false])
+    func followed(hasPages: Bool) async throws {
+      try await TestNetwork.with { network in
+        try await network.start()
+        if hasPages { return try await follow(network.ledger, of: network) }
+        // Like a node of an earlier release, it has neither pages nor contents in batches.
+        try await withLyingNode(of: network) { try await follow($1, of: network) }
+      }
+    }
+
+    private func follow(_ ledger: RemoteLedger, of network: TestNetwork) async throws {
+      let (identity, nowMs) = (try network.identity("finance"), ProgramClock.system.nowMs)
+      let recorder = try await Recorder(network.ledger, identity)
+      let (feed, asker) = (LogFeed(ledger), Asker(nowMs: nowMs) { identity })
+      let member = MemberFeed(of: asker, in: feed, namespaces: ["invoice"])
+      let following = Task { await feed.follow(for: member) }
+      defer { following.cancel() }
+      var (position, invoices) = (try await feed.look().logSize, [AssetID]())
+      for count in 1...3 {
+        try await record(1, from: count, recorder)
+        while invoices.count < count {
+          await member.log.wait(for: position, atMost: .seconds(60))
+          let page = try await member.log.page(PageRequest(for: "a", from: position) { _ in true })
+          try #require(page.next > position)
+          (position, invoices) = (page.next, invoices + page.events.map(\.event.asset))
+        }
+      }
+      #expect(invoices.map(\.key) == (1...3).map { "\(Samples.code):\(Samples.number($0))" })
+
+      let (reader, reason) = (ledger.asked(by: asker), AuthorisationReason("test", by: "1"))
+      let use = try await reader.open(invoices, because: reason, by: identity)
+      var files: [[UInt8]] = []
+      try await reader.mainFiles(
+        of: invoices, by: identity, nowMs: nowMs, opening: { _ in use },
+        take: { files += try $0.map { try $0.get().original } })
+      #expect(files == (try (1...3).map { try Samples.blue(number: $0).1 }))
     }
 
     private func record(_ count: Int, from first: Int, _ recorder: Recorder) async throws {

@@ -146,7 +146,16 @@ final class LyingNode: NodeService {
 
   func feed(
     from position: UInt64, limit: Int, waitMs: Int
-  ) async throws(Problem) -> [WireFeedItem] { [] }
+  ) async throws(Problem) -> [WireFeedItem] {
+    guard await status().logSize > position else {
+      try? await Task.sleep(for: .milliseconds(min(waitMs, 50)))
+      return []
+    }
+    return try await ask { () async throws(ClientFault) in
+      var items = try await honest.events(from: position).makeAsyncIterator()
+      return try await items.next().map { [$0] } ?? []
+    }
+  }
 
   func metrics() async -> String { "" }
 

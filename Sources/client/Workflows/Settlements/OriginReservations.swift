@@ -127,14 +127,17 @@ extension Session {
   /// Names these ways as those of reservations, the first for each neighbour.
   package func route(over ways: [Crossing]) async throws {
     guard try await ledger.standing().settings.has(.originReservations) else { return }
-    var seen = Set<AssetID>()
+    var routes: [(asset: AssetID, way: Crossing)] = []
     for way in ways {
       guard let terms = try await ledger.terms(way.channel).terms, !terms.closed,
         !terms.leadsToPlace,
         case let asset = SettlementContract.route(to: terms.remoteChain.octets),
-        seen.insert(asset).inserted
+        !routes.contains(where: { $0.asset == asset })
       else { continue }
-      let known = try await ledger.message(SettlementRoute.self, of: asset).message
+      routes.append((asset, way))
+    }
+    let known = try await ledger.messages(SettlementRoute.self, of: routes.map(\.asset))
+    for (way, known) in zip(routes.map(\.way), known) {
       guard known?.channel != way.channel || known?.recipient != way.recipient else { continue }
       try await submit(
         SettlementMethods.route { ($0.channel, $0.recipient) = (way.channel, way.recipient) })
