@@ -6,7 +6,7 @@ internal import Wire
 // Proofs that travel in arguments, and why they prove nothing. Receipts are hashed, so these words
 // stay.
 
-extension Message {
+extension WireMessage {
   /// Reads a message of the ledger that travels as bytes.
   init(relayed bytes: [UInt8], field: String) throws(Refusal) {
     do {

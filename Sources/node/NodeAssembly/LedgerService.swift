@@ -282,7 +282,7 @@ struct LedgerService: NodeService {
 
   func hasNews(for request: WireLogPageRequest, waitMs: Int) async -> Bool {
     guard await logged.wait(for: min(request.from, .max - 1) + 1, milliseconds: waitMs) else {
-      return proven.value != request.knownHeight
+      return ledger.tip?.header.executed.height != request.knownHeight
     }
     // A page ends where the newest header does, which follows a record within milliseconds.
     if ledger.tip?.header.executed.logSize ?? 0 > request.from { return true }

@@ -45,7 +45,11 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   }
 
   /// The other chain has this change, or it is not for that chain.
-  public mutating func finish(_ position: UInt64) { entries.removeAll { $0.position == position } }
+  public mutating func finish(_ position: UInt64) {
+    if let place = entries.firstIndex(where: { $0.position == position }) {
+      entries.remove(at: place)
+    }
+  }
 
   /// The change did not arrive: it rests twice as long as the last time.
   public mutating func fail(_ position: UInt64, atMs now: UInt64) {

@@ -86,7 +86,7 @@ package final class LogWatch: Sendable {
         state.withLock { $0.isLooking = false }
         turns.wake()
       }
-      return try await advance(to: newest)
+      do { return try await advance(to: newest) } catch is RunEnded {}
     }
   }
 

@@ -21,11 +21,13 @@ final class PageCache: Sendable {
     case read, wait
   }
 
+  /// An event takes some 400 bytes.
+  private static let eventsMax: Int = 32_768
+
   private let pagesMax: Int
   private let read: @Sendable (_ position: UInt64) async throws -> Page
   private let state = Mutex(State())
 
-  /// - Parameter pagesMax: A full page takes some 400 KB.
   init(pagesMax: Int = 128, read: @escaping @Sendable (UInt64) async throws -> Page) {
     (self.pagesMax, self.read) = (pagesMax, read)
   }
@@ -87,7 +89,12 @@ final class PageCache: Sendable {
           (page: page, distance: page.start - min($0, page.start))
         }
       }
+      var events = 0
       state.pages = needed.sorted { $0.distance < $1.distance }.prefix(pagesMax).map(\.page)
+        .filter { page in
+          defer { events += page.events.count }
+          return events < Self.eventsMax
+        }
     }
   }
 }

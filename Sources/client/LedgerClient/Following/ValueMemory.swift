@@ -24,8 +24,9 @@ final class ValueMemory: Sendable {
   /// An estimate for a value's proof.
   private static let proofBytes: Int = 2_048
   private static let registryMax: Int = 1_024
-  /// Followers that wake together ask for the same few values. Larger questions never wait.
-  private static let sharedMax: Int = 16
+  /// Followers that wake together ask for the same few values. A larger question is of a busy
+  /// chain, whose next header would end its values before anybody asks again.
+  private static let sharedMax: Int = 64
 
   private let feed: LogFeed
   private let state: Mutex<State> = Mutex(State())
@@ -50,19 +51,18 @@ final class ValueMemory: Sendable {
     ask: () async throws(LedgerClientFault) -> ProvenAnswers
   ) async throws(LedgerClientFault) -> ProvenAnswers {
     if let known = recall(assets, atLeast: height) { return known }
-    let run = feed.currentRun
-    let isShared = assets.count <= Self.sharedMax && run != nil
+    guard assets.count <= Self.sharedMax, let run = feed.currentRun else { return try await ask() }
     let other = state.withLock { state in
       let other = state.asked.first { assets.allSatisfy($0.contains) }
-      if isShared, other == nil { state.asked.append(assets) }
-      return isShared ? other : nil
+      if other == nil { state.asked.append(assets) }
+      return other
     }
     if let other {
       await answered.sleep { state.withLock { !$0.asked.contains(other) } }
       if let known = recall(assets, atLeast: height) { return known }
     }
     defer {
-      if isShared, other == nil {
+      if other == nil {
         state.withLock { $0.asked.removeAll { $0 == assets } }
         answered.wake()
       }
@@ -104,8 +104,8 @@ final class ValueMemory: Sendable {
     }
   }
 
-  private func keep(_ answer: ProvenAnswers, of assets: [AssetID], in run: Int?) {
-    guard let run, answer.header.timeMs >= feed.ledger.seenState.timeMs else { return }
+  private func keep(_ answer: ProvenAnswers, of assets: [AssetID], in run: Int) {
+    guard answer.header.timeMs >= feed.ledger.seenState.timeMs else { return }
     change(in: run) { state in
       if state.newest?.header.hash != answer.header.hash {
         var bundle = answer.bundle
