@@ -35,6 +35,9 @@ struct ProvenSealed: Sendable {
 }
 
 extension RemoteLedger {
+  /// Most contents that a node is asked for at once.
+  private static let contentsAtOnce: Int = 64
+
   func sealed(_ name: SealedName, by identity: Identity, timeMs: UInt64)
     async throws(LedgerClientFault) -> ProvenSealed
   {
@@ -53,8 +56,8 @@ extension RemoteLedger {
 
   /// Asks for the contents of the first of these records in two requests at most.
   ///
-  /// A content that is missing afterwards is asked for alone when it is opened, and then has its own
-  /// refusal. At a node of an older release, all are.
+  /// A content that is missing afterwards is asked for alone when it is opened, and then has its
+  /// own refusal. At a node of an older release, all are.
   /// - Parameter isWanted: Chooses the further contents, by their schema.
   /// - Returns: A client that has the contents, and the number of records that it was asked for.
   package func fetching(
@@ -79,7 +82,7 @@ extension RemoteLedger {
   private mutating func fetch(_ all: [SealedName], by identity: Identity, timeMs: UInt64)
     async throws(LedgerClientFault) -> Int
   {
-    let names = all.prefix(AuthorisationContract.Limit.records)
+    let names = all.prefix(Self.contentsAtOnce)
     guard names.count > 1 else { return names.count }
     var body = question(under: names[0].use, by: identity, timeMs: timeMs)
     body.contents = names.map { name in

@@ -1,11 +1,12 @@
-internal import BuiltinContracts
 internal import HTTPServer
 internal import LedgerModel
 internal import LedgerStore
 internal import Wire
 
-/// A member's question for several sealed contents under one use. Each is judged as a `SealedQuery`.
+/// A member's question for several sealed contents under one use, each judged as a `SealedQuery`.
 struct ContentsQuery: Sendable {
+  /// As many as one use has records.
+  private static let contentsMax: Int = 64
   private static let bytesMax: Int = 32 * 1_024
 
   /// In the order asked.
@@ -25,11 +26,10 @@ struct ContentsQuery: Sendable {
     } catch {
       throw Problem(.wire(error))
     }
-    let most = AuthorisationContract.Limit.records
-    guard 1...most ~= body.contents.count else {
+    guard 1...Self.contentsMax ~= body.contents.count else {
       throw Problem(
         "request.invalid", status: 400, field: "contents", value: "\(body.contents.count)",
-        remedy: "ask for 1 to \(most) contents")
+        remedy: "ask for 1 to \(Self.contentsMax) contents")
     }
     let member = try signed.asker(
       body.member, chainID: body.chainID.octets, timeMs: body.timeMs, admission: admission,

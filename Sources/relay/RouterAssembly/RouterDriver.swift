@@ -34,7 +34,7 @@ actor RouterDriver {
   /// The chain's state before each channel was read, unless it may have changed since.
   private var readAt: [String: FollowedState] = [:]
 
-  /// A node may withhold events, so a quiet channel is still read after this much of the chain's time.
+  /// A node may withhold events, so a quiet channel is read again after this much chain time.
   private static let quietMs: UInt64 = 10_000
 
   private struct AnswerKey: Hashable {

@@ -41,7 +41,9 @@ import Testing
       try await nation.send(claimed.application(in: "beijing"))
       try await nation.settle()
     }
-    let (requests, packets) = (counts().requests - before.requests, counts().packets - before.packets)
+    let (requests, packets) = (
+      counts().requests - before.requests, counts().packets - before.packets
+    )
     #expect(nation["beijing"].names(in: "claim").count == 4)
     #expect(nation["beijing"].names(in: "settlement").count == 4)
     print("\(count) provinces: \(requests) requests at the hub for \(packets) packets")

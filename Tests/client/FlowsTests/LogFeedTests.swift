@@ -3,8 +3,8 @@ import Clocks
 import LedgerModel
 import LedgerStore
 import LightVerifier
-import SwiftProtobuf
 import NetworkLayout
+import SwiftProtobuf
 import Testing
 import Wire
 import Workflows
@@ -254,7 +254,8 @@ extension MemberFeed {
     var files: [Result<MainFile, LedgerClientFault>] = []
     let requests = try await rig.requests { () async throws in
       try await reader.ledger.mainFiles(
-        of: Array(invoices.prefix(3)), by: reader.identity, nowMs: reader.clock.nowMs, opening: { _ in use },
+        of: Array(invoices.prefix(3)), by: reader.identity, nowMs: reader.clock.nowMs,
+        opening: { _ in use },
         take: { files += $0 })
     }
     let expected = try visits.map { Array(try $0.invoiceFile().utf8) }

@@ -27,7 +27,8 @@ import Testing
     #expect(nation.desk("hainan/insurance").todos.isEmpty)
   }
 
-  @Test("Finance hears of the bureau's own readers only if a person tells it, and then of their end")
+  @Test(
+    "Finance hears of the bureau's own readers only if a person tells it, and then of their end")
   func ownReaders() async throws {
     let nation = try await Nation()
     let (invoice, owner) = (Visit(1).invoice, nation["hainan"]["insurance"])

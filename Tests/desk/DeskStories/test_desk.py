@@ -647,7 +647,13 @@ class Intruders(unittest.TestCase):
         self.assertEqual(issuer.ask("/v1/invoice?owner=insurer", new_invoice()[1]).status, 403)
 
     def test_a_node_that_tells_of_a_far_position_is_left_and_stops_no_follower(self):
-        node, lies = json.loads((insurer.home / "desk.json").read_text())["nodes"][0], []
+        node = json.loads((insurer.home / "desk.json").read_text())["nodes"][-1]
+        for route in ("/v1/log/pages", "/v1/events"):
+            with self.subTest(route):
+                self.follow_a_liar(node, route)
+
+    def follow_a_liar(self, node, route):
+        lies = []
 
         class Liar(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
@@ -657,9 +663,15 @@ class Intruders(unittest.TestCase):
                 else:
                     with contextlib.closing(http.client.HTTPConnection(node.removeprefix("http://"))) as true:
                         sent = self.rfile.read(int(self.headers["content-length"] or 0))
-                        true.request(self.command, self.path, sent, dict(self.headers))
+                        # One that lies in its stream is of a release without pages.
+                        path = self.path if route in self.path else self.path.replace("/log/pages", "/none")
+                        true.request(self.command, path, sent, dict(self.headers))
                         answer = true.getresponse()
                         status, kind, body = answer.status, answer.headers["content-type"], answer.read()
+                    if self.path == route:
+                        lies.append(self.path)
+                        # The field `next` again, with 2 ** 42: the last one counts.
+                        body += b"\x10" + b"\x80" * 6 + b"\x01"
                 self.send_response_only(status)
                 self.send_header("content-type", kind)
                 self.end_headers()
@@ -672,6 +684,7 @@ class Intruders(unittest.TestCase):
             insurer.kill()
             insurer.configure(lambda settings: settings.update(nodes=[f"http://127.0.0.1:{server.server_port}", node]))
             world.start()
+            eventually(lambda: lies)
             catch_up(insurer)
             server.shutdown()
         self.assertTrue(lies)

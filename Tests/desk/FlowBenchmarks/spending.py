@@ -15,7 +15,9 @@ from nation import Nation, shipped  # noqa: E402
 
 def show(work: str, cost: Cost) -> None:
     hub = cost.by_chain["national"]
-    print(f"{work}: {cost.requests:.1f} requests, {hub:.1f} at the hub; {cost.cpu_ms:.1f} ms of CPU")
+    print(
+        f"{work}: {cost.requests:.1f} requests, {hub:.1f} at the hub; {cost.cpu_ms:.1f} ms of CPU"
+    )
 
 
 if __name__ == "__main__":

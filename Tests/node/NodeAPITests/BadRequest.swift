@@ -51,7 +51,8 @@ struct BadRequest: CustomTestStringConvertible, Sendable {
     post(
       "A page of too many namespaces",
       #"{"limit":1,"namespaces":\#(Array(repeating: "a", count: 65))}"#, code: "request.invalid",
-      field: "namespaces", value: "65", remedy: "name at most 64 namespaces", path: "/v1/log/pages"),
+      field: "namespaces", value: "65", remedy: "name at most 64 namespaces",
+      path: "/v1/log/pages"),
     post("JSON cut short", #"{"body":"Ym9keQ=="#, value: "JSON: malformedString"),
     post("JSON of another kind", "[1, 2]", value: "JSON: failure"),
     post("JSON with more behind it", "{} {}", value: "JSON: trailingGarbage"),

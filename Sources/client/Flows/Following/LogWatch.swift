@@ -2,8 +2,8 @@ package import LedgerClient
 package import Logging
 internal import Synchronization
 
-/// Compares the chain with the log that a member's desk has seen, also across restarts, and remembers
-/// each restore in its store. It asks a node only when the feed begins a run.
+/// Compares the chain with the log that a member's desk has seen, also across restarts, and stores
+/// each restore. It asks a node only when the feed begins a run.
 ///
 /// A restore ends its own run, and each follower begins the next by confirming its place.
 /// - Source: docs/spec/32-projections.md, rule PR7.
@@ -64,8 +64,8 @@ package final class LogWatch: Sendable {
     try await mark(covering: feed.end().logSize).logSize
   }
 
-  /// A stored mark that covers a log of this length, or the first mark after a restore. Callers take
-  /// turns.
+  /// A stored mark that covers a log of this length, or the first mark after a restore.
+  /// Callers take turns.
   package func mark(covering size: UInt64) async throws -> LogMark {
     while true {
       try Task.checkCancellation()

@@ -73,13 +73,33 @@ extension Forwarder {
       name: [way.terms.id, identity.member, Self.statusType].joined(separator: " "),
       concerns: { $0.asset.namespace == InvoiceContract.name && Self.uses.contains($0.operation) },
       handle: { changes in
-        let shares = try await fates(of: changes.map { share(of: $0.assets[0]) })
+        let packets = changes.map { share(of: $0.assets[0]) }
+        let mayBeShared = try await mayConcern(
+          changes, judging: packets.map(fate), with: fatesElsewhere(of: packets)
+        ) { $0.contains { $0 != nil } }
+        guard mayBeShared else { return changes.map { _ in .done } }
+        let shares = try await fates(of: packets)
         var dispatches: [Dispatch?] = []
         for (change, share) in zip(changes, shares) {
           dispatches.append(try await status(after: change, sharedBy: share))
         }
         return try await deliver(dispatches)
       })
+  }
+
+  /// The same packets to a hub's other neighbours. Many changes are worth a request of their own.
+  private func fatesElsewhere(of packets: [RelayPacket]) -> [AssetID] {
+    guard registers.isHub, packets.count <= 16 else { return [] }
+    let others = Set(registers.records.map(\.source)).subtracting([
+      [], way.terms.remoteChain.octets,
+    ])
+    return others.flatMap { chain in
+      packets.map { packet in
+        var packet = packet
+        packet.destinationChain = chain.data
+        return fate(of: packet)
+      }
+    }
   }
 
   private func share(of invoice: AssetID) -> RelayPacket {

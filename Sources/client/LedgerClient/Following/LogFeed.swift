@@ -2,8 +2,8 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Synchronization
 
-/// The end of a chain's log, for all members and followers of a process. It proves each header once,
-/// confirms once that the log has only grown, and wakes the followers.
+/// The end of a chain's log, for all members and followers of a process. It proves each header
+/// once, confirms once that the log has only grown, and wakes the followers.
 ///
 /// Followers work in a *run*, within which the log only grows. A restore ends the run.
 /// - Source: docs/spec/32-projections.md, rule PR7.
@@ -161,9 +161,7 @@ package final class LogFeed: Sendable {
         waitMs: waitMs, at: member?.asking(node) ?? node)
     } catch {
       // A member whom the node refuses holds up no other.
-      guard member != nil, case .node(.refused(let report)) = error, report.status < 429 else {
-        throw error
-      }
+      guard member != nil, error.isOfCaller else { throw error }
       return try await ask(node, for: nil, waitMs: waitMs)
     }
     if page == nil, waitMs > 0 { _ = try await ledger.events(from: size, in: [], most: 1) }

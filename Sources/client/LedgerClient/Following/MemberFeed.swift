@@ -23,7 +23,13 @@ package final class MemberFeed: Sendable {
     return newest.withLock { log in
       if let log, log.run >= run { return log }
       let new = MemberLog(feed, run: run) { [feed, asker, namespaces] position in
-        try await feed.page(from: position, in: namespaces, for: asker, run: run)
+        let node = feed.ledger.connection
+        do {
+          return try await feed.page(from: position, in: namespaces, for: asker, run: run)
+        } catch let fault as LedgerClientFault where !fault.isOfCaller && !Task.isCancelled {
+          feed.ledger.leave(node)
+          throw fault
+        }
       }
       log = new
       return new

@@ -74,3 +74,10 @@ extension ClientFault {
     return ["request.unknown_route", "request.wrong_method"].contains(report.code)
   }
 }
+
+extension LedgerClientFault {
+  /// Whether a node that works has refused this caller or its request.
+  var isOfCaller: Bool {
+    if case .node(.refused(let report)) = self { report.status < 429 } else { false }
+  }
+}

@@ -3,8 +3,8 @@ internal import LightVerifier
 internal import Synchronization
 internal import Wire
 
-/// The values that one member has had proven, for as long as they are proven to hold: the registry's
-/// for an epoch, and all others until the next header. No timer and no event ends them.
+/// The values that one member has had proven, for as long as they hold: the registry's for an
+/// epoch, and all others until the next header. No timer and no event ends them.
 ///
 /// It answers only while the feed hears of each new header.
 final class ValueMemory: Sendable {
@@ -28,17 +28,19 @@ final class ValueMemory: Sendable {
   /// chain, whose next header would end its values before anybody asks again.
   private static let sharedMax: Int = 64
 
+  /// For callers to whom any state after some record will do.
+  let earlier: EarlierValues
   private let feed: LogFeed
   private let state: Mutex<State> = Mutex(State())
   private let answered: WakeUp = WakeUp()
 
-  init(_ feed: LogFeed) { self.feed = feed }
+  init(_ feed: LogFeed) { (self.feed, earlier) = (feed, EarlierValues(feed)) }
 
   /// The newest proven state; `nil` if the process may not have heard of a newer one.
   var followed: FollowedState? {
     guard let run = feed.currentRun else { return nil }
     let (seen, epochs) = (feed.ledger.seenState, feed.ledger.verifier.epochs)
-    // The last block of an epoch changes the registry, and headers name its state some blocks later.
+    // The last block of an epoch changes the registry, and later headers name its state.
     let starts = (0...epochs.newest).reversed().lazy.compactMap { epochs[$0]?.after }
     return FollowedState(
       height: seen.height, timeMs: seen.timeMs,
@@ -50,22 +52,22 @@ final class ValueMemory: Sendable {
     of assets: [AssetID], atLeast height: UInt64,
     ask: () async throws(LedgerClientFault) -> ProvenAnswers
   ) async throws(LedgerClientFault) -> ProvenAnswers {
-    if let known = recall(assets, atLeast: height) { return known }
     guard assets.count <= Self.sharedMax, let run = feed.currentRun else { return try await ask() }
-    let other = state.withLock { state in
-      let other = state.asked.first { assets.allSatisfy($0.contains) }
-      if other == nil { state.asked.append(assets) }
-      return other
-    }
-    if let other {
+    var oldest = feed.ledger.seenState
+    oldest.height = max(oldest.height, height)
+    while !Task.isCancelled {
+      if let known = recall(assets, since: oldest) { return known }
+      let other = state.withLock { state in
+        let other = state.asked.first { assets.allSatisfy($0.contains) }
+        if other == nil { state.asked.append(assets) }
+        return other
+      }
+      guard let other else { break }
       await answered.sleep { state.withLock { !$0.asked.contains(other) } }
-      if let known = recall(assets, atLeast: height) { return known }
     }
     defer {
-      if other == nil {
-        state.withLock { $0.asked.removeAll { $0 == assets } }
-        answered.wake()
-      }
+      state.withLock { $0.asked.removeAll { $0 == assets } }
+      answered.wake()
     }
     let answer = try await ask()
     keep(answer, of: assets, in: run)
@@ -90,12 +92,12 @@ final class ValueMemory: Sendable {
   /// A submission may have had effect although no receipt came.
   func forgetState() { state.withLock { ($0.newest, $0.values, $0.bytes) = (nil, [:], 0) } }
 
-  private func recall(_ assets: [AssetID], atLeast height: UInt64) -> ProvenAnswers? {
+  /// - Parameter seen: The newest state when the caller began to ask.
+  private func recall(_ assets: [AssetID], since seen: SeenState.Mark) -> ProvenAnswers? {
     guard let run = feed.currentRun, !assets.isEmpty else { return nil }
-    let seen = feed.ledger.seenState
     return state.withLock { state in
       guard state.run == run, var bundle = state.newest?.bundle, let header = state.newest?.header,
-        header.timeMs >= seen.timeMs, header.executed.height >= max(height, seen.height),
+        header.timeMs >= seen.timeMs, header.executed.height >= seen.height,
         assets.allSatisfy({ state.values[$0] != nil })
       else { return nil }
       let found = assets.compactMap { state.values[$0] }
@@ -105,8 +107,8 @@ final class ValueMemory: Sendable {
   }
 
   private func keep(_ answer: ProvenAnswers, of assets: [AssetID], in run: Int) {
-    guard answer.header.timeMs >= feed.ledger.seenState.timeMs else { return }
     change(in: run) { state in
+      guard answer.header.timeMs >= state.newest?.header.timeMs ?? 0 else { return }
       if state.newest?.header.hash != answer.header.hash {
         var bundle = answer.bundle
         bundle.items = []

@@ -19,8 +19,11 @@ extension Forwarder {
         name: (name + grounds.flatMap { [$0.region, $0.recipient] }).joined(separator: " "),
         concerns: { $0.operation == "receive" && Self.key(of: $0.asset, kind) != nil },
         handle: { changes in
-          try await deliver(
-            dispatches(of: changes.map { Self.key(of: $0.assets[0], kind) ?? "" }, kind))
+          let keys = changes.map { Self.key(of: $0.assets[0], kind) ?? "" }
+          guard try await mayPass(keys, kind, after: changes) else {
+            return changes.map { _ in .done }
+          }
+          return try await deliver(dispatches(of: keys, kind))
         })
     }
   }
@@ -28,6 +31,27 @@ extension Forwarder {
   /// A voucher's region may become known only with its settlement.
   private static func key(of asset: AssetID, _ kind: PassedDocument) -> String? {
     kind.settlement(asset.key) == asset ? asset.key : kind.key(of: asset)
+  }
+
+  private func mayPass(_ keys: [String], _ kind: PassedDocument, after changes: [LogChange])
+    async throws -> Bool
+  {
+    let assets = keys.map(kind.asset) + keys.compactMap(kind.settlement)
+    return try await mayConcern(changes, judging: assets) { values in
+      keys.indices.contains { place in
+        guard let value = values[place] else { return false }
+        guard
+          let document = try? RelayReceivedDocument(strict: value.value, limit: Limits.valueBytes)
+        else { return true }
+        let settlement = values.dropFirst(keys.count + place).first??.value
+        let state = settlement.flatMap {
+          try? SettlementState(strict: $0, limit: Limits.valueBytes)
+        }
+        return !kind.grounds(
+          for: document, key: keys[place], settlement: state, in: way.terms, registers
+        ).isEmpty
+      }
+    }
   }
 
   private func dispatches(of keys: [String], _ kind: PassedDocument) async throws -> [Dispatch?] {

@@ -37,7 +37,12 @@ extension Forwarder {
           && isNews(event, of: ground.kind, asCopy: copies)
       },
       handle: { changes in
-        let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
+        let assets = changes.map { $0.assets[0] }
+        let mayHaveWork = try await mayConcern(changes, judging: assets) { values in
+          belongings != nil || values.contains { $0.flatMap { dispatch($0, on: ground) } != nil }
+        }
+        guard mayHaveWork else { return changes.map { _ in .done } }
+        let values = try await ledger.allValues(of: assets)
         let dispatches = zip(changes, values).map { change, value in
           change.assets[0].namespace == namespace
             ? value.flatMap { dispatch($0, on: ground) } : belongings?.dispatch(change)
@@ -58,8 +63,12 @@ extension Forwarder {
         return isNews(event, of: kind, asCopy: false) || isNews(event, of: kind, asCopy: true)
       },
       handle: { changes in
-        try await deliver(
-          ledger.allValues(of: changes.map { $0.assets[0] }).map { $0.flatMap(end) })
+        let assets = changes.map { $0.assets[0] }
+        let mayHaveWork = try await mayConcern(changes, judging: assets) { values in
+          values.contains { $0.flatMap(end) != nil }
+        }
+        guard mayHaveWork else { return changes.map { _ in .done } }
+        return try await deliver(ledger.allValues(of: assets).map { $0.flatMap(end) })
       })
   }
 

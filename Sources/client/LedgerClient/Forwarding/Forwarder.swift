@@ -79,14 +79,14 @@ public struct Forwarder: Sendable {
 
   /// What became of each packet; `nil` if it was never sent.
   func fates(of packets: [RelayPacket]) async throws -> [RelaySentMessage?] {
-    let assets = packets.map { packet in
-      // A packet whose name is too long is never sent, and neither is packet 0.
-      RelayContract.origin(named: packet).flatMap {
-        $0.key.utf8.count > AssetID.byteLimit ? nil : $0
-      }
-        ?? RelayContract.sent(way.terms.id, 0)
-    }
-    return try await ledger.messages(RelaySentMessage.self, of: assets)
+    try await ledger.messages(RelaySentMessage.self, of: packets.map(fate))
+  }
+
+  /// The asset that says what became of a packet.
+  func fate(of packet: RelayPacket) -> AssetID {
+    // A packet whose name is too long is never sent, and neither is packet 0.
+    RelayContract.origin(named: packet).flatMap { $0.key.utf8.count > AssetID.byteLimit ? nil : $0 }
+      ?? RelayContract.sent(way.terms.id, 0)
   }
 
   /// Sends those that are neither delivered nor under way.

@@ -34,6 +34,10 @@ extension RemoteLedger {
     do throws(ClientFault) {
       var items = try await connection.events(from: positions.lowerBound).makeAsyncIterator()
       while next == nil, let item = try await items.next() {
+        // A node tells of its position at least once in each few records.
+        guard item.position - min(item.position, positions.upperBound) <= 16_384 else {
+          throw .protocolViolation(reason: "it reported records that it does not prove")
+        }
         if item.position >= positions.upperBound - 1 { next = positions.upperBound }
         guard positions.contains(item.position), item.kind == .event,
           let event = try? AssetEvent(decoding: item.record.octets), concerns(event)
