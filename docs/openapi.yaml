@@ -1203,10 +1203,11 @@ components:
         sign_ns: {$ref: "#/components/schemas/UInt64"}
     LogPageRequest:
       type: object
+      required: [limit]
       additionalProperties: false
       properties:
         from: {$ref: "#/components/schemas/UInt64", description: "the first position"}
-        namespaces: {type: array, maxItems: 64, items: {type: string}, description: "without any, only the header is answered"}
+        namespaces: {type: array, maxItems: 64, items: {type: string}, description: "exact names; without any, only the header is answered"}
         limit: {type: integer, minimum: 1, maximum: 1024}
         wait_ms: {type: integer, maximum: 25000, description: "for a record at `from`, or another header"}
         known_size: {$ref: "#/components/schemas/UInt64", description: "of the log, in the newest header that the caller has proven"}

@@ -172,6 +172,21 @@ extension MemberFeed {
     #expect(try await member.session.visible([Visit(3).invoice]).values.isEmpty)
   }
 
+  @Test("A restore that loses only heartbeats ends the run too")
+  func lostHeartbeats() async throws {
+    let rig = try await Rig()
+    let member = rig.member("finance")
+    rig.chain.backUp()
+    for _ in 0..<20 { try await rig.chain.clock.sleep(.seconds(1)) }
+    let kept = try await rig.feed.look().logSize
+    try await rig.chain.restore()
+    #expect(try await rig.feed.look().run == 1)
+    #expect(member.session.ledger.seenState.height < rig.chain.height)
+    try await rig.nation.record(invoice: Visit(3).invoiceFile())
+    try await rig.feed.look(for: member.feed)
+    #expect(try await member.feed.page(from: kept).events.assets == [Visit(3).invoice])
+  }
+
   @Test("A node that lags ends no run, and the next one is asked")
   func lagging() async throws {
     let rig = try await Rig()

@@ -132,7 +132,8 @@ package final class LogFeed: Sendable {
   /// Asks one node after the other, each once.
   /// - Returns: `nil` if another caller has moved the end meanwhile.
   private func askNodes(for member: MemberFeed?, waitMs: UInt32) async throws -> End? {
-    var (others, waitMs) = (ledger.urls.count - 1, waitMs)
+    // A node that has no room for another waiting caller still answers at once.
+    var (others, waitMs) = (ledger.urls.count - (waitMs > 0 ? 0 : 1), waitMs)
     while true {
       let node = ledger.connection
       do {
@@ -165,7 +166,9 @@ package final class LogFeed: Sendable {
       return try await ask(node, for: nil, waitMs: waitMs)
     }
     if page == nil, waitMs > 0 { _ = try await ledger.events(from: size, in: [], most: 1) }
-    guard let page, page.continuesKnown, page.header.executed.logSize >= seen.logSize else {
+    guard let page, page.continuesKnown, page.header.executed.logSize >= seen.logSize,
+      !page.header.goesBack(behind: known, seen)
+    else {
       let (header, isLost) = try await compare(known, seen)
       return move(to: header, from: known, in: run, isLost: isLost, hasPages: page != nil)
     }
@@ -181,11 +184,11 @@ package final class LogFeed: Sendable {
     -> (header: BlockHeader, isLost: Bool)
   {
     let (header, heldFrom) = try await ledger.newestHistory()
-    let isShorter = header.executed.logSize < seen.logSize
-    guard !isShorter || header.timeMs > seen.timeMs else {
+    if header.goesBack(behind: known, seen) { return (header, true) }
+    guard header.executed.logSize >= seen.logSize else {
       throw LedgerClientFault.notProven(.tooOld(wanted: seen.height, proven: header.height))
     }
-    guard let known, !isShorter else { return (header, isShorter) }
+    guard let known else { return (header, false) }
     do {
       let isKept = try await ledger.has(LogMark(known), below: LogMark(header), heldFrom: heldFrom)
       return (header, !isKept)
@@ -211,7 +214,7 @@ package final class LogFeed: Sendable {
       }
       if isLost { state.run += 1 }
       let newest =
-        state.header.flatMap { !isLost && $0.height > header.height ? $0 : nil } ?? header
+        state.header.flatMap { !isLost && $0.timeMs > header.timeMs ? $0 : nil } ?? header
       (state.header, state.failure, state.hasPages) = (newest, nil, hasPages)
       return (End(run: state.run, header: newest), true)
     }
@@ -219,5 +222,15 @@ package final class LogFeed: Sendable {
     moved()
     wakeUp.wake()
     return end
+  }
+}
+
+extension BlockHeader {
+  /// Whether it is later than a state, and yet lower or shorter. Only a restored chain makes such
+  /// a header, also if it has lost nothing but heartbeats.
+  fileprivate func goesBack(behind known: BlockHeader?, _ seen: SeenState.Mark) -> Bool {
+    if let known, timeMs > known.timeMs, height <= known.height { return true }
+    return timeMs > seen.timeMs
+      && (executed.height < seen.height || executed.logSize < seen.logSize)
   }
 }
