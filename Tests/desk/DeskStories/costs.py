@@ -17,6 +17,10 @@ from treatments import invoice, key, settlement
 from world import eventually
 
 HEARTBEAT_SECONDS = 10
+# One desk for each chain. Each further post has its own pages and its own projection.
+WITHOUT_POSTS = {"finance": ["finance"]} | dict.fromkeys(
+    ("hainan", "beijing", "national"), ["insurance"]
+)
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 REQUESTS = re.compile(r'^yilian_api_requests_total\{.*?route="\w+ /v1/.*\} (\d+)$', re.M)
 

@@ -13,12 +13,8 @@ from costs import Meter  # noqa: E402
 from nation import Nation, shipped  # noqa: E402
 from shared_nation import add_province  # noqa: E402
 
-# The region codes of the provinces beside Beijing and Hainan.
-OTHERS = [
-    code
-    for first, last in ((12, 15), (21, 23), (31, 37), (41, 45), (50, 54), (61, 65))
-    for code in range(first, last + 1)
-]
+# Region codes of further provinces. One machine runs at most 16 chains.
+OTHERS = [12, 13, 14, 15, 21, 22, 23, 31, 32, 33, 34, 35]
 
 
 def measure(provinces: int) -> None:
@@ -33,5 +29,5 @@ def measure(provinces: int) -> None:
 
 
 if __name__ == "__main__":
-    for count in sys.argv[1:] or (2, 8, 31):
+    for count in sys.argv[1:] or (2, 8, 14):
         measure(int(count))

@@ -1,6 +1,6 @@
-"""Counts the requests and the CPU time of the shipped nation's flows.
+"""Counts the requests and the CPU time of flows: with one desk for each chain, or with all posts.
 
-Usage: YILIAN_PROGRAMS=FOLDER spending.py
+Usage: YILIAN_PROGRAMS=FOLDER spending.py [--posts]
 """
 
 import pathlib
@@ -9,7 +9,7 @@ import sys
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.parent / "DeskStories"), str(HERE.parents[2] / "clients/python")]
 
-from costs import Cost, Meter  # noqa: E402
+from costs import WITHOUT_POSTS, Cost, Meter  # noqa: E402
 from nation import Nation, shipped  # noqa: E402
 
 
@@ -21,7 +21,7 @@ def show(work: str, cost: Cost) -> None:
 
 
 if __name__ == "__main__":
-    with Nation(shipped()) as nation:
+    with Nation(shipped()) if "--posts" in sys.argv else Nation(desks=WITHOUT_POSTS) as nation:
         meter = Meter(nation)
         show("an idle heartbeat", meter.idle)
         show("a packet to the hub", meter.packets(5))

@@ -9,8 +9,8 @@ CORES = len(os.sched_getaffinity(0))
 # A test that starts programs mostly waits for blocks, so a core has room for two.
 LIMITS = {"slots": 2 * CORES, "background": CORES}
 NETWORK = {"slots": 1}
-# The chains of a nation with their routers and desks: about 20 processes. They take a third of a
-# core even while they wait, so on two cores only background stages run beside them.
+# The chains of a nation with their routers and desks: about 20 processes. They all work at once,
+# so on two cores only background stages run beside them.
 NATION = {"slots": 4}
 SECONDS_PER_STAGE = 7200
 
