@@ -20,7 +20,7 @@ package final class LogFeed: Sendable {
   private struct State {
     var header: BlockHeader?
     var run: Int = 0
-    /// Of the last request, until one succeeds.
+    /// The failure of the last request, until one succeeds.
     var failure: (any Error)?
     /// Whether the node gives pages, and so will tell of the next header at once.
     var hasPages: Bool = false
