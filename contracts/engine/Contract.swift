@@ -88,6 +88,8 @@ public struct Method: Sendable {
   /// What it does to a record's status; `nil` if that is not what it is for.
   public let transition: Transition?
   var decode: @Sendable ([UInt8]) throws(Refusal) -> DecodedCall
+  /// The type that its body and its amendments take: the message, or a value made from it.
+  let decodedType: any Sendable.Type
   /// The version of the rules that it runs under. As declared, the first one that has this form.
   var rules: UInt64 = 1
   /// A faster way for its usual calls, if they come in bulk.
@@ -113,21 +115,37 @@ public struct Method: Sendable {
     signatureChecks: @escaping @Sendable (Arguments) -> Int = { _ in 0 },
     perform: @escaping @Sendable (Arguments, inout CallScope) throws(Refusal) -> Void
   ) {
+    self.init(
+      name, roles: roles, isOpenAbroad: isOpenAbroad, reading: { (call: Arguments) in call },
+      transition: transition, touches: touches, derives: derives,
+      signatureChecks: signatureChecks, perform: perform)
+  }
+
+  /// Declares a method whose body and amendments share a value that is made once for each call.
+  init<Arguments: WireMessage, Decoded: Sendable>(
+    _ name: String, roles: [String], isOpenAbroad: Bool = false,
+    reading read: @escaping @Sendable (Arguments) -> Decoded, transition: Transition? = nil,
+    touches: @escaping @Sendable (Decoded) -> [AssetID],
+    derives: (@Sendable (Decoded, _ state: (AssetID) -> AssetValue?) -> [AssetID])?,
+    signatureChecks: @escaping @Sendable (Decoded) -> Int = { _ in 0 },
+    perform: @escaping @Sendable (Decoded, inout CallScope) throws(Refusal) -> Void
+  ) {
     self.name = name
     self.roles = roles
     self.isOpenAbroad = isOpenAbroad
-    self.arguments = arguments
+    arguments = Arguments.self
+    decodedType = Decoded.self
     self.transition = transition
     decode = { (bytes) throws(Refusal) -> DecodedCall in
-      let decoded: Arguments
+      let decoded: Decoded
       do {
-        decoded = try Arguments(strict: bytes, limit: Limits.argumentBytes)
+        decoded = read(try Arguments(strict: bytes, limit: Limits.argumentBytes))
       } catch {
         throw Refusal(
           .malformedArguments, field: Arguments.protoMessageName, value: "\(bytes.count) bytes")
       }
       return DecodedCall(
-        touches: touches(decoded),
+        arguments: decoded, touches: touches(decoded),
         derives: derives.map { derives in { @Sendable state in derives(decoded, state) } },
         signatureChecks: signatureChecks(decoded),
         perform: { (scope) throws(Refusal) in try perform(decoded, &scope) })
@@ -169,6 +187,8 @@ public struct Transition: Hashable, Sendable {
 
 /// A call with its arguments decoded and its assets known, before anything is read.
 public struct DecodedCall: Sendable {
+  /// A value of the method's `decodedType`.
+  let arguments: any Sendable
   public let touches: [AssetID]
   let derives: (@Sendable (_ state: (AssetID) -> AssetValue?) -> [AssetID])?
   /// How many checks of signatures the call may cost at most.

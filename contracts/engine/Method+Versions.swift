@@ -32,7 +32,7 @@ extension Method {
   ///   - touches: Further assets that the arguments name.
   ///   - derives: Further assets that follow from values.
   ///   - perform: Carries out the call, and with `former` the part that it had before.
-  func amended<Arguments: WireMessage & Sendable>(
+  func amended<Arguments: Sendable>(
     in version: UInt64, _ type: Arguments.Type, bulk: BulkForm? = nil,
     touches: @escaping @Sendable (Arguments) -> [AssetID] = { _ in [] },
     derives: (@Sendable (Arguments, AssetLookup) -> [AssetID])? = nil,
@@ -40,21 +40,21 @@ extension Method {
       @escaping @Sendable (Arguments, inout CallScope, _ former: Former) throws(Refusal) ->
       Void
   ) -> Method {
-    precondition(arguments == type, "\(name) takes another type")
+    precondition(decodedType == type, "\(name) takes another type")
     precondition(bulk != nil || self.bulk == nil, "the amendment of \(name) needs a bulk form")
     var method = since(version, replacing: self)
     method.bulk = bulk
     method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
       let former = try decode(bytes)
-      guard let call = try? Arguments(strict: bytes, limit: Limits.argumentBytes) else {
-        return former
+      guard let call = former.arguments as? Arguments else {
+        preconditionFailure("the method was declared with \(Arguments.self)")
       }
       let all = derives.map { derives in
         { @Sendable (state: AssetLookup) in former.derived(state) + derives(call, state) }
       }
       return DecodedCall(
-        touches: former.touches + touches(call), derives: all ?? former.derives,
-        signatureChecks: former.signatureChecks,
+        arguments: former.arguments, touches: former.touches + touches(call),
+        derives: all ?? former.derives, signatureChecks: former.signatureChecks,
         perform: { (scope) throws(Refusal) in try perform(call, &scope, former.perform) })
     }
     return method
@@ -71,7 +71,7 @@ extension Method {
     method.decode = { [decode] (bytes) throws(Refusal) -> DecodedCall in
       let former = try decode(bytes)
       return DecodedCall(
-        touches: former.touches,
+        arguments: former.arguments, touches: former.touches,
         derives: { state in
           let derived = former.derived(state)
           return derived + derives(former.touches + derived, state)

@@ -101,7 +101,7 @@ extension Method {
   }
 
   /// `relay.receive` or `relay.deposit`, with the assets that version 3 reads for any arrival.
-  func arrivingCompared<Call: WireMessage & Sendable>(
+  func arrivingCompared<Call: Sendable>(
     _ packets: @escaping @Sendable (Call) -> [RelayPacket]
   ) -> Method {
     amended(

@@ -29,7 +29,7 @@ extension InvoiceContract {
 
 extension Method {
   /// A method by which units post on invoices.
-  func postingWithKin<Call: WireMessage & Sendable>(
+  func postingWithKin<Call: Sendable>(
     _ type: Call.Type, posts: @escaping @Sendable (Call) -> [InvoicePost]
   ) -> Method {
     amended(

@@ -81,13 +81,13 @@ extension Method {
   /// `relay.receive`, which holds a packet about a copy that this chain passed on to its source.
   var passingOn: Method {
     amended(
-      in: 2, RelayReceive.self,
+      in: 2, PacketArrival.self,
       derives: { call, state in
-        RelayContract.arriving(call.proof.octets).flatMap { Self.assets(passing: $0, state) }
+        call.packets.flatMap { Self.assets(passing: $0, state) }
       },
       perform: { (call, scope, receive) throws(Refusal) in
         try receive(&scope)
-        guard let packet = RelayContract.arriving(call.proof.octets).first,
+        guard let packet = call.packets.first,
           let origin = scope.originToAsk(about: packet)
         else { return }
         try scope.passOn(packet, to: origin)
@@ -97,13 +97,13 @@ extension Method {
   /// `relay.acknowledge`, which gives a held packet the outcome of its onward packet.
   var answeringHeld: Method {
     amended(
-      in: 2, RelayAcknowledge.self,
+      in: 2, PacketAnswer.self,
       derives: { call, state in
-        RelayContract.answered(call.proof.octets).flatMap { Self.assets(heldFor: $0, state) }
+        call.packets.flatMap { Self.assets(heldFor: $0, state) }
       },
       perform: { (call, scope, acknowledge) throws(Refusal) in
         try acknowledge(&scope)
-        for packet in RelayContract.answered(call.proof.octets) {
+        for packet in call.packets {
           try scope.closeHeld(for: packet)
         }
       })

@@ -1,26 +1,38 @@
 internal import LedgerModel
 internal import Wire
 
+/// A call of `receive`, with the packet that its proof is about.
+struct PacketArrival: Sendable {
+  let call: RelayReceive
+  /// Not proven yet, and none if the proof cannot be read.
+  let packets: [RelayPacket]
+
+  init(_ call: RelayReceive) {
+    (self.call, packets) = (call, RelayContract.arriving(call.proof.octets))
+  }
+}
+
 extension RelayContract {
   /// R11. A packet that is proven to be sent is received once, in order and in time; whether it has
   /// effect or not is what its source is told.
   static let receive = Method(
-    "receive", roles: [router], arguments: RelayReceive.self,
-    touches: { call in
-      passing(call.channel, call.header)
-        + arriving(call.proof.octets).flatMap { packet in
+    "receive", roles: [router], reading: { PacketArrival($0) },
+    touches: { arrival in
+      passing(arrival.call.channel, arrival.call.header)
+        + arrival.packets.flatMap { packet in
           [
             received(packet.channel, packet.sequence), receivedKey(packet),
             Member.asset(packet.recipient),
           ] + (messageType(packet.messageType).map { [$0.delivery(packet)] } ?? [])
         }
     },
-    derives: { call, state in
-      arriving(call.proof.octets).flatMap { besides(arriving: $0, state) }
+    derives: { arrival, state in
+      arrival.packets.flatMap { besides(arriving: $0, state) }
     },
     // The signature of the router that brought the content, and its key.
-    signatureChecks: { call in call.records.isEmpty ? 0 : 2 },
-    perform: { (call, scope) throws(Refusal) in
+    signatureChecks: { arrival in arrival.call.records.isEmpty ? 0 : 2 },
+    perform: { (arrival, scope) throws(Refusal) in
+      let call = arrival.call
       let (terms, sent) = try scope.next(call.channel, call.header, call.proof.octets)
       let packet = sent.packet
       guard terms.carriers.contains(where: { $0.utf8.elementsEqual(scope.caller.id.utf8) }) else {
@@ -90,7 +102,7 @@ extension RelayContract {
   }
 
   /// The packet that a proof is about, if it can be read at all.
-  static func arriving(_ proof: [UInt8]) -> [RelayPacket] {
+  fileprivate static func arriving(_ proof: [UInt8]) -> [RelayPacket] {
     guard let proof = try? WireValueProof(relayed: proof, field: "proof"),
       let sent = try? RelaySentPacket(relayed: proof.value.octets, field: "proof.value")
     else { return [] }

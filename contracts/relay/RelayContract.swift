@@ -66,8 +66,8 @@ public enum RelayContract {
         .keepingOwedShares.keepingConditions.sendingCompared
         .postingWithKin(RelaySend.self) { $0.packet.posts },
       receive.reservingArrivals.passingOn.receivingReservations.clearingCopies
-        .arrivingCompared { (call: RelayReceive) in arriving(call.proof.octets) }
-        .postingWithKin(RelayReceive.self) { arriving($0.proof.octets).flatMap(\.posts) }
+        .arrivingCompared { (call: PacketArrival) in call.packets }
+        .postingWithKin(PacketArrival.self) { $0.packets.flatMap(\.posts) }
         .listingReversed.reachingClaims,
       skip,
       acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares

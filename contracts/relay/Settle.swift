@@ -2,17 +2,28 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Wire
 
+/// A call of `acknowledge`, with the packet that its proof is about.
+struct PacketAnswer: Sendable {
+  let call: RelayAcknowledge
+  /// Not proven yet, and none if the proof cannot be read.
+  let packets: [RelayPacket]
+
+  init(_ call: RelayAcknowledge) {
+    (self.call, packets) = (call, RelayContract.answered(call.proof.octets))
+  }
+}
+
 extension RelayContract {
   /// R14. What became of a packet at its destination is proven to its source.
   static let acknowledge = Method(
-    "acknowledge", roles: [router], arguments: RelayAcknowledge.self,
-    touches: { call in
-      passing(call.channel, call.header)
-        + answered(call.proof.octets).map { packet in sent(packet.channel, packet.sequence) }
+    "acknowledge", roles: [router], reading: { PacketAnswer($0) },
+    touches: { answer in
+      passing(answer.call.channel, answer.call.header)
+        + answer.packets.map { packet in sent(packet.channel, packet.sequence) }
     },
-    derives: { call, state in
+    derives: { answer, state in
       // What was sent under this name, whatever the answer is about.
-      answered(call.proof.octets).compactMap { packet in
+      answer.packets.compactMap { packet in
         state(sent(packet.channel, packet.sequence))?.value
       }.flatMap { bytes in
         (try? RelaySentPacket(strict: bytes, limit: Limits.valueBytes)).map {
@@ -20,7 +31,8 @@ extension RelayContract {
         } ?? []
       }
     },
-    perform: { (call, scope) throws(Refusal) in
+    perform: { (decoded, scope) throws(Refusal) in
+      let call = decoded.call
       let terms = try scope.terms(call.channel)
       try terms.checkChain()
       let proof = try WireValueProof(relayed: call.proof.octets, field: "proof")
@@ -98,7 +110,7 @@ extension RelayContract {
   }
 
   /// The packet that an answer is about, if it can be read at all.
-  static func answered(_ proof: [UInt8]) -> [RelayPacket] {
+  fileprivate static func answered(_ proof: [UInt8]) -> [RelayPacket] {
     guard let proof = try? WireValueProof(relayed: proof, field: "proof"),
       let answer = try? RelayReceivedPacket(relayed: proof.value.octets, field: "proof.value")
     else { return [] }

@@ -101,8 +101,8 @@ extension Method {
 
   /// `relay.receive`, after which the copy of a visitor's settlement is in its list.
   var clearingCopies: Method {
-    @Sendable func arrival(_ call: RelayReceive) -> (AssetID, SettlementState, isHeld: Bool)? {
-      guard let packet = RelayContract.arriving(call.proof.octets).first,
+    @Sendable func arrival(_ call: PacketArrival) -> (AssetID, SettlementState, isHeld: Bool)? {
+      guard let packet = call.packets.first,
         [SettlementShare.name, SettlementHold.name].contains(packet.messageType),
         let told = SettlementState(stored: packet.told.octets)
       else { return nil }
@@ -110,7 +110,7 @@ extension Method {
       return (asset, told, packet.messageType == SettlementHold.name)
     }
     return amended(
-      in: RuleChange.benefits.since, RelayReceive.self,
+      in: RuleChange.benefits.since, PacketArrival.self,
       derives: { call, state in
         guard let (asset, told, _) = arrival(call) else { return [] }
         let isListed = told.facts.isOfVisitor && (try? told.facts.check()) != nil

@@ -114,12 +114,12 @@ extension Method {
   /// `relay.acknowledge`, after which a typed invoice that got its number can be posted.
   var answeringPapers: Method {
     amended(
-      in: PaperMessage.since, RelayAcknowledge.self,
+      in: PaperMessage.since, PacketAnswer.self,
       derives: { call, state in
-        RelayContract.answered(call.proof.octets).first?.paperAssets(state) ?? []
+        call.packets.first?.paperAssets(state) ?? []
       },
       perform: { (call, scope, acknowledge) throws(Refusal) in
-        guard let packet = RelayContract.answered(call.proof.octets).first,
+        guard let packet = call.packets.first,
           let name = packet.paperReservation?.name, case let asset = InvoiceContract.paper(name),
           let asked = scope.value(of: asset, as: InvoicePaperState.self),
           packet.isNamed(by: asked.passage)

@@ -6,13 +6,13 @@ internal import Wire
 extension Method {
   /// `relay.receive`, with the assets of reservations. A shared invoice meets its settlement.
   var reservingArrivals: Method {
-    reserving(RelayReceive.self) { RelayContract.arriving($0.proof.octets) }
+    reserving(PacketArrival.self) { $0.packets }
   }
 
   /// The same for `relay.deposit`.
   var reservingDeposits: Method { reserving(RelayDeposit.self) { [$0.packet] } }
 
-  private func reserving<Call: WireMessage & Sendable>(
+  private func reserving<Call: Sendable>(
     _ type: Call.Type, arriving: @escaping @Sendable (Call) -> [RelayPacket]
   ) -> Method {
     amended(

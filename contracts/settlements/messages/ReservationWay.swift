@@ -85,9 +85,9 @@ extension Method {
   /// `relay.receive`, with the invoice of a reservation. A hub holds one for another chain.
   var receivingReservations: Method {
     amended(
-      in: ReserveMessage.since, RelayReceive.self,
+      in: ReserveMessage.since, PacketArrival.self,
       derives: { call, state in
-        guard let packet = RelayContract.arriving(call.proof.octets).first,
+        guard let packet = call.packets.first,
           let chain = packet.reservingChain
         else { return [] }
         let share = packet.reservation
@@ -104,7 +104,7 @@ extension Method {
       perform: { (call, scope, receive) throws(Refusal) in
         try receive(&scope)
         guard scope.standing.registers.isHub,
-          let packet = RelayContract.arriving(call.proof.octets).first, packet.told.isEmpty,
+          let packet = call.packets.first, packet.told.isEmpty,
           let chain = packet.reservingChain, chain != packet.sourceChain.octets,
           scope.hasFailed(packet, with: SettlementContract.noRoute),
           let route = scope.value(of: SettlementContract.route(to: chain), as: SettlementRoute.self)
@@ -116,9 +116,9 @@ extension Method {
   /// `relay.acknowledge`, which gives a settlement its origin's answer.
   var answeringReservations: Method {
     amended(
-      in: ReserveMessage.since, RelayAcknowledge.self,
+      in: ReserveMessage.since, PacketAnswer.self,
       derives: { call, state in
-        guard let packet = RelayContract.answered(call.proof.octets).first, packet.told.isEmpty,
+        guard let packet = call.packets.first, packet.told.isEmpty,
           let share = packet.reservation
         else { return [] }
         return [share.settlement, ReserveMessage.origin(packet)]
@@ -126,7 +126,7 @@ extension Method {
       },
       perform: { (call, scope, acknowledge) throws(Refusal) in
         try acknowledge(&scope)
-        guard let packet = RelayContract.answered(call.proof.octets).first, packet.told.isEmpty,
+        guard let packet = call.packets.first, packet.told.isEmpty,
           packet.reservation != nil, case let asset = ReserveMessage.origin(packet),
           scope.pending.contains(where: { $0.asset == asset }),
           let answer = scope.value(of: asset, as: SettlementReservationState.self), !answer.underWay

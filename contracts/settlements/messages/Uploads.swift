@@ -31,15 +31,15 @@ extension Method {
   /// `relay.acknowledge`, which holds a settlement back while its invoice's origin refuses it.
   var holdingRefusedShares: Method {
     amended(
-      in: 2, RelayAcknowledge.self,
+      in: 2, PacketAnswer.self,
       derives: { call, state in
-        RelayContract.answered(call.proof.octets).compactMap(\.upload).flatMap { upload in
+        call.packets.compactMap(\.upload).flatMap { upload in
           SettlementContract.assets(answering: upload, state)
         }.distinct
       },
       perform: { (call, scope, acknowledge) throws(Refusal) in
         try acknowledge(&scope)
-        guard let packet = RelayContract.answered(call.proof.octets).first,
+        guard let packet = call.packets.first,
           packet.messageType == UploadMessage.name,
           let sent = scope.value(
             of: RelayContract.sent(packet.channel, packet.sequence), as: RelaySentPacket.self),
