@@ -5,6 +5,8 @@ public struct InvoiceParser: Sendable {
   /// Most that a file may cost: some 10,000 lines, more than a year in hospital has.
   public static let limits = DocumentLimits(bytes: 2 << 20, elements: 100_000)
 
+  private static let national: CompiledDialect = CompiledDialect(.national)
+
   private let dialects: [CompiledDialect]
   let today: CalendarDate?
 
@@ -12,7 +14,7 @@ public struct InvoiceParser: Sendable {
   ///   - dialects: Tried in this order, before the national one.
   ///   - today: The day of reading: what has happened later is noted. Without it nothing is.
   public init(dialects: [Dialect] = [], today: CalendarDate? = nil) {
-    self.dialects = (dialects + [.national]).map { CompiledDialect($0) }
+    self.dialects = dialects.map { CompiledDialect($0) } + [Self.national]
     self.today = today
   }
 
