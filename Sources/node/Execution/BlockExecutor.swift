@@ -202,8 +202,10 @@ public struct BlockExecutor: Sendable {
         return []
       }
       try assets.load(next, from: state)
-      named.formUnion(next)
       derived = next
+      // Absent assets look as they did before they were named, so they name nothing further.
+      guard next.contains(where: { !named.contains($0) && assets.state($0) != nil }) else { break }
+      named.formUnion(next)
     }
     return call.touches + derived
   }
