@@ -19,6 +19,8 @@ from treatments import invoice, key, settlement  # noqa: E402
 
 SINGLES = 11
 INVOICES_OF_PERSON = 4
+# Below the time that one command may take in a story.
+FILES_AT_ONCE = 10_000
 
 
 def payer(number: int) -> str:
@@ -32,11 +34,16 @@ def wait(condition: Callable[[], bool], pause: float) -> None:
         time.sleep(pause)
 
 
-def write(folder: pathlib.Path, numbers: range, content: Callable[[int], bytes]) -> pathlib.Path:
-    folder.mkdir()
-    for number in numbers:
-        (folder / f"{number:010}.txt").write_bytes(content(number))
-    return folder
+def write(
+    root: pathlib.Path, numbers: range, content: Callable[[int], bytes]
+) -> list[pathlib.Path]:
+    folders = []
+    for start in range(0, len(numbers), FILES_AT_ONCE):
+        folders.append(root / str(start))
+        folders[-1].mkdir(parents=True)
+        for number in numbers[start : start + FILES_AT_ONCE]:
+            (folders[-1] / f"{number:010}.txt").write_bytes(content(number))
+    return folders
 
 
 def peak_mib(nation: Nation, home: str) -> int:
@@ -59,8 +66,8 @@ def measure(nation: Nation, count: int) -> None:
         return "upload" in finance.done(f"/v1/invoice/{key(number)}")["value"]
 
     numbers = range(1, SINGLES + count + 1)
-    settlements = write(nation.files / "s", numbers, lambda n: settlement(f"S{n}", payer(n)))
-    nation.yilian("hainan", "settlement", "import", settlements)
+    for folder in write(nation.files / "s", numbers, lambda n: settlement(f"S{n}", payer(n))):
+        nation.yilian("hainan", "settlement", "import", folder)
     delays = []
     for number in numbers[:SINGLES]:
         finance.done("/v1/invoice", file(number))
@@ -73,7 +80,9 @@ def measure(nation: Nation, count: int) -> None:
     many = numbers[SINGLES:]
     invoices = write(nation.files / "i", many, file)
     start = time.monotonic()
-    nation.yilian("finance", "invoice", "import", invoices)
+    for folder in invoices:
+        nation.yilian("finance", "invoice", "import", folder)
+    print(f"imported in {time.monotonic() - start:.1f} s", flush=True)
     wait(lambda: is_done(many[-1]), 0.25)
     seconds = time.monotonic() - start
     print(f"rate: {count} invoices in {seconds:.1f} s, {count / seconds:.0f} a second")
