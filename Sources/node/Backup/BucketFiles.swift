@@ -25,7 +25,9 @@ struct BucketFiles: BackupFiles {
   }
 
   /// Some stores would create a misspelt bucket at the first write, so a listing comes first.
-  func create() throws { _ = try sizes() }
+  func create() throws {
+    if try sizes().isEmpty { try bucket.checkPaging(under: "\(folder).paging-") }
+  }
 
   func exclusively<Value>(_ body: () throws -> Value) throws -> Value {
     try lease.take()

@@ -68,6 +68,7 @@ public struct NodeHome: Sendable {
               + "\(first): copy its objects there first")
         }
       }
+      try bucket.checkPaging(under: "archive/probe-")
       try BucketArchive.probe(bucket, genesis: genesis)
       return bucket.location(of: "archive")
     }

@@ -94,26 +94,6 @@ package final class Bucket: ObjectStore {
     try send(request("DELETE", name)).expect(200, 204)
   }
 
-  package func sizes(under prefix: String) throws(StorageFault) -> [String: UInt64] {
-    var sizes: [String: UInt64] = [:]
-    var request = request("GET", "", query: ["list-type": "2", "prefix": prefix])
-    // A page has 1,000 objects.
-    for _ in 0..<1_000 {
-      let answer = try send(request).expect(200)
-      let page = answer.xml
-      for entry in page.all("Contents") {
-        guard let name = entry["Key"], name.hasPrefix(prefix),
-          let size = entry["Size"].flatMap({ UInt64($0) }), size < 1 << 43
-        else { throw answer.unusable }
-        sizes[String(name.dropFirst(prefix.count))] = size
-      }
-      if page["IsTruncated"] == "false" { return sizes }
-      guard let token = page["NextContinuationToken"] else { throw answer.unusable }
-      request.query["continuation-token"] = token
-    }
-    throw .cannotOpen(path: location(of: prefix), reason: "it has more than a million objects")
-  }
-
   func request(
     _ method: String, _ name: String, query: [String: String] = [:], body: [UInt8] = []
   ) -> BucketRequest {

@@ -2,10 +2,12 @@
 
 import json
 import pathlib
+import re
 import shutil
 import signal
 import tempfile
 import threading
+import urllib.parse
 from concurrent.futures import ThreadPoolExecutor
 
 from rig import INVOICE, INVOICE_NAME, PROGRAMS, Case, attempt, eventually, get, yilian
@@ -203,6 +205,45 @@ class Buckets(Case):
         yilian("node", "resume", *home, "--block", json.loads(second)["block"])
         self.start()
         self.assert_opens()
+
+    def test_every_way_of_paging_is_followed_and_none_is_refused_at_once(self):
+        for way in ("token", "marker", "last-key", "strict"):
+            backup = self.backup(f"paged/{way}")
+            with self.store.misbehaving(self.paging(way)):
+                first = yilian(*backup, "--new")
+                self.assertEqual(
+                    yilian(*self.check(f"paged/{way}", "--bucket", self.bucket)), first
+                )
+        with self.store.misbehaving(self.paging("none")):
+            self.refused("next page", *self.backup("paged/none"), "--new")
+            self.refused("next page", *self.archive, "--bucket", self.bucket)
+        self.assertEqual([name for name in self.store.names("") if name.endswith("-1")], [])
+
+    def paging(self, way):
+        """A store with pages of one key. `strict` refuses version 2, and `none` stays on page 1."""
+
+        def answer(request, forward):
+            query = dict(urllib.parse.parse_qsl(urllib.parse.urlsplit(request.path).query))
+            if "prefix" not in query:
+                return forward()
+            if way == "strict" and "list-type" in query:
+                return 501, b""
+            after = query.get("continuation-token" if way == "token" else "marker", "")
+            whole = self.store.curl("GET", "ledger").decode()
+            rest = [
+                (key, size)
+                for key, size in re.findall(r"<Key>(.*?)</Key>.*?<Size>(\d+)<", whole)
+                if key.startswith(query["prefix"]) and (way == "none" or key > after)
+            ]
+            page = f"<IsTruncated>{str(len(rest) > 1).lower()}</IsTruncated>"
+            tag = {"token": "NextContinuationToken", "last-key": "Other"}.get(way, "NextMarker")
+            for key, size in sorted(rest)[:1]:
+                page += (
+                    f"<{tag}>{key}</{tag}><Contents><Key>{key}</Key><Size>{size}</Size></Contents>"
+                )
+            return 200, f"<ListBucketResult>{page}</ListBucketResult>".encode()
+
+        return answer
 
     def kill_before_the_index(self, backup):
         """The killed run's lease keeps the next one out until its time is over."""
