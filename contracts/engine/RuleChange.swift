@@ -31,13 +31,15 @@ package enum RuleChange: CaseIterable, Sendable {
   case groundConditions
   /// Amounts are kept by fund, visit and region, and paper invoices and provinces have claims.
   case benefits
+  /// A foreign chain is sent only the end of a lock or posting that the sender's unit began.
+  case ownEnds
 
   /// The first version that has the change.
   package var since: UInt64 {
     switch self {
     case .payeeChecks, .decidedPackets, .bankCorrections, .reservations: 2
     case .allFunds, .originReservations, .lateFacts, .debts, .liveOrders, .successorChecks,
-      .persons, .groundConditions, .benefits:
+      .persons, .groundConditions, .benefits, .ownEnds:
       3
     }
   }

@@ -19,7 +19,9 @@ struct ForeignStatusTests {
       place = try Place(on: chain)
       var terms = Place.terms(on: chain)
       terms.trustRoot = Array("{}".utf8).data
-      terms.messageTypes = ["invoice.share", "invoice.status", "invoice.post"]
+      terms.messageTypes = ["share", "status", "post", "unpost", "lock", "unlock"].map {
+        "invoice.\($0)"
+      }
       let range = WireRegister.with { ($0.kind, $0.chain) = ("invoice", terms.remoteChain) }
       try chain.decide([WireChange(.setChannel(terms)), WireChange(.setRegister(range))])
       var share = InvoiceShare.with { $0.facts = Exchange.facts("1") }
@@ -61,9 +63,20 @@ struct ForeignStatusTests {
         ($0.code, $0.number, $0.unit) = (Exchange.code, "1", "office")
         ($0.postingID, $0.amountFen) = (id, fen)
       }
-      var call = RelaySend.with { $0.packet = place.packet(id) }
+      return try send("invoice.post", post)
+    }
+
+    func confirm() throws {
+      let confirm = InvoiceConfirmEvidence.with {
+        ($0.code, $0.number, $0.sequence) = (Exchange.code, "1", 1)
+      }
+      try chain.given("clerk", Exchange.call("confirmEvidence", confirm))
+    }
+
+    func send(_ type: String, _ body: some Message) throws -> String? {
+      var call = RelaySend.with { $0.packet = place.packet("any") }
       Crossing.empty(&call.packet)
-      (call.packet.messageType, call.packet.body) = ("invoice.post", post.encoded.data)
+      (call.packet.messageType, call.packet.body) = (type, body.encoded.data)
       call.packet.sender = "fund"
       call.packet.businessKey = RelayContract.businessKey(of: call.packet) ?? ""
       return Expected(try chain.submit("fund", Exchange.call("send", call, of: "relay")))?.code
@@ -96,6 +109,51 @@ struct ForeignStatusTests {
     #expect(try origin.tell(.red) { $0.redNumber = "2" }.status == .annulled)
   }
 
+  @Test("A foreign chain gets only the end of what the unit began", arguments: [UInt64(2), 3])
+  func ends(rules: UInt64) throws {
+    let origin = try Origin(rules: rules)
+    func unlock(_ expiry: UInt64) throws -> String? {
+      try origin.send(
+        "invoice.unlock",
+        InvoiceRemoteUnlock.with {
+          ($0.code, $0.number, $0.expiresMs) = (Exchange.code, "1", expiry)
+        })
+    }
+    let lock = InvoiceRemoteLock.with {
+      ($0.code, $0.number, $0.purpose) = (Exchange.code, "1", "review")
+      $0.expiresMs = origin.chain.timeMs + 60_000
+    }
+    let unpost = InvoiceRemoteUnpost.with {
+      ($0.code, $0.number, $0.unit, $0.postingID) = (Exchange.code, "1", "office", "V1")
+    }
+    let refused = [try unlock(0), try origin.send("invoice.unpost", unpost)]
+    #expect(
+      refused == (rules == 2 ? [nil, nil] : ["invoice.not_locked", "invoice.posting_not_found"]))
+    guard rules > 2 else { return }
+    #expect(try origin.send("invoice.lock", lock) == nil)
+    try origin.chain.given(Place.gateway, Place.settle(1))
+    #expect(throws: Refusal.self) {
+      try origin.copy().checkLocked(by: "x", untilMs: lock.expiresMs)
+    }
+    try origin.chain.run(at: lock.expiresMs + 1)
+    #expect(try unlock(lock.expiresMs + 1) == "invoice.not_locked")
+    #expect(try unlock(lock.expiresMs) == nil)
+  }
+
+  @Test("A posting that waited no longer fits after a reversal, or another unit's posting")
+  func waited() throws {
+    let origin = try Origin(rules: 3)
+    try origin.confirm()
+    #expect(try origin.post("V1", 1_000) == nil)
+    try origin.tell(.posted) { $0.postedFen = 3_000 }.checkStillFits("V1", of: "office")
+    let crossed = try origin.tell(.posted) { $0.postedFen = 3_001 }
+    try origin.tell(.posted)
+    try origin.reverse()
+    for copy in [crossed, try origin.copy()] {
+      #expect(throws: Refusal.self) { try copy.checkStillFits("V1", of: "office") }
+    }
+  }
+
   @Test("A negative sum in a status counts as none", arguments: [-1, Int64.min])
   func negative(fen: Int64) throws {
     #expect(try Origin(rules: 3).tell(.posted) { $0.postedFen = fen }.postedAtOriginFen == 0)
@@ -104,10 +162,7 @@ struct ForeignStatusTests {
   @Test("Other units' postings count beside the fund's share", arguments: [UInt64(2), 3])
   func postings(rules: UInt64) throws {
     let origin = try Origin(rules: rules)
-    let confirm = InvoiceConfirmEvidence.with {
-      ($0.code, $0.number, $0.sequence) = (Exchange.code, "1", 1)
-    }
-    try origin.chain.given("clerk", Exchange.call("confirmEvidence", confirm))
+    try origin.confirm()
     #expect(try origin.post("V1", 1_000) == nil)
     try origin.chain.given(Place.gateway, Place.settle(1))
     #expect(try origin.tell(.posted) { $0.postedFen = 3_000 }.postingLimitFen == 4_000)

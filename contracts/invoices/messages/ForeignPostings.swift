@@ -18,4 +18,15 @@ extension InvoiceState {
       InvoiceContract.exceedsRemaining, field: "amount_fen",
       value: "\(amount), \(max(0, remainingFen - elsewhere)) remain of \(facts.amountFen)")
   }
+
+  /// Refuses a posting that is on its way to the origin, by what the origin has reported since.
+  package func checkStillFits(_ id: String, of unit: String) throws(Refusal) {
+    guard let posting = posting(id, of: Party(id: unit)).map({ postings[$0] }),
+      posting.transfer == .none, posting.hasPassage, !posting.passage.ending
+    else { return }
+    try checkUsable()
+    guard posting.amountFen > facts.amountFen - fundFen - postedAtOriginFen else { return }
+    throw Refusal(
+      InvoiceContract.exceedsRemaining, field: "amount_fen", value: "\(posting.amountFen)")
+  }
 }

@@ -75,6 +75,9 @@ enum UnlockMessage: InvoiceAct {
   ) throws(Refusal) {
     try scope.check(InvoiceContract.reimburser)
     let unit = Party(id: scope.caller.organisation)
+    if scope.has(.ownEnds), scope.leadsToForeignChain(packet.channel) {
+      try invoice.checkLocked(by: unit.id, untilMs: unlock.expiresMs)
+    }
     guard let hold = scope.hold(of: invoice), hold.party == unit,
       hold.expiresMs == unlock.expiresMs
     else { return }
@@ -199,6 +202,9 @@ enum UnpostMessage: InvoiceAct {
       try packet.checkUnit(unpost.unit, scope)
     }
     if scope.has(.originReservations), try invoice.unpostShare(by: unpost, packet) { return }
+    if scope.has(.ownEnds), scope.leadsToForeignChain(packet.channel) {
+      try invoice.checkMayHavePosted(unpost.postingID, by: unit.id)
+    }
     // An end that is only told leaves no mark here. On a slow channel it could follow a posting to
     // the origin, and free there what a claim here was approved for.
     let mustCount = invoice.head.hasOrigin && unpost.postingID.namesClaim

@@ -79,6 +79,19 @@ extension Session {
     }
   }
 
+  /// Makes a check of version 3 for chains with older rules.
+  private func checkOwnEnd(
+    on invoice: InvoiceNumber, over channel: String, _ check: (InvoiceState) throws -> Void
+  ) async throws {
+    guard try await !ledger.standing().settings.has(.ownEnds),
+      try await ledger.terms(channel).terms?.trustRoot.isEmpty == false,
+      let state = try await ledger.invoice(code: invoice.code, number: invoice.number).state
+    else { return }
+    do { try check(state) } catch let refusal as Refusal {
+      throw LedgerClientFault.foreseen(refusal.code.name, refusal.field, refusal.value)
+    }
+  }
+
   private func cross(_ act: InvoiceAct, _ invoice: InvoiceNumber, _ crossing: Crossing) async throws
     -> Plan
   {
@@ -94,6 +107,9 @@ extension Session {
       // An unlocking names its lock, so that it cannot end a later one.
       let hold = try await ledger.invoice(code: invoice.code, number: invoice.number).state?.hold
       let body = InvoiceRemoteUnlock(invoice) { $0.expiresMs = hold?.expiresMs ?? 0 }
+      try await checkOwnEnd(on: invoice, over: crossing.channel) {
+        try $0.checkLocked(by: unit, untilMs: body.expiresMs)
+      }
       return try await packet("invoice.unlock", body, over: crossing)
     case .post(let fen, let posting):
       let body = InvoiceRemotePost(invoice) {
@@ -107,6 +123,9 @@ extension Session {
       let body = InvoiceRemoteUnpost(invoice) {
         $0.postingID = posting
         $0.unit = unit
+      }
+      try await checkOwnEnd(on: invoice, over: crossing.channel) {
+        try $0.checkMayHavePosted(posting, by: unit)
       }
       return try await packet("invoice.unpost", body, over: crossing)
     }
