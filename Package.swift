@@ -318,7 +318,7 @@ let relay = area(
     .target(
       name: "GatewayKit",
       dependencies: [
-        "LedgerModel", "Storage", "Wire",
+        "Clocks", "LedgerModel", "Storage", "Wire",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ],
@@ -361,7 +361,7 @@ let relay = area(
       name: "FISCOGateway",
       dependencies: [
         "ForeignGateway", "GatewayKit", "ForeignChains", "OutboundHTTP", "LedgerModel", "Wire",
-        "Cryptography",
+        "Clocks", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),

@@ -141,7 +141,7 @@ components:
     token: {type: http, scheme: bearer, description: Sent if the client has a token file.}
   responses:
     Problem:
-      description: No outcome. With 4xx the provider refuses the request; with 5xx it is not available.
+      description: No outcome. With 408, 429 or 5xx the provider is not available; with another 4xx it refuses the request.
       content:
         application/problem+json:
           schema:

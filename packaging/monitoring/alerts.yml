@@ -213,6 +213,22 @@ groups:
           summary: "no documents go from {{ $labels.from }} to {{ $labels.to }} at {{ $labels.instance }}"
           summary_zh: "{{ $labels.instance }} 上从 {{ $labels.from }} 到 {{ $labels.to }} 的单据传递停滞"
 
+      - alert: YilianDocumentSetAside
+        expr: yilian_router_gateway_set_aside > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} documents from {{ $labels.from }} to {{ $labels.to }} are set aside at {{ $labels.instance }}"
+          summary_zh: "{{ $labels.instance }} 上从 {{ $labels.from }} 到 {{ $labels.to }} 的 {{ $value }} 份单据已搁置"
+
+      - alert: YilianForeignNodeAway
+        expr: yilian_router_gateway_unusable_nodes > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} nodes of channel {{ $labels.channel }} are away or behind at {{ $labels.instance }}"
+          summary_zh: "{{ $labels.instance }} 上通道 {{ $labels.channel }} 有 {{ $value }} 个节点离线或落后"
+
       - alert: YilianTodoWaits
         expr: yilian_desk_todo_age_seconds > 3600
         labels: {severity: warning}

@@ -20,6 +20,9 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
     case withheld
     case otherFacts = "other_facts"
     case unknownRefusal = "unknown_refusal"
+    case unknownResult = "unknown_result"
+    case unconfirmed
+    case noRecord = "no_record"
   }
 
   package let cause: Cause
@@ -34,6 +37,11 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
   /// The same, with the transaction that it was found in.
   package func about(_ transaction: String) -> ForeignFault {
     ForeignFault(cause, "transaction \(transaction): \(detail)")
+  }
+
+  /// Whether it is about one record or call. Other faults are about a node, and may hit them all.
+  package var isOfRecord: Bool {
+    [.mapping, .unknownRefusal, .unknownResult, .unconfirmed, .noRecord].contains(cause)
   }
 
   package var code: String { "foreign.\(cause.rawValue)" }
@@ -55,12 +63,17 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
     case .notCommitted, .oldAnswer, .withheld:
       "ask another node of that chain: this one is behind or lies"
     case .otherSealers:
-      "decide on a trust root with the new sealers, and with this block as firstBlock"
+      "decide on a trust root with the new sealers, and with this block as firstBlock; PBFT only, "
+        + "since the committee of rPBFT rotates"
     case .unsignedPayload:
       "the event may be forged: compare authors in the trust root with the payload's signer"
     case .nodesDisagree: "one of these nodes lies: have their operators compare the receipt"
     case .otherFacts: "do not use the record, and have the gateway member replaced"
     case .unknownRefusal: "remove the cause there, or name it under refusals in the trust root"
+    case .unknownResult: "declare what the value means under result in the trust root"
+    case .unconfirmed:
+      "see there whether the call had effect, and correct confirm or result in the trust root"
+    case .noRecord: "have the record restored there, or name the transaction under passOver"
     }
   }
 }

@@ -40,6 +40,8 @@ package struct Inspection: Encodable, Sendable {
   package var cryptography: String
   package var blocks: [Block] = []
   package var receipt: Receipt?
+  /// The transactions whose form is unknown, so that their content was not compared with their id.
+  package var unchecked: [String] = []
   /// Everything that is wrong.
   package private(set) var faults: [String] = []
   package private(set) var valid: Bool = true

@@ -35,6 +35,17 @@ package struct ProvenEvent: Sendable {
   package let time: Int
   package let grade: ForeignGrade
 
+  /// Whether it meets the condition of its rule.
+  package var isRecord: Bool {
+    get throws(ForeignFault) {
+      for (template, value) in (rule.when ?? [:]).sorted(by: { $0.key < $1.key })
+      where try ForeignValue.text(template).filled(from: fields).argument != value.argument {
+        return false
+      }
+      return true
+    }
+  }
+
   /// Blocks below 2³¹, and 2³² places in each.
   static func version(block: UInt64, place: UInt64) throws(ForeignFault) -> UInt64 {
     guard block <= Int32.max, place <= UInt32.max else {
@@ -56,6 +67,16 @@ extension TrustRoot {
   /// Whether a joint decision leaves a transaction out.
   package func passesOver(_ id: String) -> Bool {
     (passOver ?? []).contains { $0.withoutHexMark.lowercased() == id }
+  }
+
+  /// Whether the records of a type are ordered by versions of their own. An event of FISCO BCOS may
+  /// repeat an old state, while a query of Fabric always gives the newest.
+  package func mapsVersions(of type: String) -> Bool {
+    fisco != nil
+      && (collect ?? []).filter { $0.type == type }.allSatisfy { rule in
+        let template = ForeignValue.list([rule.body ?? .null, rule.state ?? .null]).json
+        return [#""version":"#, #""position":"#].contains { template.contains(Array($0.utf8)) }
+      }
   }
 
   /// An attachment's size, less what sealing adds.

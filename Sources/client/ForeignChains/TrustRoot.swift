@@ -18,6 +18,8 @@ package struct TrustRoot: Codable, Hashable, Sendable {
     package var each: ForeignValue?
     /// Fabric: the function that reads the record, and its arguments.
     package var query: [ForeignValue]?
+    /// Templates, and the value that each must give. Without them the event is no record.
+    package var when: [String: ForeignValue]?
     package var file: ForeignValue?
     /// FISCO BCOS: an author's signature of the file.
     package var signature: ForeignValue?
@@ -34,7 +36,20 @@ package struct TrustRoot: Codable, Hashable, Sendable {
     package var call: [ForeignValue]
     /// The code for each part of an error's text that is a final refusal.
     package var refusals: [String: String]?
+    package var result: Returned?
     package var confirm: Confirmation?
+  }
+
+  /// The meaning of the values that a function returns.
+  package struct Returned: Codable, Hashable, Sendable {
+    package static let done: String = "done"
+
+    /// FISCO BCOS: the function's results, as in `(int256 code)`.
+    package var returns: String?
+    /// A template over the result.
+    package var answer: ForeignValue
+    /// `done`, or the code of a final refusal, for each text that the template may give.
+    package var values: [String: String]
   }
 
   /// A query whose answer shows that a call had effect.
@@ -114,7 +129,8 @@ package struct TrustRoot: Codable, Hashable, Sendable {
     for rule in submit {
       try require(submit.count { $0.type == rule.type } == 1, "submit has \(rule.type) twice")
       try check(call: rule.call, "call of \(rule.type)")
-      for code in (rule.refusals ?? [:]).values.sorted() {
+      if let result = rule.result { try check(result, of: rule.type) }
+      for code in [rule.refusals, rule.result?.values].flatMap({ $0?.values.sorted() ?? [] }) {
         try require(
           code.wholeMatch(of: /[a-z0-9._-]{1,64}/) != nil,
           "the refusal '\(code)' is not 1 to 64 of a-z, 0-9, '.', '_' and '-'")
@@ -126,7 +142,19 @@ package struct TrustRoot: Codable, Hashable, Sendable {
     }
   }
 
+  private func check(_ result: Returned, of type: String) throws(ForeignFault) {
+    try result.answer.checkTemplate()
+    try require(
+      result.values.values.contains(Returned.done), "the result of \(type) has no value for done")
+    if fisco != nil { _ = try Solidity("returns" + (result.returns ?? "")) }
+  }
+
   private func check(_ rule: Collected) throws(ForeignFault) {
+    for template in (rule.when ?? [:]).keys.sorted() {
+      try require(
+        template.contains("{"), "when of \(rule.type) has '\(template)', which names no field")
+      try ForeignValue.text(template).checkTemplate()
+    }
     let templates = [rule.each, rule.file, rule.signature, rule.body, rule.state, rule.key]
     try ForeignValue.list(templates.compactMap(\.self)).checkTemplate()
     guard let fisco else {

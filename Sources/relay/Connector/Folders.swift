@@ -49,8 +49,16 @@ struct Folders: Sendable {
       }
     }
     var stale = Set(try await names(in: .incoming))
-    for (number, json) in try await plain.waiting() where stale.remove("\(number)") == nil {
-      try await write(json, to: file("\(number)", in: .incoming))
+    var missing = Set(
+      try await plain.mailbox.waitingNumbers().filter { stale.remove("\($0)") == nil })
+    while let first = missing.min() {
+      for (number, json) in try await plain.waiting(after: first - 1) where missing.contains(number)
+      {
+        try await write(json, to: file("\(number)", in: .incoming))
+        missing.remove(number)
+      }
+      // The system may have answered it meanwhile.
+      missing.remove(first)
     }
     for name in stale where UInt64(name) != nil { try await remove(name, from: .incoming) }
   }

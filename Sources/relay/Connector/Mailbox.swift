@@ -1,4 +1,5 @@
 package import Clocks
+internal import Cryptography
 internal import ForeignChains
 internal import Foundation
 package import GatewayKit
@@ -29,6 +30,8 @@ package final class Mailbox: Gateway {
   package static let table: Table = Table("mailbox")
   /// Documents of one direction that have no outcome yet.
   private static let openMax: UInt64 = 4_096
+  /// 1 January 2026. Seconds since then fit the 32 bits in which a system may keep a number.
+  private static let epochSeconds: UInt64 = 1_767_225_600
 
   package let name: String
   private let store: any KeyValueStore
@@ -68,7 +71,8 @@ package final class Mailbox: Gateway {
         batch.put(Self.table, order, place)
       }
       var entry = Entry()
-      (entry.number, entry.digest) = (try next(.incoming, &batch), digest)
+      _ = try next(.incoming, &batch)
+      (entry.number, entry.digest) = (try number(for: document.id), digest)
       entry.outcome = WireGatewayOutcome(.pending)
       batch.put(Self.table, place, entry.encoded)
       batch.put(Self.table, key(.waiting, entry.number), document.encoded)
@@ -85,12 +89,8 @@ package final class Mailbox: Gateway {
     -> GatewayPage
   {
     try await answering { [self] _ in
-      let last = cursor.map { UInt64(String(decoding: $0.bytes, as: UTF8.self)) } ?? 0
-      guard let last, try last <= count(.outgoing) else {
-        throw GatewayFault.refused(.unknownCursor)
-      }
-      let page = try page(of: .outgoingDocument, after: last, limit: limit)
-      let next = page.last.flatMap { GatewayCursor(Array("\($0.number)".utf8)) }
+      let page = try page(of: .outgoingDocument, after: lastRead(by: cursor), limit: limit)
+      let next = page.last.flatMap { Self.cursor($0.number, $0.document.encoded) }
       return GatewayPage(documents: page.map(\.document), cursor: next ?? cursor)
     }
   }
@@ -149,6 +149,19 @@ package final class Mailbox: Gateway {
     }
   }
 
+  /// The numbers of all those documents.
+  package func waitingNumbers() async throws -> [UInt64] {
+    try await changing { [self] _ in
+      var numbers: [UInt64] = []
+      try store.scan(Self.table, in: KeyRange(prefix: [Kind.waiting.rawValue]), reversed: false) {
+        key, _ in
+        numbers.append(Self.number(key.dropFirst()))
+        return true
+      }
+      return numbers
+    }
+  }
+
   /// Takes the system's answer to a document. The first one is binding.
   package func answer(_ number: UInt64, _ outcome: GatewayOutcome) async throws {
     try await changing { [self] batch in
@@ -164,6 +177,52 @@ package final class Mailbox: Gateway {
       }
       batch.delete(Self.table, key(.waiting, number))
     }
+  }
+
+  // MARK: After a restore or a loss
+
+  /// A number, and the start of its document's hash: a restored mailbox gives the number again.
+  private static func cursor(_ number: UInt64, _ document: [UInt8]) -> GatewayCursor? {
+    GatewayCursor(Array("\(number) \(sha256(document).prefix(8).hex)".utf8))
+  }
+
+  /// The number after which the router reads on. If its cursor does not prove that, as a bare
+  /// number cannot, it reads again from the oldest document without an outcome.
+  private func lastRead(by cursor: GatewayCursor?) throws -> UInt64 {
+    guard let cursor else { return 0 }
+    let text = String(decoding: cursor.bytes, as: UTF8.self)
+    guard let named = text.wholeMatch(of: /([0-9]+)(?: [0-9a-f]{16})?/).flatMap({ UInt64($0.1) })
+    else { throw GatewayFault.refused(.unknownCursor) }
+    if let document = try store.get(Self.table, key(.outgoingDocument, named)),
+      Self.cursor(named, document) == cursor
+    {
+      return named
+    }
+    var last = try count(.outgoing)
+    var open = try last - count(.settled)
+    while open > 0, let bytes = try store.get(Self.table, key(.outgoingDocument, last)) {
+      let name = try GatewayDocument(encoded: bytes).id.key
+      if try entry(at: key(.outgoing, name))?.outcome.status == .pending { open -= 1 }
+      last -= 1
+    }
+    return min(last, named)
+  }
+
+  /// The number of a new document for the system. If packets before it are missing, a mailbox that
+  /// was lost may have given them the next numbers. Then it leaps by the clock.
+  private func number(for id: DocumentID) throws -> UInt64 {
+    var next: UInt64 = 1
+    try store.scan(Self.table, in: KeyRange(prefix: [Kind.incomingID.rawValue]), reversed: true) {
+      key, _ in
+      next = Self.number(key.dropFirst()) + 1
+      return false
+    }
+    guard let (_, channel, digits) = "\(id)".wholeMatch(of: /(.+):([0-9]{1,15})/)?.output,
+      let sequence = UInt64(digits), sequence > 1,
+      try entry(at: key(.incoming, "\(channel):\(sequence - 1)")) == nil
+    else { return next }
+    let seconds = clock.nowMs() / 1_000
+    return max(next, seconds - min(seconds, Self.epochSeconds) + sequence)
   }
 
   // MARK: The store

@@ -136,10 +136,12 @@ struct PlainExchange: Sendable {
   }
 
   private static func object(_ json: [UInt8], with names: [String]) throws -> ForeignValue {
-    guard case .fields(let fields) = ForeignValue(json: json) else {
+    guard case .fields(let given) = ForeignValue(json: json) else {
       let remedy = "send one object in JSON and UTF-8, with no name twice"
       throw invalid("request", .text("\(json.count) bytes"), remedy)
     }
+    // Common libraries write an absent field as null.
+    let fields = given.filter { $0.value != .null }
     if let unknown = fields.keys.sorted().first(where: { !names.contains($0) }) {
       throw invalid(unknown, fields[unknown], "the fields are \(names.joined(separator: ", "))")
     }

@@ -39,7 +39,8 @@ package struct NodeOverHTTP: FISCONode {
 
   package init(url: String, trust: ServerTrust) {
     name = url
-    client = WebClient(trust: trust, timeout: Self.timeout, connections: 16)
+    // Each call of a wave keeps a connection until its block.
+    client = WebClient(trust: trust, timeout: Self.timeout, connections: 96)
   }
 
   package func close() async { await client.close() }

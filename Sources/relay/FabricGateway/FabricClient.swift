@@ -6,13 +6,16 @@ internal import GatewayKit
 internal import SwiftProtobuf
 internal import Wire
 
+/// A transaction that is endorsed under the trust root's policy, and its bytes.
+typealias Endorsed = (payload: [UInt8], transaction: FabricTransaction)
+
 /// A client of a Fabric channel: it signs proposals, and reads the peer's answers.
 package struct FabricClient: Sendable {
   let peer: any FabricPeer
   let clock: ProgramClock
   private let creator: [UInt8]
   private let key: ForeignKey
-  private let freshNonce: @Sendable (_ query: [[UInt8]]) -> [UInt8]
+  let freshNonce: @Sendable (_ query: [[UInt8]]) -> [UInt8]
 
   /// - Parameters:
   ///   - organisation: The MSP id of the client's certificate, which is in PEM.
@@ -43,12 +46,10 @@ package struct FabricClient: Sendable {
   }
 
   /// Has a call of the chaincode endorsed under the trust root's policy. Nothing is committed.
-  /// - Parameter nonce: A fresh one without it.
-  func endorse(_ arguments: [[UInt8]], nonce: [UInt8]? = nil, under root: FabricRoot) async throws
-    -> (payload: [UInt8], transaction: FabricTransaction)
+  func endorse(_ arguments: [[UInt8]], nonce: [UInt8], under root: FabricRoot) async throws
+    -> Endorsed
   {
-    var request = try proposal(
-      arguments, of: root.chaincode, on: root.channel, nonce: nonce ?? freshNonce(arguments))
+    var request = try proposal(arguments, of: root.chaincode, on: root.channel, nonce: nonce)
     do {
       return try await endorse(request, arguments, root)
     } catch let fault as ForeignFault where fault.cause == .tooFewSigners {
@@ -60,7 +61,7 @@ package struct FabricClient: Sendable {
   }
 
   private func endorse(_ request: FabricRequest, _ arguments: [[UInt8]], _ root: FabricRoot)
-    async throws -> (payload: [UInt8], transaction: FabricTransaction)
+    async throws -> Endorsed
   {
     let answer = try await FabricPrepared(foreign: peer.call(.endorse, request.encoded))
     let payload = answer.envelope.payload.octets
@@ -74,8 +75,8 @@ package struct FabricClient: Sendable {
   }
 
   /// Sends a signed transaction to the orderers, and waits for the peer's verdict on it.
-  /// - Returns: Whether it is valid; `nil` if it is not committed yet.
-  func commit(_ attempt: WireGatewayAttempt, on channel: String) async throws -> Bool? {
+  /// - Returns: Its validation code, 0 if it is valid; `nil` if it is not committed yet.
+  func commit(_ attempt: WireGatewayAttempt, on channel: String) async throws -> UInt64? {
     var request = FabricRequest()
     (request.transaction, request.channel) = (attempt.id, channel)
     request.signed = try FabricSigned(foreign: attempt.transaction.octets)
@@ -86,7 +87,7 @@ package struct FabricClient: Sendable {
     )
     do {
       let answer = try await peer.call(.commitStatus, signed(question.encoded).encoded)
-      return try FabricNumber(foreign: answer).number == 0
+      return try FabricNumber(foreign: answer).number
     } catch GatewayFault.timedOut {
       return nil
     }

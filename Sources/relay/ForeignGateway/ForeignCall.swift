@@ -17,7 +17,9 @@ package struct ForeignCall: Sendable {
   private let id: DocumentID
   private let expected: ForeignValue?
 
-  init(_ document: GatewayDocument, by rule: TrustRoot.Submitted, limitFen: Int64?, nowMs: UInt64)
+  init(
+    _ document: GatewayDocument, by rule: TrustRoot.Submitted, _ facts: SourceFacts, nowMs: UInt64
+  )
     throws(ForeignFault)
   {
     let heading = document.heading
@@ -26,7 +28,8 @@ package struct ForeignCall: Sendable {
       "recipient": .text(heading.recipient), "purpose": .text(heading.purpose),
       "businessKey": .text(heading.businessKey), "timeoutMs": .number("\(heading.timeoutMs)"),
       "body": StandardDocument.fields(of: document.body, type: heading.messageType) ?? .null,
-      "limitFen": limitFen.map { .number("\($0)") } ?? .null,
+      "limitFen": facts.limitFen.map { .number("\($0)") } ?? .null,
+      "unit": facts.unit.map(ForeignValue.text) ?? .null,
       "file": document.content.map { .bytes($0.bytes) } ?? .null,
     ])
     arguments = try ForeignValue.list(rule.call).filled(from: fields).elements ?? []
@@ -49,6 +52,26 @@ package struct ForeignCall: Sendable {
     (try? rule.confirm?.answer.filled(from: answer))?.argument == expected?.argument
   }
 
+  /// The declared meaning of the value that the function returned; `nil` if the rule has none.
+  package func outcome(ofResult result: ForeignValue) throws(ForeignFault) -> GatewayOutcome? {
+    guard let declared = rule.result else { return nil }
+    let value = String(decoding: try declared.answer.filled(from: result).argument, as: UTF8.self)
+    guard let meaning = declared.values[value], let code = GatewayCode(meaning) else {
+      throw unknownResult(value)
+    }
+    return meaning == TrustRoot.Returned.done ? .done : .refused(code)
+  }
+
+  /// A result may hold a whole record, and with it names.
+  package func unknownResult(_ value: String) -> ForeignFault {
+    let shown = value.utf8.count <= 40 ? "'\(value)'" : "\(value.utf8.count) bytes"
+    return ForeignFault(.unknownResult, "\(rule.type) \(id) returns \(shown)")
+  }
+
+  package func unconfirmed(in transaction: String) -> ForeignFault {
+    ForeignFault(.unconfirmed, "confirm shows no effect of \(rule.type) \(id)").about(transaction)
+  }
+
   /// The refusal that a contract's error stands for: that of the longest part which it contains.
   package func refusal(for reason: String) throws(ForeignFault) -> GatewayOutcome {
     let known = (rule.refusals ?? [:]).filter { $0.key.isEmpty || reason.contains($0.key) }
@@ -58,4 +81,12 @@ package struct ForeignCall: Sendable {
     }
     return .refused(code)
   }
+}
+
+extension GatewayOutcome {
+  /// The trust root has no rule for the document's type.
+  static let noMapping: GatewayOutcome = .refused(GatewayCode("foreign.no_mapping") ?? .conflict)
+  /// The call was executed, and had no effect.
+  package static let noEffect: GatewayOutcome = .refused(
+    GatewayCode("foreign.no_effect") ?? .conflict)
 }

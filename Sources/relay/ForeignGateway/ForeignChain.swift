@@ -13,15 +13,27 @@ package protocol ForeignChain: Sendable {
   /// The events of a block that the mapping collects, in the order of their places.
   func events(in block: UInt64, under root: TrustRoot) async throws -> [ForeignEvent<Subject>]
   func evidence(for event: ForeignEvent<Subject>, under root: TrustRoot) async throws -> [UInt8]
-  /// Has a call executed at most once.
-  /// - Parameters:
-  ///   - earlier: The last attempt that `keep` was given.
-  ///   - keep: Makes an attempt durable. It is called before that is sent.
-  func submit(
-    _ call: ForeignCall, after earlier: WireGatewayAttempt?, under root: TrustRoot,
-    keep: (WireGatewayAttempt) async throws -> Void
-  ) async throws -> GatewayOutcome
+  /// The bytes that belong to an event's record, however little of it can be read.
+  /// - Parameter evidence: `nil` if there is none.
+  func clues(to event: ForeignEvent<Subject>, evidence: [UInt8]?, under root: TrustRoot)
+    -> [[UInt8]]
+  /// Finds out what became of a call, or else signs its next transaction. It sends nothing.
+  /// - Parameter earlier: The last attempt that may have been sent.
+  func prepare(_ call: ForeignCall, after earlier: WireGatewayAttempt?, under root: TrustRoot)
+    async throws -> CallStep
+  /// Sends an attempt that is in the journal, and waits for its block.
+  /// - Returns: `nil` if it lost against another transaction, and must be prepared again.
+  func send(_ attempt: WireGatewayAttempt, of call: ForeignCall, under root: TrustRoot)
+    async throws -> GatewayOutcome?
+  /// Each node that is away or behind.
+  var troubles: [String] { get }
   func close() async
+}
+
+/// The next step of a call that is executed at most once.
+package enum CallStep: Sendable {
+  case decided(GatewayOutcome)
+  case send(WireGatewayAttempt)
 }
 
 /// An event that a rule of the mapping collects.
@@ -44,12 +56,18 @@ package struct EventPlace: Hashable, Comparable, Sendable, CustomStringConvertib
 
   package var block: UInt64 { numbers[1] }
   var round: UInt64 { numbers[0] }
-  var rule: Int { Int(clamping: numbers[4]) }
+  package var rule: Int { Int(clamping: numbers[4]) }
+  /// Whether it stands for all items of an event, because they cannot be told apart.
+  var isWholeEvent: Bool { numbers[3] == FabricHint.wholeEvent }
+  /// The same place in every round.
+  var position: EventPlace { EventPlace(round: 0, self) }
 
   /// - Parameter item: The index of a log in its receipt, or of an item in its event.
   package init(_ root: TrustRoot, block: UInt64, transaction: Int, item: Int, rule: Int) {
     numbers = [UInt64(root.round ?? 1), block] + [transaction, item, rule].map { UInt64($0) }
   }
+
+  init(round: UInt64, _ other: EventPlace) { numbers = [round] + other.numbers.dropFirst() }
 
   init?(_ text: String) {
     numbers = text.split(separator: ":").compactMap { UInt64($0) }
@@ -66,10 +84,9 @@ package struct EventPlace: Hashable, Comparable, Sendable, CustomStringConvertib
 extension Array where Element: Sendable {
   /// Transforms a few elements at a time, and keeps their order.
   package func mapInParallel<Value: Sendable>(
-    _ transform: @escaping @Sendable (Element) async throws -> Value
+    width: Int = 16, _ transform: @escaping @Sendable (Element) async throws -> Value
   ) async -> [Result<Value, any Error>] {
-    let width = 16
-    return await withTaskGroup(of: (Int, Result<Value, any Error>).self) { tasks in
+    await withTaskGroup(of: (Int, Result<Value, any Error>).self) { tasks in
       var results: [(Int, Result<Value, any Error>)] = []
       for (index, element) in enumerated() {
         if index >= width, let done = await tasks.next() { results.append(done) }

@@ -8,41 +8,101 @@ internal import Synchronization
 internal import Wire
 
 extension ForeignChainGateway {
-  private typealias Event = ForeignEvent<Chain.Subject>
+  typealias Event = ForeignEvent<Chain.Subject>
+
+  /// An event whose block holds.
+  struct Finding: Sendable {
+    let event: Event
+    var evidence: [UInt8]?
+    /// `nil` if the event does not meet the condition of its rule.
+    var document: Result<GatewayDocument?, ForeignFault> = .success(nil)
+  }
+
+  /// The place of the last document, and how many records had been set aside by then. A journal
+  /// with fewer was lost or restored, and the records that it lacks must be found again.
+  private struct Cursor {
+    let place: EventPlace
+    let setAside: UInt64
+
+    var given: GatewayCursor? {
+      GatewayCursor(Array("\(place)\(setAside > 0 ? " \(setAside)" : "")".utf8))
+    }
+
+    static func read(_ cursor: GatewayCursor) -> Cursor? {
+      let parts = String(decoding: cursor.bytes, as: UTF8.self).split(separator: " ")
+      guard let place = parts.first.flatMap({ EventPlace(String($0)) }) else { return nil }
+      let read = Cursor(place: place, setAside: parts.last.flatMap { UInt64($0) } ?? 0)
+      return read.given == cursor ? read : nil
+    }
+  }
 
   package func documents(after cursor: GatewayCursor?, limit: Int) async throws(GatewayFault)
     -> GatewayPage
   {
-    let place = cursor.flatMap { EventPlace(String(decoding: $0.bytes, as: UTF8.self)) }
-    guard cursor == nil || place != nil else { throw .refused(.unknownCursor) }
+    let read = cursor.flatMap(Cursor.read)
+    guard cursor == nil || read?.setAside ?? .max <= backlog.withLock({ $0.everSetAside }) else {
+      throw .refused(.unknownCursor)
+    }
     return try await answering {
-      let trust = try await trust()
-      let after = place?.round == UInt64(trust.root.round ?? 1) ? place : nil
-      let events = try await events(
-        after: after, most: min(max(limit, 1), GatewayLimits.pageDocuments), under: trust)
-      var (documents, bytes) = ([GatewayDocument](), 0)
-      for result in await events.mapInParallel({ try await self.document(of: $0, trust) }) {
-        // Those before a failure are not held up: the next page begins with it.
-        guard let document = documents.isEmpty ? try result.get() : try? result.get() else { break }
-        bytes += document.weight
-        if bytes > GatewayLimits.pageBytes { break }
-        documents.append(document)
+      try await reads.take {
+        let (trust, most) = (try await trust(), min(max(limit, 1), GatewayLimits.pageDocuments))
+        var (documents, next) = (try await retriedRecords(most: most, under: trust), cursor)
+        if documents.isEmpty {
+          let after = read?.place.round == UInt64(trust.root.round ?? 1) ? read?.place : nil
+          documents = try await page(after: after, most: most, under: trust)
+          if let last = documents.last.flatMap({ EventPlace($0.id.key) }) {
+            next = Cursor(place: last, setAside: backlog.withLock { $0.everSetAside }).given
+          }
+        }
+        memory.withLock { memory in
+          if memory.given.count > LaneLimits().underWay { memory.given = [] }
+          memory.given.formUnion(documents.map(\.id))
+        }
+        return GatewayPage(documents: documents, cursor: next)
       }
-      memory.withLock { memory in
-        if memory.given.count > LaneLimits().underWay { memory.given = [] }
-        memory.given.formUnion(documents.map(\.id))
-      }
-      let next = documents.last.flatMap { GatewayCursor(Array($0.id.key.utf8)) }
-      return GatewayPage(documents: documents, cursor: next ?? cursor)
     }
   }
 
-  /// Whether the foreign chain has the event that a document's id names.
-  func isEvent(_ id: DocumentID) async throws -> Bool {
-    let trust = try await trust()
-    guard id.origin == trust.terms.place, let place = EventPlace(id.key),
-      try await place.block <= chain.height(under: trust.root)
-    else { return false }
+  /// Reads on until it has a document, or there are no more events.
+  private func page(after: EventPlace?, most: Int, under trust: Trust) async throws
+    -> [GatewayDocument]
+  {
+    var (documents, bytes) = ([GatewayDocument](), 0)
+    while documents.isEmpty {
+      let events = try await events(after: after, most: most, under: trust)
+      guard let last = events.last?.place else { break }
+      let known = backlog.withLock { $0.records }
+      let new = events.filter { known[$0.place.position] == nil }
+      let results = await new.mapInParallel { try await self.examine($0, under: trust) }
+      let lastAnswered = results.lastIndex { (try? $0.get().evidence) != nil } ?? 0
+      for (index, result) in results.enumerated() {
+        do {
+          if case .failure(let fault as GatewayFault) = result, index < lastAnswered {
+            // The nodes answer for later records, so this may be a query that they cannot run.
+            try await setAside(Finding(event: new[index]), because: fault, under: trust)
+            continue
+          }
+          let finding = try result.get()
+          if case .failure(let fault) = finding.document {
+            try await setAside(finding, because: fault, under: trust)
+          }
+          guard case .success(let document?) = finding.document else { continue }
+          bytes += document.weight
+          if bytes > GatewayLimits.pageBytes { break }
+          documents.append(document)
+        } catch  where !documents.isEmpty {
+          // Those before a failure are not held up: the next page begins with it.
+          break
+        }
+      }
+      if documents.isEmpty { memory.withLock { $0.empty = (after, last, last.block) } }
+    }
+    return documents
+  }
+
+  /// Whether the foreign chain has the event at this place.
+  func isEvent(_ place: EventPlace, under trust: Trust) async throws -> Bool {
+    guard try await place.block <= chain.height(under: trust.root) else { return false }
     // A former trust root gave it.
     if place.block < trust.root.firstBlock ?? 1 || place.round < trust.root.round ?? 1 {
       return true
@@ -54,58 +114,82 @@ extension ForeignChainGateway {
   private func events(after: EventPlace?, most: Int, under trust: Trust) async throws -> [Event] {
     guard trust.root.collect?.isEmpty == false else { return [] }
     let height = try await chain.height(under: trust.root)
-    let read = memory.withLock { $0.empty.flatMap { $0.after == after ? $0.before : nil } }
-    var number = max(read ?? after?.block ?? 1, trust.root.firstBlock ?? 1)
+    let empty = memory.withLock { $0.empty.flatMap { $0.after == after ? $0 : nil } }
+    let last = empty?.last ?? after
+    var number = max(empty?.before ?? after?.block ?? 1, trust.root.firstBlock ?? 1)
     var found: [Event] = []
     while number <= height, found.count < most {
       try Task.checkCancellation()
       do {
         found += try await events(in: number, under: trust).filter { event in
-          after.map { $0 < event.place } ?? true
+          last.map { $0 < event.place } ?? true
         }
-      } catch  where !found.isEmpty { break }
+      } catch {
+        // The height may have been the word of the very node that fails.
+        guard found.isEmpty, try await number <= chain.height(under: trust.root) else { break }
+        throw error
+      }
       number += 1
-      if found.isEmpty { memory.withLock { $0.empty = (after, number) } }
+      if found.isEmpty { memory.withLock { $0.empty = (after, last, number) } }
     }
     return Array(found.prefix(most))
   }
 
-  private func events(in block: UInt64, under trust: Trust) async throws -> [Event] {
+  func events(in block: UInt64, under trust: Trust) async throws -> [Event] {
     if let last = memory.withLock({ $0.block }), last.number == block { return last.events }
     let events = try await chain.events(in: block, under: trust.root)
     memory.withLock { if $0.trust?.terms == trust.terms { $0.block = (block, events) } }
     return events
   }
 
-  private func document(of event: Event, _ trust: Trust) async throws -> GatewayDocument {
+  /// - Parameter key: Of its document, if that is not its place.
+  /// - Throws: A fault of the nodes. That of the record is part of the finding.
+  func examine(_ event: Event, as key: String? = nil, under trust: Trust) async throws -> Finding {
+    var finding = Finding(event: event)
+    do {
+      let evidence = try await chain.evidence(for: event, under: trust.root)
+      finding.evidence = evidence
+      finding.document = .success(
+        try document(key ?? "\(event.place)", by: event.place.rule, evidence, trust))
+    } catch {
+      let fault = (error as? ForeignFault)?.about(event.transaction)
+      guard finding.evidence != nil || fault?.isOfRecord == true else {
+        // Its block is read again, perhaps from an honest node by then.
+        memory.withLock { $0.block = nil }
+        throw fault ?? error
+      }
+      finding.document = .failure(
+        fault ?? ForeignFault(.mapping, "\(error)").about(event.transaction))
+    }
+    return finding
+  }
+
+  private func document(_ key: String, by index: Int, _ evidence: [UInt8], _ trust: Trust) throws
+    -> GatewayDocument?
+  {
     let (terms, root) = (trust.terms, trust.root)
-    let rule = (root.collect ?? [])[event.place.rule]
+    let rule = (root.collect ?? [])[index]
+    guard evidence.count <= TrustRoot.evidenceBytes else {
+      throw ForeignFault(
+        .mapping, "its evidence has \(evidence.count) bytes, and \(TrustRoot.evidenceBytes) fit")
+    }
+    let proven = try root.events(in: evidence, of: rule.type, atMs: clock.nowMs())
+    guard let own = proven.first(where: { $0.rule == rule }) else {
+      throw ForeignFault(.otherCall, "the evidence is not for its rule")
+    }
+    guard try own.isRecord else { return nil }
     var route = RelayPacket()
     (route.sourceChain, route.destinationChain) = (terms.remoteChain, terms.localChain)
-    do {
-      let evidence = try await chain.evidence(for: event, under: root)
-      let proven = try root.events(in: evidence, of: rule.type, atMs: clock.nowMs())
-      guard let own = proven.first(where: { $0.rule == rule }) else {
-        throw ForeignFault(.otherCall, "the evidence is not for its rule")
-      }
-      let record = try ForeignRecord(own, under: root, along: route, suite: suite)
-      let packet = record.packet
-      // A record has no deadline. The chain's gateway gives its packet one.
-      let heading = GatewayDocument.Heading(
-        messageType: rule.type, sender: terms.place, recipient: root.recipient,
-        policy: packet.policy,
-        purpose: root.purpose, timeoutMs: .max, businessKey: packet.businessKey)
-      return try GatewayDocument(
-        id: DocumentID(origin: terms.place, key: "\(event.place)"), heading: heading,
-        body: packet.body.octets, told: packet.told.octets,
-        content: .init(schema: packet.schema, schemaVersion: 1, bytes: record.file)
-      ).proven(by: evidence)
-    } catch let fault as GatewayFault {
-      throw fault
-    } catch {
-      // Its block is read again, perhaps from an honest node by then.
-      memory.withLock { $0.block = nil }
-      throw (error as? ForeignFault ?? ForeignFault(.mapping, "\(error)")).about(event.transaction)
-    }
+    let record = try ForeignRecord(own, under: root, along: route, suite: suite)
+    let packet = record.packet
+    // A record has no deadline. The chain's gateway gives its packet one.
+    let heading = GatewayDocument.Heading(
+      messageType: rule.type, sender: terms.place, recipient: root.recipient, policy: packet.policy,
+      purpose: root.purpose, timeoutMs: .max, businessKey: packet.businessKey)
+    return try GatewayDocument(
+      id: DocumentID(origin: terms.place, key: key), heading: heading, body: packet.body.octets,
+      told: packet.told.octets,
+      content: .init(schema: packet.schema, schemaVersion: 1, bytes: record.file)
+    ).proven(by: evidence)
   }
 }

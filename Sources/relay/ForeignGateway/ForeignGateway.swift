@@ -11,7 +11,7 @@ package import Wire
 
 /// Attaches a foreign chain whose contract knows nothing of gateways.
 /// - Source: docs/spec/38-foreign-chains.md, "The gateway".
-package final class ForeignChainGateway<Chain: ForeignChain>: Gateway {
+package final class ForeignChainGateway<Chain: ForeignChain>: SettingAside {
   /// A channel's terms, and the trust root in them.
   struct Trust: Sendable {
     let terms: WireChannelRecord
@@ -23,8 +23,8 @@ package final class ForeignChainGateway<Chain: ForeignChain>: Gateway {
     var trust: Trust?
     /// The block that was read last.
     var block: (number: UInt64, events: [ForeignEvent<Chain.Subject>])?
-    /// No document is between this place and that block.
-    var empty: (after: EventPlace?, before: UInt64)?
+    /// No document follows `after` up to the event `last`, nor before that block.
+    var empty: (after: EventPlace?, last: EventPlace?, before: UInt64)?
     /// Documents that were given and are not settled.
     var given: Set<DocumentID> = []
   }
@@ -37,115 +37,56 @@ package final class ForeignChainGateway<Chain: ForeignChain>: Gateway {
   let suite: any CryptoSuite
   let clock: ProgramClock
   let memory: Mutex<Memory> = Mutex(Memory())
-  private let journal: Journal
+  let journal: Journal
+  let backlog: Mutex<Backlog>
+  let facts: @Sendable (GatewayDocument) async throws -> SourceFacts
+  let calls: Turns = Turns()
+  /// Only one caller at a time tells the outcome of a record, or sets one aside.
+  let reads: Turns = Turns()
+  private let writes: Turns = Turns()
   private let terms: @Sendable () async throws -> WireChannelRecord
-  private let limitFen: @Sendable (GatewayDocument) async throws -> Int64?
-  private let (calls, writes): (Turns, Turns) = (Turns(), Turns())
 
+  /// Blocks while it reads the journal.
   /// - Parameters:
   ///   - suite: That of this project's chain.
   ///   - terms: Gives the channel's terms as they are now, proven.
-  ///   - limitFen: Gives for a posting the amount that all postings of its invoice may reach.
+  ///   - facts: Asks the chain that sent a document.
   package init(
     _ name: String, chain: Chain, journal: Journal, suite: any CryptoSuite, clock: ProgramClock,
     terms: @escaping @Sendable () async throws -> WireChannelRecord,
-    limitFen: @escaping @Sendable (GatewayDocument) async throws -> Int64?
-  ) {
+    facts: @escaping @Sendable (GatewayDocument) async throws -> SourceFacts
+  ) throws {
     self.name = name
     self.chain = chain
     self.journal = journal
     self.suite = suite
     self.clock = clock
     self.terms = terms
-    self.limitFen = limitFen
+    self.facts = facts
+    backlog = Mutex(try journal.backlog())
   }
 
   package func close() async { await chain.close() }
 
-  package func deliver(_ document: GatewayDocument) async throws(GatewayFault) -> GatewayOutcome {
-    try await answering {
-      try await calls.take {
-        let digest = sha256(document.encoded)
-        var entry = try await journal.entry(of: document.id) ?? WireGatewayJournalEntry()
-        guard !entry.hasID || entry.digest.octets == digest else { return .refused(.conflict) }
-        if let outcome = try entry.outcome.checked(), outcome.isFinal { return outcome }
-        (entry.id, entry.digest) = (WireGatewayDocumentId(document.id), digest.data)
-        return try await advance(document, entry)
-      }
+  package var troubles: GatewayTroubles {
+    let backlog = backlog.withLock { $0 }
+    return GatewayTroubles(
+      records: backlog.records.sorted { $0.key < $1.key }.map(\.value),
+      calls: backlog.troubledCalls, nodes: chain.troubles)
+  }
+
+  package func retry() { backlog.withLock { $0.makeAllDue() } }
+
+  /// Makes changes in the journal, and then in memory.
+  func write(_ changes: [Journal.Change], sync: Bool = true) async throws {
+    guard !changes.isEmpty else { return }
+    try await writes.take {
+      try await journal.write(changes, sync: sync)
+      backlog.withLock { for change in changes { $0.make(change) } }
     }
   }
 
-  package func outcome(of id: DocumentID) async throws(GatewayFault) -> GatewayOutcome? {
-    try await answering {
-      try await calls.take {
-        // A lane asks only about pending documents, whose outcome needs the chain.
-        _ = try await chain.height(under: trust().root)
-        guard let entry = try await journal.entry(of: id), !entry.digest.isEmpty else { return nil }
-        guard entry.outcome.status == .pending else { return try entry.outcome.checked() }
-        return try await advance(GatewayDocument(encoded: entry.document.octets), entry)
-      }
-    }
-  }
-
-  package func settle(_ id: DocumentID, as outcome: GatewayOutcome) async throws(GatewayFault) {
-    try await answering {
-      let wasGiven = memory.withLock { $0.given.remove(id) != nil }
-      if !wasGiven, try await journal.entry(of: id)?.digest.isEmpty != true {
-        guard try await isEvent(id) else { throw GatewayFault.refused(.unknownDocument) }
-      }
-      try await writes.take {
-        var entry = try await journal.entry(of: id) ?? WireGatewayJournalEntry()
-        guard !entry.hasID else {
-          if try entry.outcome.checked() == outcome { return }
-          throw GatewayFault.refused(.settledOtherwise)
-        }
-        (entry.id, entry.outcome) = (WireGatewayDocumentId(id), WireGatewayOutcome(outcome))
-        try await journal.keep(entry, sync: false)
-      }
-    }
-  }
-
-  /// What a document that came from here was settled as.
-  package func settlement(of id: DocumentID) async throws -> GatewayOutcome? {
-    try await journal.entry(of: id).flatMap { $0.digest.isEmpty ? try $0.outcome.checked() : nil }
-  }
-
-  private func advance(_ document: GatewayDocument, _ known: WireGatewayJournalEntry) async throws
-    -> GatewayOutcome
-  {
-    let root = try await trust().root
-    let type = document.heading.messageType
-    var (entry, outcome) = (known, GatewayOutcome.refused(.tooLarge))
-    if document.weight <= Self.contentBytesMax {
-      guard let rule = root.submit?.first(where: { $0.type == type }) else {
-        // An earlier attempt may still take effect.
-        guard !known.hasAttempt, let code = GatewayCode("foreign.no_mapping") else {
-          throw ForeignFault(.mapping, "submit has no rule for \(type) any more")
-        }
-        return try await conclude(entry, as: .refused(code))
-      }
-      outcome = try await chain.submit(
-        ForeignCall(document, by: rule, limitFen: limitFen(document), nowMs: clock.nowMs()),
-        after: known.hasAttempt ? known.attempt : nil, under: root
-      ) { attempt in
-        (entry.outcome.status, entry.document) = (.pending, document.encoded.data)
-        entry.attempt = attempt
-        try await writes.take { try await journal.keep(entry, sync: true) }
-      }
-    }
-    return outcome.isFinal ? try await conclude(entry, as: outcome) : outcome
-  }
-
-  private func conclude(_ known: WireGatewayJournalEntry, as outcome: GatewayOutcome) async throws
-    -> GatewayOutcome
-  {
-    var entry = WireGatewayJournalEntry()
-    (entry.id, entry.digest, entry.outcome) = (known.id, known.digest, WireGatewayOutcome(outcome))
-    try await writes.take { try await journal.keep(entry, sync: true) }
-    return outcome
-  }
-
-  /// The terms in force. What was read under others is forgotten.
+  /// The terms in force. What was read under others is forgotten, and what failed is due again.
   func trust() async throws -> Trust {
     let terms = try await terms()
     if let known = memory.withLock({ $0.trust }), known.terms == terms { return known }
@@ -155,6 +96,7 @@ package final class ForeignChainGateway<Chain: ForeignChain>: Gateway {
     }
     let trust = Trust(terms: terms, root: try TrustRoot(decoding: terms.trustRoot.octets))
     memory.withLock { $0 = Memory(trust: trust, given: $0.given) }
+    retry()
     return trust
   }
 

@@ -24,6 +24,8 @@ public struct GatewayCode: Hashable, Sendable, CustomStringConvertible {
   public static let late = GatewayCode(known: "gateway.late")
   /// The chain no longer stands by a payment order that had not arrived.
   package static let withdrawn = GatewayCode(known: "gateway.withdrawn")
+  /// A foreign chain's evidence no longer held when its document was to be deposited.
+  package static let staleEvidence = GatewayCode(known: "gateway.stale_evidence")
   /// The place did not give that cursor.
   public static let unknownCursor = GatewayCode(known: "gateway.unknown_cursor")
   /// No document of that id came from here.

@@ -7,6 +7,7 @@
 ///     on delivered, pending:     its target is asked again later what became of it
 ///     on delivered, final:       its source is told
 ///     on settled:                it is forgotten; a final refusal is kept as a failure
+///     on an unknown cursor:      its source has lost data, and is read again from the start
 ///     on failed:                 that side rests, longer each time; everything stays as it is
 ///
 /// What it answers must be in the outbox, synced, before the lane is asked for the next call. A
@@ -137,6 +138,8 @@ struct Lane: Sendable {
       }
       patience[.source]?.succeed()
       return pull(page, now)
+    case (.pull(.some, _), .failed(.refused(.unknownCursor))):
+      return restart() + fail(call, .refused(.unknownCursor), now, &generator)
     case (.settle(let number, _, _), .settled):
       patience[.source]?.succeed()
       return drop(number)
@@ -193,6 +196,14 @@ struct Lane: Sendable {
     cursor = page.cursor
     changes.append(state)
     return changes
+  }
+
+  /// A12. The ids of the documents under way may name others now, which must not get their
+  /// outcomes. Those that the source still has come again.
+  private mutating func restart() -> [OutboxChange] {
+    let drops = entries.map { OutboxChange.drop($0.number) }
+    (entries, cursor) = ([], nil)
+    return drops + [state]
   }
 
   /// Lets a document wait before it is asked or told about again, longer each time.

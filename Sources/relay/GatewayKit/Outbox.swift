@@ -82,6 +82,7 @@ public struct Outbox: Sendable {
         batch.delete(Self.documents, documentKey(entry.number))
       case .drop(let number):
         batch.delete(Self.lanes, key(.entry, number))
+        batch.delete(Self.documents, documentKey(number))
       case .note(let number, let failure, let keeping):
         batch.put(Self.lanes, key(.failure, number), WireGatewayFailure(failure).encoded)
         if number > keeping { batch.delete(Self.lanes, key(.failure, number - keeping)) }

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import Clocks
 internal import Cryptography
 public import Foundation
+internal import GatewayKit
 internal import LedgerClient
 internal import LedgerModel
 internal import Listening
@@ -38,6 +39,7 @@ public final class Router: Service {
   private let workers: NIOThreadPool
   private let status: StatusServer
   private let bridges: [SystemBridge]
+  private let retryRequest: URL
   private let logger: Logger
 
   /// Opens the home of a router.
@@ -112,6 +114,7 @@ public final class Router: Service {
       hostNames: parts.configuration.hostNames ?? [],
       name: parts.configuration.name, chain: parts.configuration.chain, watch: watch,
       bridges: bridges, logger: logger)
+    retryRequest = RouterConfiguration.retryRequest(in: home)
     self.parts = parts
     self.board = board
     self.inbox = inbox
@@ -145,6 +148,7 @@ public final class Router: Service {
           group.addTask { [member = chain.following] in await member.feed.follow(for: member) }
           for driver in forwarding { group.addTask { await driver.run() } }
           for bridge in bridges { group.addTask { await bridge.run() } }
+          group.addTask { await self.takeRetryRequests() }
           // Ends with the first that fails; starting the driver ends at once.
           while try await group.next() != nil {}
         }
@@ -153,6 +157,17 @@ public final class Router: Service {
     for ledger in chain.ledgers { await ledger.connection.close() }
     try? await workers.shutdownGracefully()
     logger.info("router stopped", metadata: ["name": "\(parts.configuration.name)"])
+  }
+
+  /// A file asks for a retry, because the status port is open to all who can reach it.
+  private func takeRetryRequests() async {
+    while (try? await Task.sleep(for: .milliseconds(500))) != nil {
+      let taken: Void? = try? await workers.runIfActive { [retryRequest] in
+        try FileManager.default.removeItem(at: retryRequest)
+      }
+      guard taken != nil else { continue }
+      for bridge in bridges { bridge.system.settingAside?.retry() }
+    }
   }
 
   private static let tickInterval = Duration.milliseconds(100)

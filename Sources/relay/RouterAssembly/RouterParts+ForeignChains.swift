@@ -22,11 +22,11 @@ extension RouterParts {
     of own: YilianGateway, home: URL, journal folder: URL
   ) throws(RouterHomeFault) -> SystemBridge.System {
     func attach(_ name: String, _ chain: some ForeignChain) throws -> SystemBridge.System {
-      let foreign = ForeignChainGateway(
+      let foreign = try ForeignChainGateway(
         name, chain: chain,
         journal: Journal(try SystemBridge.open(folder, tables: [Journal.table])),
         suite: genesis.suite, clock: .system, terms: { try await own.terms() },
-        limitFen: { try await own.limitFen(of: $0) })
+        facts: { try await own.facts(of: $0) })
       var limits = LaneLimits()
       (limits.waiting, limits.together, limits.idlePause) = (128, 64, .milliseconds(200))
       return SystemBridge.System(gateway: foreign, url: gateway.url, limits: limits) {
@@ -65,14 +65,17 @@ extension RouterParts {
     }
     var security = PeerConnection.Security()
     security.trustRoots = gateway.trustRoots.map { Self.file($0, in: home).path }
-    security.serverName = access.serverName
     security.client = client(access, home)
     // The library would read these only when it connects, and not say which one fails.
     _ = try trust(gateway, access, home)
-    return FabricChain(
-      FabricClient(
-        try PeerConnection(url: gateway.url, security: security), organisation: organisation,
-        certificate: certificate, key: key, clock: .system))
+    let peers = try ([gateway.url] + (access.witnesses ?? [])).map { url in
+      security.serverName = url == gateway.url ? access.serverName : nil
+      let client = FabricClient(
+        try PeerConnection(url: url, security: security), organisation: organisation,
+        certificate: certificate, key: key, clock: .system)
+      return (name: url, node: client)
+    }
+    return FabricChain(NodeRotation(peers))
   }
 
   private func fisco(
@@ -85,8 +88,10 @@ extension RouterParts {
           + "for FISCO BCOS")
     }
     let (key, trust) = (try key(access, home), try trust(gateway, access, home))
-    let nodes = urls.map { NodeOverHTTP(url: $0, trust: trust) }
-    return FISCOChain(nodes[0], witnesses: Array(nodes.dropFirst()), key: key)
+    // A node that is named twice must not agree with itself.
+    var seen: Set<String> = []
+    let distinct = urls.map { $0.replacing(#//$/#, with: "") }.filter { seen.insert($0).inserted }
+    return FISCOChain(distinct.map { NodeOverHTTP(url: $0, trust: trust) }, key: key)
   }
 
   private func trust(

@@ -21,10 +21,15 @@ extension StatusServer {
       /// Who is waited for and why, since when; absent: for nobody.
       let why: String?
       let sinceMs: UInt64?
+      /// Documents that wait apart from the lane, and the oldest of them in words.
+      let setAside: Int
+      let oldestSetAside: [String]
     }
 
     let channel: String
     let system: String
     let lanes: [Lane]
+    /// Each node of a foreign chain that is away or behind, in words.
+    let unusableNodes: [String]
   }
 }

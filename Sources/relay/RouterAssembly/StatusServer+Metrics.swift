@@ -68,6 +68,12 @@ extension StatusServer {
       "yilian_router_gateway_stalled_seconds", "Time for which a lane has waited for either end.",
       samples { lane -> UInt64? in (nowMs - min(nowMs, lane.sinceMs ?? nowMs)) / 1_000 })
     page.gauge(
+      "yilian_router_gateway_set_aside", "Records and calls that are set aside.",
+      samples { $0.setAside })
+    page.gauge(
+      "yilian_router_gateway_unusable_nodes", "Nodes of a foreign chain that are away or behind.",
+      gateways.map { Sample(["channel": $0.channel], $0.unusableNodes.count) })
+    page.gauge(
       "yilian_router_gateway_failures_kept", "Failures on record, by their most frequent codes.",
       lanes.flatMap { channel, lane in
         lane.codes.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(codesMax).map {

@@ -21,6 +21,7 @@ final class SystemBridge: Sendable {
     let close: @Sendable () async -> Void
 
     var name: String { gateway.name }
+    var settingAside: (any SettingAside)? { gateway as? any SettingAside }
   }
 
   let channel: String
@@ -36,6 +37,8 @@ final class SystemBridge: Sendable {
     /// Why the outbox cannot be used, or who is waited for, and since when.
     var outbox: Waiting?
     var places: [Bridge.Way: Waiting] = [:]
+    /// What is set aside, and has its line in the log.
+    var logged: Set<WireGatewayDocumentId> = []
   }
 
   /// Something that is waited for.
@@ -125,6 +128,7 @@ final class SystemBridge: Sendable {
       }
       return state.bridge
     }
+    logSetAside()
     guard let bridge = running else { return }
     for way in Bridge.Way.allCases {
       let fault = bridge.status(of: way).flatMap { status in
@@ -148,6 +152,16 @@ final class SystemBridge: Sendable {
       } else if before != nil, now == nil {
         logger.info("external system reachable", metadata: ["channel": "\(channel)"])
       }
+    }
+  }
+
+  private func logSetAside() {
+    guard let troubles = system.settingAside?.troubles else { return }
+    let all = troubles.records + troubles.calls
+    let logged = state.withLock { exchange(&$0.logged, with: Set(all.map(\.id))) }
+    for aside in all where !logged.contains(aside.id) {
+      logger.warning(
+        "document set aside", metadata: ["channel": "\(channel)", "reason": "\(Self.words(aside))"])
     }
   }
 
@@ -195,11 +209,13 @@ extension SystemBridge {
   /// How the bridge stands.
   func report() async -> StatusServer.Gateway {
     let state = state.withLock { $0 }
+    let troubles = system.settingAside?.troubles
     var lanes: [StatusServer.Gateway.Lane] = []
     for way in Bridge.Way.allCases {
       let status = state.bridge?.status(of: way)
       let failures = (try? await blocking { try state.bridge?.failures(of: way) }) ?? []
       let waiting = state.outbox ?? state.places[way]
+      let aside = (way == .forth ? troubles?.calls : troubles?.records) ?? []
       lanes.append(
         StatusServer.Gateway.Lane(
           from: source(of: way), to: target(of: way), carried: status?.pulled,
@@ -208,9 +224,15 @@ extension SystemBridge {
           newestFailures: failures.suffix(Self.failuresTold).map(Self.words),
           codes: Dictionary(failures.map { ($0.code.description, 1) }, uniquingKeysWith: +),
           reached: status?.sourceAnswered ?? false, why: waiting?.reason,
-          sinceMs: waiting?.sinceMs))
+          sinceMs: waiting?.sinceMs, setAside: aside.count,
+          oldestSetAside: aside.prefix(Self.failuresTold).map(Self.words)))
     }
-    return StatusServer.Gateway(channel: channel, system: system.name, lanes: lanes)
+    return StatusServer.Gateway(
+      channel: channel, system: system.name, lanes: lanes, unusableNodes: troubles?.nodes ?? [])
+  }
+
+  private static func words(_ aside: WireGatewaySetAside) -> String {
+    "\(aside.id.origin)/\(aside.id.key): \(aside.cause)"
   }
 
   private static func words(_ failure: GatewayFailure) -> String {

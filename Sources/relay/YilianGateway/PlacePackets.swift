@@ -166,16 +166,21 @@ struct PlacePackets: Sendable {
     return sequence(in: id.key)
   }
 
-  /// A21. A cursor is the name of the last packet before what follows.
-  func cursor(at sequence: UInt64) -> GatewayCursor? {
-    GatewayCursor(Array("\(channel):\(sequence)".utf8))
+  /// A21. A cursor is the name of the last packet before what follows, and the time of its sending.
+  func cursor(at packet: RelayPacket) -> GatewayCursor? {
+    GatewayCursor(Array("\(channel):\(packet.sequence) \(packet.sentMs)".utf8))
   }
 
   /// The sequence that comes after a cursor; `nil` for one that is not ours.
-  func first(after cursor: GatewayCursor?) -> UInt64? {
-    guard let cursor else { return 1 }
-    let last = sequence(in: String(decoding: cursor.bytes, as: UTF8.self))
-    return last.flatMap { $0 < .max ? $0 + 1 : nil }
+  /// - Returns: With the time of the packet before, which cursors of 0.3.0 and earlier lack.
+  func first(after cursor: GatewayCursor?) -> (sequence: UInt64, sentMs: UInt64?)? {
+    guard let cursor else { return (1, nil) }
+    let parts = String(decoding: cursor.bytes, as: UTF8.self).split(separator: " ", maxSplits: 1)
+    let time = parts.dropFirst().first.map { UInt64($0) }
+    guard let last = parts.first.flatMap({ sequence(in: String($0)) }), last < .max,
+      time != .some(nil)
+    else { return nil }
+    return (last + 1, time ?? nil)
   }
 
   private func sequence(in name: String) -> UInt64? {

@@ -46,6 +46,8 @@ extension YilianGateway {
     guard let member else { throw .refusal("relay.unknown_recipient") }
     let calls = try await blocking { [self] in try deposits(of: documents, over: terms, to: member)
     }
+    // Its source sets it aside, and collects it again.
+    guard !calls.isEmpty else { return [.refused(.staleEvidence)] }
     let receipts = try await nodes.submit(
       all: calls.map(\.call), attachments: calls.flatMap(\.attachments))
     for case .refused(let refused) in receipts.map(\.outcome)
@@ -73,11 +75,7 @@ extension YilianGateway {
           verifying: packets.packet(of: document, over: terms), by: document.evidence, under: root,
           atMs: now, suite: nodes.suite)
       } catch {
-        guard calls.isEmpty else { break }
-        throw GatewayFault.violation(
-          reason: "\(error.code): \(document.id) waits with evidence that does not hold now "
-            + "(\(error.detail)): stop the router and delete this channel's outbox, "
-            + "to collect it again")
+        break
       }
       calls.append(
         try packets.deposit(

@@ -135,10 +135,18 @@ public struct YilianGateway: Gateway {
   public func documents(
     after cursor: GatewayCursor?, limit: Int
   ) async throws(GatewayFault) -> GatewayPage {
-    guard var first = packets.first(after: cursor) else { throw .refused(.unknownCursor) }
+    guard let start = packets.first(after: cursor) else { throw .refused(.unknownCursor) }
+    var first = start.sequence
     let limit = UInt64(min(max(limit, 1), GatewayLimits.pageDocuments))
-    let state = try await nodes.values(of: [RelayContract.channel(channel)])
-      .message(0, RelayChannelState.self)
+    let last = start.sentMs.map { _ in [RelayContract.sent(channel, first - 1)] } ?? []
+    let known = try await nodes.values(of: [RelayContract.channel(channel)] + last)
+    let state = try known.message(0, RelayChannelState.self)
+    // A chain that went back in time gives the cursor's sequence to another packet.
+    if let sentMs = start.sentMs, known.header.timeMs > sentMs,
+      try known.message(1, RelaySentPacket.self)?.packet.sentMs != sentMs
+    {
+      throw .refused(.unknownCursor)
+    }
     let newest = state?.sent ?? 0
     // A node that is behind has none at present.
     while first <= newest {
@@ -146,7 +154,7 @@ public struct YilianGateway: Gateway {
       if !page.documents.isEmpty {
         return GatewayPage(documents: page.documents, cursor: packets.cursor(at: page.last))
       }
-      first = page.last + 1
+      first = page.last.sequence + 1
     }
     return GatewayPage(documents: [], cursor: cursor)
   }
@@ -155,7 +163,7 @@ public struct YilianGateway: Gateway {
   /// - Returns: With the last packet that was looked at.
   private func page(
     _ sequences: [UInt64]
-  ) async throws(GatewayFault) -> (documents: [GatewayDocument], last: UInt64) {
+  ) async throws(GatewayFault) -> (documents: [GatewayDocument], last: RelayPacket) {
     let proven = try await nodes.values(of: sequences.map { RelayContract.sent(channel, $0) })
     var sent: [RelaySentPacket] = []
     for index in proven.values.indices {
@@ -166,7 +174,8 @@ public struct YilianGateway: Gateway {
     }
     let contents = try await nodes.contents(
       channel, sent.filter { packets.canOpen($0) }.map(\.packet.sequence), timeMs: nowMs())
-    var (documents, bytes, last) = ([GatewayDocument](), 0, sequences[0])
+    var (documents, bytes, last) = ([GatewayDocument](), 0, RelayPacket())
+    last.sequence = sequences[0]
     for packet in sent {
       let sequence = packet.packet.sequence
       let ciphertext = contents[sequence]
@@ -189,7 +198,7 @@ public struct YilianGateway: Gateway {
         if bytes > GatewayLimits.pageBytes, !documents.isEmpty { return (documents, last) }
         documents.append(found)
       }
-      last = sequence
+      last = packet.packet
     }
     return (documents, last)
   }

@@ -81,7 +81,7 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
     /// For a node that asks its clients for a TLS certificate.
     public var tlsCertificate: String?
     public var tlsKey: String?
-    /// FISCO BCOS: addresses of other organisations' nodes.
+    /// Addresses of further nodes. For `agreeingNodes` they are those of other organisations.
     public var witnesses: [String]?
 
     public init() {}
@@ -169,6 +169,9 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
 
   /// Where a client on the router's own machine reaches its state.
   public var statusURL: String { "http://\(LocalAddress.host(statusHost)):\(statusPort)" }
+
+  /// The file that asks a running router to try again what it has set aside. The router removes it.
+  package static func retryRequest(in home: URL) -> URL { home.appending(path: "retry") }
 
   /// Reads the `router.json` of a home.
   public init(home: URL) throws(LayoutFault) {

@@ -36,11 +36,14 @@ struct RouterStatus: Codable {
       var reached: Bool?
       var why: String?
       var sinceMs: UInt64?
+      var setAside: Int?
+      var oldestSetAside: [String]?
     }
 
     var channel: String
     var system: String
     var lanes: [Lane]
+    var unusableNodes: [String]?
   }
 
   /// What the router answers.
@@ -113,7 +116,7 @@ struct RouterStatus: Codable {
 
   private static func showGateways(_ routers: [RouterStatus]) {
     var rows: [[Words]] = [
-      ["ROUTER", "CHANNEL", "FROM", "TO", "CARRIED", "WAITING", "PENDING", "NO EFFECT"]
+      ["ROUTER", "CHANNEL", "FROM", "TO", "CARRIED", "WAITING", "PENDING", "NO EFFECT", "SET ASIDE"]
     ]
     for router in routers {
       for gateway in router.gateways {
@@ -121,7 +124,7 @@ struct RouterStatus: Codable {
           rows.append([
             "\(router.name)", "\(gateway.channel)", "\(lane.from)", "\(lane.to)",
             known(lane.carried),
-            known(lane.waiting), known(lane.pending), known(lane.failures),
+            known(lane.waiting), known(lane.pending), known(lane.failures), known(lane.setAside),
           ])
         }
       }
@@ -165,7 +168,8 @@ extension RouterStatus.Gateway {
       let way: Words = lane.to == system ? "to \(system)" : "from \(system)"
       return lane.reasons.map { reason -> Words in "\(way): \(reason)" }
     }
-    return reasons.isEmpty ? ["nothing waits"] : reasons
+    let nodes: [Words] = (unusableNodes ?? []).map { "node not in use: \(Words(finished: $0))" }
+    return (reasons.isEmpty ? ["nothing waits"] : reasons) + nodes
   }
 }
 
@@ -178,6 +182,10 @@ extension RouterStatus.Gateway.Lane {
       reasons.append("\(from) has not been reached yet")
     } else if let pending, pending > 0 {
       reasons.append("\(to) has not decided \(pending) documents yet")
+    }
+    reasons += (oldestSetAside ?? []).map { "set aside: \(Words(finished: $0))" }
+    if let setAside, setAside > 0 {
+      reasons.append("\(setAside) set aside: remove the causes, and run 'yilian router retry'")
     }
     return reasons + newestFailures.map { "no effect: \(Words(finished: $0))" }
   }

@@ -11,7 +11,8 @@ struct InspectChain: ParsableCommand {
     abstract: "Checks blocks of Fabric or FISCO BCOS offline; exit code 0 only if all is right.",
     discussion: """
       It recomputes every hash and signature, and says who signed. Only with --trust-root does it \
-      say that these signers are the trusted ones.
+      say that these signers are the trusted ones. On FISCO BCOS it leaves the signatures of \
+      transactions' senders to the sealers.
       """)
 
   @Argument(help: "A Fabric block or a peer's block file, or a FISCO BCOS block in JSON.")
@@ -79,8 +80,12 @@ struct InspectChain: ParsableCommand {
       guard let body = document.body else { continue }
       rows.append(["  body", "\(String(decoding: body.json, as: UTF8.self))"])
     }
+    rows += found.unchecked.map { ["NOT CHECKED", "the content of transaction \($0)"] }
     Terminal.print(table: rows + found.faults.map { ["WRONG", "\($0)"] })
-    if found.valid { Terminal.print("every hash and signature is right") }
+    guard found.valid else { return }
+    Terminal.print(
+      found.unchecked.isEmpty
+        ? "every hash and signature is right" : "nothing is wrong in the parts that were checked")
   }
 
   private static func words(_ signer: Inspection.Signer) -> Words {

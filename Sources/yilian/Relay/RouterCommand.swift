@@ -8,7 +8,7 @@ struct RouterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "router",
     abstract: "Runs a router between chains, and shows the status of routers.",
-    subcommands: [Run.self, Status.self])
+    subcommands: [Run.self, Status.self, RetryRouter.self])
 }
 
 extension RouterCommand {
@@ -27,29 +27,18 @@ extension RouterCommand {
     static let configuration = CommandConfiguration(
       abstract: "Shows the channels of each router, and what they wait for.")
 
-    @Option(help: "The folder of several chains, as 'yilian network create --manifest' created it.")
-    var dir: String?
-
-    @Option(help: "The home of one router: the folder with its router.json.")
-    var home: String?
+    @OptionGroup var named: RouterOptions
 
     @Flag(help: "Show in one line per channel what it waits for.")
     var why = false
 
     @Flag(help: .json) var json = false
 
-    mutating func validate() throws {
-      if home == nil { dir = dir ?? FolderOption.usual }
-      guard (dir == nil) != (home == nil) else {
-        throw ValidationError("Name the routers: either --dir DIR or --home HOME.")
-      }
-    }
-
     func run() async throws {
       do {
         var routers: [RouterStatus] = []
-        for configuration in try configurations() {
-          routers.append(try await RouterStatus(of: configuration))
+        for home in try named.homes() {
+          routers.append(try await RouterStatus(of: RouterConfiguration(home: home)))
         }
         if json { try Terminal.json(routers) } else { RouterStatus.show(routers, why: why) }
         guard routers.contains(where: \.up) else {
@@ -59,15 +48,27 @@ extension RouterCommand {
         throw Failure(error)
       }
     }
+  }
+}
 
-    private func configurations() throws -> [RouterConfiguration] {
-      if let home {
-        return [try RouterConfiguration(home: URL(filePath: home, directoryHint: .isDirectory))]
-      }
-      let folder = ChainsFolder(dir ?? "")
-      return try folder.readManifest().routers.map {
-        try RouterConfiguration(home: folder.home(ofRouter: $0.name))
-      }
+/// One router, or all of a network.
+struct RouterOptions: ParsableArguments {
+  @Option(help: "The folder of several chains, as 'yilian network create --manifest' created it.")
+  var dir: String?
+
+  @Option(help: "The home of one router: the folder with its router.json.")
+  var home: String?
+
+  mutating func validate() throws {
+    if home == nil { dir = dir ?? FolderOption.usual }
+    guard (dir == nil) != (home == nil) else {
+      throw ValidationError("Name the routers: either --dir DIR or --home HOME.")
     }
+  }
+
+  func homes() throws -> [URL] {
+    if let home { return [URL(filePath: home, directoryHint: .isDirectory)] }
+    let folder = ChainsFolder(dir ?? "")
+    return try folder.readManifest().routers.map { folder.home(ofRouter: $0.name) }
   }
 }

@@ -130,6 +130,17 @@ private struct QueuedOrder {
     #expect(try await order.mailbox.waiting().count == 1)
   }
 
+  @Test(
+    "A chain refuses the cursor of a packet that it has lost", arguments: ["pay:1 1", "pay:2 1"])
+  func lostPacket(cursor: String) async throws {
+    let gateway = try await QueuedOrder(rules: TestRules.atLeast(2)).gateway
+    let end = try await gateway.documents(after: nil, limit: 1).cursor
+    #expect(try await gateway.documents(after: end, limit: 1).cursor == end)
+    await #expect(throws: GatewayFault.refused(.unknownCursor)) {
+      try await gateway.documents(after: GatewayCursor(Array(cursor.utf8)), limit: 1)
+    }
+  }
+
   @Test("No order reaches a bank that has not compared")
   func held() async throws {
     let order = try await QueuedOrder(rules: TestRules.atLeast(3))

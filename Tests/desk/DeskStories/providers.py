@@ -56,7 +56,7 @@ def outcome_of(request, seed, **changes):
 class Provider:
     """Listens on loopback. `answer` gives the status and the body for a request."""
 
-    def __init__(self, answer):
+    def __init__(self, answer, tls=None):
         self.answer = answer
         self.requests = []
         self.ended = threading.Event()
@@ -81,7 +81,9 @@ class Provider:
 
         address = ("127.0.0.1", ports.draw())
         self.server = http.server.ThreadingHTTPServer(address, Handler)
-        self.url = f"http://127.0.0.1:{address[1]}"
+        if tls:
+            self.server.socket = tls.wrap_socket(self.server.socket, server_side=True)
+        self.url = f"http{'s' if tls else ''}://127.0.0.1:{address[1]}"
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
     def end(self):

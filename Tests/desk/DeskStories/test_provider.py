@@ -4,6 +4,7 @@ import base64
 import hashlib
 import json
 import secrets
+import ssl
 import subprocess
 import time
 import unittest
@@ -291,6 +292,8 @@ class Checks(unittest.TestCase):
             (lambda _: (200, b" " * 20_000), "provider.wrong_answer"),
             (lambda _: (302, {}), "provider.wrong_answer"),
             (lambda _: (401, {"detail": "unknown token"}), "provider.refused"),
+            (lambda _: (408, {}), "provider.away"),
+            (lambda _: (429, {}), "provider.away"),
             (lambda _: (500, {}), "provider.away"),
         ):
             provider.answer = answer
@@ -303,6 +306,28 @@ class Checks(unittest.TestCase):
         self.restart({"url": provider.url, "timeoutSeconds": 1})
         self.assertEqual(self.desk.refusal(CHECKS, body), (504, "provider.slow"))
         self.assertEqual(self.operations(), before)
+
+    def test_a_provider_is_proven_by_its_own_authority_and_may_ask_for_a_certificate(self):
+        home = self.desk.home
+        for name in ("provider", "desk", "stranger"):
+            make = f"req -x509 -newkey rsa:2048 -nodes -subj /CN={name} -out {name}.pem"
+            make += f" -keyout {name}.key -addext subjectAltName=IP:127.0.0.1"
+            subprocess.run(["openssl", *make.split()], cwd=home, check=True, capture_output=True)
+        tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=home / "desk.pem")
+        tls.load_cert_chain(home / "provider.pem", home / "provider.key")
+        tls.verify_mode = ssl.CERT_REQUIRED
+        provider = Provider(lambda _: (401, {}), tls)
+        self.addCleanup(provider.end)
+        self.addCleanup(self.restart, json.loads((home / "desk.json").read_text())["provider"])
+        own = {"tlsCertificate": "desk.pem", "tlsKey": "desk.key"}
+        for access, code in (
+            ({"trustRoots": "stranger.pem"} | own, "provider.away"),
+            ({"trustRoots": "provider.pem"}, "provider.away"),
+            ({"trustRoots": "provider.pem"} | own, "provider.refused"),
+        ):
+            self.restart({"url": provider.url} | access)
+            self.assertEqual(self.desk.refusal(CHECKS, WHO | PHONE | {"means": "carrier"})[1], code)
+        self.assertEqual(len(provider.requests), 1)
 
     def test_the_network_knows_its_stand_in(self):
         def status():

@@ -1,3 +1,4 @@
+import BuiltinContracts
 import Cryptography
 import FISCOGateway
 import ForeignChains
@@ -5,6 +6,8 @@ import ForeignNodes
 import Foundation
 import GatewayConformance
 import GatewayKit
+import LedgerClient
+import SwiftProtobuf
 import TestSupport
 import Testing
 import Wire
@@ -52,7 +55,7 @@ struct FISCOTests {
     "A lying node stops the lane by name, and nothing is lost",
     arguments: [
       (MemoryFISCO.Lie.withholdsBlock, ForeignFault.Cause.withheld), (.dropsTransaction, .withheld),
-      (.withholdsReceipt, .withheld), (.altersLog, .nodesDisagree),
+      (.withholdsReceipt, .withheld), (.altersLog, .altered),
       (.posesOutputAsLog, .nodesDisagree),
     ])
   func lies(_ lie: MemoryFISCO.Lie, _ cause: ForeignFault.Cause) async throws {
@@ -83,11 +86,46 @@ struct FISCOTests {
     try chain.emit(event, [.bytes(file), .bytes(forged), .text("unsigned")], asOutput: true)
     try chain.emit(event, [.bytes(file), .bytes(author.sign(file)), .text("unsigned")])
     chain.with { $0.lie = .posesOutputAsLog }
-    await rig.expectStop(.unsignedPayload) { try await rig.all() }
+    let signed: [[UInt8]] = [[0x0a, 6] + "signed".utf8]
+    #expect(try await rig.all().map(\.body) == signed)
+    #expect(rig.troubles.records.codes == ["foreign.unsigned_payload"])
+    // The other node shows that there never was such an event.
+    chain.with { $0.lie = .withholdsReceipt }
+    try rig.restart()
+    #expect(try await rig.all().map(\.body) == signed && rig.troubles.records.isEmpty)
     chain.with { $0.lie = .altersLog }
-    await rig.expectStop(.altered) { try await rig.all() }
-    chain.with { $0.lie = nil }
-    #expect(try await rig.all().map(\.body) == [[0x0a, 6] + "signed".utf8])
+    try rig.restart()
+    #expect(try await rig.all().map(\.body) == signed)
+    #expect(rig.troubles.nodes.map { $0.hasPrefix("first: foreign.altered") } == [true])
+  }
+
+  @Test("A repeated state keeps its own version, and readers still take one of release 0.3.0")
+  func ownVersions() async throws {
+    let (chain, event) = (try MemoryFISCO(.sm), "Changed(uint256 version)")
+    let rig = try ForeignRig(
+      chain,
+      root: chain.trust(#""agreeingNodes": 2"#) + """
+        , "collect": [
+          {"type": "invoice.status", "event": "\(event)",
+           "body": {"code": "46", "number": "1", "version": "{version}"}},
+          {"type": "catalogue.items", "event": "\(event)", "body": {"record": "46:YP"},
+           "state": {"items": [{"code": "X1", "version": "{version}"}]}}]
+        """)
+    for version in [1, 2, 1] { try chain.emit(event, [.number("\(version)")]) }
+    let (documents, root) = (try await rig.all(), try rig.root)
+    let versions = try documents.map { document in
+      document.heading.messageType == "invoice.status"
+        ? try InvoiceUse(serializedBytes: document.told).events
+        : try PublicationToldItems(serializedBytes: document.told).items[0].version
+    }
+    #expect(versions.map { $0 - 1 << 62 } == [1, 1, 2, 2, 1, 1])
+    let evidence = documents[0].evidence
+    let proven = try root.events(in: evidence, of: "invoice.status", atMs: 0)[0]
+    let old = try ForeignRecord(
+      proven, under: root, along: RelayPacket(), suite: SMSuite(), isOrderedByPlace: true)
+    #expect(try InvoiceUse(serializedBytes: old.packet.told).events == proven.version)
+    _ = try ForeignRecord(
+      verifying: old.packet, by: evidence, under: root, atMs: 0, suite: SMSuite())
   }
 
   @Test(
@@ -104,23 +142,39 @@ struct FISCOTests {
     )
     let file = try Data(contentsOf: folder.appending(path: "\(name).xml")).octets
     try chain.emit("Issued(bytes file)", [.bytes(file)])
-    guard isTrusted else { return await rig.expectStop(.unsignedPayload) { try await rig.all() } }
-    #expect(try await rig.all().map(\.content?.bytes) == [file])
+    #expect(try await rig.all().map(\.content?.bytes) == (isTrusted ? [file] : []))
+    #expect(rig.troubles.records.codes == (isTrusted ? [] : ["foreign.unsigned_payload"]))
   }
 
   @Test(
-    "Before a call is repeated, the contract is asked whether it had effect",
-    arguments: [true, false])
-  func asksFirst(_ hadEffect: Bool) async throws {
-    let rig = try ForeignRig(MemoryFISCO(.sm))
+    "A call is repeated, or refused as late, only if the blocks prove that it was not executed",
+    arguments: [(true, true), (true, false), (false, false)])
+  func asksFirst(_ hadEffect: Bool, _ hasConfirm: Bool) async throws {
+    let chain = try MemoryFISCO(.sm)
+    let root = hasConfirm ? chain.root() : chain.root().replacing("confirm", with: "unused")
+    let rig = try ForeignRig(chain, root: root)
     let document = try rig.notice(1)
-    if hadEffect { rig.disturb(.answerLost) } else { rig.foreign.decide("key-1", .holds) }
-    #expect((try? await rig.gateway.deliver(document)) != .done)
-    rig.disturb(nil)
-    rig.foreign.decide("key-1", .takes)
-    rig.foreign.forgetReceipts()
-    rig.foreign.with { $0.idleBlocks = 1_000 }
+    chain.decide("key-1", hadEffect ? .takes : .holds)
+    chain.with { $0.losesReceipts = true }
+    #expect(try await rig.gateway.deliver(document) == .pending)
+    chain.decide("key-1", .takes)
+    try chain.idle(blocks: 501)
+    if hadEffect { rig.pass(.seconds(7_200)) }
+    #expect(try await rig.gateway.outcome(of: document.id) == (hasConfirm ? .done : .pending))
+    chain.with { $0.losesReceipts = false }
+    rig.retry()
     #expect(try await rig.gateway.deliver(document) == .done)
     #expect(try rig.taken() == [document])
+  }
+
+  @Test("A refusal that nobody listed is sealed once, until a retry")
+  func sealedOnce() async throws {
+    let rig = try ForeignRig(MemoryFISCO(.sm))
+    let document = try rig.notice(1)
+    rig.foreign.decide("key-1", .refuses("is locked"))
+    #expect(try await rig.gateway.deliver(document) == .pending)
+    rig.pass(.seconds(60))
+    #expect(try await rig.gateway.outcome(of: document.id) == .pending)
+    #expect(try rig.foreign.node("second").call("getBlockNumber", []) == .number("1"))
   }
 }

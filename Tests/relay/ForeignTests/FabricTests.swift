@@ -74,6 +74,11 @@ struct FabricTests {
     try peer.record(key, [1], takesEffect: false)
     let last = try rig.offer([rig.notice(2)])
     let page = try await rig.gateway.documents(after: nil, limit: 10)
+    guard key != "new" else {
+      // It looks like a record that was deleted.
+      #expect(page.documents == first + last && rig.troubles.records.codes == ["foreign.no_record"])
+      return
+    }
     #expect(page.documents == first)
     await rig.expectStop(.notCommitted) {
       try await rig.gateway.documents(after: page.cursor, limit: 10)
@@ -99,11 +104,56 @@ struct FabricTests {
     #expect(try await rig.all().map(\.heading.policy) == [policy])
   }
 
-  @Test("A call can take the limit of its invoice's postings")
+  @Test("The version of a status rises with each key of a range, and with a deletion")
+  func ranges() async throws {
+    try rig.trust(
+      """
+      \(try MemoryFabric.trust()),
+      "collect": [{"type": "invoice.status", "event": "Recorded", "query": ["Count", "46:1/"],
+        "body": {"code": "46", "number": "1"}, "state": {"postedFen": "{.}"}}]
+      """)
+    var (cursor, uses) = (GatewayCursor?.none, [InvoiceUse]())
+    for (key, value) in [("V1", [1]), ("V2", [1]), ("V2", [])] as [(String, [UInt8])] {
+      try peer.record("46:1/\(key)", value)
+      let page = try await rig.gateway.documents(after: cursor, limit: 10)
+      uses += try page.documents.map { try InvoiceUse(serializedBytes: $0.told) }
+      cursor = page.cursor
+    }
+    #expect(uses.map(\.postedFen) == [1, 2, 1])
+    #expect(uses.map(\.events) == [1 << 32, 2 << 32, 3 << 32])
+  }
+
+  @Test("A query that never ends holds up no later record")
+  func slowQuery() async throws {
+    let offered = try rig.offer([rig.notice(1), rig.notice(2)])
+    peer.with { $0.slow = ["key-1"] }
+    let page = try await rig.gateway.documents(after: nil, limit: 10)
+    #expect(page.documents == [offered[1]])
+    peer.with { $0.slow = [] }
+    #expect(
+      try await rig.gateway.documents(after: page.cursor, limit: 10).documents == [offered[0]])
+  }
+
+  @Test("An event without its list is set aside, and a corrected mapping finds all of its items")
+  func wholeEvent() async throws {
+    let first = try rig.offer([rig.notice(1), rig.notice(2)])
+    try peer.record("other", [1], payload: #"{"keys": ["key-1", "key-2"]}"#)
+    let page = try await rig.gateway.documents(after: nil, limit: 10)
+    #expect(page.documents == first && rig.troubles.records.codes == ["foreign.mapping"])
+    let last = try rig.offer([rig.notice(3)])
+    let end = try await rig.gateway.documents(after: page.cursor, limit: 10)
+    #expect(end.documents == last)
+    try rig.trust(peer.root().replacing("{ids}", with: "{keys}"))
+    #expect(try await rig.gateway.documents(after: end.cursor, limit: 10).documents == [])
+    let found = try await rig.gateway.documents(after: end.cursor, limit: 10).documents
+    #expect(found.map(\.id.key) == ["1:3:0:0:0", "1:3:0:1:0"])
+  }
+
+  @Test("A call can take the limit of its invoice's postings, and the sender's unit")
   func limit() async throws {
-    try rig.trust(peer.root().replacing("{purpose}", with: "{limitFen}"))
+    try rig.trust(peer.root().replacing("{purpose}", with: "{limitFen} {unit}"))
     _ = try await rig.gateway.deliver(rig.notice(1))
-    #expect(peer.calls().map { $0[3] } == [Array("3226".utf8)])
+    #expect(peer.calls().map { $0[3] } == [Array("3226 office".utf8)])
   }
 
   @Test("A reader takes neither a write, nor an old answer, nor other facts for evidence")
@@ -167,10 +217,12 @@ struct FabricTests {
   @Test("A commit that the state does not show, and an unknown error, decide nothing")
   func undecided() async throws {
     peer.decide("key-1", .refuses("access denied"))
-    await rig.expectStop(.unknownRefusal) { try await rig.gateway.deliver(rig.notice(1)) }
+    #expect(try await rig.gateway.deliver(rig.notice(1)) == .pending)
     peer.decide("key-1", .takes)
+    rig.retry()
     #expect(try await rig.gateway.deliver(rig.notice(1)) == .done)
     peer.with { $0.lie = .claimsCommit }
-    await rig.expectStop(.notCommitted) { try await rig.gateway.deliver(rig.notice(2)) }
+    #expect(try await rig.gateway.deliver(rig.notice(2)) == .pending)
+    #expect(rig.troubles.calls.codes == ["foreign.unconfirmed"])
   }
 }

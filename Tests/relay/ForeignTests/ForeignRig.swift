@@ -19,7 +19,7 @@ import Wire
 /// A foreign chain in memory, as a rig moves it. Its records and calls are notices.
 protocol RiggedChain: Sendable {
   associatedtype Chain: ForeignChain
-  func adapter(_ clock: ProgramClock) throws -> Chain
+  func adapter(_ clock: ProgramClock, _ board: Switchboard) throws -> Chain
   /// The trust root, without its braces and its recipient.
   func root() throws -> String
   /// - Returns: The key of the document that it becomes.
@@ -36,11 +36,15 @@ private let arguments = """
 private let refusals = #""refusals": {"unknown voucher": "bureau.unknown_voucher"}"#
 
 extension MemoryFabric: RiggedChain {
-  func adapter(_ clock: ProgramClock) throws -> FabricChain {
+  func adapter(_ clock: ProgramClock, _ board: Switchboard) throws -> FabricChain {
     let user = try TestMember("a-client", of: "A")
-    return FabricChain(
-      FabricClient(
-        self, organisation: "A", certificate: user.certificate, key: user.key, clock: clock))
+    let peers = try (0...board.spares).map { index in
+      let peer = Switchboard.Peer(board: board, index: index, peer: self, empty: try MemoryFabric())
+      let client = FabricClient(
+        peer, organisation: "A", certificate: user.certificate, key: user.key, clock: clock)
+      return (name: index == 0 ? "first" : "spare", node: client)
+    }
+    return FabricChain(NodeRotation(peers, clock: board.clock))
   }
 
   func root() throws -> String {
@@ -70,8 +74,12 @@ extension MemoryFISCO: RiggedChain {
   static let event = "Recorded(string key, string matter, bytes file)"
   static let function = "take(string,string,string,string,uint64,string)"
 
-  func adapter(_ clock: ProgramClock) throws -> FISCOChain {
-    FISCOChain(node("first"), witnesses: [node("second")], key: try Self.account(suite))
+  func adapter(_ clock: ProgramClock, _ board: Switchboard) throws -> FISCOChain {
+    let nodes = try ["first", "second", "spare"].prefix(2 + board.spares).enumerated().map {
+      Switchboard.Node(
+        board: board, index: $0, node: node($1), empty: try MemoryFISCO(suite).node($1))
+    }
+    return FISCOChain(nodes, key: try Self.account(suite), clock: board.clock)
   }
 
   func root() -> String {
@@ -109,14 +117,17 @@ final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
     var store = MemoryStore()
     var gateway: ForeignChainGateway<Foreign.Chain>?
     var offered: [DocumentID] = []
+    var facts = SourceFacts(limitFen: 3_226, unit: "office")
   }
 
   let foreign: Foreign
+  let board: Switchboard
   let contentBytesMax = ForeignChainGateway<Foreign.Chain>.contentBytesMax
   private let state = Mutex(State())
 
-  init(_ foreign: Foreign, root: String? = nil) throws {
+  init(_ foreign: Foreign, root: String? = nil, spares: Int = 0) throws {
     self.foreign = foreign
+    board = Switchboard(spares: spares)
     try trust(root ?? foreign.root())
     try restart()
   }
@@ -136,13 +147,23 @@ final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
   func restart() throws {
     var clock = ProgramClock.system
     clock.nowMs = { [unowned self] in nowMs() }
-    clock.sleep = { _ in }
-    let gateway = ForeignChainGateway(
-      "foreign", chain: try foreign.adapter(clock), journal: Journal(state.withLock { $0.store }),
+    (clock.steadyMs, clock.sleep) = (clock.nowMs, { _ in })
+    let gateway = try ForeignChainGateway(
+      "foreign", chain: foreign.adapter(clock, board),
+      journal: Journal(state.withLock { $0.store }),
       suite: SMSuite(), clock: clock, terms: { [unowned self] in state.withLock { $0.terms } },
-      limitFen: { _ in 3_226 })
+      facts: { [unowned self] _ in state.withLock { $0.facts } })
     state.withLock { $0.gateway = gateway }
   }
+
+  var troubles: GatewayTroubles {
+    state.withLock { $0.gateway }?.troubles ?? GatewayTroubles(records: [], calls: [], nodes: [])
+  }
+
+  func retry() { state.withLock { $0.gateway }?.retry() }
+
+  /// This project's chain would no longer send a document.
+  func object(_ code: GatewayCode) { state.withLock { $0.facts.refusal = code } }
 
   func loseJournal() throws {
     state.withLock { $0.store = MemoryStore() }
@@ -249,4 +270,9 @@ extension ForeignRig {
       fault?.description.contains("foreign.\(cause.rawValue):") == true, "\(fault as Any)",
       sourceLocation: sourceLocation)
   }
+}
+
+extension [WireGatewaySetAside] {
+  /// The code with which each cause begins.
+  var codes: [String] { map { String($0.cause.prefix { $0 != ":" }) } }
 }

@@ -52,6 +52,39 @@ struct FormTests {
       receipt.hash(.sm).hex == "6deb959aa76d7250c4f26f702d6d96c816f9047179cc8acddbe4d13129298ff9")
   }
 
+  private static let prices = """
+    , "value": "0x1", "gasPrice": "0x2", "gasLimit": 3, "maxFeePerGas": "0x4",
+    "maxPriorityFeePerGas": "0x5", "extension": [7, 200]
+    """
+
+  @Test(
+    "Transactions have the hashes that another program computes, with both forms of the nonce",
+    arguments: [
+      (0, "9906eda8ccf57bf1a6cd27f9d268ccb0a30cbd20f8624beba5a3786c33c9814f"),
+      (1, "3f25308c08899aa12f718443bd000621c623c70829ad2c0d4f0f59e4459a1604"),
+      (2, "7ad08b031c418891e5a043d6bf99383b3b975b97aed893a81e93445698626ca0"),
+    ], ["12", "3132"])
+  func transactions(_ known: (version: Int, hash: String), _ nonce: String) throws {
+    func inspect(version: Int, input: String) throws -> Inspection {
+      let block = """
+        {"version": 3, "parentInfo": [{"blockNumber": 6, "blockHash": "0x\(hex("01"))"}],
+         "txsRoot": "0x\(known.hash)", "receiptsRoot": "0x\(hex("03"))", "hash": "0x00",
+         "stateRoot": "0x\(hex("04"))", "number": 7, "gasUsed": "0", "timestamp": 1, "sealer": 0,
+         "extraData": "0x", "sealerList": [], "consensusWeights": [],
+         "transactions": [{"version": \(version), "hash": "0x\(known.hash)", "chainID": "c",
+           "groupID": "g", "blockLimit": 9, "nonce": "\(nonce)", "to": "0xab", "input": "\(input)"
+           \(version > 0 ? Self.prices : "")}]}
+        """
+      return try Inspection(fisco: json(block), receipt: nil)
+    }
+    for (input, isAltered) in [("0x01", false), ("0x02", true)] {
+      let found = try inspect(version: known.version, input: input)
+      #expect(found.faults.contains { $0.contains("transaction") } == isAltered)
+      #expect(found.unchecked == [])
+    }
+    #expect(try inspect(version: 3, input: "0x01").unchecked == [known.hash])
+  }
+
   @Test(
     "JSON with a name twice in one object is refused",
     arguments: [
@@ -144,6 +177,11 @@ struct FormTests {
       ("{file|base64}", "{file|base65}", "has a filter"), ("{ids}", "{ids", "lacks a }"),
       (#"["Read", "{.}"]"#, #"["{f}"]"#, "function's name"),
       ("bureau.unknown_voucher", "No!", "the refusal 'No!'"),
+      (#""key": "{key}""#, #""when": {"key": 0}"#, "names no field"),
+      (
+        #""refusals""#, #""result": {"answer": "{.}", "values": {}}, "refusals""#,
+        "no value for done"
+      ),
       (#""purpose": "p""#, #""purpose": "p", "firstBlock": 0"#, "firstBlock"),
     ])
   func wrongRoots(_ old: String, _ new: String, _ words: String) {

@@ -153,10 +153,11 @@ struct RecordedFabricTests {
     let terms = WireChannelRecord.with {
       ($0.place, $0.trustRoot) = ("finance", recording.root.encoded.data)
     }
-    func gateway() -> ForeignChainGateway<FabricChain> {
-      .init(
-        "fabric", chain: FabricChain(client), journal: Journal(MemoryStore()), suite: SMSuite(),
-        clock: clock, terms: { terms }, limitFen: { _ in nil })
+    func gateway() throws -> ForeignChainGateway<FabricChain> {
+      try .init(
+        "fabric", chain: FabricChain(NodeRotation([("peer", client)])),
+        journal: Journal(MemoryStore()), suite: SMSuite(), clock: clock, terms: { terms },
+        facts: { _ in SourceFacts(limitFen: 80_000) })
     }
     let documents = try await gateway().documents(after: nil, limit: 2).documents
     #expect(documents.map(\.heading.messageType) == ["invoice.share", "invoice.share"])

@@ -178,6 +178,23 @@ struct LaneTests {
     #expect(world.lane.next(.source, now: .seconds(60)) == .call(first))
   }
 
+  @Test("A source that no longer knows its cursor is read again, and gets no outcome of before")
+  func lostSource() throws {
+    var world = try LaneWorld(seed: 1)
+    let page = GatewayPage(documents: [try sample(1), try sample(2)], cursor: GatewayCursor([1]))
+    let steps: [(Lane.Call, Lane.Reply)] = [
+      (.pull(after: nil, limit: 4), .pulled(page)), (.deliver(1), .delivered(.pending)),
+      (.pull(after: page.cursor, limit: 4), .failed(.refused(.unknownCursor))),
+    ]
+    for (call, reply) in steps {
+      try world.outbox.write(world.lane.take(reply, to: call, now: .zero, using: &world.generator))
+    }
+    let lane = Lane(try world.outbox.contents(), limits: world.limits)
+    #expect(lane.entries == [] && world.lane.status.sourceFault == .refused(.unknownCursor))
+    #expect(lane.next(.source, now: .zero) == .call(.pull(after: nil, limit: 4)))
+    #expect(throws: OutboxFault.self) { try world.outbox.document(2) }
+  }
+
   @Test("A place that fails is asked later each time, at most after the longest pause")
   func patience() {
     var patience = Patience(LaneLimits())

@@ -52,7 +52,7 @@ struct OpenAPITests {
       }
     }
     // What stays within the outbox is nobody else's business.
-    for name in ["LaneState", "LaneEntry", "Failure", "JournalEntry", "Attempt"] {
+    for name in ["LaneState", "LaneEntry", "Failure", "JournalEntry", "Attempt", "SetAside"] {
       fields[name] = nil
     }
     #expect(described == fields)

@@ -32,8 +32,8 @@ package final class MemoryFISCO: Sendable {
     package var verdicts: [String: Verdict] = [:]
     /// The inputs of the calls that had effect.
     package fileprivate(set) var calls: [[UInt8]] = []
-    /// Added to the height that nodes give.
-    package var idleBlocks = 0
+    /// Nodes answer with an error for every receipt, as with a failed disk.
+    package var losesReceipts = false
     fileprivate var blocks: [Block] = []
     /// The logs that a lying node makes of outputs, by transaction.
     fileprivate var posed: [[UInt8]: ForeignReceipt.Log] = [:]
@@ -135,13 +135,14 @@ package final class MemoryFISCO: Sendable {
       }
       let lie = lies ? state.lie : nil
       switch method {
-      case "getBlockNumber": return .number("\(state.blocks.count + state.idleBlocks)")
+      case "getBlockNumber": return .number("\(state.blocks.count)")
       case "getBlockByNumber":
         guard lie != .withholdsBlock, let number = given[0].text.flatMap({ Int($0) }),
           let block = state.blocks.dropFirst(number - 1).first
         else { throw NodeError(code: -32_603, reason: "no such block") }
         return json(block.header, block.ids.dropLast(lie == .dropsTransaction ? 1 : 0))
       case "getTransactionReceipt":
+        if state.losesReceipts { throw NodeError(code: 3_008, reason: "storage error") }
         return receipt(given[0].hexadecimal ?? [], lie, given[1] == .flag(true), state)
       case "call":
         let text = try Self.firstText(given[1].hexadecimal ?? [])
@@ -227,16 +228,21 @@ package final class MemoryFISCO: Sendable {
       (receipt.status, receipt.output) = (
         16, Data(try error.topic(suite).prefix(4) + error.encode([.text(reason)]))
       )
+    } else if case .returns(let number, let hasEffect) = verdict {
+      receipt.output = try Solidity("r(int256)").encode([.number("\(number)")]).data
+      if hasEffect { state.calls.append(field("1.7")) }
     } else {
       state.calls.append(field("1.7"))
     }
     try seal([id], [receipt], &state)
   }
 
-  /// Forgets where the transactions are, as a node that was set up anew from a snapshot does.
-  package func forgetReceipts() {
-    state.withLock { state in
-      state.blocks = state.blocks.map { Block(header: $0.header, ids: [], receipts: []) }
+  /// Adds blocks of other contracts' transactions.
+  package func idle(blocks count: Int) throws {
+    try state.withLock { state in
+      for _ in 0..<count {
+        try seal([sha256(Array("idle \(state.blocks.count)".utf8))], [ForeignReceipt()], &state)
+      }
     }
   }
 

@@ -10,7 +10,8 @@ internal import Wire
 
 /// A peer of the channel `finance` in memory, which can be told to lie.
 ///
-/// Its chaincode `records` has `Read(key)`, and takes every other call: once for each transaction.
+/// Its chaincode `records` has `Read(key)` and `Count(prefix)`, and takes every other call: once
+/// for each transaction.
 package final class MemoryFabric: FabricPeer {
   package enum Lie: Sendable {
     case altersAnswer, repeatsAnswer, withholdsBlock, dropsTransaction, claimsCommit
@@ -22,6 +23,8 @@ package final class MemoryFabric: FabricPeer {
     package var disturbance: Disturbance?
     /// By the first argument of a call.
     package var verdicts: [String: Verdict] = [:]
+    /// Keys whose query takes too long.
+    package var slow: Set<String> = []
     /// So many of the next transactions lose against another's write.
     package var conflicts = 0
     /// The calls that had effect.
@@ -57,15 +60,18 @@ package final class MemoryFabric: FabricPeer {
 
   /// Adds a block whose transaction writes a key, and names it in an event.
   /// - Parameters:
+  ///   - value: Empty to delete the key.
+  ///   - payload: Of the event, in place of a list with the key.
   ///   - takesEffect: `false` for a transaction that was endorsed and never committed.
   ///   - verdict: The peer's word on it.
   package func record(
-    _ key: String, _ value: [UInt8], event: String = "Recorded", takesEffect: Bool = true,
-    verdict: UInt8 = 0
+    _ key: String, _ value: [UInt8], event: String = "Recorded", payload: String? = nil,
+    takesEffect: Bool = true, verdict: UInt8 = 0
   ) throws {
     try state.withLock { state in
       var action = FabricResponsePayload.Action()
-      (action.event.name, action.event.payload) = (event, Data(#"{"ids": ["\#(key)"]}"#.utf8))
+      action.event.name = event
+      action.event.payload = Data((payload ?? #"{"ids": ["\#(key)"]}"#).utf8)
       action.results.namespaces = [
         .with {
           ($0.name, $0.keys.writes) = (
@@ -73,12 +79,15 @@ package final class MemoryFabric: FabricPeer {
           )
         }
       ]
+      action.results.namespaces[0].keys.writes[0].deletes = value.isEmpty
       var header = FabricChannelHeader()
       (header.type, header.channel, header.target.chaincode.name) = (3, "finance", "records")
       (header.transaction, header.time.seconds) = ("t\(state.blocks.count)", 1_800_000_000)
       let headers = FabricHeader.with { $0.channelHeader = header.encoded.data }
       let proposal = FabricPayload.with { $0.header = headers.encoded.data }
-      if takesEffect { state.values[key] = (value, UInt64(state.blocks.count)) }
+      if takesEffect {
+        state.values[key] = value.isEmpty ? nil : (value, UInt64(state.blocks.count))
+      }
       state.add(try state.endorse(proposal, action), verdict: verdict)
     }
   }
@@ -137,7 +146,9 @@ extension MemoryFabric.State {
     switch words[0] {
     case "GetChainInfo": return FabricNumber.with { $0.number = UInt64(blocks.count) }.encoded
     case "GetBlockByNumber":
-      guard lie != .withholdsBlock, let number = Int(words[2]) else { throw ChaincodeError("no") }
+      guard lie != .withholdsBlock, let number = Int(words[2]), number < blocks.count else {
+        throw ChaincodeError("no")
+      }
       var block = blocks[number]
       if lie == .dropsTransaction { block.envelopes.parts = [] }
       return block.encoded
@@ -150,9 +161,20 @@ extension MemoryFabric.State {
   private func run(_ words: [String]) throws -> FabricResponsePayload.Action {
     var (action, keys) = (FabricResponsePayload.Action(), FabricResults.Keys())
     if words[0] == "Read" {
+      guard !slow.contains(words[1]) else { throw GatewayFault.timedOut }
       guard let (value, block) = values[words[1]] else { throw ChaincodeError("it does not exist") }
       keys.reads = [.with { ($0.key, $0.version.block) = (Data(words[1].utf8), block) }]
       action.response.payload = value.data
+    } else if words[0] == "Count" {
+      var scan = FabricResults.Scan()
+      (scan.start, scan.end) = (Data(words[1].utf8), Data((words[1] + "~").utf8))
+      scan.found.reads = values.filter { $0.key.hasPrefix(words[1]) }.map { key, value in
+        .with { ($0.key, $0.version.block) = (Data(key.utf8), value.block) }
+      }
+      (keys.scans, action.response.payload) = ([scan], Data("\(scan.found.reads.count)".utf8))
+    } else if case .returns(let number, let hasEffect) = verdicts[words[1]] {
+      if hasEffect { keys.writes = [.with { $0.key = Data(words[1].utf8) }] }
+      action.response.payload = Data("\(number)".utf8)
     } else {
       if case .refuses(let reason) = verdicts[words[1]] { throw ChaincodeError(reason) }
       keys.writes = [.with { $0.key = Data(words[1].utf8) }]

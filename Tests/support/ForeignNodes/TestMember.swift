@@ -37,6 +37,8 @@ package struct TestMember: Sendable {
 package enum Verdict: Sendable, Hashable {
   case takes
   case refuses(String)
+  /// It ends without an error, and returns this number.
+  case returns(Int, hasEffect: Bool)
   /// The transaction waits outside all blocks.
   case holds
 }

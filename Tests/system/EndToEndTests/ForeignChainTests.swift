@@ -30,6 +30,7 @@ extension EndToEnd {
         try await forwarded(world)
         try await adoptedWhileRead(world)
         try await disputed(world)
+        try await setAside(world)
       }
     }
 
@@ -55,6 +56,34 @@ extension EndToEnd {
         let post = try await world.run(
           ["invoice", "post"] + Self.blue + options.components(separatedBy: " "))
         #expect(post.status == 1 && post.error.contains("invoice.exceeds_remaining"), "\(post)")
+        let unlock = try await world.run(
+          ["invoice", "unlock"] + Self.blue + options.components(separatedBy: " ").dropFirst(4))
+        #expect(unlock.status == 1 && unlock.error.contains("invoice.not_locked"), "\(unlock)")
+      }
+    }
+
+    /// A blue invoice cannot be read at first. Its red one comes, and must not be lost.
+    private func setAside(_ world: ForeignWorld) async throws {
+      func router(_ words: String...) async throws -> Outcome {
+        let folder = world.network.url.deletingLastPathComponent().path
+        return try await Programs.run(Programs.yilian, ["router"] + words + ["--dir", folder])
+      }
+      let blue = try ForeignWorld.fixture("invoices/0002-blue-46060225-5827368515.xml")
+      let red = try ForeignWorld.fixture("invoices/0009-red-46060225-8460211552.xml")
+      for (key, file) in [("blue", Array(blue.prefix(600))), ("red", red)] {
+        try world.fabric.record(key, ForeignValue.fields(["file": .bytes(file)]).json)
+      }
+      let shown = try await world.waiting {
+        let status = try await router("status", "--why").output
+        return status.contains("2 set aside") ? status : nil
+      }
+      #expect(shown.contains("the file is not an invoice") && shown.contains("blue_not_found"))
+      try world.fabric.record("blue", ForeignValue.fields(["file": .bytes(blue)]).json, event: "No")
+      let retried = try await router("retry")
+      #expect(retried.status == 0 && retried.output.contains("tries 2 again"), "\(retried)")
+      _ = try await world.invoice(["46060225", "5827368515"]) { $0.status == .reversed }
+      _ = try await world.waiting {
+        try await router("status", "--why").output.contains("set aside") ? nil : true
       }
     }
 

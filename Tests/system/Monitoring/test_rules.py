@@ -41,6 +41,7 @@ WELL = {
     FULL: "+0", "yilian_bucket_failures_total": "+0",
     'yilian_refused_calls_total{code="invoice.exists"}': "+0",
     'yilian_router_stalled{channel="x"}': 0, "yilian_router_gateway_stalled_seconds": 0,
+    "yilian_router_gateway_set_aside": 0, "yilian_router_gateway_unusable_nodes": 0,
     "yilian_desk_todo_age_seconds": 3600, "yilian_desk_follower_stalled": 0,
 }
 
@@ -85,6 +86,8 @@ STORIES = {
     "refusals are far above the usual": Story({FULL: "+3000"}, {"RefusalsGrow": 10}, {FULL: "+100"}, calm=TREND),
     "a channel stalls": Story({'yilian_router_stalled{channel="x"}': 1}, {"ChannelStalled": 5}),
     "a gateway stalls": Story({"yilian_router_gateway_stalled_seconds": 1}, {"GatewayStalled": 5}),
+    "a record is set aside": Story({"yilian_router_gateway_set_aside": 1}, {"DocumentSetAside": 2}),
+    "a foreign node is away": Story({"yilian_router_gateway_unusable_nodes": 1}, {"ForeignNodeAway": 5}),
     "a to-do is left for an hour": Story({"yilian_desk_todo_age_seconds": 3601}, {"TodoWaits": 0}),
     "a flow stalls": Story({"yilian_desk_follower_stalled": 1}, {"FlowStalled": 5}),
 }

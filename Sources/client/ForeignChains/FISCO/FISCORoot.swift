@@ -99,6 +99,16 @@ package struct FISCORoot: Codable, Hashable, Sendable {
     return hints
   }
 
+  /// The bytes of the log that evidence is for, and its fields if the rule can read them.
+  package func clues(in evidence: [UInt8], by rule: TrustRoot.Collected) -> [[UInt8]] {
+    guard let logged = try? ForeignEvidence(foreign: evidence).fisco,
+      let log = logged.receipt.logs.dropFirst(Int(logged.log)).first
+    else { return [] }
+    let topics = log.topics.dropFirst().map(\.octets)
+    let fields = try? Solidity(rule.event).decode(log.data.octets, topics: topics)
+    return [fields?.json ?? log.data.octets] + topics
+  }
+
   private func isEvent(_ event: Solidity, _ log: ForeignReceipt.Log) -> Bool {
     log.address.lowercased() == address && log.topics.first?.octets == event.topic(cryptography)
   }

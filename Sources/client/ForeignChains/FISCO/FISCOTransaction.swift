@@ -11,7 +11,6 @@ package struct FISCOTransaction: Hashable, Sendable {
   private let nonce: String
   private let to: String
   private let input: [UInt8]
-  private var abi: String = ""
 
   package init(
     chain: String, group: String, blockLimit: UInt64, nonce: String, to: String, input: [UInt8]
@@ -20,17 +19,34 @@ package struct FISCOTransaction: Hashable, Sendable {
     (self.nonce, self.to, self.input) = (nonce, to, input)
   }
 
-  package init(json: ForeignValue) throws(ForeignFault) {
-    self.init(
-      chain: try json.words("chainID"), group: try json.words("groupID"),
-      blockLimit: try json.number("blockLimit"), nonce: try json.words("nonce"),
-      to: try json.words("to"), input: try json.data("input").octets)
-    abi = json["abi"]?.text ?? ""
-  }
-
   package func hash(_ suite: FISCOSuite) -> [UInt8] {
     let head = UInt32(0).bigEndianBytes + Array((chain + group).utf8) + blockLimit.bigEndianBytes
-    return suite.hash(head + Array((nonce + to).utf8) + input + Array(abi.utf8))
+    return suite.hash(head + Array((nonce + to).utf8) + input)
+  }
+
+  /// The hashes that a transaction in a node's JSON may have: from 3.3 on, a node prints the nonce
+  /// in hexadecimal, and an earlier one as it is.
+  /// - Returns: None for a version above 2.
+  static func hashes(of json: ForeignValue, _ suite: FISCOSuite) throws(ForeignFault) -> [[UInt8]] {
+    func text(_ name: String) throws(ForeignFault) -> [UInt8] { Array(try json.words(name).utf8) }
+    let version: UInt32 = try json.number("version")
+    guard version <= 2 else { return [] }
+    var head = try version.bigEndianBytes + text("chainID") + text("groupID")
+    head += (try json.number("blockLimit") as Int64).bigEndianBytes
+    var tail = try text("to") + json.data("input").octets
+    tail += (json["abi"]?.text ?? "").utf8
+    if version >= 1 {
+      tail += try text("value") + text("gasPrice")
+      tail += (try json.number("gasLimit") as Int64).bigEndianBytes
+      tail += try text("maxFeePerGas") + text("maxPriorityFeePerGas")
+    }
+    if version >= 2 {
+      tail += try json.list("extension") { byte in
+        byte.text.flatMap { UInt8($0) ?? Int8($0).map(UInt8.init(bitPattern:)) }
+      }
+    }
+    let nonces = [try text("nonce"), json["nonce"]?.hexadecimal].compactMap(\.self)
+    return nonces.map { suite.hash(head + $0 + tail) }
   }
 
   /// In Tars, as `sendTransaction` takes it. A field begins with its tag and its type in one byte.

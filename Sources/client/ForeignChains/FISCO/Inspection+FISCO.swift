@@ -57,10 +57,17 @@ extension Inspection {
     for (index, json) in all.enumerated() {
       let stated = if let id = json.hexadecimal { id } else { try json.data("hash").octets }
       hashes.append(stated)
-      guard json["version"]?.text == "0" else { continue }
-      expect(
-        try FISCOTransaction(json: json).hash(suite) == stated, in: header.number,
-        else: "the hash of transaction \(index) is not \(stated.hex)")
+      guard json.hexadecimal == nil else { continue }
+      let possible = try FISCOTransaction.hashes(of: json, suite)
+      // Only a transaction of Web3 has version 0 and a limit of gas. Its hash is over other bytes.
+      let isWeb3 = json["version"]?.text == "0" && json["gasLimit"] != nil
+      guard !possible.contains(stated) else { continue }
+      if possible.isEmpty || isWeb3 {
+        unchecked.append(stated.hex)
+      } else {
+        let detail = "the hash of transaction \(index) is not \(stated.hex)"
+        note(ForeignFault(.altered, detail), in: header.number)
+      }
     }
     expect(
       FISCOTree(hashes, suite).root == header.transactionsRoot.octets,

@@ -133,14 +133,15 @@ package struct FabricRoot: Codable, Hashable, Sendable {
     guard Self.ageSeconds ~= time - asked else {
       throw ForeignFault(.oldAnswer, "it was asked at \(asked), and deposited at \(time)")
     }
-    let versions = query.reads(in: chaincode).map(\.version)
+    let read = try query.newestRead(in: chaincode)
+    let named = FabricHint.place(in: query.creator.nonce.octets)
     guard query.writes(in: chaincode).isEmpty,
-      let newest = versions.max(by: { ($0.block, $0.transaction) < ($1.block, $1.transaction) })
+      let written = read ?? (query.scans(in: chaincode).isEmpty ? nil : named)
     else {
       throw ForeignFault(.notCommitted, "the endorsed call writes, or reads no committed key")
     }
-    let version = try ProvenEvent.version(block: newest.block, place: newest.transaction)
-    let grade = ForeignGrade(chain: name, basis: .endorsed, signers: signers, block: newest.block)
+    let version = max(written, named ?? 0)
+    let grade = ForeignGrade(chain: name, basis: .endorsed, signers: signers, block: written >> 32)
     let answer = query.answer
     return rules.filter { rule in
       let wanted = rule.query ?? []

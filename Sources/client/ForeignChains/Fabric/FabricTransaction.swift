@@ -61,20 +61,34 @@ package struct FabricTransaction: Sendable {
     namespaces(chaincode).flatMap { $0.keys.writes + $0.collections.flatMap(\.keys.writes) }
   }
 
-  private func namespaces(_ name: String) -> [FabricResults.Namespace] {
+  /// Whether it writes in the state of any chaincode.
+  package var hasEffect: Bool {
+    response.action.results.namespaces.contains { !writes(in: $0.name).isEmpty }
+  }
+
+  func scans(in chaincode: String) -> [FabricResults.Scan] {
+    namespaces(chaincode).flatMap(\.keys.scans)
+  }
+
+  /// The newest version among `reads`, as a place.
+  func newestRead(in chaincode: String) throws(ForeignFault) -> UInt64? {
+    try reads(in: chaincode).map { (read) throws(ForeignFault) in
+      try ProvenEvent.version(block: read.version.block, place: read.version.transaction)
+    }.max()
+  }
+
+  func namespaces(_ name: String) -> [FabricResults.Namespace] {
     response.action.results.namespaces.filter { $0.name == name }
   }
 
-  /// The queries that a rule makes of its event; none if it has no such event.
-  func queries(for rule: TrustRoot.Collected) throws(ForeignFault) -> [[[UInt8]]] {
+  /// The items of its event that a rule asks for; none if it has no such event.
+  func items(for rule: TrustRoot.Collected) throws(ForeignFault) -> [ForeignValue] {
     guard response.action.event.name == rule.event else { return [] }
     let event = ForeignValue(payload: response.action.event.payload)
     guard
       let items = try rule.each?.filled(from: event).elements ?? (rule.each == nil ? [event] : nil)
     else { throw ForeignFault(.mapping, "each of \(rule.type) is not a list") }
-    return try items.map { (item) throws(ForeignFault) in
-      try ForeignValue.list(rule.query ?? []).filled(from: item).elements?.map(\.argument) ?? []
-    }
+    return items
   }
 }
 

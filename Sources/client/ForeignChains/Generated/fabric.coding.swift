@@ -279,12 +279,38 @@ extension FabricResults.Namespace: WireMessage {
 extension FabricResults.Keys: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     while let value = reader.message(1, FabricResults.Read.self) { self.reads.append(value) }
+    while let value = reader.message(2, FabricResults.Scan.self) { self.scans.append(value) }
     while let value = reader.message(3, FabricResults.Write.self) { self.writes.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
     for value in self.reads { writer.message(1, value) }
+    for value in self.scans { writer.message(2, value) }
     for value in self.writes { writer.message(3, value) }
+  }
+}
+
+extension FabricResults.Scan: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.start = value }
+    if let value = reader.data(2) { self.end = value }
+    if let value = reader.message(4, FabricResults.Found.self) { self.found = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.start)
+    writer.data(2, self.end)
+    if self.hasFound { writer.message(4, self.found) }
+  }
+}
+
+extension FabricResults.Found: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.message(1, FabricResults.Read.self) { self.reads.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.reads { writer.message(1, value) }
   }
 }
 
@@ -325,11 +351,13 @@ extension FabricResults.Read: WireMessage {
 extension FabricResults.Write: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.data(1) { self.key = value }
+    if let value = reader.bool(2) { self.deletes = value }
     if let value = reader.data(3) { self.value = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.data(1, self.key)
+    writer.bool(2, self.deletes)
     writer.data(3, self.value)
   }
 }

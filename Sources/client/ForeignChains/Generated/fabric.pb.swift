@@ -476,7 +476,49 @@ public nonisolated struct FabricResults: Sendable {
 
     public var reads: [FabricResults.Read] = []
 
+    public var scans: [FabricResults.Scan] = []
+
     public var writes: [FabricResults.Write] = []
+
+    public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    public init() {}
+  }
+
+  /// A query for a range of keys.
+  public nonisolated struct Scan: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    public var start: Data = Data()
+
+    /// excluded; empty for none
+    public var end: Data = Data()
+
+    /// absent if there are so many that it has only their hashes
+    public var found: FabricResults.Found {
+      get {_found ?? FabricResults.Found()}
+      set {_found = newValue}
+    }
+    /// Returns true if `found` has been explicitly set.
+    public var hasFound: Bool {self._found != nil}
+    /// Clears the value of `found`. Subsequent reads from it will return its default value.
+    public mutating func clearFound() {self._found = nil}
+
+    public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    public init() {}
+
+    fileprivate var _found: FabricResults.Found? = nil
+  }
+
+  public nonisolated struct Found: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    public var reads: [FabricResults.Read] = []
 
     public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -549,6 +591,8 @@ public nonisolated struct FabricResults: Sendable {
     // methods supported on all messages.
 
     public var key: Data = Data()
+
+    public var deletes: Bool = false
 
     public var value: Data = Data()
 
@@ -1863,7 +1907,7 @@ nonisolated extension FabricResults.Namespace: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension FabricResults.Keys: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = FabricResults.protoMessageName + ".Keys"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reads\0\u{2}\u{2}writes\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reads\0\u{1}scans\0\u{1}writes\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1872,6 +1916,7 @@ nonisolated extension FabricResults.Keys: SwiftProtobuf.Message, SwiftProtobuf._
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeRepeatedMessageField(value: &self.reads) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.scans) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.writes) }()
       default: break
       }
@@ -1882,6 +1927,9 @@ nonisolated extension FabricResults.Keys: SwiftProtobuf.Message, SwiftProtobuf._
     if !self.reads.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.reads, fieldNumber: 1)
     }
+    if !self.scans.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.scans, fieldNumber: 2)
+    }
     if !self.writes.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.writes, fieldNumber: 3)
     }
@@ -1890,7 +1938,82 @@ nonisolated extension FabricResults.Keys: SwiftProtobuf.Message, SwiftProtobuf._
 
   public static func ==(lhs: FabricResults.Keys, rhs: FabricResults.Keys) -> Bool {
     if lhs.reads != rhs.reads {return false}
+    if lhs.scans != rhs.scans {return false}
     if lhs.writes != rhs.writes {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FabricResults.Scan: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = FabricResults.protoMessageName + ".Scan"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}start\0\u{1}end\0\u{2}\u{2}found\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.start) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.end) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._found) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.start.isEmpty {
+      try visitor.visitSingularBytesField(value: self.start, fieldNumber: 1)
+    }
+    if !self.end.isEmpty {
+      try visitor.visitSingularBytesField(value: self.end, fieldNumber: 2)
+    }
+    try { if let v = self._found {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FabricResults.Scan, rhs: FabricResults.Scan) -> Bool {
+    if lhs.start != rhs.start {return false}
+    if lhs.end != rhs.end {return false}
+    if lhs._found != rhs._found {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension FabricResults.Found: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = FabricResults.protoMessageName + ".Found"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reads\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.reads) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.reads.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.reads, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: FabricResults.Found, rhs: FabricResults.Found) -> Bool {
+    if lhs.reads != rhs.reads {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2006,7 +2129,7 @@ nonisolated extension FabricResults.Read: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension FabricResults.Write: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = FabricResults.protoMessageName + ".Write"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{2}\u{2}value\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{1}deletes\0\u{1}value\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2015,6 +2138,7 @@ nonisolated extension FabricResults.Write: SwiftProtobuf.Message, SwiftProtobuf.
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularBytesField(value: &self.key) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.deletes) }()
       case 3: try { try decoder.decodeSingularBytesField(value: &self.value) }()
       default: break
       }
@@ -2025,6 +2149,9 @@ nonisolated extension FabricResults.Write: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.key.isEmpty {
       try visitor.visitSingularBytesField(value: self.key, fieldNumber: 1)
     }
+    if self.deletes != false {
+      try visitor.visitSingularBoolField(value: self.deletes, fieldNumber: 2)
+    }
     if !self.value.isEmpty {
       try visitor.visitSingularBytesField(value: self.value, fieldNumber: 3)
     }
@@ -2033,6 +2160,7 @@ nonisolated extension FabricResults.Write: SwiftProtobuf.Message, SwiftProtobuf.
 
   public static func ==(lhs: FabricResults.Write, rhs: FabricResults.Write) -> Bool {
     if lhs.key != rhs.key {return false}
+    if lhs.deletes != rhs.deletes {return false}
     if lhs.value != rhs.value {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

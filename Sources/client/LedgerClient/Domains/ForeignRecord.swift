@@ -13,11 +13,17 @@ package struct ForeignRecord: Sendable {
   package let file: [UInt8]
   package let grade: ForeignGrade
 
-  /// - Parameter route: A packet with the ids of both chains.
+  /// - Parameters:
+  ///   - route: A packet with the ids of both chains.
+  ///   - isOrderedByPlace: Ignores the record's own version, as release 0.3.0 did.
   package init(
-    _ event: ProvenEvent, under root: TrustRoot, along route: RelayPacket, suite: any CryptoSuite
+    _ event: ProvenEvent, under root: TrustRoot, along route: RelayPacket, suite: any CryptoSuite,
+    isOrderedByPlace: Bool = false
   ) throws(ForeignFault) {
     let rule = event.rule
+    guard try event.isRecord else {
+      throw ForeignFault(.otherCall, "the event does not meet the condition of its rule")
+    }
     var (fields, grade) = (event.fields, event.grade)
     let file = try (rule.file?.filled(from: fields)).map(\.content) ?? fields.json
     if let authors = root.fisco?.authors {
@@ -28,7 +34,8 @@ package struct ForeignRecord: Sendable {
     let state = try rule.state?.filled(from: fields)
     let document = try StandardDocument(
       rule.type, body: rule.body?.filled(from: fields), state: state,
-      file: file, version: event.version, suite: suite)
+      file: file, version: event.version,
+      hasOwnVersion: !isOrderedByPlace && root.mapsVersions(of: rule.type), suite: suite)
     var packet = document.packet(
       from: route.sourceChain.octets, to: route.destinationChain.octets,
       key: try rule.key?.filled(from: fields).text ?? "\(event.version)")
@@ -48,16 +55,20 @@ package struct ForeignRecord: Sendable {
     suite: any CryptoSuite
   ) throws(ForeignFault) {
     var fault: ForeignFault?
+    let orders = root.mapsVersions(of: packet.messageType) ? [false, true] : [false]
     for event in try root.events(in: evidence, of: packet.messageType, atMs: timeMs) {
-      do throws(ForeignFault) {
-        let record = try ForeignRecord(event, under: root, along: packet, suite: suite)
-        guard let field = record.field(differingFrom: packet) else {
-          self = record
-          return
+      for isOrderedByPlace in orders {
+        do throws(ForeignFault) {
+          let record = try ForeignRecord(
+            event, under: root, along: packet, suite: suite, isOrderedByPlace: isOrderedByPlace)
+          guard let field = record.field(differingFrom: packet) else {
+            self = record
+            return
+          }
+          fault = ForeignFault(.otherFacts, "the evidence does not give this packet's \(field)")
+        } catch {
+          fault = error
         }
-        fault = ForeignFault(.otherFacts, "the evidence does not give this packet's \(field)")
-      } catch {
-        fault = error
       }
     }
     throw fault ?? ForeignFault(.otherCall, "the evidence fits no rule")

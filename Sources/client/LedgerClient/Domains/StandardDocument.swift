@@ -13,6 +13,9 @@ package struct StandardDocument: Sendable {
   /// As `Settlements` seals its files.
   private static let settlementSchema: UInt32 = 10
 
+  /// Added to a record's own version, so that it follows every place on a foreign chain.
+  private static let ownVersions: UInt64 = 1 << 62
+
   private let type: String
   private var body: [UInt8] = []
   private var told: [UInt8] = []
@@ -22,19 +25,28 @@ package struct StandardDocument: Sendable {
   ///   - body: The type's own message in JSON. An invoice's follows from its file.
   ///   - state: What a chain's contract would add, in JSON.
   ///   - version: Higher for a later state of the same record.
+  ///   - hasOwnVersion: The record's own version counts instead.
   package init(
     _ type: String, body: ForeignValue?, state: ForeignValue? = nil, file: [UInt8]?,
-    version: UInt64 = 0, suite: any CryptoSuite
+    version: UInt64 = 0, hasOwnVersion: Bool = false, suite: any CryptoSuite
   ) throws(ForeignFault) {
     self.type = type
     content = file.map { PlainContent(schema: 1, $0) }
+    func order(by own: UInt64) throws(ForeignFault) -> UInt64 {
+      guard hasOwnVersion else { return version }
+      guard own < Self.ownVersions else {
+        throw ForeignFault(.mapping, "version is \(own), and must be below \(Self.ownVersions)")
+      }
+      return Self.ownVersions + own
+    }
     switch type {
     case "invoice.share": self.body = try Self.share(of: file ?? []).encoded
     case "invoice.status":
       var status = try InvoiceUpdate(mapped: body, "body")
       var use = try InvoiceUse(mapped: state, "state")
       if version > 0 {
-        (status.version, use.events) = (version, version)
+        status.version = try order(by: status.version)
+        use.events = status.version
         told = use.encoded
       }
       self.body = status.encoded
@@ -47,7 +59,9 @@ package struct StandardDocument: Sendable {
     case PublicationContract.itemsMessage:
       var codes = try PublicationForwardedItems(mapped: body, "body")
       var items = try PublicationToldItems(mapped: state, "state")
-      for index in items.items.indices { items.items[index].version = version }
+      for (index, item) in items.items.enumerated() {
+        items.items[index].version = try order(by: item.version > 0 ? item.version : codes.position)
+      }
       (codes.codes, codes.position) = (items.items.map(\.code), version)
       (self.body, told) = (codes.encoded, items.encoded)
     default:

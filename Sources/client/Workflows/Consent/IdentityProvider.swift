@@ -58,13 +58,28 @@ package struct IdentityProvider: Sendable {
       String(decoding: try Files.read(file($0)), as: UTF8.self)
         .trimmingCharacters(in: .whitespacesAndNewlines)
     }
-    var trust = ServerTrust.external
-    do throws(ServerTrust.Unreadable) {
-      if let path = access.certificate { try trust.pin(file(path).path) }
-    } catch {
-      throw Objection.usage("the provider's certificate is '\(error.path)': name a PEM file")
+    client = WebClient(trust: try Self.trust(access, file), timeout: .seconds(seconds))
+  }
+
+  private static func trust(_ access: ProviderAccess, _ file: (String) -> URL) throws -> ServerTrust
+  {
+    guard (access.tlsCertificate == nil) == (access.tlsKey == nil) else {
+      throw Objection.usage("the provider needs both tlsCertificate and tlsKey, or neither")
     }
-    client = WebClient(trust: trust, timeout: .seconds(seconds))
+    var field = "trustRoots"
+    do throws(ServerTrust.Unreadable) {
+      var trust = ServerTrust.external
+      if let path = access.trustRoots { trust = try .only(file(path).path) }
+      field = "certificate"
+      if let path = access.certificate { try trust.pin(file(path).path) }
+      field = "tlsCertificate or tlsKey"
+      if let path = access.tlsCertificate, let key = access.tlsKey {
+        try trust.identify(certificate: file(path).path, key: file(key).path, checksName: true)
+      }
+      return trust
+    } catch {
+      throw Objection.usage("the provider's \(field) is '\(error.path)': name a PEM file")
+    }
   }
 
   package func close() async { await client.close() }
@@ -152,7 +167,7 @@ package struct IdentityProvider: Sendable {
 
   private func refusal(_ status: UInt, _ body: Data) -> ProviderFault {
     struct Explanation: Decodable { var detail: String }
-    guard status < 500 else { return away("HTTP \(status)") }
+    guard status < 500, status != 408, status != 429 else { return away("HTTP \(status)") }
     guard status >= 400 else { return wrongAnswer("its status is \(status)") }
     let detail = (try? JSONDecoder().decode(Explanation.self, from: body))?.detail ?? "-"
     return ProviderFault(

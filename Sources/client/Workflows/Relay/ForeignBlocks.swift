@@ -72,17 +72,11 @@ package struct ForeignBlocks {
       let rule = (root.collect ?? [])[hint.rule]
       let time = Int(clamping: hint.transaction.header.time.seconds)
       _ = try fabric.endorsers(of: hint.transaction, at: time)
+      let query = try hint.query.mapError { $0.about(hint.transaction.header.transaction) }.get()
       var shown = Mapped(
-        block: number, type: rule.type,
-        query: hint.query.map { String(decoding: $0, as: UTF8.self) })
+        block: number, type: rule.type, query: query.map { String(decoding: $0, as: UTF8.self) })
       // Of several values, only one under a key that the query names can be its answer.
-      let writes = hint.transaction.writes(in: fabric.chaincode)
-      let asked = writes.filter { write in
-        writes.count == 1
-          || hint.query.count > 1
-            && hint.query.dropFirst().allSatisfy { write.key.octets.firstRange(of: $0) != nil }
-      }
-      for written in asked where shown.body == nil {
+      for written in hint.ownWrites where shown.body == nil {
         let fields = ForeignValue(json: written.value.octets) ?? .bytes(written.value.octets)
         let event = ProvenEvent(supposing: fields, for: rule, in: number)
         (shown.body, shown.fileBytes) = (try? preview(event, root)) ?? (nil, nil)
@@ -105,6 +99,7 @@ package struct ForeignBlocks {
       let rule = (root.collect ?? [])[hint.rule]
       for event in try root.events(in: hint.evidence, of: rule.type, atMs: 0)
       where event.rule == rule {
+        guard try event.isRecord else { continue }
         var shown = Mapped(block: header.number, type: rule.type)
         (shown.body, shown.fileBytes) = try preview(event, root)
         mapped.append(shown)

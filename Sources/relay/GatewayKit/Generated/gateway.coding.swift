@@ -241,3 +241,23 @@ extension WireGatewayAttempt: WireMessage {
     writer.uint64(4, self.lastBlock)
   }
 }
+
+extension WireGatewaySetAside: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, WireGatewayDocumentId.self) { self.id = value }
+    if let value = reader.string(2) { self.cause = value }
+    if let value = reader.uint64(3) { self.sinceMs = value }
+    if let value = reader.string(4) { self.transaction = value }
+    while let value = reader.string(5, evenEmpty: true) { self.mentions.append(value) }
+    if let value = reader.uint32(6) { self.refusals = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasID { writer.message(1, self.id) }
+    writer.string(2, self.cause)
+    writer.uint64(3, self.sinceMs)
+    writer.string(4, self.transaction)
+    for value in self.mentions { writer.string(5, value, evenEmpty: true) }
+    writer.uint32(6, self.refusals)
+  }
+}

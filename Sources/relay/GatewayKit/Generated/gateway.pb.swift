@@ -615,6 +615,41 @@ public nonisolated struct WireGatewayAttempt: Sendable {
   public init() {}
 }
 
+/// Journal: a record or a call that waits apart, so that it holds up no other.
+public nonisolated struct WireGatewaySetAside: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var id: WireGatewayDocumentId {
+    get {_id ?? WireGatewayDocumentId()}
+    set {_id = newValue}
+  }
+  /// Returns true if `id` has been explicitly set.
+  public var hasID: Bool {self._id != nil}
+  /// Clears the value of `id`. Subsequent reads from it will return its default value.
+  public mutating func clearID() {self._id = nil}
+
+  public var cause: String = String()
+
+  public var sinceMs: UInt64 = 0
+
+  /// of a record: the one with its event
+  public var transaction: String = String()
+
+  /// of a record: the numbers that stand in it
+  public var mentions: [String] = []
+
+  /// of a record: how often the chain refused it
+  public var refusals: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _id: WireGatewayDocumentId? = nil
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "yilian.gateway.v1"
@@ -1418,6 +1453,65 @@ nonisolated extension WireGatewayAttempt: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.id != rhs.id {return false}
     if lhs.transaction != rhs.transaction {return false}
     if lhs.lastBlock != rhs.lastBlock {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".SetAside"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}cause\0\u{3}since_ms\0\u{1}transaction\0\u{1}mentions\0\u{1}refusals\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._id) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.cause) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.sinceMs) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.transaction) }()
+      case 5: try { try decoder.decodeRepeatedStringField(value: &self.mentions) }()
+      case 6: try { try decoder.decodeSingularUInt32Field(value: &self.refusals) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._id {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.cause.isEmpty {
+      try visitor.visitSingularStringField(value: self.cause, fieldNumber: 2)
+    }
+    if self.sinceMs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sinceMs, fieldNumber: 3)
+    }
+    if !self.transaction.isEmpty {
+      try visitor.visitSingularStringField(value: self.transaction, fieldNumber: 4)
+    }
+    if !self.mentions.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.mentions, fieldNumber: 5)
+    }
+    if self.refusals != 0 {
+      try visitor.visitSingularUInt32Field(value: self.refusals, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: WireGatewaySetAside, rhs: WireGatewaySetAside) -> Bool {
+    if lhs._id != rhs._id {return false}
+    if lhs.cause != rhs.cause {return false}
+    if lhs.sinceMs != rhs.sinceMs {return false}
+    if lhs.transaction != rhs.transaction {return false}
+    if lhs.mentions != rhs.mentions {return false}
+    if lhs.refusals != rhs.refusals {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -1,0 +1,209 @@
+internal import Clocks
+internal import ForeignChains
+internal import Foundation
+package import GatewayKit
+internal import LedgerModel
+internal import SwiftProtobuf
+internal import Synchronization
+internal import Wire
+
+// A record stays set aside until this project's chain has taken it, or a decision passes it over.
+
+extension ForeignChainGateway {
+  /// Beyond so many, the mapping is wrong and not the records: the lane stops.
+  package static var setAsideMax: Int { 4_096 }
+  private static var retriesAtOnce: Int { 16 }
+  /// Refusals of a record that the chain has already, or does not want.
+  private static var harmless: Set<String> {
+    [
+      "gateway.conflict", "relay.business_key_used", "record.duplicate", "message.older_version",
+      "contract.other_register", "invoice.other_origin", "invoice.red_flushed",
+      "invoice.already_exchanged",
+    ]
+  }
+  /// Refusals of a record that builds on another, such as a status on its invoice.
+  private static var orphaned: Set<String> { ["record.not_found", "invoice.blue_not_found"] }
+
+  func setAside(_ finding: Finding, because fault: any Error, under trust: Trust) async throws {
+    let place = finding.event.place.position
+    let (count, isKnown) = backlog.withLock { ($0.records.count, $0.records[place] != nil) }
+    guard isKnown || count < Self.setAsideMax else {
+      throw GatewayFault.violation(reason: "\(count) records are set aside already: \(fault)")
+    }
+    try await write([.record(place, aside(finding, because: "\(fault)", under: trust))])
+    // A fault of the link may be gone by the next page.
+    if fault is ForeignFault { putOff(place) }
+  }
+
+  /// The documents of those records that are due, and usable now.
+  func retriedRecords(most: Int, under trust: Trust) async throws -> [GatewayDocument] {
+    let due = backlog.withLock { $0.dueRecords(steadyMs: clock.steadyMs()) }
+    guard !due.isEmpty else { return [] }
+    // An outage uses up no try.
+    _ = try await chain.height(under: trust.root)
+    memory.withLock { $0.block = nil }
+    var tried: [(event: Event, refusals: UInt32)] = []
+    for (place, aside) in due.prefix(min(most, Self.retriesAtOnce)) {
+      putOff(place)
+      try await noting(at: place) {
+        let event = try await event(at: place, of: aside, under: trust)
+        if let event { tried.append((event, aside.refusals)) }
+      }
+    }
+    let results = await tried.mapInParallel { event, refusals in
+      try await self.examine(event, as: Self.key(event.place, refusals), under: trust)
+    }
+    var (documents, bytes) = ([GatewayDocument](), 0)
+    for ((event, _), result) in zip(tried, results) {
+      let place = event.place.position
+      try await noting(at: place) {
+        let finding = try result.get()
+        switch finding.document {
+        case .success(nil): try await write([.record(place, nil)])
+        case .success(let document?):
+          bytes += document.weight
+          guard bytes > GatewayLimits.pageBytes else { return documents.append(document) }
+          backlog.withLock { $0.recordRetries.forget(place) }
+        case .failure(let fault):
+          try await write([.record(place, aside(finding, because: "\(fault)", under: trust))])
+        }
+      }
+    }
+    return documents
+  }
+
+  package func settle(_ id: DocumentID, as outcome: GatewayOutcome) async throws(GatewayFault) {
+    try await answering {
+      try await reads.take {
+        let wasGiven = memory.withLock { $0.given.remove(id) != nil }
+        let known = try await journal.entry(of: id)
+        guard let (place, refusals) = Self.place(in: id.key), known?.digest.isEmpty != false else {
+          throw GatewayFault.refused(.unknownDocument)
+        }
+        if !wasGiven, known == nil {
+          let trust = try await trust()
+          guard id.origin == trust.terms.place, try await isEvent(place, under: trust) else {
+            throw GatewayFault.refused(.unknownDocument)
+          }
+        }
+        let review = try await review(place, refusals, outcome, isRepeated: known != nil)
+        let entry = WireGatewayJournalEntry.with {
+          ($0.id, $0.outcome) = (WireGatewayDocumentId(id), WireGatewayOutcome(outcome))
+        }
+        try await write((known == nil ? [.entry(entry)] : []) + review, sync: !review.isEmpty)
+        guard try known?.outcome.checked() ?? outcome == outcome else {
+          throw GatewayFault.refused(.settledOtherwise)
+        }
+      }
+    }
+  }
+
+  /// What a document that came from here was settled as.
+  package func settlement(of id: DocumentID) async throws -> GatewayOutcome? {
+    try await journal.entry(of: id).flatMap { $0.digest.isEmpty ? try $0.outcome.checked() : nil }
+  }
+
+  /// Ends the wait of a record that has arrived, and sets one aside that the chain refused.
+  private func review(
+    _ place: EventPlace, _ refusals: UInt32, _ outcome: GatewayOutcome, isRepeated: Bool
+  ) async throws -> [Journal.Change] {
+    let position = place.position
+    let known = backlog.withLock { $0.records[position] }
+    guard known?.refusals ?? refusals == refusals else { return [] }
+    let ended: [Journal.Change] = known == nil ? [] : [.record(position, nil)]
+    guard case .refused(let code) = outcome, !Self.harmless.contains("\(code)") else {
+      if known != nil { wakeOrphans() }
+      return ended
+    }
+    // Without an earlier record that waits, it is about one that was never collected.
+    let isOrphan = known == nil && Self.orphaned.contains("\(code)")
+    if isOrphan, backlog.withLock({ $0.records.isEmpty }) { return [] }
+    let trust = try await trust()
+    guard place.block >= trust.root.firstBlock ?? 1,
+      let event = try await events(in: place.block, under: trust)
+        .first(where: { $0.place.position == position })
+    else { return [] }
+    let finding = try await examine(event, under: trust)
+    if isOrphan, case .success(let document?) = finding.document,
+      !backlog.withLock({ $0.hasRecord(named: document.record, before: place) })
+    {
+      return []
+    }
+    var aside = aside(finding, because: "\(code): this chain refused it", under: trust)
+    aside.refusals = refusals + 1
+    backlog.withLock { backlog in
+      // Each refusal stays on the chain, so no timer repeats it.
+      backlog.recordRetries.suspend(position)
+      if isRepeated || code == .staleEvidence { backlog.recordRetries.forget(position) }
+    }
+    return [.record(position, aside)]
+  }
+
+  private func wakeOrphans() {
+    backlog.withLock { backlog in
+      for (place, aside) in backlog.records
+      where Self.orphaned.contains(where: aside.cause.hasPrefix) {
+        backlog.recordRetries.forget(place)
+      }
+    }
+  }
+
+  /// The event of a record; `nil`, and it is set aside no longer, if the mapping has none there.
+  private func event(at place: EventPlace, of aside: WireGatewaySetAside, under trust: Trust)
+    async throws -> Event?
+  {
+    let isPassedOver = trust.root.passesOver(aside.transaction)
+    let events = isPassedOver ? [] : try await events(in: place.block, under: trust)
+    if let event = events.first(where: { $0.place.position == place }) { return event }
+    // A corrected mapping finds the items of an event that was set aside as a whole.
+    let items = events.filter {
+      place.isWholeEvent && $0.transaction == aside.transaction && $0.place.rule == place.rule
+    }.map { event in
+      Journal.Change.record(
+        event.place, self.aside(Finding(event: event), because: aside.cause, under: trust))
+    }
+    try await write(items + [.record(place, nil)])
+    return nil
+  }
+
+  /// A fault of a retry becomes the record's cause, and stops no lane.
+  private func noting(at place: EventPlace, _ retry: () async throws -> Void) async throws {
+    do { try await retry() } catch {
+      guard var aside = backlog.withLock({ $0.records[place] }), !(error is CancellationError)
+      else { throw error }
+      aside.cause = "\(error)"
+      try await write([.record(place, aside)])
+    }
+  }
+
+  private func aside(_ finding: Finding, because cause: String, under trust: Trust)
+    -> WireGatewaySetAside
+  {
+    let event = finding.event
+    var aside =
+      backlog.withLock { $0.records[event.place.position] } ?? .with { $0.sinceMs = clock.nowMs() }
+    (aside.id.origin, aside.id.key) = (trust.terms.place, "\(event.place)")
+    (aside.cause, aside.transaction) = (cause, event.transaction)
+    let clues = chain.clues(to: event, evidence: finding.evidence, under: trust.root)
+    aside.mentions = Mentions.numbers(in: clues + aside.mentions.map { Array($0.utf8) })
+    return aside
+  }
+
+  private func putOff(_ place: EventPlace) {
+    backlog.withLock {
+      $0.recordRetries.putOff(place, by: Retries<EventPlace>.rarely, fromMs: clock.steadyMs())
+    }
+  }
+
+  /// The chain answers an id only once, so each refusal needs a new one.
+  private static func key(_ place: EventPlace, _ refusals: UInt32) -> String {
+    refusals == 0 ? "\(place)" : "\(place).\(refusals)"
+  }
+
+  private static func place(in key: String) -> (EventPlace, refusals: UInt32)? {
+    let parts = key.split(separator: ".")
+    guard let place = parts.first.flatMap({ EventPlace(String($0)) }) else { return nil }
+    let refusals = parts.last.flatMap { UInt16($0) }.map(UInt32.init) ?? 0
+    return Self.key(place, refusals) == key ? (place, refusals) : nil
+  }
+}
