@@ -31,7 +31,7 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
 
   package init(_ cause: Cause, _ detail: String) {
     self.cause = cause
-    self.detail = String(detail.prefix(600))
+    self.detail = String(detail.dropLast(detail.hasSuffix(".") ? 1 : 0).prefix(600))
   }
 
   /// The same, with the transaction that it was found in.
@@ -53,7 +53,8 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
     case .malformed: "use the data as a node of that chain gives it"
     case .trustRoot: "correct the trust root: see docs/spec/38-foreign-chains.md"
     case .mapping:
-      "correct the mapping in the trust root, or name the transaction under passOver there"
+      "have the record corrected, or correct the mapping in the trust root; use passOver there "
+        + "only for a record that reverses no invoice"
     case .altered: "do not use this data: ask another node of that chain"
     case .tooFewSigners, .countedTwice:
       "ask another node of that chain, and compare the trust root with its configuration"
@@ -73,7 +74,7 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
     case .unknownResult: "declare what the value means under result in the trust root"
     case .unconfirmed:
       "see there whether the call had effect, and correct confirm or result in the trust root"
-    case .noRecord: "have the record restored there, or name the transaction under passOver"
+    case .noRecord: "have the record restored; use passOver only if it reverses no invoice"
     }
   }
 }

@@ -146,7 +146,12 @@ package struct TrustRoot: Codable, Hashable, Sendable {
     try result.answer.checkTemplate()
     try require(
       result.values.values.contains(Returned.done), "the result of \(type) has no value for done")
-    if fisco != nil { _ = try Solidity("returns" + (result.returns ?? "")) }
+    guard fisco != nil else { return }
+    let names = try Solidity("returns" + (result.returns ?? "")).parameters.map(\.name)
+    let answer = result.answer.text ?? ""
+    try require(
+      names.contains { answer.contains("{\($0)}") || answer.contains("{\($0)|") },
+      "the result of \(type) has the answer '\(answer)', which names no field of returns")
   }
 
   private func check(_ rule: Collected) throws(ForeignFault) {

@@ -31,8 +31,7 @@ extension FabricChain {
     // A transaction that may be on its way is sent again, never replaced.
     guard attempt.transaction.isEmpty else { return .send(attempt) }
     guard !call.isLate else { return .decided(.refused(.late)) }
-    let nonce = call.nonce(ofAttempt: attempt.number)
-    switch try await endorse(arguments, isQuery: false, fabric, nonce: { _ in nonce }) {
+    switch try await endorse(call, attempt: attempt.number, under: root) {
     case .failure(let error): return .decided(try call.refusal(for: error.reason))
     case .success(let endorsed):
       if let outcome = try await outcome(beforeSending: endorsed.transaction, of: call, fabric) {
@@ -47,7 +46,7 @@ extension FabricChain {
     async throws -> GatewayOutcome?
   {
     let fabric = try root.fabricPart
-    let verdict = try await peers.first(patience: .seconds(5)) {
+    let verdict = try await peers.first(having: peers.bestHeight, patience: .seconds(5)) {
       try await $0.commit(attempt, on: fabric.channel)
     }
     guard let verdict else { return .pending }
@@ -55,6 +54,17 @@ extension FabricChain {
     guard verdict == 0 else { return try call.refusal(for: "validation code \(verdict)") }
     let payload = try FabricSigned(foreign: attempt.transaction.octets).payload.octets
     return try await judge(FabricTransaction(payload: payload), of: call, fabric)
+  }
+
+  /// A peer that lags may refuse for what it has not seen yet. So the highest is asked.
+  private func endorse(_ call: ForeignCall, attempt: UInt32, under root: TrustRoot) async throws
+    -> Result<Endorsed, ChaincodeError>
+  {
+    let block = peers.nodes.count > 1 ? try await height(under: root) : 0
+    let nonce = call.nonce(ofAttempt: attempt)
+    return try await endorse(
+      call.arguments.map(\.argument), having: block, isQuery: false, root.fabricPart
+    ) { _ in nonce }
   }
 
   /// A chaincode may refuse by its result, and without an error.
@@ -87,7 +97,9 @@ extension FabricChain {
   private func isConfirmed(_ call: ForeignCall, _ fabric: FabricRoot) async throws -> Bool? {
     guard let arguments = call.confirmation?.map(\.argument) else { return nil }
     do {
-      let last = try await query(arguments, fabric) { call.isConfirmed(by: $0.answer) }
+      let last = try await query(arguments, having: peers.bestHeight, fabric) {
+        call.isConfirmed(by: $0.answer)
+      }
       return call.isConfirmed(by: last.transaction.answer)
     } catch let fault as ForeignFault where fault.cause == .noRecord {
       return false
@@ -103,7 +115,7 @@ extension FabricChain {
   }
 
   private func committed(_ id: String, on channel: String) async throws -> FabricProcessed? {
-    try await peers.first { client in
+    try await peers.first(having: peers.bestHeight) { client in
       do {
         return try await FabricProcessed(
           foreign: client.askLedger("GetTransactionByID", id, of: channel))

@@ -30,6 +30,12 @@ struct Backlog: Sendable {
   var everSetAside: UInt64 = 0
   var callRetries: Retries<DocumentID> = Retries()
   var recordRetries: Retries<EventPlace> = Retries()
+  /// Records before this place may have been set aside in a journal that is lost.
+  private(set) var rereading: EventPlace?
+  /// The numbers in the records at which collecting has stopped.
+  var stalledAt: Set<String> = []
+  /// Quiet records whose invoice has arrived.
+  private var woken: Set<EventPlace> = []
   /// How many records mention each number.
   private var mentioned: [String: Int] = [:]
 
@@ -53,6 +59,8 @@ struct Backlog: Sendable {
       records[place.position] = aside
       if aside == nil { recordRetries.forget(place.position) }
       if aside != nil, before == nil { everSetAside += 1 }
+      woken.remove(place.position)
+    case .rereading(let place): rereading = place
     }
   }
 
@@ -60,12 +68,25 @@ struct Backlog: Sendable {
 
   /// Whether it is a posting on an invoice that a record which is set aside may have changed.
   func isHeld(_ call: Call) -> Bool {
-    call.isPosting && !records.isEmpty && Mentions.names(call.record) { mentioned[$0] != nil }
+    guard call.isPosting, rereading == nil else { return call.isPosting }
+    return (!records.isEmpty || !stalledAt.isEmpty)
+      && Mentions.names(call.record) { mentioned[$0] != nil || stalledAt.contains($0) }
+  }
+
+  /// Makes the records due that were refused for the lack of one that has now arrived.
+  /// - Parameter name: `nil` if it is not known which one that is.
+  mutating func wake(after name: String?, where isOrphan: (WireGatewaySetAside) -> Bool) {
+    guard name.map({ Mentions.names($0) { mentioned[$0] != nil } }) ?? true else { return }
+    for (place, aside) in records
+    where isOrphan(aside) && name.map(aside.mentions(record:)) ?? !aside.quiet {
+      recordRetries.forget(place)
+      woken.insert(place)
+    }
   }
 
   /// Whether a record before this place is set aside, and may be the one of this name.
   func hasRecord(named name: String, before place: EventPlace) -> Bool {
-    records.contains { $0 < place.position && Mentions.names(name, in: $1.mentions.contains) }
+    records.contains { $0 < place.position && !$1.quiet && $1.mentions(record: name) }
   }
 
   /// The calls that can be made together: the first of each record. A late one that was never sent
@@ -79,8 +100,13 @@ struct Backlog: Sendable {
     }
   }
 
+  /// A quiet one is due only if its invoice has arrived, or a posting waits for it.
   func dueRecords(steadyMs: UInt64) -> [(key: EventPlace, value: WireGatewaySetAside)] {
-    records.filter { recordRetries.isDue($0.key, atMs: steadyMs) }.sorted { $0.key < $1.key }
+    let held = records.isEmpty ? [] : calls.filter(isHeld).map(\.record)
+    return records.filter { place, aside in
+      recordRetries.isDue(place, atMs: steadyMs)
+        && (!aside.quiet || woken.contains(place) || held.contains(where: aside.mentions(record:)))
+    }.sorted { $0.key < $1.key }
   }
 
   /// The calls that are set aside, and the postings that wait for a record.
@@ -90,9 +116,26 @@ struct Backlog: Sendable {
       guard isHeld(call) else { return nil }
       var held = WireGatewaySetAside()
       held.id = WireGatewayDocumentId(call.id)
-      held.cause = "a record that mentions invoice \(call.record) is set aside: see to that first"
+      held.cause = reason(forHolding: call)
       return held
     }
+  }
+
+  private func reason(forHolding call: Call) -> String {
+    if let rereading {
+      return "the journal was lost: postings wait until block \(rereading.block) is read again"
+    }
+    let first = records.filter { $0.value.mentions(record: call.record) }.min { $0.key < $1.key }
+    guard let id = first?.value.id else {
+      return "collecting has stopped at a record that mentions invoice \(call.record)"
+    }
+    return "it waits for \(id.origin)/\(id.key), which may reverse or change invoice \(call.record)"
+  }
+}
+
+extension WireGatewaySetAside {
+  fileprivate func mentions(record name: String) -> Bool {
+    Mentions.names(name, in: mentions.contains)
   }
 }
 

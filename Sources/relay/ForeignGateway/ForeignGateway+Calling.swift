@@ -78,7 +78,8 @@ extension ForeignChainGateway {
   }
 
   /// Brings each document into the journal, and as far as a few waves go.
-  /// - Throws: A node's fault if that stopped them all. Those that were not signed are forgotten.
+  /// - Throws: A fault that stopped them all, if the chain is away or not believed. Those that were
+  ///   not signed are forgotten then.
   private func start(_ documents: [(GatewayDocument, digest: Data)]) async throws {
     var (open, fresh) = ([Backlog.Call](), [DocumentID: Entry]())
     for (document, digest) in documents where !open.contains(where: { $0.id == document.id }) {
@@ -101,7 +102,9 @@ extension ForeignChainGateway {
     if open.allSatisfy({ failed.contains($0.record) }),
       let fault = open.lazy.compactMap({ [turn] in turn.faults[$0.id] }).first
     {
-      throw fault
+      _ = try await chain.height(under: turn.root)
+      // The lane would ask about no pending call while it rests.
+      if fault is ForeignFault, backlog.withLock({ $0.calls.count }) == open.count { throw fault }
     }
     try await finish(&turn)
   }
@@ -159,7 +162,7 @@ extension ForeignChainGateway {
   {
     let document = try GatewayDocument(encoded: entry.document.octets)
     let (type, earlier) = (document.heading.messageType, entry.hasAttempt ? entry.attempt : nil)
-    let (isAside, isHeld) = backlog.withLock { ($0.asideCalls[open.id] != nil, $0.isHeld(open)) }
+    let (isAside, wasHeld) = backlog.withLock { ($0.asideCalls[open.id] != nil, $0.isHeld(open)) }
     if isAside, let earlier, root.passesOver(earlier.id) { return .outcome(.noEffect) }
     guard document.weight <= Self.contentBytesMax else { return .outcome(.refused(.tooLarge)) }
     guard let rule = root.submit?.first(where: { $0.type == type }) else {
@@ -178,7 +181,8 @@ extension ForeignChainGateway {
     case .send(let attempt) where attempt == earlier: return .signed(call, attempt)
     case .send(let attempt):
       // No transaction is on its way, and the record may have changed while the call waited.
-      if entry.number > 0, let code = known.refusal { return .outcome(.refused(code)) }
+      if let outcome = known.outcome { return .outcome(outcome) }
+      let isHeld = wasHeld || backlog.withLock { $0.isHeld(open) }
       return isHeld ? .outcome(.pending) : .signed(call, attempt)
     }
   }
@@ -221,10 +225,14 @@ extension ForeignChainGateway {
     _ id: DocumentID, because fault: any Error, by pauses: Retries<DocumentID>.Pauses
   ) -> Journal.Change {
     backlog.withLock { backlog in
-      backlog.callRetries.putOff(id, by: pauses, fromMs: clock.steadyMs())
+      let (now, steady) = (clock.nowMs(), clock.steadyMs())
+      backlog.callRetries.putOff(id, by: pauses, fromMs: steady)
+      if let timeout = backlog.calls.first(where: { $0.id == id })?.timeoutMs, timeout > now {
+        backlog.callRetries.limit(id, toMs: steady + min(timeout - now, pauses.upperBound))
+      }
       var aside = WireGatewaySetAside()
       (aside.id, aside.cause) = (WireGatewayDocumentId(id), "\(fault)")
-      aside.sinceMs = backlog.asideCalls[id]?.sinceMs ?? clock.nowMs()
+      aside.sinceMs = backlog.asideCalls[id]?.sinceMs ?? now
       return .call(id, aside)
     }
   }

@@ -40,27 +40,44 @@ extension ForeignChainGateway {
     -> GatewayPage
   {
     let read = cursor.flatMap(Cursor.read)
-    guard cursor == nil || read?.setAside ?? .max <= backlog.withLock({ $0.everSetAside }) else {
-      throw .refused(.unknownCursor)
-    }
+    guard cursor == nil || read != nil else { throw .refused(.unknownCursor) }
     return try await answering {
       try await reads.take {
+        if let read, backlog.withLock({ $0.everSetAside }) < read.setAside {
+          let before = backlog.withLock { $0.rereading }
+          try await write([.rereading(max(read.place, before ?? read.place))])
+          memory.withLock { $0 = Memory(trust: $0.trust) }
+          throw GatewayFault.refused(.unknownCursor)
+        }
         let (trust, most) = (try await trust(), min(max(limit, 1), GatewayLimits.pageDocuments))
-        var (documents, next) = (try await retriedRecords(most: most, under: trust), cursor)
+        var (documents, last) = (try await retriedRecords(most: most, under: trust), read?.place)
         if documents.isEmpty {
-          let after = read?.place.round == UInt64(trust.root.round ?? 1) ? read?.place : nil
+          let after = last?.round == UInt64(trust.root.round ?? 1) ? last : nil
           documents = try await page(after: after, most: most, under: trust)
-          if let last = documents.last.flatMap({ EventPlace($0.id.key) }) {
-            next = Cursor(place: last, setAside: backlog.withLock { $0.everSetAside }).given
-          }
+          try await endRereading(after: after, isAtEnd: documents.isEmpty)
+          last = documents.last.flatMap { EventPlace($0.id.key) } ?? last
         }
         memory.withLock { memory in
-          if memory.given.count > LaneLimits().underWay { memory.given = [] }
-          memory.given.formUnion(documents.map(\.id))
+          if memory.given.count > LaneLimits().underWay { memory.given = [:] }
+          for document in documents { memory.given[document.id] = document.record }
         }
-        return GatewayPage(documents: documents, cursor: next)
+        let count = backlog.withLock { $0.everSetAside }
+        var page = GatewayPage(
+          documents: documents, cursor: last.flatMap { Cursor(place: $0, setAside: count).given })
+        page.movesCursor = documents.isEmpty && page.cursor != cursor
+        return page
       }
     }
+  }
+
+  /// Postings go on once all that the lost journal had seen is read and settled again.
+  private func endRereading(after: EventPlace?, isAtEnd: Bool) async throws {
+    guard let end = backlog.withLock({ $0.rereading })?.position else { return }
+    let reached = isAtEnd ? memory.withLock { $0.empty?.before } ?? 0 : 0
+    guard reached > end.block || after.map({ end <= $0.position }) == true,
+      memory.withLock({ $0.given.keys }).allSatisfy({ EventPlace($0.key)?.position ?? end > end })
+    else { return }
+    try await write([.rereading(nil)])
   }
 
   /// Reads on until it has a document, or there are no more events.
@@ -70,10 +87,14 @@ extension ForeignChainGateway {
     var (documents, bytes) = ([GatewayDocument](), 0)
     while documents.isEmpty {
       let events = try await events(after: after, most: most, under: trust)
-      guard let last = events.last?.place else { break }
+      guard let last = events.last?.place else {
+        noteStall(at: [], under: trust)
+        break
+      }
       let known = backlog.withLock { $0.records }
       let new = events.filter { known[$0.place.position] == nil }
       let results = await new.mapInParallel { try await self.examine($0, under: trust) }
+      noteStall(at: zip(new, results).filter { (try? $1.get()) == nil }.map(\.0), under: trust)
       let lastAnswered = results.lastIndex { (try? $0.get().evidence) != nil } ?? 0
       for (index, result) in results.enumerated() {
         do {
@@ -98,6 +119,14 @@ extension ForeignChainGateway {
       if documents.isEmpty { memory.withLock { $0.empty = (after, last, last.block) } }
     }
     return documents
+  }
+
+  /// A record that the nodes do not give may be a red invoice too.
+  private func noteStall(at events: [Event], under trust: Trust) {
+    let numbers = events.flatMap {
+      Mentions.numbers(in: chain.clues(to: $0, evidence: nil, under: trust.root))
+    }
+    backlog.withLock { $0.stalledAt = Set(numbers) }
   }
 
   /// Whether the foreign chain has the event at this place.

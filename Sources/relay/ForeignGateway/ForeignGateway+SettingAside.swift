@@ -22,12 +22,13 @@ extension ForeignChainGateway {
     ]
   }
   /// Refusals of a record that builds on another, such as a status on its invoice.
-  private static var orphaned: Set<String> { ["record.not_found", "invoice.blue_not_found"] }
+  private static var orphaned: Set<String> { ["record.not_found", noBlue] }
+  private static var noBlue: String { "invoice.blue_not_found" }
 
   func setAside(_ finding: Finding, because fault: any Error, under trust: Trust) async throws {
     let place = finding.event.place.position
-    let (count, isKnown) = backlog.withLock { ($0.records.count, $0.records[place] != nil) }
-    guard isKnown || count < Self.setAsideMax else {
+    let count = backlog.withLock { $0.records.count { !$0.value.quiet } }
+    guard count < Self.setAsideMax else {
       throw GatewayFault.violation(reason: "\(count) records are set aside already: \(fault)")
     }
     try await write([.record(place, aside(finding, because: "\(fault)", under: trust))])
@@ -75,12 +76,12 @@ extension ForeignChainGateway {
   package func settle(_ id: DocumentID, as outcome: GatewayOutcome) async throws(GatewayFault) {
     try await answering {
       try await reads.take {
-        let wasGiven = memory.withLock { $0.given.remove(id) != nil }
+        let record = memory.withLock { $0.given[id] }
         let known = try await journal.entry(of: id)
         guard let (place, refusals) = Self.place(in: id.key), known?.digest.isEmpty != false else {
           throw GatewayFault.refused(.unknownDocument)
         }
-        if !wasGiven, known == nil {
+        if record == nil, known == nil {
           let trust = try await trust()
           guard id.origin == trust.terms.place, try await isEvent(place, under: trust) else {
             throw GatewayFault.refused(.unknownDocument)
@@ -91,6 +92,12 @@ extension ForeignChainGateway {
           ($0.id, $0.outcome) = (WireGatewayDocumentId(id), WireGatewayOutcome(outcome))
         }
         try await write((known == nil ? [.entry(entry)] : []) + review, sync: !review.isEmpty)
+        memory.withLock { $0.given[id] = nil }
+        if outcome == .done {
+          backlog.withLock {
+            $0.wake(after: record) { Self.orphaned.contains(where: $0.cause.hasPrefix) }
+          }
+        }
         guard try known?.outcome.checked() ?? outcome == outcome else {
           throw GatewayFault.refused(.settledOtherwise)
         }
@@ -110,41 +117,32 @@ extension ForeignChainGateway {
     let position = place.position
     let known = backlog.withLock { $0.records[position] }
     guard known?.refusals ?? refusals == refusals else { return [] }
-    let ended: [Journal.Change] = known == nil ? [] : [.record(position, nil)]
     guard case .refused(let code) = outcome, !Self.harmless.contains("\(code)") else {
-      if known != nil { wakeOrphans() }
-      return ended
+      return known == nil ? [] : [.record(position, nil)]
     }
-    // Without an earlier record that waits, it is about one that was never collected.
-    let isOrphan = known == nil && Self.orphaned.contains("\(code)")
-    if isOrphan, backlog.withLock({ $0.records.isEmpty }) { return [] }
+    // Without an earlier record that waits, it is about one that was not collected so far.
+    let isOrphan = known?.quiet != false && Self.orphaned.contains("\(code)")
+    let isRed = "\(code)" == Self.noBlue
+    if isOrphan, !isRed, backlog.withLock({ $0.records.values.allSatisfy(\.quiet) }) { return [] }
     let trust = try await trust()
     guard place.block >= trust.root.firstBlock ?? 1,
       let event = try await events(in: place.block, under: trust)
         .first(where: { $0.place.position == position })
     else { return [] }
     let finding = try await examine(event, under: trust)
-    if isOrphan, case .success(let document?) = finding.document,
-      !backlog.withLock({ $0.hasRecord(named: document.record, before: place) })
-    {
-      return []
-    }
     var aside = aside(finding, because: "\(code): this chain refused it", under: trust)
     aside.refusals = refusals + 1
-    backlog.withLock { backlog in
+    if isOrphan, case .success(let document?) = finding.document {
+      aside.quiet = !backlog.withLock { $0.hasRecord(named: document.record, before: place) }
+    }
+    guard isRed || !aside.quiet else { return [] }
+    return backlog.withLock { backlog in
       // Each refusal stays on the chain, so no timer repeats it.
       backlog.recordRetries.suspend(position)
       if isRepeated || code == .staleEvidence { backlog.recordRetries.forget(position) }
-    }
-    return [.record(position, aside)]
-  }
-
-  private func wakeOrphans() {
-    backlog.withLock { backlog in
-      for (place, aside) in backlog.records
-      where Self.orphaned.contains(where: aside.cause.hasPrefix) {
-        backlog.recordRetries.forget(place)
-      }
+      let quiet = backlog.records.filter(\.value.quiet).keys
+      let oldest = known == nil && quiet.count >= Self.setAsideMax ? quiet.min() : nil
+      return (oldest.map { [.record($0, nil)] } ?? []) + [.record(position, aside)]
     }
   }
 
@@ -171,7 +169,7 @@ extension ForeignChainGateway {
     do { try await retry() } catch {
       guard var aside = backlog.withLock({ $0.records[place] }), !(error is CancellationError)
       else { throw error }
-      aside.cause = "\(error)"
+      (aside.cause, aside.quiet) = ("\(error)", false)
       try await write([.record(place, aside)])
     }
   }
@@ -183,7 +181,7 @@ extension ForeignChainGateway {
     var aside =
       backlog.withLock { $0.records[event.place.position] } ?? .with { $0.sinceMs = clock.nowMs() }
     (aside.id.origin, aside.id.key) = (trust.terms.place, "\(event.place)")
-    (aside.cause, aside.transaction) = (cause, event.transaction)
+    (aside.cause, aside.transaction, aside.quiet) = (cause, event.transaction, false)
     let clues = chain.clues(to: event, evidence: finding.evidence, under: trust.root)
     aside.mentions = Mentions.numbers(in: clues + aside.mentions.map { Array($0.utf8) })
     return aside

@@ -25,8 +25,8 @@ package final class ForeignChainGateway<Chain: ForeignChain>: SettingAside {
     var block: (number: UInt64, events: [ForeignEvent<Chain.Subject>])?
     /// No document follows `after` up to the event `last`, nor before that block.
     var empty: (after: EventPlace?, last: EventPlace?, before: UInt64)?
-    /// Documents that were given and are not settled.
-    var given: Set<DocumentID> = []
+    /// Documents that were given and are not settled, each with the name of its record.
+    var given: [DocumentID: String] = [:]
   }
 
   /// Most bytes of a content that goes into a call.
@@ -71,7 +71,7 @@ package final class ForeignChainGateway<Chain: ForeignChain>: SettingAside {
   package var troubles: GatewayTroubles {
     let backlog = backlog.withLock { $0 }
     return GatewayTroubles(
-      records: backlog.records.sorted { $0.key < $1.key }.map(\.value),
+      records: backlog.records.filter { !$0.value.quiet }.sorted { $0.key < $1.key }.map(\.value),
       calls: backlog.troubledCalls, nodes: chain.troubles)
   }
 

@@ -13,6 +13,7 @@ internal import Wire
 ///     journal   03 ‖ id        SetAside of a call
 ///     journal   04 ‖ place     SetAside of a record
 ///     journal   05             how many records were ever set aside
+///     journal   06             the place up to which the chain is read again, after a loss
 ///
 /// - Source: docs/spec/38-foreign-chains.md, "The journal".
 package struct Journal: Sendable {
@@ -22,6 +23,7 @@ package struct Journal: Sendable {
     /// `nil`: it is set aside no longer.
     case call(DocumentID, WireGatewaySetAside?)
     case record(EventPlace, WireGatewaySetAside?)
+    case rereading(EventPlace?)
   }
 
   package static let table: Table = Table("journal")
@@ -57,6 +59,7 @@ package struct Journal: Sendable {
       }
     }
     backlog.everSetAside = try everSetAside()
+    try each(6) { backlog.make(.rereading(EventPlace(String(decoding: $0, as: UTF8.self)))) }
     return backlog
   }
 
@@ -81,6 +84,8 @@ package struct Journal: Sendable {
             batch.put(Self.table, [5], count.bigEndianBytes)
           }
           set(key, to: aside)
+        case .rereading(let place?): batch.put(Self.table, [6], Array("\(place)".utf8))
+        case .rereading(nil): batch.delete(Self.table, [6])
         }
       }
       try store.write(batch, sync: sync)

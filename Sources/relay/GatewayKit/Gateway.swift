@@ -71,6 +71,8 @@ public struct GatewayPage: Hashable, Sendable {
   public let documents: [GatewayDocument]
   /// To ask for what comes after them; without documents, the one that was asked with.
   public let cursor: GatewayCursor?
+  /// The cursor is to be kept although there are no documents.
+  package var movesCursor = false
 
   public init(documents: [GatewayDocument], cursor: GatewayCursor?) {
     self.documents = documents

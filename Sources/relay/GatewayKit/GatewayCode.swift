@@ -22,7 +22,7 @@ public struct GatewayCode: Hashable, Sendable, CustomStringConvertible {
   public static let tooLarge = GatewayCode(known: "gateway.too_large")
   /// The document's timeout had passed when it came.
   public static let late = GatewayCode(known: "gateway.late")
-  /// The chain no longer stands by a payment order that had not arrived.
+  /// The chain no longer stands by a document that had not arrived.
   package static let withdrawn = GatewayCode(known: "gateway.withdrawn")
   /// A foreign chain's evidence no longer held when its document was to be deposited.
   package static let staleEvidence = GatewayCode(known: "gateway.stale_evidence")

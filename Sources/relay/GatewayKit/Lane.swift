@@ -131,6 +131,9 @@ struct Lane: Sendable {
     using generator: inout some RandomNumberGenerator
   ) -> [OutboxChange] {
     switch (call, reply) {
+    case (.pull(let asked, _), .pulled) where asked != cursor:
+      // The lane has started again meanwhile.
+      return []
     case (.pull(_, let limit), .pulled(let page)):
       guard page.documents.count <= limit else {
         let fault = GatewayFault.violation(reason: "a page has more than \(limit) documents")
@@ -162,6 +165,9 @@ struct Lane: Sendable {
       }
       patience[.target]?.succeed()
       return zip(numbers, outcomes).flatMap { decide($0, $1, now) }
+    case (.ask, .told(nil)) where limits.recoversLost:
+      patience[.target]?.succeed()
+      return restart()
     case (.ask(let number, let id), .told(let outcome)):
       patience[.target]?.succeed()
       guard let outcome else {
@@ -184,7 +190,9 @@ struct Lane: Sendable {
   private mutating func pull(_ page: GatewayPage, _ now: Duration) -> [OutboxChange] {
     guard !page.documents.isEmpty else {
       nextPull = now + limits.idlePause
-      return []
+      guard page.movesCursor else { return [] }
+      cursor = page.cursor
+      return [state]
     }
     var changes: [OutboxChange] = []
     for document in page.documents {
@@ -198,8 +206,8 @@ struct Lane: Sendable {
     return changes
   }
 
-  /// A12. The ids of the documents under way may name others now, which must not get their
-  /// outcomes. Those that the source still has come again.
+  /// A12. After a loss, the ids of the documents under way may name others, which must not get
+  /// their outcomes. Those that the source still has come again.
   private mutating func restart() -> [OutboxChange] {
     let drops = entries.map { OutboxChange.drop($0.number) }
     (entries, cursor) = ([], nil)

@@ -14,6 +14,9 @@ public struct LaneLimits: Hashable, Sendable {
   public var firstPause = Duration.milliseconds(500)
   /// Most that is waited.
   public var longestPause = Duration.seconds(60)
+  /// Whether the source is read again if the target has lost a pending document. The target must
+  /// then know by other means what had effect already.
+  package var recoversLost = false
 
   public init() {}
 }

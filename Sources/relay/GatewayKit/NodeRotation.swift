@@ -3,8 +3,8 @@ internal import Synchronization
 
 /// The nodes of one endpoint, of which any few that answer will do.
 ///
-/// A node that fails is replaced by the next at once. A silent one gets company after a while, so
-/// every question must be safe to repeat. Both then rest, and are asked last.
+/// A node that fails is replaced by the next at once. Beside a silent one the next is asked too,
+/// so every question must be safe to repeat. Both then rest, and are asked last.
 package final class NodeRotation<Node: Sendable>: Sendable {
   package typealias Question<Value> = @Sendable (Node) async throws -> Value
 
@@ -46,6 +46,9 @@ package final class NodeRotation<Node: Sendable>: Sendable {
       return "\(name) is behind: it has block \(height) of \(best)"
     }
   }
+
+  /// The greatest height that a usable node is known to have.
+  package var bestHeight: UInt64 { Self.best(of: standings.withLock { $0 }) }
 
   /// The answers of the first so many nodes that give one.
   /// - Parameters:

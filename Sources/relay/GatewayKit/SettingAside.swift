@@ -43,6 +43,11 @@ package struct Retries<Key: Hashable & Sendable>: Sendable {
     tries[key] = (count + 1, time + min(pauses.upperBound, pauses.lowerBound << min(count, 20)))
   }
 
+  /// Makes it due by this time at the latest.
+  package mutating func limit(_ key: Key, toMs time: UInt64) {
+    if let known = tries[key] { tries[key] = (known.count, min(known.dueMs, time)) }
+  }
+
   /// No time makes it due.
   package mutating func suspend(_ key: Key) { tries[key] = (0, .max) }
 

@@ -2,14 +2,14 @@
 package struct SourceFacts: Sendable {
   /// Of a posting: the amount that all postings of its invoice may reach.
   package var limitFen: Int64?
-  /// Of a lock or its end: the sender's organisation.
+  /// The sender's organisation.
   package var unit: String?
-  /// Why the chain would no longer send it.
-  package var refusal: GatewayCode?
+  /// If the chain would no longer send it: a refusal, or the outcome that its packet has already.
+  package var outcome: GatewayOutcome?
 
-  package init(limitFen: Int64? = nil, unit: String? = nil, refusal: GatewayCode? = nil) {
+  package init(limitFen: Int64? = nil, unit: String? = nil, outcome: GatewayOutcome? = nil) {
     self.limitFen = limitFen
     self.unit = unit
-    self.refusal = refusal
+    self.outcome = outcome
   }
 }

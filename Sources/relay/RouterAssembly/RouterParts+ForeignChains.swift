@@ -29,6 +29,7 @@ extension RouterParts {
         facts: { try await own.facts(of: $0) })
       var limits = LaneLimits()
       (limits.waiting, limits.together, limits.idlePause) = (128, 64, .milliseconds(200))
+      limits.recoversLost = true
       return SystemBridge.System(gateway: foreign, url: gateway.url, limits: limits) {
         await foreign.close()
       }

@@ -42,6 +42,6 @@ struct RetryRouter: AsyncParsableCommand {
     }
     let count = status.gateways.flatMap(\.lanes).compactMap(\.setAside).reduce(0, +)
     Terminal.print(
-      "\(status.name) tries \(count) again within a minute: see 'yilian router status --why'")
+      "\(status.name) tries again within a minute; documents set aside: \(count)")
   }
 }

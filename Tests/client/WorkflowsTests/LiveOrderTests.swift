@@ -141,6 +141,20 @@ private struct QueuedOrder {
     }
   }
 
+  @Test("A settled packet is given to no system again, and signed for no foreign chain")
+  func settled() async throws {
+    let order = try await QueuedOrder(rules: TestRules.atLeast(2))
+    var heading = order.document.heading
+    heading.messageType = "notice"
+    let plain = try GatewayDocument(
+      id: order.document.id, heading: heading, body: order.document.body, content: nil)
+    #expect(try await order.gateway.facts(of: plain).outcome == nil)
+    try await order.gateway.settle(plain.id, as: .done)
+    #expect(try await OrderGate(order.mailbox, askingFirst: order.gateway).deliver(plain) == .done)
+    #expect(try await order.mailbox.waiting().isEmpty)
+    #expect(try await order.gateway.facts(of: plain).outcome == .done)
+  }
+
   @Test("No order reaches a bank that has not compared")
   func held() async throws {
     let order = try await QueuedOrder(rules: TestRules.atLeast(3))

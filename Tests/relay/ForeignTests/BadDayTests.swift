@@ -24,8 +24,8 @@ struct BadDayTests {
   }
 
   enum Story: CaseIterable {
-    case badRecords, heldPosting, objection, passedOver, orphans, lostJournal, condition
-    case unknownRefusal, unfillable, together, results, unconfirmed
+    case badRecords, heldPosting, objection, passedOver, orphans, earlyRed, lostJournal
+    case condition, unknownRefusal, unfillable, together, results, unconfirmed
   }
 
   @Test("One record or call holds up only itself", arguments: Story.allCases, Kind.allCases)
@@ -72,6 +72,7 @@ private struct Day<Foreign: RiggedChain> {
     case .objection: try await heldPosting(isReversed: true)
     case .passedOver: try await passedOver()
     case .orphans: try await orphans()
+    case .earlyRed: try await earlyRed()
     case .lostJournal: try await lostJournal()
     case .condition: try await condition()
     case .unknownRefusal: try await unknownRefusal()
@@ -142,6 +143,8 @@ private struct Day<Foreign: RiggedChain> {
     #expect(try await gateway.outcome(of: held.id) == (isReversed ? .refused(flushed) : .done))
     #expect(try booked() == (isReversed ? ["P2"] : ["P2", "P1"]))
     #expect(rig.troubles.records.isEmpty && rig.troubles.calls.isEmpty)
+    // This one has waited in the outbox.
+    #expect(try await (gateway.deliver(posting("P3", on: blue)) == .done) != isReversed)
   }
 
   private func passedOver() async throws {
@@ -181,16 +184,41 @@ private struct Day<Foreign: RiggedChain> {
     #expect(rig.troubles.records.isEmpty)
   }
 
-  private func lostJournal() async throws {
-    try add([1])
-    try add(file(other))
-    let cursor = try await gateway.documents(after: nil, limit: 10).cursor
+  /// Its blue invoice may be older than `firstBlock`, so nobody is alerted.
+  private func earlyRed() async throws {
+    let red = try add(file("0009-red"))
+    let first = try await gateway.documents(after: nil, limit: 10)
+    try await gateway.settle(first.documents[0].id, as: .refused(code("invoice.blue_not_found")))
     try rig.restart()
-    #expect(try await gateway.documents(after: cursor, limit: 10).documents == [])
+    #expect(rig.troubles.records.isEmpty)
+    try add(file(blue))
+    let second = try await gateway.documents(after: first.cursor, limit: 10)
+    try await gateway.settle(second.documents[0].id, as: .done)
+    let third = try await gateway.documents(after: second.cursor, limit: 10)
+    #expect(third.documents.map(\.id.key) == [red + ".1"])
+  }
+
+  /// The chain refuses the last record, so only an empty page can tell the lane of it.
+  private func lostJournal() async throws {
+    try add(file("0009-red"))
+    let (first, refusal) = (
+      try await gateway.documents(after: nil, limit: 10), try code("invoice.locked")
+    )
+    try await gateway.settle(first.documents[0].id, as: .refused(refusal))
+    let end = try await gateway.documents(after: first.cursor, limit: 10)
+    #expect(end.movesCursor)
     try rig.loseJournal()
     await #expect(throws: GatewayFault.refused(.unknownCursor)) {
-      try await gateway.documents(after: cursor, limit: 10)
+      try await gateway.documents(after: end.cursor, limit: 10)
     }
+    try rig.restart()
+    let all = try [posting("P1", on: blue), posting("P2", on: other)]
+    let again = try await gateway.documents(after: nil, limit: 10)
+    _ = try await gateway.documents(after: again.cursor, limit: 10)
+    #expect(try await gateway.deliver(all: all) == [.pending, .pending])
+    try await gateway.settle(again.documents[0].id, as: .refused(refusal))
+    _ = try await gateway.documents(after: again.cursor, limit: 10)
+    #expect(try await gateway.deliver(all: all) == [.pending, .done])
   }
 
   private func condition() async throws {
@@ -219,7 +247,9 @@ private struct Day<Foreign: RiggedChain> {
     let all = try [posting("A1", on: blue, fen: 0), posting("B1", on: other)]
     #expect(try await gateway.deliver(all: all) == [.pending, .done])
     #expect(rig.troubles.calls.codes == ["foreign.mapping"])
-    rig.pass(.seconds(3_600))
+    rig.pass(.seconds(3_500))
+    #expect(try await gateway.outcome(of: all[0].id) == .pending)
+    rig.pass(.seconds(100))
     #expect(try await gateway.outcome(of: all[0].id) == .refused(.late))
   }
 

@@ -8,6 +8,7 @@ import GatewayConformance
 import GatewayKit
 import LedgerClient
 import SwiftProtobuf
+import Synchronization
 import Testing
 import Wire
 
@@ -132,6 +133,36 @@ struct FabricTests {
     peer.with { $0.slow = [] }
     #expect(
       try await rig.gateway.documents(after: page.cursor, limit: 10).documents == [offered[0]])
+  }
+
+  @Test("A record at which collecting has stopped holds the postings on its invoice")
+  func stalled() async throws {
+    try peer.record("46:123", [1])
+    peer.with { $0.slow = ["46:123"] }
+    await #expect(throws: GatewayFault.timedOut) { try await rig.all() }
+    var heading = try rig.notice(1).heading
+    heading.messageType = "invoice.post"
+    let post = try GatewayDocument(
+      id: DocumentID(origin: "chain", key: "1"), heading: heading,
+      body: InvoiceRemotePost.with { ($0.code, $0.number) = ("46", "123") }.encoded, content: nil)
+    #expect(try await rig.gateway.deliver(post) == .pending)
+    #expect(rig.troubles.calls.first?.cause.hasPrefix("collecting has stopped") == true)
+  }
+
+  @Test("A call that never ends is set aside, although it came alone")
+  func slowCall() async throws {
+    peer.with { $0.slow = ["key-1"] }
+    #expect(try await rig.gateway.deliver(rig.notice(1)) == .pending)
+    #expect(rig.troubles.calls.codes == ["no answer in time"])
+  }
+
+  @Test("A peer that lags by one block decides no call")
+  func lagging() async throws {
+    let rig = try ForeignRig(MemoryFabric(), spares: 1)
+    try rig.offer([rig.notice(1)])
+    rig.board.trouble.withLock { $0 = .behind }
+    #expect(try await rig.gateway.deliver(rig.notice(2)) == .done)
+    #expect(try rig.taken() == [rig.notice(2)])
   }
 
   @Test("An event without its list is set aside, and a corrected mapping finds all of its items")

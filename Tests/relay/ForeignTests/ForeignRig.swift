@@ -163,7 +163,7 @@ final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
   func retry() { state.withLock { $0.gateway }?.retry() }
 
   /// This project's chain would no longer send a document.
-  func object(_ code: GatewayCode) { state.withLock { $0.facts.refusal = code } }
+  func object(_ code: GatewayCode) { state.withLock { $0.facts.outcome = .refused(code) } }
 
   func loseJournal() throws {
     state.withLock { $0.store = MemoryStore() }

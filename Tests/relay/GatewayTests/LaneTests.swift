@@ -195,6 +195,28 @@ struct LaneTests {
     #expect(throws: OutboxFault.self) { try world.outbox.document(2) }
   }
 
+  @Test("A pending document that its target has lost comes again, if the limits allow that")
+  func lostTarget() throws {
+    var (world, limits) = (try LaneWorld(seed: 1), LaneLimits())
+    limits.recoversLost = true
+    var lane = Lane(OutboxContents(), limits: limits)
+    let page = GatewayPage(documents: [try sample(1)], cursor: GatewayCursor([1]))
+    var empty = GatewayPage(documents: [], cursor: GatewayCursor([2]))
+    empty.movesCursor = true
+    let steps: [(Lane.Call, Lane.Reply, GatewayCursor?)] = [
+      (.pull(after: nil, limit: 4), .pulled(page), page.cursor),
+      (.deliver(1), .delivered(.pending), page.cursor),
+      (.pull(after: page.cursor, limit: 4), .pulled(empty), empty.cursor),
+      (.ask(1, try sample(1).id), .told(nil), nil),
+      (.pull(after: empty.cursor, limit: 4), .pulled(page), nil),
+    ]
+    for (call, reply, cursor) in steps {
+      try world.outbox.write(lane.take(reply, to: call, now: .zero, using: &world.generator))
+      #expect(try world.outbox.contents().cursor == cursor)
+    }
+    #expect(lane.entries == [])
+  }
+
   @Test("A place that fails is asked later each time, at most after the longest pause")
   func patience() {
     var patience = Patience(LaneLimits())

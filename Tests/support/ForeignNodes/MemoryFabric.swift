@@ -23,7 +23,7 @@ package final class MemoryFabric: FabricPeer {
     package var disturbance: Disturbance?
     /// By the first argument of a call.
     package var verdicts: [String: Verdict] = [:]
-    /// Keys whose query takes too long.
+    /// Keys whose query or call takes too long.
     package var slow: Set<String> = []
     /// So many of the next transactions lose against another's write.
     package var conflicts = 0
@@ -160,8 +160,8 @@ extension MemoryFabric.State {
 
   private func run(_ words: [String]) throws -> FabricResponsePayload.Action {
     var (action, keys) = (FabricResponsePayload.Action(), FabricResults.Keys())
+    guard !slow.contains(words[1]) else { throw GatewayFault.timedOut }
     if words[0] == "Read" {
-      guard !slow.contains(words[1]) else { throw GatewayFault.timedOut }
       guard let (value, block) = values[words[1]] else { throw ChaincodeError("it does not exist") }
       keys.reads = [.with { ($0.key, $0.version.block) = (Data(words[1].utf8), block) }]
       action.response.payload = value.data

@@ -80,7 +80,7 @@ extension EndToEnd {
       #expect(shown.contains("the file is not an invoice") && shown.contains("blue_not_found"))
       try world.fabric.record("blue", ForeignValue.fields(["file": .bytes(blue)]).json, event: "No")
       let retried = try await router("retry")
-      #expect(retried.status == 0 && retried.output.contains("tries 2 again"), "\(retried)")
+      #expect(retried.status == 0 && retried.output.contains("set aside: 2"), "\(retried)")
       _ = try await world.invoice(["46060225", "5827368515"]) { $0.status == .reversed }
       _ = try await world.waiting {
         try await router("status", "--why").output.contains("set aside") ? nil : true

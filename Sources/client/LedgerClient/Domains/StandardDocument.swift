@@ -126,7 +126,17 @@ extension Invoice {
 extension Message {
   fileprivate init(mapped value: ForeignValue?, _ field: String) throws(ForeignFault) {
     do { try self.init(jsonUTF8Bytes: (value ?? .fields([:])).json) } catch {
-      throw ForeignFault(.mapping, "\(field) is not a \(Self.protoMessageName): \(error)")
+      var detail = "\(field) is not a \(Self.protoMessageName): \(error)"
+      if case .fields(let all) = value,
+        let wrong = all.keys.sorted().first(where: { name in
+          (try? Self(jsonUTF8Bytes: ForeignValue.fields(all.filter { $0.key == name }).json)) == nil
+        })
+      {
+        // A field may hold a whole file, and with it names.
+        let shown = all[wrong]?.text.flatMap { $0.utf8.count <= 24 ? " '\($0)'" : nil }
+        detail += ", at \(wrong)\(shown ?? "")"
+      }
+      throw ForeignFault(.mapping, detail)
     }
   }
 }

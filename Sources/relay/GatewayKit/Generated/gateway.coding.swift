@@ -250,6 +250,7 @@ extension WireGatewaySetAside: WireMessage {
     if let value = reader.string(4) { self.transaction = value }
     while let value = reader.string(5, evenEmpty: true) { self.mentions.append(value) }
     if let value = reader.uint32(6) { self.refusals = value }
+    if let value = reader.bool(7) { self.quiet = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -259,5 +260,6 @@ extension WireGatewaySetAside: WireMessage {
     writer.string(4, self.transaction)
     for value in self.mentions { writer.string(5, value, evenEmpty: true) }
     writer.uint32(6, self.refusals)
+    writer.bool(7, self.quiet)
   }
 }

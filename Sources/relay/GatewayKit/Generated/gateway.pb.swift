@@ -643,6 +643,9 @@ public nonisolated struct WireGatewaySetAside: Sendable {
   /// of a record: how often the chain refused it
   public var refusals: UInt32 = 0
 
+  /// of a red invoice whose blue one may never come: no alert
+  public var quiet: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1460,7 +1463,7 @@ nonisolated extension WireGatewayAttempt: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SetAside"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}cause\0\u{3}since_ms\0\u{1}transaction\0\u{1}mentions\0\u{1}refusals\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}cause\0\u{3}since_ms\0\u{1}transaction\0\u{1}mentions\0\u{1}refusals\0\u{1}quiet\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1474,6 +1477,7 @@ nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf.
       case 4: try { try decoder.decodeSingularStringField(value: &self.transaction) }()
       case 5: try { try decoder.decodeRepeatedStringField(value: &self.mentions) }()
       case 6: try { try decoder.decodeSingularUInt32Field(value: &self.refusals) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.quiet) }()
       default: break
       }
     }
@@ -1502,6 +1506,9 @@ nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf.
     if self.refusals != 0 {
       try visitor.visitSingularUInt32Field(value: self.refusals, fieldNumber: 6)
     }
+    if self.quiet != false {
+      try visitor.visitSingularBoolField(value: self.quiet, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1512,6 +1519,7 @@ nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.transaction != rhs.transaction {return false}
     if lhs.mentions != rhs.mentions {return false}
     if lhs.refusals != rhs.refusals {return false}
+    if lhs.quiet != rhs.quiet {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

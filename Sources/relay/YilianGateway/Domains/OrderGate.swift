@@ -5,7 +5,8 @@ internal import LedgerModel
 internal import Wire
 
 /// An external system that gets a payment order only while the chain still stands by it. An order
-/// may wait in an outbox for days.
+/// may wait in an outbox for days. No other document goes to it once its packet is settled: the
+/// system may have lost the memory of it.
 ///
 /// - Source: docs/spec/22-gateways.md, rule A21.
 package struct OrderGate: Gateway {
@@ -20,18 +21,25 @@ package struct OrderGate: Gateway {
   package var name: String { system.name }
 
   package func deliver(_ document: GatewayDocument) async throws(GatewayFault) -> GatewayOutcome {
-    guard document.isOrder, try await !chain.stands(by: document) else {
-      return try await system.deliver(document)
-    }
-    // An earlier attempt may have arrived. Then only the system can end the order.
-    return try await system.outcome(of: document.id) ?? .refused(.withdrawn)
+    try await deliver(all: [document])[0]
   }
 
   package func deliver(all documents: [GatewayDocument]) async throws(GatewayFault)
     -> [GatewayOutcome]
   {
-    if let first = documents.first, first.isOrder { return [try await deliver(first)] }
-    return try await system.deliver(all: Array(documents.prefix { !$0.isOrder }))
+    guard let first = documents.first else { return [] }
+    let ends: [GatewayOutcome?]
+    if first.isOrder {
+      ends = [try await chain.stands(by: first) ? nil : .refused(.withdrawn)]
+    } else {
+      let plain = Array(documents.prefix { !$0.isOrder })
+      ends = try await chain.sent(plain).map { (sent) throws(GatewayFault) in try sent.end }
+    }
+    guard let end = ends[0] else {
+      return try await system.deliver(all: Array(documents.prefix(ends.prefix { $0 == nil }.count)))
+    }
+    // An earlier attempt may have arrived. Then only the system can end it.
+    return [try await system.outcome(of: first.id) ?? end]
   }
 
   package func outcome(of id: DocumentID) async throws(GatewayFault) -> GatewayOutcome? {
@@ -56,12 +64,7 @@ extension GatewayDocument {
 extension YilianGateway {
   /// Whether the order's packet is still under way, and its batch may still go to the bank.
   fileprivate func stands(by order: GatewayDocument) async throws(GatewayFault) -> Bool {
-    guard let sequence = packets.sequence(of: order.id) else { return false }
-    let known = try await nodes.values(of: [RelayContract.sent(channel, sequence)])
-    // A chain that lost records may have another packet under this sequence.
-    guard let sent = try known.message(0, RelaySentPacket.self), sent.state == .sent,
-      sent.packet.body.octets == order.body, sent.packet.timeoutMs == order.heading.timeoutMs
-    else { return false }
+    guard try await sent([order], mayLack: true)[0]?.state == .sent else { return false }
     guard let batch = try await batch(of: order) else { return true }
     guard !batch.hasOvertakenOrder else { return false }
     guard try await nodes.settings().has(.successorChecks),
