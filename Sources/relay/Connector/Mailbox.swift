@@ -1,5 +1,4 @@
 package import Clocks
-internal import Cryptography
 internal import ForeignChains
 internal import Foundation
 package import GatewayKit
@@ -21,21 +20,19 @@ internal import Wire
 ///     mailbox   05 ‖ number 8  its id
 ///     mailbox   08 ‖ key       the id of the newest payment order with this business key
 package final class Mailbox: Gateway {
-  private enum Kind: UInt8 {
+  enum Kind: UInt8 {
     case count, outgoing, outgoingDocument, incoming, waiting, incomingID, settled, answered, order
   }
 
-  private typealias Entry = WireGatewayJournalEntry
+  typealias Entry = WireGatewayJournalEntry
 
   package static let table: Table = Table("mailbox")
   /// Documents of one direction that have no outcome yet.
   private static let openMax: UInt64 = 4_096
-  /// 1 January 2026. Seconds since then fit the 32 bits in which a system may keep a number.
-  private static let epochSeconds: UInt64 = 1_767_225_600
 
   package let name: String
-  private let store: any KeyValueStore
-  private let clock: ProgramClock
+  let store: any KeyValueStore
+  let clock: ProgramClock
   private let lock: Mutex<Void> = Mutex(())
 
   package init(_ name: String, store: any KeyValueStore, clock: ProgramClock) {
@@ -179,52 +176,6 @@ package final class Mailbox: Gateway {
     }
   }
 
-  // MARK: After a restore or a loss
-
-  /// A number, and the start of its document's hash: a restored mailbox gives the number again.
-  private static func cursor(_ number: UInt64, _ document: [UInt8]) -> GatewayCursor? {
-    GatewayCursor(Array("\(number) \(sha256(document).prefix(8).hex)".utf8))
-  }
-
-  /// The number after which the router reads on. If its cursor does not prove that, as a bare
-  /// number cannot, it reads again from the oldest document without an outcome.
-  private func lastRead(by cursor: GatewayCursor?) throws -> UInt64 {
-    guard let cursor else { return 0 }
-    let text = String(decoding: cursor.bytes, as: UTF8.self)
-    guard let named = text.wholeMatch(of: /([0-9]+)(?: [0-9a-f]{16})?/).flatMap({ UInt64($0.1) })
-    else { throw GatewayFault.refused(.unknownCursor) }
-    if let document = try store.get(Self.table, key(.outgoingDocument, named)),
-      Self.cursor(named, document) == cursor
-    {
-      return named
-    }
-    var last = try count(.outgoing)
-    var open = try last - count(.settled)
-    while open > 0, let bytes = try store.get(Self.table, key(.outgoingDocument, last)) {
-      let name = try GatewayDocument(encoded: bytes).id.key
-      if try entry(at: key(.outgoing, name))?.outcome.status == .pending { open -= 1 }
-      last -= 1
-    }
-    return min(last, named)
-  }
-
-  /// The number of a new document for the system. If packets before it are missing, a mailbox that
-  /// was lost may have given them the next numbers. Then it leaps by the clock.
-  private func number(for id: DocumentID) throws -> UInt64 {
-    var next: UInt64 = 1
-    try store.scan(Self.table, in: KeyRange(prefix: [Kind.incomingID.rawValue]), reversed: true) {
-      key, _ in
-      next = Self.number(key.dropFirst()) + 1
-      return false
-    }
-    guard let (_, channel, digits) = "\(id)".wholeMatch(of: /(.+):([0-9]{1,15})/)?.output,
-      let sequence = UInt64(digits), sequence > 1,
-      try entry(at: key(.incoming, "\(channel):\(sequence - 1)")) == nil
-    else { return next }
-    let seconds = clock.nowMs() / 1_000
-    return max(next, seconds - min(seconds, Self.epochSeconds) + sequence)
-  }
-
   // MARK: The store
 
   /// - Returns: `false` if the entry has another final outcome.
@@ -256,11 +207,11 @@ package final class Mailbox: Gateway {
     }
   }
 
-  private func entry(at key: [UInt8]) throws -> Entry? {
+  func entry(at key: [UInt8]) throws -> Entry? {
     try store.get(Self.table, key).map { try Entry(strict: $0, limit: $0.count) }
   }
 
-  private func count(_ kind: Kind) throws -> UInt64 {
+  func count(_ kind: Kind) throws -> UInt64 {
     Self.number(try store.get(Self.table, [Kind.count.rawValue, kind.rawValue]) ?? [])
   }
 
@@ -270,13 +221,13 @@ package final class Mailbox: Gateway {
     return number
   }
 
-  private static func number(_ bytes: some Sequence<UInt8>) -> UInt64 {
+  static func number(_ bytes: some Sequence<UInt8>) -> UInt64 {
     bytes.reduce(0) { $0 << 8 | UInt64($1) }
   }
 
-  private func key(_ kind: Kind, _ text: String) -> [UInt8] { [kind.rawValue] + text.utf8 }
+  func key(_ kind: Kind, _ text: String) -> [UInt8] { [kind.rawValue] + text.utf8 }
 
-  private func key(_ kind: Kind, _ number: UInt64) -> [UInt8] {
+  func key(_ kind: Kind, _ number: UInt64) -> [UInt8] {
     [kind.rawValue] + number.bigEndianBytes
   }
 

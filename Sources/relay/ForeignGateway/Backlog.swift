@@ -68,7 +68,8 @@ struct Backlog: Sendable {
 
   /// Whether it is a posting on an invoice that a record which is set aside may have changed.
   func isHeld(_ call: Call) -> Bool {
-    guard call.isPosting, rereading == nil else { return call.isPosting }
+    guard call.isPosting else { return false }
+    if rereading != nil { return true }
     return (!records.isEmpty || !stalledAt.isEmpty)
       && Mentions.names(call.record) { mentioned[$0] != nil || stalledAt.contains($0) }
   }

@@ -57,13 +57,15 @@ enum Mentions {
   private static func decoded(_ word: ArraySlice<UInt8>) -> [UInt8] {
     let even = word.dropFirst(word.starts(with: "0x".utf8) ? 2 : 0).dropLast(word.count % 2)
     if let bytes = [UInt8](hex: String(decoding: even, as: UTF8.self)) { return bytes }
-    let padded = word + repeatElement(UInt8(ascii: "A"), count: -word.count & 3)
+    let plain = word.map { $0 == 0x2d ? 0x2b : $0 == 0x5f ? 0x2f : $0 }
+    let padded = plain + repeatElement(UInt8(ascii: "A"), count: -word.count & 3)
     return Array(Data(base64Encoded: Data(padded)) ?? Data()).dropLast(-word.count & 3)
   }
 
   private static func isDigit(_ byte: UInt8) -> Bool { 0x30...0x39 ~= byte }
 
+  /// Also of its variant for URLs, with `-` and `_` in place of `+` and `/`.
   private static func isBase64(_ byte: UInt8) -> Bool {
-    isDigit(byte) || 0x61...0x7a ~= byte | 0x20 || byte == 0x2b || byte == 0x2f
+    isDigit(byte) || 0x61...0x7a ~= byte | 0x20 || "+/-_".utf8.contains(byte)
   }
 }

@@ -16,6 +16,8 @@ struct MentionsTests {
       Array(#"{"file": "\#(file.base64EncodedString().dropLast(5))"#.utf8),
       Array(file.base64EncodedData().base64EncodedData()),
       Array(
+        (Data([0xfc, 0x00, 0x01]) + file).base64EncodedString().replacing("/", with: "_").utf8),
+      Array(
         file.base64EncodedString(options: [.lineLength64Characters, .endLineWithLineFeed])
           .replacing("\n", with: "\\n").utf8),
     ] as [[UInt8]])
