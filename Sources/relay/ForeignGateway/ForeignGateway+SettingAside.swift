@@ -105,7 +105,7 @@ extension ForeignChainGateway {
     }
   }
 
-  /// What a document that came from here was settled as.
+  /// The outcome with which a document from here was settled.
   package func settlement(of id: DocumentID) async throws -> GatewayOutcome? {
     try await journal.entry(of: id).flatMap { $0.digest.isEmpty ? try $0.outcome.checked() : nil }
   }

@@ -1,6 +1,6 @@
 /// The present knowledge of a chain about a document that it has sent.
 package struct SourceFacts: Sendable {
-  /// Of a posting: the amount that all postings of its invoice may reach.
+  /// The amount that all postings of a posting's invoice may reach; `nil` for other documents.
   package var limitFen: Int64?
   /// The sender's organisation.
   package var unit: String?

@@ -37,7 +37,7 @@ final class SystemBridge: Sendable {
     /// Why the outbox cannot be used, or who is waited for, and since when.
     var outbox: Waiting?
     var places: [Bridge.Way: Waiting] = [:]
-    /// What is set aside, and has its line in the log.
+    /// The documents that are set aside, and have their line in the log.
     var logged: Set<WireGatewayDocumentId> = []
   }
 
