@@ -18,6 +18,7 @@ let foundation = area(
     .systemLibrary(
       name: "CGFShare", pkgConfig: "libgfshare", providers: [.apt(["libgfshare-dev"])]),
     .systemLibrary(name: "CMalloc"),
+    .systemLibrary(name: "CFileIdentity"),
     .target(name: "CSM2Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
     .target(name: "SM2Curve", dependencies: ["CSM2Lanes"]),
     .target(name: "CSM3Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
@@ -28,7 +29,7 @@ let foundation = area(
       ]),
     .target(name: "CChecksum", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
     .target(name: "Storage", dependencies: ["CChecksum"]),
-    .target(name: "RocksStorage", dependencies: ["Storage", "CRocksDB"]),
+    .target(name: "RocksStorage", dependencies: ["Storage", "CRocksDB", "CFileIdentity"]),
     .target(
       name: "Wire", dependencies: [.product(name: "SwiftProtobuf", package: "swift-protobuf")],
       exclude: ["Schema"]),
@@ -123,6 +124,20 @@ let runtime = area(
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOSSL", package: "swift-nio-ssl"),
       ]),
+    .target(
+      name: "Buckets",
+      dependencies: [
+        "OutboundHTTP", "Clocks", "NetworkLayout", "Storage", "Cryptography",
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      ]),
+    .target(
+      name: "BackupStore",
+      dependencies: [
+        "Buckets", "Clocks", "NetworkLayout", "LedgerModel", "Storage", "Cryptography",
+      ]),
     .plugin(name: "StampCommit", capability: .buildTool(), exclude: ["stamp"]),
     .target(
       name: "Console",
@@ -165,33 +180,29 @@ let node = area(
         .product(name: "HTTPTypes", package: "swift-http-types"),
       ]),
     .target(
-      name: "Buckets",
+      name: "BucketArchives",
       dependencies: [
-        "OutboundHTTP", "Clocks", "NetworkLayout", "LedgerStore", "LedgerModel", "RocksStorage",
-        "Storage", "Cryptography",
-        .product(name: "AsyncHTTPClient", package: "async-http-client"),
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOSSL", package: "swift-nio-ssl"),
+        "Buckets", "LedgerStore", "LedgerModel", "RocksStorage", "Storage", "Cryptography",
       ]),
     .target(
       name: "Backup",
       dependencies: [
-        "Buckets", "Clocks",
+        "BackupStore", "Buckets", "BucketArchives", "Clocks",
         "NodeCore", "Execution", "BuiltinContracts", "LedgerStore", "LedgerModel", "Merkle",
         "RocksStorage", "Storage", "Listening", "NetworkLayout", "Wire", "Cryptography",
       ]),
     .target(
       name: "Succession",
       dependencies: [
-        "Backup", "BuiltinContracts", "LedgerStore", "LightVerifier", "LedgerModel", "Merkle",
+        "Backup", "BackupStore",
+        "BuiltinContracts", "LedgerStore", "LightVerifier", "LedgerModel", "Merkle",
         "RocksStorage", "Storage", "NetworkLayout", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .target(
       name: "NodeAssembly",
       dependencies: [
-        "Backup", "Buckets", "Clocks", "HTTPServer", "CMalloc",
+        "Backup", "Buckets", "BucketArchives", "Clocks", "HTTPServer", "CMalloc",
         "RocksStorage", "Storage", "LedgerStore", "BuiltinContracts",
         "Execution", "TransactionPool", "Consensus", "NodeCore", "Listening", "Transport",
         "NodeAPI", "LedgerModel", "NetworkLayout", "Telemetry", "Wire",
@@ -289,6 +300,7 @@ let desk = area(
         "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
         "OutboundHTTP", "ForeignChains", "Wire", "Cryptography", "Telemetry", "Flows",
+        "BackupStore", "CFileIdentity",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -300,7 +312,7 @@ let desk = area(
       name: "yilian-desk",
       dependencies: [
         "Clocks", "Desk", "Console", "Workflows", "BuiltinContracts", "LedgerModel",
-        "NetworkLayout",
+        "NetworkLayout", "Wording", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -422,7 +434,7 @@ let yilian = area(
       dependencies: [
         "Clocks", "Console", "Workflows", "LedgerClient", "RouterCore", "LightVerifier",
         "LedgerModel",
-        "Documents", "Backup", "Succession", "Audit", "Layout", "ForeignChains",
+        "Documents", "Backup", "Succession", "Audit", "Layout", "ForeignChains", "Flows",
         "BuiltinContracts", "NetworkLayout", "Wording", "Wire", "Cryptography", "CMalloc",
         "OutboundHTTP", .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -642,7 +654,8 @@ let nodeTests = area(
     .testTarget(
       name: "BucketsTests",
       dependencies: [
-        "Buckets", "TestLedger", "LedgerStore", "LedgerModel", "Storage", "Wire", "Cryptography",
+        "Buckets", "BucketArchives",
+        "TestLedger", "LedgerStore", "LedgerModel", "Storage", "Wire", "Cryptography",
       ]),
     .testTarget(
       name: "SuccessionTests",
@@ -653,7 +666,8 @@ let nodeTests = area(
     .testTarget(
       name: "BackupTests",
       dependencies: [
-        "Backup", "TestLedger", "NodeCore", "Execution", "BuiltinContracts", "LedgerStore",
+        "Backup", "BackupStore",
+        "TestLedger", "NodeCore", "Execution", "BuiltinContracts", "LedgerStore",
         "LedgerModel", "RocksStorage", "Storage", "NetworkLayout", "Wire", "Cryptography",
       ]),
   ])
@@ -709,6 +723,7 @@ let deskTests = area(
     .testTarget(
       name: "DeskTests",
       dependencies: [
+        "Projection",
         "Desk", "BuiltinContracts", "NetworkLayout", "HTTPServer", "Wire", "Cryptography",
         "Flows", "Workflows", "LedgerClient", "Clocks", "TestSupport",
         "LedgerModel", "TestLedger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),

@@ -240,8 +240,7 @@ extension Genesis {
 extension NetworkFolder {
   /// A member with the key files that it has here, former ones included.
   func identity(of member: String, formers: [URL] = [], passphrase: URL) throws -> Identity {
-    try Identity.open(
-      key(of: member), formers: formerKeys(of: member) + formers, passphrase: passphrase)
+    try Identity.open(key(of: member), formers: formers, passphrase: passphrase)
   }
 }
 
@@ -253,6 +252,12 @@ func withLedger(
   var ledger: RemoteLedger
   do { ledger = try await options.ledger(as: opened) } catch { throw Failure(error) }
   ledger.submitting = Submission(outbox: options.outbox, ledger: ledger).run
+  // Services and long imports leave a node that hangs. Other commands end before the first probe.
+  let watch = Task { [ledger] in
+    guard ledger.urls.count > 1, (try? await Task.sleep(for: .seconds(2))) != nil else { return }
+    await NodeWatch(ledger).run()
+  }
+  defer { watch.cancel() }
   do {
     try await body(ledger)
   } catch {

@@ -47,3 +47,14 @@ struct KeyMaker {
     return (signing, sealing)
   }
 }
+
+extension KeyMaker {
+  /// Makes keys under a new passphrase, which is kept in a file.
+  init(_ suiteID: SuiteID, newPassphraseIn file: URL) throws {
+    let passphrase = randomBytes(24).hex
+    try Files.write(Array((passphrase + "\n").utf8), to: file, isSecret: true)
+    self.init(
+      suiteID: suiteID, passphrase: SecretBytes(copying: Array(passphrase.utf8)),
+      strength: .unguessable)
+  }
+}

@@ -3,6 +3,7 @@ internal import Backup
 internal import Cryptography
 internal import Foundation
 internal import LedgerModel
+internal import NetworkLayout
 internal import Wording
 internal import Workflows
 
@@ -38,6 +39,7 @@ extension NodeCommand {
       let backup = try BackupFolder(to, bucketFile: bucket)
       if new { try node.begin(backup, key: recipient) }
       let (before, after) = try node.backUp(to: backup, key: recipient, progress: showProgress)
+      BackupMark(home: URL(filePath: home)).note(atMs: nowMs())
       Terminal.progress("")
       if json { return try Terminal.json(after) }
       Terminal.print("added \(after.bytes - before.bytes) bytes to \(to)")

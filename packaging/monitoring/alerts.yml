@@ -1,4 +1,4 @@
-# Alerts for nodes and routers. docs/operating/monitoring.md says what to do about each.
+# Alerts for nodes, routers and desks. docs/operating/monitoring.md says what to do about each.
 # critical: wake somebody. warning: see to it on the next working day.
 groups:
   - name: yilian-chain
@@ -243,3 +243,78 @@ groups:
         annotations:
           summary: "{{ $labels.follower }} does not follow the ledger at {{ $labels.instance }}"
           summary_zh: "{{ $labels.instance }} 上的 {{ $labels.follower }} 已停止跟随账本"
+
+      - alert: YilianWorkStopped
+        expr: yilian_router_work_age_seconds > 300
+        labels: {severity: critical}
+        annotations:
+          summary: "work on channel {{ $labels.channel }} has been undone for {{ $value | humanizeDuration }} at {{ $labels.instance }}"
+          summary_zh: "{{ $labels.instance }} 上通道 {{ $labels.channel }} 的工作已积压 {{ $value | humanizeDuration }}"
+
+      - alert: YilianTodoFails
+        expr: yilian_desk_failing_todo_age_seconds > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "a to-do has failed for {{ $value | humanizeDuration }} at {{ $labels.instance }} {{ $labels.post }}"
+          summary_zh: "{{ $labels.instance }} {{ $labels.post }} 有待办已失败 {{ $value | humanizeDuration }}"
+
+      - alert: YilianCannotServe
+        expr: yilian_router_has_node == 0 or yilian_desk_ready == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has no ready node, no database or no valid key"
+          summary_zh: "{{ $labels.instance }} 没有就绪的节点、数据库或有效密钥"
+
+      - alert: YilianNodeLeft
+        expr: yilian_router_unusable_nodes > 0 or yilian_desk_unusable_nodes > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use {{ $value }} of its nodes"
+          summary_zh: "{{ $labels.instance }} 有 {{ $value }} 个节点不可用"
+
+      - alert: YilianClientClockWrong
+        expr: abs(yilian_router_clock_offset_seconds) > 30 or abs(yilian_desk_clock_offset_seconds) > 30
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "the clock of {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from its node's"
+          summary_zh: "{{ $labels.instance }} 的时钟与其节点相差 {{ $value | humanizeDuration }}"
+
+      - alert: YilianConditionUnmet
+        expr: yilian_desk_unmet_conditions > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "a key, role or partner does not fit the chain at {{ $labels.instance }} {{ $labels.post }}"
+          summary_zh: "{{ $labels.instance }} {{ $labels.post }} 的密钥、角色或对接方与链不符"
+
+      - alert: YilianLoginsLocked
+        expr: yilian_desk_logins_locked == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "the logins of {{ $labels.instance }} are locked since a restore"
+          summary_zh: "{{ $labels.instance }} 恢复后登录仍被锁定"
+
+      - alert: YilianOrderUnanswered
+        expr: yilian_desk_order_age_seconds > 3 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "the bank has not answered an order of {{ $labels.instance }} for {{ $value | humanizeDuration }}"
+          summary_zh: "{{ $labels.instance }} 的支付指令已 {{ $value | humanizeDuration }} 未获银行回盘"
+
+      - alert: YilianMemberExpires
+        expr: (yilian_desk_member_expiry_timestamp_seconds - time()) / 86400 < 21
+        labels: {severity: warning}
+        annotations:
+          summary: "a member of {{ $labels.instance }} is valid for {{ $value | printf \"%.1f\" }} more days"
+          summary_zh: "{{ $labels.instance }} 的成员有效期还剩 {{ $value | printf \"%.1f\" }} 天"
+
+      - alert: YilianBackupOld
+        expr: time() - (yilian_backup_timestamp_seconds > 0) > 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "the newest backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
+          summary_zh: "{{ $labels.instance }} 最近一次备份已是 {{ $value | humanizeDuration }} 之前"

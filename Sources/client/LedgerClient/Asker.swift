@@ -8,12 +8,12 @@ internal import Wire
 ///
 /// - Source: docs/spec/14-api.md, "Who may ask"
 public final class Asker: Sendable {
-  private let nowMs: @Sendable () -> UInt64
+  let nowMs: @Sendable () -> UInt64
   private let identities: [@Sendable () -> Identity?]
   private let state = Mutex<(turn: Int, identity: Identity??)>((0, nil))
 
   /// - Parameters:
-  ///   - nowMs: Milliseconds since 1970, by a clock that is right to a minute.
+  ///   - nowMs: Milliseconds since 1970.
   ///   - identity: Called with the first question that needs it, as opening a key costs a moment;
   ///     without an identity questions are a stranger's.
   public convenience init(
@@ -51,29 +51,29 @@ public final class Asker: Sendable {
     }
   }
 
-  /// The header that says who asks this, valid for a minute; `nil` for a stranger.
+  /// The header that says who asks this, valid for a minute; `nil` if the key does not sign.
   /// - Parameters:
   ///   - target: The request's method, path and query.
   ///   - body: Of the request, if it has one.
-  func header(
-    _ target: String, body: [UInt8]?, genesis: Genesis
-  ) -> (String, String)? {
-    guard let identity else { return nil }
+  static func header(
+    _ target: String, body: [UInt8]?, _ genesis: Genesis, by member: String, _ key: PrivateKey,
+    atMs timeMs: UInt64
+  ) -> String? {
     let suite = genesis.suite
     var question = WireQueryBody()
     question.chainID = genesis.chainID.bytes.data
-    question.member = identity.member
-    question.timeMs = nowMs()
+    question.member = member
+    question.timeMs = timeMs
     question.target = target
     if let body { question.content = suite.hash(.query, body).bytes.data }
     var signed = WireSignedQuery()
     signed.body = question.encoded.data
     guard
       let signature = try? suite.sign(
-        suite.hash(.query, question.encoded).bytes.span, with: identity.signing)
+        suite.hash(.query, question.encoded).bytes.span, with: key)
     else { return nil }
     signed.signature = signature.bytes.data
-    return ("authorization", "Yilian " + signed.encoded.data.base64EncodedString())
+    return "Yilian " + signed.encoded.data.base64EncodedString()
   }
 }
 

@@ -5,10 +5,12 @@ internal import LedgerModel
 public struct Identity: Sendable {
   /// The member's id on the chain.
   public let member: String
-  let signing: PrivateKey
-  let sealing: PrivateKey
-  /// Sealing keys that the member had before: they open what was sealed to it then.
-  private var formerSealing: [PrivateKey] = []
+  var keys: KeyRing
+
+  var signing: PrivateKey { keys.signer.signing }
+  var sealing: PrivateKey { keys.signer.sealing }
+  /// The sealing keys, that of the signing one first.
+  package var sealingKeys: [PrivateKey] { keys.all.map(\.sealing) }
 
   /// Opens a key file.
   public init(keyFile text: String, passphrase: SecretBytes) throws(CryptographyFault) {
@@ -18,19 +20,32 @@ public struct Identity: Sendable {
 
   public init(member: String, signing: PrivateKey, sealing: PrivateKey) {
     self.member = member
-    self.signing = signing
-    self.sealing = sealing
+    keys = KeyRing(KeyRing.Pair(signing: signing, sealing: sealing))
   }
 
   /// Adds the sealing key of a key file that the member used before.
   public mutating func addFormer(
     keyFile text: String, passphrase: SecretBytes
   ) throws(CryptographyFault) {
-    formerSealing.append(try KeyFile.decode(text, passphrase: passphrase).sealing)
+    keys = keys.adding(KeyRing.Pair(try KeyFile.decode(text, passphrase: passphrase)))
   }
 
   /// The key that opens what was sealed under this key id; the present one if no other does.
   func sealing(named keyID: [UInt8], suite: any CryptoSuite) -> PrivateKey {
-    formerSealing.first { Member.keyID(of: $0.publicKey.encoded, suite: suite) == keyID } ?? sealing
+    sealingKeys.first { Member.keyID(of: $0.publicKey.encoded, suite: suite) == keyID }
+      ?? sealing
+  }
+
+  /// Opens a secret that does not say to which of the member's keys it is wrapped.
+  package func unwrap(_ wrapped: [UInt8], suite: any CryptoSuite) throws(CryptographyFault)
+    -> SecretBytes
+  {
+    var failure = CryptographyFault.notAuthentic
+    for key in sealingKeys {
+      do { return try suite.unwrap(wrapped, with: key) } catch .notAuthentic {} catch {
+        failure = error
+      }
+    }
+    throw failure
   }
 }

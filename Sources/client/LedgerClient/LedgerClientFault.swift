@@ -30,7 +30,7 @@ extension LedgerClientFault {
   ]
 
   /// Whether another node may have a better answer.
-  var isOfOneNode: Bool {
+  package var isOfOneNode: Bool {
     switch self {
     // Heights asked for were seen proven, and what is asked for was told by a node: who has not
     // got so far is behind.

@@ -151,10 +151,18 @@ extension NodeConnection {
 
   /// Why the node sends its clients elsewhere, in words; empty if it does not.
   public func obstacle(within timeout: Duration) async throws(ClientFault) -> String {
+    let (isReady, text) = try await readiness(within: timeout)
+    return isReady ? "" : text
+  }
+
+  /// The answer of a node, router or desk to `/readyz`.
+  package func readiness(within timeout: Duration) async throws(ClientFault)
+    -> (isReady: Bool, text: String)
+  {
     let deadline = NIODeadline.now() + TimeAmount(timeout)
-    let response = try await open("/readyz", deadline: deadline)
+    let response = try await open(request("/readyz", post: nil), deadline: deadline)
     let text = String(decoding: try await read(response, deadline: deadline), as: UTF8.self)
-    return response.status.code == 200 ? "" : text
+    return (response.status.code == 200, text)
   }
 
   /// What a router says of itself, in JSON: routers serve this, nodes do not.

@@ -9,10 +9,13 @@ extension NodeConnection {
   /// ends when the node shuts down; go on with the position after the last item.
   public func events(from position: UInt64 = 0) async throws(ClientFault) -> EventFeed {
     let deadline = NIODeadline.now() + TimeAmount(timeout)
-    let response = try await open(
-      "/v1/events?from=\(position)", isPublic: false, deadline: deadline)
-    guard response.status.code == 200 else {
-      throw refusal(response, try await read(response, deadline: deadline))
+    let response = try await ask(
+      "/v1/events?from=\(position)", isPublic: false, deadline: deadline
+    ) { (response) async throws(ClientFault) in
+      guard response.status.code == 200 else {
+        throw refusal(response, try await read(response, deadline: deadline))
+      }
+      return response
     }
     guard response.headers.first(name: "content-type") == "text/event-stream" else {
       throw .protocolViolation(reason: "/v1/events does not answer with an event stream")

@@ -8,7 +8,8 @@ internal import Wire
 
 /// Asks one node over its HTTP API, in protobuf.
 ///
-/// Answers are the node's word: check proofs with `LightVerifier`. Nothing is tried twice here.
+/// Answers are the node's word: check proofs with `LightVerifier`. A request is repeated only with
+/// a corrected time or another key.
 /// Call `close()` at the end, unless the HTTP client is yours.
 public struct NodeConnection: Sendable {
   private static let mediaType = "application/x-protobuf"
@@ -25,6 +26,10 @@ public struct NodeConnection: Sendable {
   /// Who asks, on which chain; without it a stranger.
   private var asker: (asker: Asker, genesis: Genesis)?
   private var responder: Responder?
+  var health: NodeHealth = NodeHealth()
+
+  /// The member who asks; `nil` for a stranger.
+  var identity: Identity? { asker?.asker.identity }
 
   /// Answers a request in the place of a node. The member is `nil` for a stranger.
   package typealias Responder =
@@ -133,29 +138,42 @@ public struct NodeConnection: Sendable {
     }
     let deadline = NIODeadline.now() + TimeAmount(timeout)
     let turn = asker?.asker.turn
-    let response = try await open(path, post: body, isPublic: isPublic, deadline: deadline)
-    let bytes = try await read(response, deadline: deadline)
-    let isProblem = response.headers.first(name: "content-type") == Self.problemType
-    if !isProblem, accepting.contains(response.status.code) { return bytes }
-    let fault = refusal(response, bytes)
-    if !isPublic, fault.isOfAsker, let turn, asker?.asker.passOn(from: turn) == true {
+    do {
+      return try await ask(path, post: body, isPublic: isPublic, deadline: deadline) {
+        (response) async throws(ClientFault) in
+        let bytes = try await read(response, deadline: deadline)
+        let isProblem = response.headers.first(name: "content-type") == Self.problemType
+        if !isProblem, accepting.contains(response.status.code) { return bytes }
+        throw refusal(response, bytes)
+      }
+    } catch {
+      guard !isPublic, error.isOfAsker, let turn, asker?.asker.passOn(from: turn) == true else {
+        throw error
+      }
       return try await fetch(path, post: body, accepting: accepting, isPublic: isPublic)
     }
-    throw fault
   }
 
-  /// Sends a request and waits for the head of its answer.
-  func open(
-    _ path: String, post body: [UInt8]? = nil, isPublic: Bool = true, deadline: NIODeadline
-  ) async throws(ClientFault) -> HTTPClientResponse {
-    var request = request(path, post: body.map { .bytes(ByteBuffer(bytes: $0)) })
-    if !isPublic, let (asker, genesis) = asker,
-      let header = asker.header(
-        "\(body == nil ? "GET" : "POST") \(path)", body: body, genesis: genesis)
-    {
-      request.headers.add(name: header.0, value: header.1)
+  /// Sends a request, signed unless everybody may ask it.
+  /// - Parameter take: Reads the answer, or throws the node's refusal.
+  func ask<Value: Sendable>(
+    _ path: String, post body: [UInt8]? = nil, isPublic: Bool, deadline: NIODeadline,
+    _ take: @escaping @Sendable (HTTPClientResponse) async throws(ClientFault) -> Value
+  ) async throws(ClientFault) -> Value {
+    func send(_ authorization: String?) async throws(ClientFault) -> Value {
+      var request = request(path, post: body.map { .bytes(ByteBuffer(bytes: $0)) })
+      if let authorization { request.headers.add(name: "authorization", value: authorization) }
+      return try await unlessLeft { [request] in try await take(open(request, deadline: deadline)) }
     }
-    return try await open(request, deadline: deadline)
+    guard !isPublic, let (asker, genesis) = asker, let identity = asker.identity else {
+      return try await send(nil)
+    }
+    let target = "\(body == nil ? "GET" : "POST") \(path)"
+    return try await signing(as: identity, atMs: asker.nowMs()) {
+      (key, timeMs) async throws(ClientFault) in
+      try await send(
+        Asker.header(target, body: body, genesis, by: identity.member, key, atMs: timeMs))
+    }
   }
 
   func request(_ path: String, post body: HTTPClientRequest.Body?) -> HTTPClientRequest {

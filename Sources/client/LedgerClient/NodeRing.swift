@@ -3,18 +3,33 @@ internal import Synchronization
 
 /// The nodes of one chain that a client knows, of which it asks one until that cannot help.
 final class NodeRing: Sendable {
-  private let nodes: [NodeConnection]
+  let nodes: [NodeConnection]
   private let index = Mutex(0)
 
-  /// - Parameter nodes: At least one.
-  init(_ nodes: [NodeConnection]) {
+  /// - Parameters:
+  ///   - nodes: At least one.
+  ///   - health: That of the first node without this.
+  init(_ nodes: [NodeConnection], health: NodeHealth? = nil) {
     precondition(!nodes.isEmpty, "a client needs a node to ask")
-    self.nodes = nodes
+    self.nodes = nodes.map { node in
+      var node = node
+      node.health = health ?? nodes[0].health
+      return node
+    }
   }
 
   var count: Int { nodes.count }
   var urls: [String] { nodes.map(\.url) }
-  var current: NodeConnection { nodes[index.withLock { $0 }] }
+  var health: NodeHealth { nodes[0].health }
+
+  /// The node whose turn it is. Nodes that a probe has left lose their turn.
+  var current: NodeConnection {
+    index.withLock { index in
+      let turns = (0..<count).lazy.map { [index, count] in (index + $0) % count }
+      if count > 1 { index = turns.first { !health.isLeft(nodes[$0].url) } ?? index }
+      return nodes[index]
+    }
+  }
 
   /// The same nodes for a member, who is answered more than a stranger.
   func asked(by asker: Asker, on genesis: Genesis) -> NodeRing {

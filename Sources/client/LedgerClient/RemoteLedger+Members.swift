@@ -40,7 +40,7 @@ extension RemoteLedger {
   ) throws(LedgerClientFault) -> BlindIndex {
     do {
       return BlindIndex(
-        key: try suite.unwrap(wrapped, with: identity.sealing),
+        key: try identity.unwrap(wrapped, suite: suite),
         generation: UInt8(truncatingIfNeeded: generation), suite: suite)
     } catch {
       throw .cryptography(error)

@@ -23,20 +23,12 @@ extension RemoteLedger {
   ) {
     // Where none of them is for long, the caller still learns how far it has come.
     let size = min(try await status().logSize, min(position, .max / 2) + 16_384)
-    var events: [(position: UInt64, event: AssetEvent)] = []
-    var next: UInt64?
+    let node = connection
+    let events: LogEvents
+    let next: UInt64?
     do throws(ClientFault) {
-      var items = try await connection.events(from: position).makeAsyncIterator()
-      while next == nil, let item = try await items.next() {
-        if item.kind == .event, let event = try? AssetEvent(decoding: item.record.octets),
-          namespaces.contains(event.asset.namespace)
-        {
-          events.append((item.position, event))
-        }
-        guard (position..<UInt64.max).contains(item.position) else {
-          throw .protocolViolation(reason: "an event is not a feed item")
-        }
-        if item.position + 1 >= size || events.count == count { next = item.position + 1 }
+      (events, next) = try await node.unlessLeft {
+        try await node.events(from: position, before: size, in: namespaces, most: count)
       }
     } catch {
       throw .node(error)
@@ -79,5 +71,26 @@ extension RemoteLedger {
   func reach(_ event: AssetEvent?) async throws(LedgerClientFault) {
     guard let event else { return }
     _ = try await values(of: [event.asset], atLeast: event.height)
+  }
+}
+
+extension NodeConnection {
+  /// - Returns: No position if the node has ended its events.
+  fileprivate func events(
+    from position: UInt64, before size: UInt64, in namespaces: Set<String>, most count: Int
+  ) async throws -> (events: LogEvents, next: UInt64?) {
+    var found: LogEvents = []
+    for try await item in try await events(from: position) {
+      if item.kind == .event, let event = try? AssetEvent(decoding: item.record.octets),
+        namespaces.contains(event.asset.namespace)
+      {
+        found.append((item.position, event))
+      }
+      guard (position..<UInt64.max).contains(item.position) else {
+        throw ClientFault.protocolViolation(reason: "an event is not a feed item")
+      }
+      if item.position + 1 >= size || found.count == count { return (found, item.position + 1) }
+    }
+    return (found, nil)
   }
 }

@@ -57,13 +57,12 @@ extension RemoteLedger {
     var body = WirePacketsQueryBody()
     body.chainID = genesis.chainID.bytes.data
     body.member = identity.member
-    body.timeMs = timeMs
     body.channel = channel
     body.received = received
     body.sequences = sequences
-    let query = try signed(body, by: identity)
-    let answer = try await asking { () async throws(ClientFault) in
-      try await connection.packets(query)
+    let answer: WirePacketContents = try await ask("/v1/packets", by: identity, timeMs: timeMs) {
+      body.timeMs = $0
+      return body
     }
     return answer.contents.map { ($0.sequence, $0.ciphertext.octets) }
   }

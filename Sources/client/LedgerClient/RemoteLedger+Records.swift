@@ -251,18 +251,29 @@ extension RemoteLedger {
     return prepare(record.namespace, "addReader", call)
   }
 
-  /// A question that only a member may ask, signed.
-  func signed(_ body: some Message, by identity: Identity) throws(LedgerClientFault) -> [UInt8] {
-    let bytes = body.encoded
-    var signed = WireSignedQuery()
-    signed.body = bytes.data
-    do {
-      signed.signature = try suite.sign(
-        suite.hash(.query, bytes).bytes.span, with: identity.signing
-      ).bytes.data
-    } catch {
-      throw .cryptography(error)
+  /// Asks a question whose body only a member may sign.
+  /// - Parameter body: The question at a time.
+  func ask<Answer: Message>(
+    _ path: String, by identity: Identity, timeMs: UInt64, _ body: (UInt64) -> some Message
+  ) async throws(LedgerClientFault) -> Answer {
+    var failure: CryptographyFault?
+    let answer: Answer? = try await asking { () async throws(ClientFault) in
+      let node = connection
+      return try await node.signing(as: identity, atMs: timeMs) {
+        (key, timeMs) async throws(ClientFault) -> Answer? in
+        let bytes = body(timeMs).encoded
+        var signed = WireSignedQuery()
+        signed.body = bytes.data
+        do throws(CryptographyFault) {
+          signed.signature = try suite.sign(suite.hash(.query, bytes).bytes.span, with: key).bytes.data
+        } catch {
+          failure = error
+          return nil
+        }
+        return try await node.ask(Answer.self, path, post: signed.encoded)
+      }
     }
-    return signed.encoded
+    guard let answer else { throw .cryptography(failure ?? .notAuthentic) }
+    return answer
   }
 }

@@ -45,9 +45,10 @@ extension RemoteLedger {
     var body = question(under: name.use, by: identity, timeMs: timeMs)
     (body.namespace, body.key) = (name.record.namespace, name.record.key)
     body.attachment = (name.attachment ?? []).data
-    let (query, seen) = (try signed(body, by: identity), seenState)
-    let response = try await asking { () async throws(ClientFault) in
-      try await connection.sealed(query)
+    let seen = seenState
+    let response: WireSealedResponse = try await ask("/v1/sealed", by: identity, timeMs: timeMs) {
+      body.timeMs = $0
+      return body
     }
     return try ProvenSealed(
       name.record, facts: checked(response.bundle, since: seen).facts[...], bundle: response.bundle,
@@ -91,11 +92,12 @@ extension RemoteLedger {
         $0.attachment = (name.attachment ?? []).data
       }
     }
-    let (query, seen) = (try signed(body, by: identity), seenState)
+    let seen = seenState
     let response: WireContentsResponse
     do {
-      response = try await asking { [self] () async throws(ClientFault) in
-        try await connection.ask(WireContentsResponse.self, "/v1/contents", post: query)
+      response = try await ask("/v1/contents", by: identity, timeMs: timeMs) {
+        body.timeMs = $0
+        return body
       }
     } catch {
       guard case .node(.refused) = error else { throw error }

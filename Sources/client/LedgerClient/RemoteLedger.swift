@@ -1,7 +1,6 @@
 public import Cryptography
 public import LedgerModel
 public import LightVerifier
-internal import Telemetry
 public import Wire
 
 /// A chain as a client sees it through nodes that it need not trust: every answer is proven against
@@ -25,7 +24,7 @@ public struct RemoteLedger: Sendable {
   var memory: ValueMemory?
   /// The sealed contents that came in a batch.
   var fetched: [SealedName: ProvenSealed] = [:]
-  private var nodes: NodeRing
+  var nodes: NodeRing
   private var guide: EpochGuide
   private var seen: SeenState
   private let freshness: Freshness?
@@ -62,10 +61,12 @@ public struct RemoteLedger: Sendable {
     return copy
   }
 
-  /// The same client, which proves no header and no epoch again that another has proven.
+  /// The same client, which proves no header and no epoch again that another has proven, and
+  /// probes no node again.
   package func sharingProofs(with other: RemoteLedger) -> RemoteLedger {
     var copy = self
     (copy.guide, copy.seen) = (other.guide, other.seen)
+    copy.nodes = NodeRing(nodes.nodes, health: other.nodes.health)
     return copy
   }
 
@@ -282,7 +283,7 @@ public struct RemoteLedger: Sendable {
   func note(_ header: BlockHeader) { seen.raise(to: header) }
 
   func isFresh(_ header: BlockHeader) -> Bool {
-    freshness.map { (try? $0.check(header)) != nil } ?? true
+    freshness.map { (try? $0.check(header, of: connection)) != nil } ?? true
   }
 
   /// An epoch of the chain, led to if it is not known yet.
@@ -305,103 +306,6 @@ public struct RemoteLedger: Sendable {
   /// What a node says of itself and the chain; not proven.
   public func status() async throws(LedgerClientFault) -> WireStatusResponse {
     try await asking { () async throws(ClientFault) in try await connection.status() }
-  }
-
-  /// Signs calls as one transaction, submits it, and returns its proven receipts.
-  ///
-  /// If the connection breaks, the same bytes are submitted again: they are executed at most once.
-  /// - Parameter height: One that the chain has reached just now; the node is asked if it is not
-  ///   given.
-  public func submit(
-    _ calls: [Transaction.Call], attachments: [[UInt8]] = [], allOrNothing: Bool = false,
-    at height: UInt64? = nil, by identity: Identity
-  ) async throws(LedgerClientFault) -> [Receipt] {
-    // The height is the node's word.
-    let newest = if let height { height } else { try await recentHeight() }
-    let (last, overflow) = newest.addingReportingOverflow(Self.validBlocks)
-    let transaction = try sign(
-      calls, attachments: attachments, allOrNothing: allOrNothing,
-      validUntil: overflow ? .max : last, by: identity)
-    return try await submit(transaction)
-  }
-
-  /// Submits a signed transaction, which may have been submitted before, and returns its proven
-  /// receipts: it is executed at most once.
-  public func submit(_ transaction: Transaction) async throws(LedgerClientFault) -> [Receipt] {
-    guard let tracer = Tracer.shared else { return try await submitAndProve(transaction) }
-    let startNs = tracer.nowNs()
-    var failure: String? = "no proven outcome"
-    defer {
-      tracer.record(
-        TraceSpan(
-          "submit and prove", .client, of: transaction.id, startNs: startNs,
-          attributes: ["yilian.calls": "\(transaction.calls.count)"], failure: failure))
-    }
-    let receipts = try await submitAndProve(transaction)
-    failure = nil
-    return receipts
-  }
-
-  private func submitAndProve(
-    _ transaction: Transaction
-  ) async throws(LedgerClientFault) -> [Receipt] {
-    defer { memory?.forgetState() }
-    return try await submitting(transaction) { () async throws(LedgerClientFault) in
-      let response = try await submit(transaction.encoded())
-      guard response.transactionID.octets == transaction.id.bytes else {
-        throw .notProven(
-          .otherAnswer(
-            expected: "transaction \(transaction.id)", found: response.transactionID.octets.hex))
-      }
-      do throws(LedgerClientFault) {
-        return try await receipts(of: transaction)
-      } catch .node(.refused(let report)) where report.code == "ledger.not_available" {
-        // It is executed, but by none of those that can be asked now.
-        throw .notProven(.tooOld(wanted: response.height, proven: seen.mark.height))
-      }
-    }
-  }
-
-  /// Signs calls as one transaction under a fresh idempotency key.
-  /// - Parameter validUntil: The last height at which it may be executed.
-  public func sign(
-    _ calls: [Transaction.Call], attachments: [[UInt8]] = [], allOrNothing: Bool = false,
-    validUntil: UInt64, by identity: Identity
-  ) throws(LedgerClientFault) -> Transaction {
-    do {
-      return try Transaction(
-        chainID: genesis.chainID, member: identity.member, idempotencyKey: randomBytes(16),
-        validUntil: validUntil, allOrNothing: allOrNothing, calls: calls,
-        attachments: attachments, key: identity.signing, suite: suite)
-    } catch {
-      throw .cryptography(error)
-    }
-  }
-
-  /// Blocks for which a transaction stays valid.
-  public static let validBlocks: UInt64 = 10_000
-  /// Times a transaction is submitted before the client gives up; if it knows many nodes, once more
-  /// than those.
-  private static let attempts = 3
-
-  /// Submits until a node has it executed: to each in turn, and then again after a pause.
-  private func submit(
-    _ bytes: [UInt8]
-  ) async throws(LedgerClientFault) -> WireSubmitResponse {
-    var asked = 0
-    while true {
-      let node = connection
-      do throws(ClientFault) {
-        return try await node.submit(bytes)
-      } catch {
-        asked += 1
-        guard asked < max(Self.attempts, nodes.count + 1), error.isTransient, !Task.isCancelled
-        else { throw .node(error) }
-        nodes.moveOn(from: node)
-        guard asked.isMultiple(of: nodes.count) else { continue }
-        try? await Task.sleep(for: .seconds(error.retryAfter ?? 1 + asked / nodes.count))
-      }
-    }
   }
 
   /// The receipts of a transaction that was executed, proven and complete.
@@ -466,7 +370,7 @@ public struct RemoteLedger: Sendable {
   /// The newest state that this client has seen proven.
   var seenState: SeenState.Mark { seen.mark }
 
-  func asking<Value>(
+  package func asking<Value>(
     _ body: () async throws(ClientFault) -> Value
   ) async throws(LedgerClientFault) -> Value {
     try await withNodes { () async throws(LedgerClientFault) in
@@ -505,7 +409,7 @@ public struct RemoteLedger: Sendable {
     guard state.logSize >= seen.logSize else {
       throw .notProven(.tooOld(wanted: seen.height, proven: state.height))
     }
-    try freshness?.check(verified.header)
+    try freshness?.check(verified.header, of: connection)
     self.seen.raise(to: verified.header)
     return verified
   }

@@ -191,12 +191,13 @@ public struct SealedContent: Sendable {
     suite: any CryptoSuite
   ) -> [UInt8]? {
     let message = blinded(plaintext, asset: asset)
-    let blinding = suite.authenticate(message.span, key: sealer.sealing.secret).bytes
-    let isSealed = contents.contains {
-      commitment(plaintext, schema: $0.schema, blinding: blinding, suite: suite).bytes
-        == $0.commitment.octets
+    let blindings = sealer.sealingKeys.map { suite.authenticate(message.span, key: $0.secret).bytes }
+    return blindings.first { blinding in
+      contents.contains {
+        commitment(plaintext, schema: $0.schema, blinding: blinding, suite: suite).bytes
+          == $0.commitment.octets
+      }
     }
-    return isSealed ? blinding : nil
   }
 
   /// The message whose HMAC is `r`.

@@ -106,7 +106,7 @@ package struct Session: Sendable {
   }
 
   private func receipts(of plan: Plan) async throws -> (all: [Receipt], last: Receipt) {
-    let receipts = try await ledger.submit(sign(plan))
+    let receipts = try await ledger.submit(sign(plan), of: identity)
     guard let last = receipts.last else { throw Objection("the node gave no receipt") }
     return (receipts, last)
   }

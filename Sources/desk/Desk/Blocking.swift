@@ -5,7 +5,7 @@ internal import Workflows
 
 // Each sort of blocking work has a lane of threads, so that one that is stuck holds up no other.
 extension ThreadLane {
-  /// The home's small files: operators, positions and to-do entries.
+  /// Short work for a request.
   static let home: ThreadLane = ThreadLane("home", threads: 8)
   /// A thread for each connection, so that callers wait for their turn without holding one.
   fileprivate static let searches: ThreadLane = ThreadLane(

@@ -24,7 +24,11 @@ public final class Desk: Service {
   /// As it was at the start; `rules` has the rules of now.
   let configuration: DeskConfiguration
   let rules: Rulebook
+  let state: DeskState
   let store: HomeStore
+  /// The posts of a bureau share it.
+  let lease: Lease
+  let findings: Mutex<Findings> = Mutex(Findings())
   let todos: TodoList
   /// The member's part of the feed that all posts share.
   let following: MemberFeed
@@ -66,16 +70,14 @@ public final class Desk: Service {
     try checkPosts()
   }
 
-  /// - Parameter bureau: The logins and the feed of the desk in which this one is a post.
+  /// - Parameter bureau: What it shares with the desk in which it is a post.
   private init(
     home: URL, logger: Logger, clock: ProgramClock,
-    postWith bureau: (logins: Logins, feed: LogFeed)?
+    postWith bureau: (logins: Logins, lease: Lease, feed: LogFeed, postgresql: String?)?
   ) throws {
     let nowMs = clock.nowMs
     let configuration = try DeskConfiguration(home: home)
     let homes = bureau == nil ? configuration.posts ?? [] : []
-    let logins = bureau?.logins ?? Logins(home: home, hasPosts: !homes.isEmpty)
-    self.logins = logins
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
     self.clock = clock
     invoices = InvoiceParser(
@@ -84,9 +86,13 @@ public final class Desk: Service {
     do { try configuration.rules.check() } catch {
       throw LayoutFault.malformed(path: "rules.\(error.field)", reason: error.remedy)
     }
-    rules = Rulebook(configuration.rules, home: home)
     let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
-    store = HomeStore(home: home, lineage: genesis.lineageID)
+    let state = try DeskState(home: home, configuration, orIn: bureau?.postgresql)
+    let logins = try bureau?.logins ?? Logins(state, hasPosts: !homes.isEmpty)
+    let lease = try bureau?.lease ?? Lease(state)
+    (self.state, self.logins, self.lease) = (state, logins, lease)
+    rules = try Rulebook(configuration.rules, state)
+    store = try HomeStore(state, lineage: genesis.lineageID)
     todos = TodoList(store, clock: clock)
     let identity = try Identity.open(
       home.resolving(configuration.key),
@@ -99,18 +105,21 @@ public final class Desk: Service {
     if database.isUnverified {
       logger.warning("PostgreSQL is not authenticated: add sslmode=verify-full to 'postgresql'")
     }
+    let sharesDatabase = bureau?.postgresql.map { $0 == configuration.postgresql } ?? false
     projection = try Projection(
       database, source: "\(genesis.lineageID.hex):\(identity.member)",
-      tables: Self.projectedTables)
+      tables: Self.projectedTables, inSchema: sharesDatabase ? "post_\(identity.member)" : nil)
     renderer = LayoutRenderer(
       styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
-    attempts = Attempts(folder: home.resolving("attempts"), nowMs: nowMs)
+    attempts = Attempts(state)
     let first = try NodeConnection(
       url: configuration.nodes[0],
       ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path })
+    var freshness = Freshness(maxAgeMs: 300_000, nowMs: nowMs)
+    freshness.takesNodeTime = true
     let nodes = RemoteLedger(
       nodes: [first] + (try configuration.nodes.dropFirst().map { try first.sibling(url: $0) }),
-      genesis: genesis, freshness: Freshness(maxAgeMs: 300_000, nowMs: nowMs)
+      genesis: genesis, freshness: freshness
     )
     let (feed, asker) = (bureau?.feed ?? LogFeed(nodes), Asker(nowMs: nowMs) { identity })
     let ledger = nodes.sharingProofs(with: feed.ledger).asked(by: asker)
@@ -120,7 +129,8 @@ public final class Desk: Service {
       var logger = logger
       logger[metadataKey: "post"] = "\(path)"
       return try Desk(
-        home: home.resolving(path), logger: logger, clock: clock, postWith: (logins, feed))
+        home: home.resolving(path), logger: logger, clock: clock, 
+        postWith: (logins, lease, feed, configuration.postgresql))
     }
     watch = LogWatch(feed, store: store, logger: logger) { [clock] in
       try await Session(ledger, as: identity, clock: clock).holdOrdersAfterLoss()
@@ -134,16 +144,15 @@ public final class Desk: Service {
   public func run() async throws {
     let outcome: Result<Void, any Error> = await withTaskGroup(of: Void.self) { tasks in
       defer { tasks.cancelAll() }
-      tasks.addTask {
-        await self.every(.seconds(1)) { await ThreadLane.home.run(self.logins.reread) }
-      }
+      tasks.addTask { await self.followState() }
       tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
-      tasks.addTask { await self.every(Health.interval, self.watchNodes) }
+      tasks.addTask { await self.watchNodes() }
       tasks.addTask { await self.following.feed.follow(for: self.following) }
       for post in allPosts { tasks.addTask { await post.work() } }
       do { return .success(try await listen()) } catch { return .failure(error) }
     }
     logOmittedRefusals()
+    await closeState()
     for post in allPosts {
       await post.ledger.connection.close()
       await post.provider?.close()
@@ -154,10 +163,8 @@ public final class Desk: Service {
   /// Does all that the member's desk does unasked, until it is cancelled.
   private func work() async {
     await withDiscardingTaskGroup { tasks in
-      tasks.addTask { await self.every(.seconds(3_600)) { await onThread(self.attempts.expire) } }
-      tasks.addTask {
-        await self.every(.seconds(3_600)) { await onThread(self.importLists.expire) }
-      }
+      tasks.addTask { await self.every(.seconds(3_600), self.tendState) }
+      tasks.addTask { await self.watchConditions() }
       tasks.addTask { await self.reviewTodos() }
       tasks.addTask { await self.watchLog() }
       // A failover of the database is noticed also while nothing is written or searched.
@@ -179,12 +186,5 @@ public final class Desk: Service {
       await work()
       try? await Task.sleep(for: interval)
     }
-  }
-}
-
-extension URL {
-  /// A path of the configuration, which is relative to this folder unless it is absolute.
-  func resolving(_ path: String) -> URL {
-    path.hasPrefix("/") ? URL(filePath: path) : appending(path: path)
   }
 }

@@ -16,6 +16,12 @@ extension Connection {
   func run(_ statement: String) throws(ProjectionFault) -> [[Projection.Value]] {
     try run(statement, until: nil)
   }
+
+  /// Keeps other writers that ask for the same number out, until the transaction ends. SQLite has
+  /// only one writer.
+  func lock(_ number: Int64) throws(ProjectionFault) {
+    if dialect == .postgreSQL { try run("SELECT pg_advisory_xact_lock(\(number))") }
+  }
 }
 
 extension [Projection.Value] {

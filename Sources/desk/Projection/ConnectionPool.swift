@@ -12,8 +12,15 @@ final class ConnectionPool: Sendable {
   private let slots: [Slot]
   /// How many callers use or wait for each slot.
   private let callers: Mutex<[Int]>
+  /// The schema of PostgreSQL that has the tables, if it is not the connection's own.
+  private let schema: String?
+  /// Whether a commit of SQLite waits for the disk.
+  private let isDurable: Bool
 
-  init(_ database: Projection.Database, writes: Bool) {
+  init(
+    _ database: Projection.Database, writes: Bool, schema: String? = nil, isDurable: Bool = false
+  ) {
+    (self.schema, self.isDurable) = (schema, isDurable)
     self.database = database
     self.writes = writes
     slots = (0..<(writes ? 1 : Limits.readers)).map { _ in Slot() }
@@ -23,7 +30,7 @@ final class ConnectionPool: Sendable {
   /// Runs `body` in a transaction, and once more if an earlier connection turns out to be lost.
   /// The first run may have been committed, so repeating `body` must do no harm.
   func transaction<Answer: Sendable>(
-    _ body: @Sendable (any Connection) throws(ProjectionFault) -> Answer
+    onlyReads: Bool = false, _ body: @Sendable (any Connection) throws(ProjectionFault) -> Answer
   ) throws(ProjectionFault) -> Answer {
     let slot = callers.withLock { callers in
       let leastBusy = callers.indices.min { callers[$0] < callers[$1] } ?? 0
@@ -38,7 +45,8 @@ final class ConnectionPool: Sendable {
         do throws(ProjectionFault) {
           let connection = if let kept { kept } else { try connect() }
           kept = connection
-          try connection.begin(writes: writes)
+          try connection.begin(writes: writes && !onlyReads)
+          if let schema { try connection.run("SET LOCAL search_path TO \(schema)") }
           let answer = try body(connection)
           try connection.run("COMMIT")
           return answer
@@ -59,7 +67,7 @@ final class ConnectionPool: Sendable {
 
   private func connect() throws(ProjectionFault) -> sending any Connection {
     switch database {
-    case .sqlite(let path): try SQLiteConnection(path: path)
+    case .sqlite(let path): try SQLiteConnection(path: path, isDurable: isDurable)
     case .postgreSQL(let connection): try PostgreSQLConnection(connection)
     }
   }

@@ -20,14 +20,25 @@ public final class Projection: Sendable {
     try self.init(database, source: source, tables: tables, limits: Limits())
   }
 
-  init(_ database: Database, source: String, tables: [Table], limits: Limits)
-    throws(ProjectionFault)
-  {
+  /// The same in a schema of its own, so that one PostgreSQL database holds several.
+  package convenience init(
+    _ database: Database, source: String, tables: [Table], inSchema name: String?
+  ) throws(ProjectionFault) {
+    try self.init(database, source: source, tables: tables, limits: Limits(), inSchema: name)
+  }
+
+  init(
+    _ database: Database, source: String, tables: [Table], limits: Limits,
+    inSchema name: String? = nil
+  ) throws(ProjectionFault) {
+    let quoted = name.map { "\"\($0.replacing("\"", with: "\"\""))\"" }
     schema = try Schema(tables)
     self.limits = limits
-    writer = ConnectionPool(database, writes: true)
-    readers = ConnectionPool(database, writes: false)
+    writer = ConnectionPool(database, writes: true, schema: quoted)
+    readers = ConnectionPool(database, writes: false, schema: quoted)
     try writer.transaction { connection throws(ProjectionFault) in
+      try connection.lock(StateStore.installLock)
+      if let quoted { try connection.run("CREATE SCHEMA IF NOT EXISTS \(quoted)") }
       try schema.install(source: source, in: connection)
       try Tally.install(in: connection)
     }

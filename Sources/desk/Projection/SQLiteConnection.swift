@@ -14,7 +14,7 @@ final class SQLiteConnection: Connection {
   private let handle: OpaquePointer
   private var deadline: ContinuousClock.Instant?
 
-  init(path: String) throws(ProjectionFault) {
+  init(path: String, isDurable: Bool = false) throws(ProjectionFault) {
     self.path = path
     handle = try Self.openPrivately(path)
     sqlite3_busy_timeout(handle, Self.lockWaitMilliseconds)
@@ -35,6 +35,11 @@ final class SQLiteConnection: Connection {
         return SQLITE_OK
       }, nil)
     for setting in ["journal_mode=WAL", "synchronous=NORMAL", "cache_size=-32768", "temp_store=2"] {
+      try run("PRAGMA \(setting)")
+    }
+    guard isDurable else { return }
+    // The second setting replaces the hook above: no search holds such a log open.
+    for setting in ["synchronous=FULL", "wal_autocheckpoint=1000", "secure_delete=ON"] {
       try run("PRAGMA \(setting)")
     }
   }

@@ -18,7 +18,10 @@ struct YilianDesk: AsyncParsableCommand {
     commandName: "yilian-desk",
     abstract: "Gives a member's systems plain JSON, and its people a workbench in the browser.",
     version: ProgramVersion.text,
-    subcommands: [Create.self, Run.self, Operator.self, StandIn.self, PrintOpenAPI.self])
+    subcommands: [
+      Create.self, Run.self, Operator.self, BackUp.self, CheckBackup.self, RestoreBackup.self,
+      StandIn.self, PrintOpenAPI.self,
+    ])
 
   static func main() async { await runProgram() }
 }
@@ -29,10 +32,10 @@ struct Home: ParsableArguments {
 
   var url: URL { URL(filePath: home, directoryHint: .isDirectory).absoluteURL }
 
-  /// The folder, if it is a desk's home.
-  func existing() throws -> URL {
-    _ = try DeskConfiguration(home: url)
-    return url
+  /// Works on the home's state as the user who owns it, so that the service can read all of it.
+  func administer<Value>(_ work: (DeskAdministration) throws -> Value) throws -> Value {
+    try HomeOwner(ofForeign: url)?.become()
+    return try DeskAdministration.with(home: url, work)
   }
 }
 
@@ -108,7 +111,7 @@ struct Run: AsyncParsableCommand {
 struct Operator: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Manages the people and programs that may use the desk, also while it runs.",
-    subcommands: [Add.self, Remove.self, List.self])
+    subcommands: [Add.self, Remove.self, List.self, Confirm.self])
 
   struct Add: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -137,9 +140,10 @@ struct Operator: ParsableCommand {
       guard !roles.isEmpty, known.isSuperset(of: roles) else {
         throw ValidationError("--roles takes \(known.sorted().joined(separator: ", ")).")
       }
-      let secret = try DeskOperator.add(
-        name, roles: roles, isProgram: program, staff: staff, posts: post.isEmpty ? nil : post,
-        home: home.existing())
+      let secret = try home.administer {
+        try $0.add(
+          name, roles: roles, isProgram: program, staff: staff, posts: post.isEmpty ? nil : post)
+      }
       print(secret)
     }
   }
@@ -152,7 +156,24 @@ struct Operator: ParsableCommand {
     var name: String
     @OptionGroup var home: Home
 
-    func run() throws { try DeskOperator.remove(name, home: home.existing()) }
+    func run() throws { try home.administer { try $0.remove(name) } }
+  }
+
+  struct Confirm: ParsableCommand {
+    static let configuration = CommandConfiguration(
+      abstract: "Unlocks the logins of a restored desk, in the place of two managers.",
+      discussion: """
+        First remove, or add again, each desk user whose roles, posts, password or token have \
+        changed since the backup.
+        """)
+
+    @OptionGroup var home: Home
+
+    func run() throws {
+      guard try home.administer({ try $0.isLocked() }) else { return print("no login is locked") }
+      try home.administer { try $0.confirm() }
+      print("the logins are unlocked")
+    }
   }
 
   struct List: ParsableCommand {
@@ -162,7 +183,7 @@ struct Operator: ParsableCommand {
     @OptionGroup var home: Home
 
     func run() throws {
-      for user in DeskOperator.all(home: try home.existing()) {
+      for user in try home.administer({ try $0.operators() }) {
         let sort = user.isProgram ? "program" : "person"
         let staff = user.staff == nil ? [] : [user.person]
         let cells = [user.name, sort, user.roles.joined(separator: ",")] + staff

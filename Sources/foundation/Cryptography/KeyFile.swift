@@ -106,7 +106,9 @@ extension KeyFile {
       name: name, signing: try device.generateKey(suite, use: .signing),
       sealing: try device.generateKey(suite, use: .sealing))
     let secret = SecretBytes(randomByteCount: PrivateKey.secretByteCount)
-    return try DeviceKeyFile(identity, in: device, secret: secret).text
+    let file = try DeviceKeyFile(identity, in: device, secret: secret)
+    try file.keys(in: device).check()
+    return file.text
   }
 
   /// Signs and unwraps once.
@@ -134,6 +136,11 @@ extension KeyFile {
     let archived = try PublicIdentity(
       name: identity.name, signing: try device.generateKey(suite, use: .signing),
       sealing: identity.sealing)
+    guard archived.signing != identity.signing else {
+      throw .device(
+        reason: "\(device.address) makes no keys: keep the file as it is, or delete both keys with "
+          + "the vendor's tool")
+    }
     return try DeviceKeyFile(archived, in: device, secret: sealing.secret).text
   }
 }

@@ -1,4 +1,4 @@
-internal import CRocksDB
+internal import CFileIdentity
 internal import Glibc
 public import Storage
 internal import Synchronization

@@ -1,3 +1,4 @@
+internal import BackupStore
 internal import Foundation
 public import LedgerStore
 public import NetworkLayout
@@ -21,6 +22,8 @@ public enum BackupFault: Error, Sendable {
     } catch {
       switch error {
       case let fault as BackupFault: throw fault
+      case BackupStoreFault.damaged(let file, let reason):
+        throw .damaged(file: file, reason: reason)
       case let fault as LayoutFault: throw .layout(fault)
       case let fault as LedgerFault: throw .ledger(fault)
       case let fault as StorageFault: throw .ledger(.storage(fault))

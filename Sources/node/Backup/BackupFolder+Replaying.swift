@@ -1,3 +1,4 @@
+internal import BackupStore
 public import Cryptography
 public import Execution
 internal import Foundation

@@ -1,3 +1,4 @@
+internal import BackupStore
 public import Cryptography
 internal import Foundation
 public import LedgerModel

@@ -1,4 +1,4 @@
-internal import Buckets
+internal import BackupStore
 internal import Cryptography
 public import Foundation
 internal import LedgerModel
@@ -54,30 +54,14 @@ public struct BackupFolder: Sendable {
   public init(_ path: String, bucketFile: String?, firstFiles: Int? = nil) throws(BackupFault) {
     url = URL(filePath: path, directoryHint: .isDirectory)
     self.firstFiles = firstFiles
-    guard let bucketFile else {
-      guard !path.contains("://") else {
-        throw .refused(reason: "\(path) is no folder: for an object store, use --bucket")
-      }
-      files = DiskFiles(url: url)
-      return
-    }
-    let name = path.hasSuffix("/") ? String(path.dropLast()) : path
-    guard Bucket.isName(name) else {
-      throw .refused(
-        reason: "the folder in the bucket is '\(path)': use a name such as backups/node-0, of "
-          + "Latin letters, digits, dots and dashes")
-    }
-    do { files = BucketFiles(name, in: try Bucket(file: URL(filePath: bucketFile))) } catch {
-      throw .layout(error)
-    }
+    files = try BackupFault.catching(in: url) { try backupFiles(at: path, bucketFile: bucketFile) }
   }
 
   static let indexName: String = "backup.json"
   static let genesisName: String = "genesis.json"
 
   static func name(ofFile number: Int) -> String {
-    let digits = "\(number)"
-    return String(repeating: "0", count: max(0, 8 - digits.count)) + digits + ".blocks"
+    FrameFile.name(number: number, ending: "blocks")
   }
 
   func damage(in name: String, reason: String) -> BackupFault {
@@ -135,5 +119,23 @@ extension BackupFolder.Index {
     files += 1
     bytes += byteCount
     (height, block, timeMs) = (header.height, header.hash.hex, header.timeMs)
+  }
+}
+
+extension FrameFile {
+  fileprivate init(blocks number: Int, of genesis: Genesis) {
+    self.init(number: number, ending: "blocks", chain: genesis.chainID)
+  }
+}
+
+extension FrameWriter {
+  init(_ files: any BackupFiles, number: Int, of genesis: Genesis, to key: PublicKey) throws {
+    try self.init(files, FrameFile(blocks: number, of: genesis), to: key)
+  }
+}
+
+extension FrameReader {
+  init(_ files: any BackupFiles, number: Int, of genesis: Genesis, with key: PrivateKey) throws {
+    try self.init(files, FrameFile(blocks: number, of: genesis), with: key)
   }
 }

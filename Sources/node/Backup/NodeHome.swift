@@ -1,3 +1,5 @@
+internal import BackupStore
+internal import BucketArchives
 internal import Buckets
 public import Cryptography
 internal import Execution

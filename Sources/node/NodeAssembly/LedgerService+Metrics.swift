@@ -1,6 +1,8 @@
+internal import BucketArchives
 internal import Buckets
 internal import HTTPServer
 internal import LedgerModel
+internal import NetworkLayout
 internal import NodeCore
 internal import Synchronization
 internal import Telemetry
@@ -41,6 +43,7 @@ extension LedgerService {
     page.gauge(
       "yilian_configuration_restart_needed", "1 if changed fields wait for a restart.",
       configuration.needsRestart)
+    page.addBackup(seconds: configuration.backup?.seconds)
     if let expiry = configuration.certificateExpiry {
       page.gauge(
         "yilian_certificate_expiry_timestamp_seconds", "When the API's certificate expires.", expiry

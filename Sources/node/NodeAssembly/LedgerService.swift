@@ -1,3 +1,4 @@
+internal import BucketArchives
 internal import Buckets
 internal import BuiltinContracts
 internal import Cryptography

@@ -1,3 +1,4 @@
+internal import BucketArchives
 internal import Buckets
 internal import BuiltinContracts
 internal import CMalloc
@@ -206,6 +207,7 @@ public final class Node: Service {
       throw .api("\(error)")
     }
     watch.configuration.certificateExpiry = api.certificateExpiry
+    watch.configuration.backup = BackupMark(home: home)
     reloader = Reloader(
       home: home, suite: ledger.suite, started: parts.configuration, api: api, admission: admission,
       allowed: allowed, links: links, watch: watch, setLogLevel: setLogLevel, logger: logger)

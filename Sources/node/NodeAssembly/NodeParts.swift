@@ -1,4 +1,5 @@
 internal import Backup
+internal import BucketArchives
 internal import Buckets
 internal import BuiltinContracts
 internal import Cryptography

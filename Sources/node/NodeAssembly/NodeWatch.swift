@@ -1,4 +1,5 @@
 internal import HTTPServer
+internal import NetworkLayout
 internal import NodeCore
 internal import Synchronization
 
@@ -22,6 +23,7 @@ final class NodeWatch: Sendable {
     var needsRestart = false
     /// When the served certificate expires, in seconds since 1970.
     var certificateExpiry: Int?
+    var backup: BackupMark?
   }
 
   /// Reasons counted apart; the rest is counted together.

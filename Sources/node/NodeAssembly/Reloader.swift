@@ -42,7 +42,8 @@ struct Reloader: Sendable {
     setLogLevel(new.configuration.level)
     let waiting = new.configuration.fieldsNeedingRestart(since: started)
     watch.configuration = NodeWatch.Configuration(
-      needsRestart: !waiting.isEmpty, certificateExpiry: api.certificateExpiry)
+      needsRestart: !waiting.isEmpty, certificateExpiry: api.certificateExpiry,
+      backup: BackupMark(home: home))
     logger.notice("configuration reloaded")
     guard !waiting.isEmpty else { return }
     logger.warning(

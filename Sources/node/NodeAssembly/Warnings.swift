@@ -1,3 +1,4 @@
+internal import BucketArchives
 internal import Buckets
 internal import HTTPServer
 internal import LedgerStore

@@ -1,4 +1,5 @@
 internal import Backup
+internal import BackupStore
 internal import Cryptography
 package import Foundation
 internal import LedgerModel

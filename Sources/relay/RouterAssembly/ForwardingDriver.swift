@@ -27,7 +27,7 @@ actor ForwardingDriver {
     /// When a place that has only passed other events is to be stored.
     var storeMs: UInt64?
 
-    var hasRoom: Bool { queue.count < ForwardingQueue<LogChange>.capacity }
+    var hasRoom: Bool { queue.room > 0 }
   }
 
   private let channel: String
@@ -44,6 +44,8 @@ actor ForwardingDriver {
   /// The end of the log in the last round.
   private var logSize: UInt64 = 0
   private var isStalled: Bool = false
+  /// Why a change failed last.
+  private var lastFailure: String?
 
   init(
     channel: String, sharer: SharingDriver.Sharer, store: any PlaceStore, clock: ProgramClock,
@@ -78,6 +80,7 @@ actor ForwardingDriver {
       let result = try await round()
       if isStalled { logger.info("forwarding resumed") }
       isStalled = false
+      watch.note(.forwarding, of: channel, stalledBy: nil)
       return result
     } catch is RunEnded {
       return .worked
@@ -86,6 +89,7 @@ actor ForwardingDriver {
         logger.warning("forwarding stalled", metadata: ["reason": "\(wordsForOperators(error))"])
       }
       (isStalled, seen) = (true, nil)
+      watch.note(.forwarding, of: channel, stalledBy: wordsForOperators(error))
       sharer.chain.moveOn()
       return .notBefore(ms: clock.steadyMs() + Self.pauseAfterFailureMs)
     }
@@ -105,9 +109,11 @@ actor ForwardingDriver {
         failure = error
       }
     }
+    let queues = progress.values.map(\.queue)
+    let failing = queues.reduce(0) { $0 + $1.failing }
     watch.setForwarding(
-      channel, waiting: progress.values.reduce(0) { $0 + $1.queue.count },
-      failing: progress.values.reduce(0) { $0 + $1.queue.failing })
+      channel, waiting: queues.reduce(0) { $0 + $1.count }, failing: failing,
+      oldestMs: queues.compactMap(\.oldest?.timeMs).min(), reason: failing > 0 ? lastFailure : nil)
     if let failure { throw failure }
     return isBusy ? .worked : hasWorked ? .notBefore(ms: clock.steadyMs() + Self.restMs) : .idle
   }
@@ -135,8 +141,7 @@ actor ForwardingDriver {
     if own.hasRoom, own.queue.unread < logSize {
       let page = try await log.page(
         PageRequest(for: lane.name, from: own.queue.unread, where: lane.concerns))
-      let room = ForwardingQueue<LogChange>.capacity - own.queue.count
-      let (changes, next) = lane.changes(in: page, most: room)
+      let (changes, next) = lane.changes(in: page, most: own.queue.room)
       own.queue.add(changes.map { ($0.position, $0) }, next: next)
     }
     let due = own.queue.takeDue(atMs: clock.steadyMs(), most: lane.roundCount)
@@ -168,6 +173,7 @@ actor ForwardingDriver {
           attributes: ["yilian.channel": channel]))
     case .waiting: break
     case .failed(let reason):
+      lastFailure = "\(change.assets[0]): \(reason)"
       queue.fail(change.position, atMs: clock.steadyMs())
       logger.warning(
         "forwarding failed, retrying",

@@ -10,57 +10,51 @@ internal import Wire
 
 /// The router's own chain, through whichever of its nodes answers. What it says is proven.
 final class LocalChain: Sendable {
-  let ledgers: [RemoteLedger]
+  let ledger: RemoteLedger
   let identity: Identity
   let following: MemberFeed
-  /// Index of the node that answered last.
-  private let current = Mutex(0)
   /// The newest height that the log of events told of: older answers are not taken.
   private let told = Mutex<UInt64>(0)
   /// The newest header that was proven; `nil` before the first.
   private let reached = Mutex<UInt64?>(nil)
 
   /// - Parameter following: The member's part of the router's feed.
-  init(ledgers: [RemoteLedger], identity: Identity, following: MemberFeed) {
-    self.ledgers = ledgers.map {
-      $0.sharingProofs(with: following.feed.ledger).asked(by: following.asker)
-        .readingOnce(in: following)
-    }
+  init(ledger: RemoteLedger, identity: Identity, following: MemberFeed) {
+    self.ledger = ledger.sharingProofs(with: following.feed.ledger).asked(by: following.asker)
+      .readingOnce(in: following)
     self.following = following
     self.identity = identity
   }
 
-  var genesis: Genesis { ledgers[0].genesis }
+  var genesis: Genesis { ledger.genesis }
   var suite: any CryptoSuite { genesis.suite }
 
   /// Takes note that something happened at this height, as a node tells.
   func want(height: UInt64) { told.withLock { $0 = max($0, height) } }
 
-  /// The node to ask first now.
-  var ledger: RemoteLedger { ledgers[current.withLock { $0 }] }
-
   /// Goes on with the next node after one that did not answer.
-  func moveOn() { current.withLock { $0 = ($0 + 1) % ledgers.count } }
+  func moveOn() { ledger.leave(ledger.connection) }
 
-  /// Asks one node after the other, each once.
+  /// Asks each node once if one refuses or lies. The ledger itself leaves those that are away.
   private func asking<Value: Sendable>(
     _ body: (RemoteLedger) async throws(LedgerClientFault) -> Value
   ) async throws(LedgerClientFault) -> Value {
-    var failure: LedgerClientFault?
-    for _ in ledgers {
+    var others = ledger.urls.count - 1
+    while true {
+      let node = ledger.connection
       do {
         return try await body(ledger)
       } catch {
         // A cancelled call says nothing about its node.
-        if Task.isCancelled { throw error }
+        if Task.isCancelled || error.isOfOneNode { throw error }
         switch error {
-        case .node, .notProven, .outdated: failure = error
+        case .node, .notProven, .outdated: ledger.leave(node)
         case .sealing, .cryptography, .refused: throw error
         }
-        moveOn()
+        guard others > 0 else { throw error }
+        others -= 1
       }
     }
-    throw failure ?? .notProven(.malformedPart("no node"))
   }
 
   /// The newest proven state of the first of these assets, as many as fit, against one header.
@@ -211,36 +205,11 @@ final class LocalChain: Sendable {
   ) async throws(LedgerClientFault) -> [UInt64: [UInt8]] {
     guard !sequences.isEmpty else { return [:] }
     let contents = try await asking { (ledger) async throws(LedgerClientFault) in
-      try await self.timed(timeMs, on: ledger) { (timeMs) async throws(LedgerClientFault) in
-        try await ledger.packetContents(
-          channel: channel, received: false, sequences: sequences, by: self.identity,
-          timeMs: timeMs)
-      }
+      try await ledger.packetContents(
+        channel: channel, received: false, sequences: sequences, by: self.identity, timeMs: timeMs)
     }
     return Dictionary(
       contents.map { ($0.sequence, $0.ciphertext) }, uniquingKeysWith: { first, _ in first })
-  }
-
-  /// Asks a question that is signed with the time. If the node says that this clock is off, the
-  /// question is signed with the chain's time.
-  func timed<Value: Sendable>(
-    _ wallMs: UInt64, on ledger: RemoteLedger,
-    _ ask: (UInt64) async throws(LedgerClientFault) -> Value
-  ) async throws(LedgerClientFault) -> Value {
-    do {
-      return try await ask(wallMs)
-    } catch {
-      guard case .node(.refused(let report)) = error, report.code == "query.out_of_time" else {
-        throw error
-      }
-    }
-    let timeMs: UInt64
-    do throws(ClientFault) {
-      timeMs = try await ledger.connection.status().timeMs
-    } catch {
-      throw .node(error)
-    }
-    return try await ask(timeMs)
   }
 
   /// The newest header at or below a height that has a certificate of its own.
@@ -249,11 +218,8 @@ final class LocalChain: Sendable {
   ) async throws(LedgerClientFault) -> WireProvenHeader? {
     let first = height > Limits.executionLag ? height - Limits.executionLag : 1
     let answer = try await asking { (ledger) async throws(LedgerClientFault) in
-      do throws(ClientFault) {
-        return try await ledger.connection.headers(
-          from: first, limit: Int(Limits.executionLag) + 1)
-      } catch {
-        throw .node(error)
+      try await ledger.asking { () async throws(ClientFault) in
+        try await ledger.connection.headers(from: first, limit: Int(Limits.executionLag) + 1)
       }
     }
     return answer.headers.last { proven in

@@ -42,6 +42,8 @@ public final class Router: Service {
   private let retryRequest: URL
   private let logger: Logger
 
+  var configuration: RouterConfiguration { parts.configuration }
+
   /// Opens the home of a router.
   /// - Throws: `RouterHomeFault` that says what is wrong and where.
   public init(home: URL, logger: Logger) throws(RouterHomeFault) {
@@ -67,17 +69,17 @@ public final class Router: Service {
       throw .links("\(error)")
     }
     let workers = NIOThreadPool(numberOfThreads: ProcessInfo.processInfo.activeProcessorCount)
-    let feed = LogFeed(RemoteLedger(nodes: parts.ledgers.map(\.connection), genesis: parts.genesis))
+    let feed = LogFeed(parts.ledger)
     func following(_ identity: Identity, _ namespaces: Set<String>) -> MemberFeed {
       let asker = Asker(nowMs: { RouterClock.now().wallMs }, identity: { identity })
       return MemberFeed(of: asker, in: feed, namespaces: namespaces)
     }
     chain = LocalChain(
-      ledgers: parts.ledgers, identity: parts.identity,
+      ledger: parts.ledger, identity: parts.identity,
       following: following(parts.identity, ChannelNews.namespaces))
     let carrier = PacketCarrier(
-      keys: parts.keys, member: parts.configuration.member, opening: parts.memberSealing,
-      suite: parts.genesis.suite,
+      keys: parts.keys, member: parts.configuration.member,
+      opening: { [identity = parts.identity] in identity.sealingKeys }, suite: parts.genesis.suite,
       fresh: { suite in
         (
           SecretBytes(randomByteCount: suite.symmetricKeyByteCount),
@@ -96,7 +98,7 @@ public final class Router: Service {
       let member = members[identity.member] ?? following(identity, Forwarder.namespaces)
       members[identity.member] = member
       sharers[shares.channel] = SharingDriver.Sharer(
-        chain: LocalChain(ledgers: parts.ledgers, identity: identity, following: member),
+        chain: LocalChain(ledger: parts.ledger, identity: identity, following: member),
         policy: shares.policy ?? RouterConfiguration.Shares.standardPolicy,
         hasSubscription: shares.subscription ?? false)
     }
@@ -113,7 +115,7 @@ public final class Router: Service {
       host: parts.configuration.statusHost, port: parts.configuration.statusPort,
       hostNames: parts.configuration.hostNames ?? [],
       name: parts.configuration.name, chain: parts.configuration.chain, watch: watch,
-      bridges: bridges, logger: logger)
+      ledger: chain.ledger, shared: sharers.keys.sorted(), bridges: bridges, logger: logger)
     retryRequest = RouterConfiguration.retryRequest(in: home)
     self.parts = parts
     self.board = board
@@ -146,6 +148,7 @@ public final class Router: Service {
             board: board, driver: driver, sharing: sharing, logger: logger)
           group.addTask { await news.follow() }
           group.addTask { [member = chain.following] in await member.feed.follow(for: member) }
+          group.addTask { await NodeWatch(self.parts.ledger).run() }
           for driver in forwarding { group.addTask { await driver.run() } }
           for bridge in bridges { group.addTask { await bridge.run() } }
           group.addTask { await self.takeRetryRequests() }
@@ -154,7 +157,7 @@ public final class Router: Service {
         }
       }
     } catch is CancellationError {}
-    for ledger in chain.ledgers { await ledger.connection.close() }
+    for node in parts.nodes { await node.close() }
     try? await workers.shutdownGracefully()
     logger.info("router stopped", metadata: ["name": "\(parts.configuration.name)"])
   }

@@ -22,11 +22,14 @@ extension RouterParts {
     _ gateway: RouterConfiguration.Gateway, home: URL, logger: Logger
   ) throws(RouterHomeFault) -> SystemBridge {
     let passphrase = try Self.passphrase(configuration, in: home)
+    let identity = try Self.identity(
+      gateway.member, gateway.memberKey, formers: ("", nil), in: home, passphrase, genesis)
     let keys = try Self.keys(
-      gateway.memberKey, of: gateway.member, in: home, passphrase, genesis.suite.id)
+      gateway.envelopeKey ?? gateway.memberKey, of: gateway.member, in: home, passphrase,
+      genesis.suite.id, as: "envelopeKey")
     let chain = YilianGateway(
-      ledgers: ledgers, channel: gateway.channel, member: gateway.member, signing: keys.signing,
-      sealing: keys.sealing, nowMs: { RouterClock.now().wallMs })
+      ledgers: [ledger], channel: gateway.channel, as: identity,
+      nowMs: { RouterClock.now().wallMs })
     let data = Self.file(configuration.data, in: home)
     let system =
       if let access = gateway.foreign {

@@ -35,10 +35,9 @@ public enum RouterHomeFault: Error, Sendable, CustomStringConvertible {
 struct RouterParts {
   let configuration: RouterConfiguration
   let genesis: Genesis
-  let ledgers: [RemoteLedger]
+  let ledger: RemoteLedger
+  let nodes: [NodeConnection]
   let identity: Identity
-  /// The member's sealing key in force, and former ones.
-  let memberSealing: [PrivateKey]
   let signing: PrivateKey
   let keys: RouterKeys
   /// Members who share what is asked for, by channel.
@@ -69,48 +68,53 @@ struct RouterParts {
           path: home.appending(path: RouterConfiguration.fileName).path,
           reason: "mechanism is \(configuration.mechanism): use sm, intl or nist"))
     }
-    let member = try Self.keys(
-      configuration.memberKey, of: configuration.member, in: home, secret, genesis.suite.id)
+    identity = try Self.identity(
+      configuration.member, configuration.memberKey,
+      formers: ("formerMemberKeys", configuration.formerMemberKeys), in: home, secret, genesis)
     let own = try Self.keys(configuration.key, in: home, secret, mechanism)
-    identity = Identity(
-      member: configuration.member, signing: member.signing, sealing: member.sealing)
-    var memberSealing = [member.sealing]
-    for path in configuration.formerMemberKeys ?? [] {
-      let former = try Self.keys(
-        path, of: configuration.member, in: home, secret, genesis.suite.id,
-        as: "formerMemberKeys")
-      memberSealing.append(former.sealing)
-    }
-    self.memberSealing = memberSealing
     signing = own.signing
     keys = RouterKeys(
       name: configuration.name, suite: mechanism.suite, signing: own.signing,
       sealing: own.sealing)
     var sharers: [String: Identity] = [:]
     for shares in configuration.shares ?? [] {
-      let keys = try Self.keys(
-        shares.memberKey, of: shares.member, in: home, secret, genesis.suite.id)
-      sharers[shares.channel] = Identity(
-        member: shares.member, signing: keys.signing, sealing: keys.sealing)
+      sharers[shares.channel] = try Self.identity(
+        shares.member, shares.memberKey, formers: ("formerKeys", shares.formerKeys), in: home,
+        secret, genesis)
     }
     self.sharers = sharers
-    var ledgers: [RemoteLedger] = []
-    let seen = SeenState()
     let urls: [String]
     do throws(LayoutFault) {
       urls = try configuration.nodeURLs(home: home)
     } catch {
       throw .layout(error)
     }
+    let certificates = (configuration.nodeCertificates ?? []).map { Self.file($0, in: home).path }
+    var nodes: [NodeConnection] = []
     for url in urls {
       do throws(ClientFault) {
-        ledgers.append(
-          RemoteLedger(nodes: [try NodeConnection(url: url)], genesis: genesis, seen: seen))
+        nodes.append(try NodeConnection(url: url, ownCertificates: certificates))
       } catch {
         throw .node(url: url, reason: "\(error)")
       }
     }
-    self.ledgers = ledgers
+    ledger = RemoteLedger(nodes: nodes, genesis: genesis)
+    self.nodes = nodes
+  }
+
+  /// A member with all its keys.
+  /// - Parameter formers: The field of `router.json` that names former keys, and its paths.
+  static func identity(
+    _ member: String, _ path: String, formers: (field: String, paths: [String]?), in home: URL,
+    _ passphrase: SecretBytes, _ genesis: Genesis
+  ) throws(RouterHomeFault) -> Identity {
+    let suite = genesis.suite.id
+    let current = try keys(path, of: member, in: home, passphrase, suite)
+    var named: [KeyFile] = []
+    for path in formers.paths ?? [] {
+      named.append(try keys(path, of: member, in: home, passphrase, suite, as: formers.field))
+    }
+    return Identity(current, at: file(path, in: home), formers: named, passphrase: passphrase)
   }
 
   var linkConfiguration: LinkConfiguration {

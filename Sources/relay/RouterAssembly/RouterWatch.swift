@@ -20,7 +20,20 @@ final class RouterWatch: Sendable {
     var failing: [String: UInt64] = [:]
   }
 
+  /// Work that a router does as the sharing member of a channel.
+  enum Work: String, Sendable { case forwarding, sharing }
+
+  /// Since when something is undone, by the steady clock.
+  private struct Delay {
+    let sinceMs: UInt64
+    var reason: String?
+  }
+
   private struct State {
+    /// By channel.
+    var stalls: [Work: [String: Delay]] = [:]
+    /// The oldest change that is not acknowledged, with its block's time.
+    var oldest: [String: (timeMs: UInt64, delay: Delay)] = [:]
     var overview: [ChannelOverview] = []
     var counts = Counts()
     var stalled: Set<String> = []
@@ -56,14 +69,51 @@ final class RouterWatch: Sendable {
 }
 
 extension RouterWatch {
-  func setForwarding(_ channel: String, waiting: Int, failing: Int) {
+  func setForwarding(
+    _ channel: String, waiting: Int, failing: Int, oldestMs: UInt64?, reason: String?
+  ) {
     state.withLock { state in
       state.counts.waiting[channel] = UInt64(waiting)
       state.counts.failing[channel] = UInt64(failing)
+      let before = state.oldest[channel]
+      state.oldest[channel] = oldestMs.map { timeMs in
+        // The clocks of chain and router may differ, so only differences of one clock count.
+        let now = RouterClock.now().steadyMs
+        let sinceMs = before.map { $0.delay.sinceMs + timeMs - min(timeMs, $0.timeMs) } ?? now
+        return (timeMs, Delay(sinceMs: min(now, sinceMs), reason: reason))
+      }
     }
   }
 
+  /// - Parameter reason: `nil` if the work goes on.
+  func note(_ work: Work, of channel: String, stalledBy reason: String?) {
+    state.withLock { state in
+      let sinceMs = state.stalls[work]?[channel]?.sinceMs ?? RouterClock.now().steadyMs
+      state.stalls[work, default: [:]][channel] = reason.map { Delay(sinceMs: sinceMs, reason: $0) }
+    }
+  }
+
+  /// The age of a channel's oldest undone work, and the causes that are known.
+  func undone(on channel: String) -> (seconds: UInt64, causes: [String]) {
+    let delays: [(String, Delay?)] = state.withLock { state in
+      [
+        ("forwarding is stalled", state.stalls[.forwarding]?[channel]),
+        ("requests are not answered", state.stalls[.sharing]?[channel]),
+        ("a record does not arrive", state.oldest[channel]?.delay),
+      ]
+    }
+    let now = RouterClock.now().steadyMs
+    let sinceMs = delays.compactMap(\.1?.sinceMs).reduce(now, min)
+    return (
+      (now - sinceMs) / 1_000,
+      delays.compactMap { what, delay in delay?.reason.map { "\(what): \($0)" } }
+    )
+  }
+
   func count(_ note: SharingCore.Note) {
+    if case .stalled(let channel, let reason) = note {
+      self.note(.sharing, of: channel, stalledBy: reason)
+    }
     state.withLock { state in
       switch note {
       case .shared(let channel): state.counts.shared[channel, default: 0] += 1

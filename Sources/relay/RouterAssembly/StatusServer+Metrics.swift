@@ -1,3 +1,4 @@
+internal import LedgerClient
 internal import RouterCore
 internal import Telemetry
 
@@ -13,6 +14,12 @@ extension StatusServer {
     page.gauge(
       "yilian_router_info", "The router's name and its chain.",
       [Sample(["router": name, "chain": chain], 1)])
+    page.addNodes(
+      of: "router", ready: ledger.outage == nil, unusable: ledger.unusableNodes.count,
+      clockOffset: ledger.clockOffsetSeconds)
+    page.gauge(
+      "yilian_router_work_age_seconds", "Age of the oldest record or request that is not done.",
+      shared.map { Sample(["channel": $0], watch.undone(on: $0).seconds) })
     addChannels(to: &page)
     Self.add(await gateways(), nowMs: RouterClock.now().wallMs, to: &page)
     return page.text

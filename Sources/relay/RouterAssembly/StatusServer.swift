@@ -1,11 +1,12 @@
 internal import Foundation
 internal import HTTPServer
+internal import LedgerClient
 internal import Logging
 internal import RouterCore
 internal import Telemetry
 
 /// Tells operators how the router stands, over plain HTTP on its own machine: `/healthz`,
-/// `/v1/status` (JSON), `/metrics` (Prometheus).
+/// `/readyz`, `/v1/status` (JSON), `/metrics` (Prometheus).
 struct StatusServer: Sendable {
   let host: String
   let port: Int
@@ -13,6 +14,9 @@ struct StatusServer: Sendable {
   let name: String
   let chain: String
   let watch: RouterWatch
+  let ledger: RemoteLedger
+  /// The channels over which it shares.
+  let shared: [String]
   let bridges: [SystemBridge]
   let logger: Logger
 
@@ -34,6 +38,23 @@ struct StatusServer: Sendable {
     let chain: String
     let channels: [Channel]
     let gateways: [Gateway]
+    /// What keeps it from its work, and what would soon.
+    let unmet: [String]
+  }
+
+  /// Work that is undone for so long counts as stopped.
+  private static let patienceSeconds: UInt64 = 60
+
+  /// Why the router does not do its work.
+  var obstacles: [String] {
+    let stalled = watch.overview.filter { watch.stalled.contains($0.channel) }
+    let late = shared.flatMap { channel -> [String] in
+      let (seconds, causes) = watch.undone(on: channel)
+      let isLate = causes.isEmpty && seconds > Self.patienceSeconds
+      return (isLate ? ["records have waited \(seconds) s for the other chain"] : causes)
+        .map { "\(channel): \($0)" }
+    }
+    return [ledger.outage].compactMap(\.self) + stalled.map { "\($0.channel): \($0.why)" } + late
   }
 
   func run() async throws {
@@ -41,6 +62,7 @@ struct StatusServer: Sendable {
     configuration.limits.connections = Self.connectionsMax
     let pages = [
       Page("/healthz", contentType: "text/plain; charset=utf-8") { Array("ok\n".utf8) },
+      Page(readiness: "/readyz") { obstacles },
       Page("/v1/status", contentType: "application/json") {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
@@ -68,6 +90,6 @@ struct StatusServer: Sendable {
           channel: channel.channel, chain: channel.chain, sent: channel.sent,
           unsettled: channel.unsettled, received: channel.received,
           linkedRouters: channel.linked, routers: channel.routers, why: channel.why)
-      }, gateways: await gateways())
+      }, gateways: await gateways(), unmet: obstacles + ledger.nodeWarnings)
   }
 }

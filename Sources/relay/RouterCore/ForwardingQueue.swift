@@ -11,8 +11,10 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
     var restMs: UInt64 = 0
   }
 
-  /// Most changes in memory: the log is read further when some are done.
+  /// Most changes in memory that have not failed: the log is read further when some are done.
   public static var capacity: Int { 1_024 }
+  /// Most failing changes in memory. Further ones are read again when these are done.
+  package static var failingMax: Int { 16_384 }
   /// Milliseconds until a change is looked at again, at first and after many failures.
   private static var restMs: ClosedRange<UInt64> { 1_000...3_600_000 }
 
@@ -21,14 +23,21 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   /// The position of the log from which nothing was read yet.
   public private(set) var unread: UInt64
 
+  /// The position of the first change that failed and found no room.
+  private var setAside: UInt64?
+
   public init(from position: UInt64) { unread = position }
 
   /// The position at which a restarted router misses nothing.
-  public var resumption: UInt64 { entries.first?.position ?? unread }
+  public var resumption: UInt64 { min(entries.first?.position ?? unread, setAside ?? .max) }
   /// Changes that are not acknowledged.
   public var count: Int { entries.count }
   /// Those of them that failed before.
-  public var failing: Int { entries.count { $0.restMs > 0 } }
+  public private(set) var failing: Int = 0
+  /// How many further changes it takes. Those that fail take no room from the others.
+  package var room: Int { max(0, Self.capacity - (count - failing)) }
+  /// The change that has waited longest.
+  package var oldest: Change? { entries.first?.change }
 
   /// Takes what the log has from `unread` to before `next`.
   public mutating func add(_ changes: [(position: UInt64, change: Change)], next: UInt64) {
@@ -46,14 +55,21 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
 
   /// The other chain has this change, or it is not for that chain.
   public mutating func finish(_ position: UInt64) {
-    if let place = entries.firstIndex(where: { $0.position == position }) {
-      entries.remove(at: place)
-    }
+    guard let place = entries.firstIndex(where: { $0.position == position }) else { return }
+    if entries.remove(at: place).restMs > 0 { failing -= 1 }
+    if entries.isEmpty, let first = setAside { (unread, setAside) = (first, nil) }
   }
 
   /// The change did not arrive: it rests twice as long as the last time.
   public mutating func fail(_ position: UInt64, atMs now: UInt64) {
     guard let place = entries.firstIndex(where: { $0.position == position }) else { return }
+    if entries[place].restMs == 0 {
+      guard failing < Self.failingMax else {
+        setAside = min(setAside ?? .max, entries.remove(at: place).position)
+        return
+      }
+      failing += 1
+    }
     let restMs = min(max(2 * entries[place].restMs, Self.restMs.lowerBound), Self.restMs.upperBound)
     (entries[place].restMs, entries[place].dueMs) = (restMs, now + restMs)
   }

@@ -14,8 +14,8 @@ public struct PacketCarrier: Sendable {
   let keys: RouterKeys
   /// The router's member on its own chain.
   let member: String
-  /// By their ids: what was sealed to a former key may be under way.
-  let opening: [[UInt8]: PrivateKey]
+  /// The member's sealing keys: what was sealed to a former key may be under way.
+  let opening: @Sendable () -> [PrivateKey]
   let suite: any CryptoSuite
   let fresh: Fresh
 
@@ -27,11 +27,17 @@ public struct PacketCarrier: Sendable {
     keys: RouterKeys, member: String, opening: [PrivateKey], suite: any CryptoSuite,
     fresh: @escaping Fresh
   ) {
+    self.init(keys: keys, member: member, opening: { opening }, suite: suite, fresh: fresh)
+  }
+
+  /// The same for a member whose keys may change.
+  package init(
+    keys: RouterKeys, member: String, opening: @escaping @Sendable () -> [PrivateKey],
+    suite: any CryptoSuite, fresh: @escaping Fresh
+  ) {
     self.keys = keys
     self.member = member
-    self.opening = Dictionary(
-      opening.map { (Member.keyID(of: $0.publicKey.encoded, suite: suite), $0) },
-      uniquingKeysWith: { first, _ in first })
+    self.opening = opening
     self.suite = suite
     self.fresh = fresh
   }
@@ -55,7 +61,10 @@ public struct PacketCarrier: Sendable {
       carried.withheld = "the content is not sealed to \(member)"
       return carried
     }
-    guard let opening = opening[key.keyID.octets] else {
+    let named = opening().first {
+      Member.keyID(of: $0.publicKey.encoded, suite: suite) == key.keyID.octets
+    }
+    guard let opening = named else {
       carried.withheld = "the content is sealed to another key of \(member)"
       return carried
     }

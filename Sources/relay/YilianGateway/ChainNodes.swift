@@ -4,27 +4,25 @@ internal import GatewayKit
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
-internal import Synchronization
 internal import Wire
 
 /// The nodes of one chain, asked one at a time; after one that fails the next has its turn.
 ///
-/// Nothing is tried twice here: whoever carries documents does that.
+/// No submission is tried twice here: whoever carries documents does that.
 final class ChainNodes: Sendable {
-  private let ledgers: [RemoteLedger]
+  private let ledger: RemoteLedger
   private let identity: Identity
-  private let current = Mutex(0)
 
   /// - Parameter ledgers: They share what they have seen, so that no answer is older than another.
   init(
     ledgers: [RemoteLedger], identity: Identity, nowMs: @escaping @Sendable () -> UInt64
   ) {
     let asker = Asker(nowMs: nowMs) { identity }
-    self.ledgers = ledgers.map { $0.asked(by: asker) }
+    ledger = RemoteLedger(joining: ledgers).asked(by: asker)
     self.identity = identity
   }
 
-  var genesis: Genesis { ledgers[0].genesis }
+  var genesis: Genesis { ledger.genesis }
   var suite: any CryptoSuite { genesis.suite }
   var member: String { identity.member }
 
@@ -113,15 +111,16 @@ final class ChainNodes: Sendable {
   private static let validBlocks: UInt64 = 10_000
 
   /// The next question goes to another node.
-  func moveOn() { current.withLock { $0 = ($0 + 1) % ledgers.count } }
+  func moveOn() { ledger.leave(ledger.connection) }
 
   private func ask<Value: Sendable>(
     _ body: (RemoteLedger) async throws(LedgerClientFault) -> Value
   ) async throws(GatewayFault) -> Value {
+    let node = ledger.connection
     do throws(LedgerClientFault) {
-      return try await body(ledgers[current.withLock { $0 }])
+      return try await body(ledger)
     } catch {
-      moveOn()
+      ledger.leave(node)
       throw GatewayFault(error)
     }
   }

@@ -21,9 +21,10 @@ struct PlacePackets: Sendable {
   let chain: Digest
   let suite: any CryptoSuite
   let channel: String
-  /// The gateway member, with the key that opens what is sealed to it.
-  let member: String
-  let sealing: PrivateKey
+  /// The gateway member, with the keys that open what is sealed to it.
+  let identity: Identity
+
+  var member: String { identity.member }
 
   // MARK: From the place
 
@@ -31,7 +32,7 @@ struct PlacePackets: Sendable {
   /// - Parameter recipient: `nil` if there is no such member: the chain says so.
   func deposit(
     _ document: GatewayDocument, over terms: WireChannelRecord, to recipient: WireMemberRecord?,
-    timeoutMs: UInt64? = nil
+    timeoutMs: UInt64? = nil, keyAge: Int = 0
   ) throws(CryptographyFault) -> (call: Transaction.Call, attachments: [[UInt8]]) {
     var packet = packet(of: document, over: terms)
     if let timeoutMs { packet.timeoutMs = timeoutMs }
@@ -44,7 +45,7 @@ struct PlacePackets: Sendable {
     if let content = document.content {
       // Readers take a foreign chain's file from its evidence.
       let bytes = terms.trustRoot.isEmpty ? content.bytes : document.evidence
-      let plain = PacketContent(bytes, blinding: blinding(of: document))
+      let plain = PacketContent(bytes, blinding: blinding(of: document, keyAge: keyAge))
       packet.commitment =
         plain.commitment(
           schema: content.schema, version: content.schemaVersion, suite: suite
@@ -86,11 +87,11 @@ struct PlacePackets: Sendable {
   }
 
   /// A22. Secret, and the same for the same document: so is its commitment.
-  private func blinding(of document: GatewayDocument) -> [UInt8] {
+  private func blinding(of document: GatewayDocument, keyAge: Int) -> [UInt8] {
     let message =
       [Domain.depositBlinding.rawValue] + chain.bytes + Array(channel.utf8) + [0]
       + document.encoded
-    return suite.authenticate(message.span, key: sealing.secret).bytes
+    return suite.authenticate(message.span, key: identity.sealingKeys[keyAge].secret).bytes
   }
 
   private func seal(
@@ -117,8 +118,8 @@ struct PlacePackets: Sendable {
   func canOpen(_ sent: RelaySentPacket) -> Bool { key(of: sent) != nil }
 
   private func key(of sent: RelaySentPacket) -> RecordWrappedKey? {
-    let ours = Member.keyID(of: sealing.publicKey.encoded, suite: suite)
-    return sent.sealed.keys.first { $0.recipient == member && $0.keyID.octets == ours }
+    let ours = identity.sealingKeys.map { Member.keyID(of: $0.publicKey.encoded, suite: suite) }
+    return sent.sealed.keys.first { $0.recipient == member && ours.contains($0.keyID.octets) }
   }
 
   /// A21. The document that a packet is.
@@ -135,7 +136,7 @@ struct PlacePackets: Sendable {
       guard
         let opened = try? PacketContent(
           opening: ciphertext, in: packet, .source,
-          key: suite.unwrap(key.wrapped.octets, with: sealing), suite: suite),
+          key: identity.unwrap(key.wrapped.octets, suite: suite), suite: suite),
         opened.isContent(of: packet, suite: suite),
         let file = try? packet.file(of: opened.plaintext, suite: suite)
       else { return .failure(.content, nil) }

@@ -31,13 +31,21 @@ public struct YilianGateway: Gateway {
     ledgers: [RemoteLedger], channel: String, member: String, signing: PrivateKey,
     sealing: PrivateKey, nowMs: @escaping @Sendable () -> UInt64
   ) {
-    let identity = Identity(member: member, signing: signing, sealing: sealing)
+    self.init(
+      ledgers: ledgers, channel: channel,
+      as: Identity(member: member, signing: signing, sealing: sealing), nowMs: nowMs)
+  }
+
+  /// The same for a member with all its keys.
+  package init(
+    ledgers: [RemoteLedger], channel: String, as identity: Identity,
+    nowMs: @escaping @Sendable () -> UInt64
+  ) {
     nodes = ChainNodes(ledgers: ledgers, identity: identity, nowMs: nowMs)
     name = "\(nodes.genesis.name)/\(channel)"
     self.channel = channel
     packets = PlacePackets(
-      chain: nodes.genesis.lineageID, suite: nodes.suite, channel: channel, member: member,
-      sealing: sealing)
+      chain: nodes.genesis.lineageID, suite: nodes.suite, channel: channel, identity: identity)
     self.nowMs = nowMs
   }
 
@@ -55,10 +63,7 @@ public struct YilianGateway: Gateway {
       return try await outcome(of: document.id) ?? Self.keptReversed
     }
     let recipient = try known.message(1, WireMemberRecord.self)
-    let (call, attachments) = try await blocking { [packets] () throws(CryptographyFault) in
-      try packets.deposit(document, over: terms, to: recipient)
-    }
-    let receipt = try await nodes.submit(call, attachments: attachments)
+    let receipt = try await deposit(document, over: terms, to: recipient)
     if case .refused(let refused) = receipt.outcome {
       switch refused.code {
       case "relay.already_received": break
@@ -73,6 +78,24 @@ public struct YilianGateway: Gateway {
       throw .violation(reason: "\(document.id) was deposited and is not there")
     }
     return outcome
+  }
+
+  /// A packet's blinding follows from the member's key. So a document that was deposited before a
+  /// change of key is the same only under that key.
+  private func deposit(
+    _ document: GatewayDocument, over terms: WireChannelRecord, to recipient: WireMemberRecord?
+  ) async throws(GatewayFault) -> Receipt {
+    var age = 0
+    while true {
+      let (call, attachments) = try await blocking { [packets, age] () throws(CryptographyFault) in
+        try packets.deposit(document, over: terms, to: recipient, keyAge: age)
+      }
+      let receipt = try await nodes.submit(call, attachments: attachments)
+      age += 1
+      guard case .refused(let refused) = receipt.outcome, refused.code == "relay.other_document",
+        age < packets.identity.sealingKeys.count
+      else { return receipt }
+    }
   }
 
   public func outcome(of id: DocumentID) async throws(GatewayFault) -> GatewayOutcome? {

@@ -28,11 +28,12 @@ struct Run: AsyncParsableCommand {
 
   func run() async throws {
     let logger = log.start("yilian-router", nowMs: Router.nowMs)
-    let rotation = await LogRotation(logger)
+    var rotation = await LogRotation(logger)
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {
       try HomeOwner(ofForeign: folder)?.refuseRoot()
-      let router = try Router(home: folder, logger: logger)
+      let router = try ReloadingRouter(home: folder, logger: logger)
+      rotation.reload = { await router.reload() }
       let pidFile = folder.appending(path: "router.pid")
       try Data("\(ProcessInfo.processInfo.processIdentifier)\n".utf8).write(to: pidFile)
       defer { try? FileManager.default.removeItem(at: pidFile) }

@@ -123,7 +123,9 @@ public struct ChainsManifest: Codable, Hashable, Sendable {
   public static let countMax = 16
   /// As terms allow it.
   private static let timeoutHours: ClosedRange<UInt64> = 1...8_784
+}
 
+extension ChainsManifest {
   /// Reads a manifest, with the participants that it has in other files.
   public init(file: URL) throws(LayoutFault) {
     self = try Files.decode(Self.self, from: file)
@@ -347,7 +349,7 @@ extension ChainsManifest {
 
 extension String {
   /// Whether a file or folder of this name is where it is expected, and nowhere else.
-  var isFolderName: Bool {
+  package var isFolderName: Bool {
     func isWord(_ byte: UInt8) -> Bool {
       switch byte {
       case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),

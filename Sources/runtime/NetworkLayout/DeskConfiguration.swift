@@ -126,3 +126,17 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
     }
   }
 }
+
+extension DeskConfiguration {
+  /// The files and folders that the desk reads, besides its posts.
+  package func namedFiles(home: URL) -> [URL] {
+    let single: [String?] = [
+      genesis, key, governorKey, passphrase, tlsCertificate, tlsKey, styles, provider?.tokenFile,
+      provider?.certificate, provider?.trustRoots, provider?.tlsCertificate, provider?.tlsKey,
+      patientPage?.tlsCertificate, patientPage?.tlsKey,
+    ]
+    let lists: [[String]?] = [formerKeys, nodeCertificates, dialects]
+    return (single.compactMap(\.self) + lists.flatMap { $0 ?? [] }).map(home.resolving)
+      + MemberKeyFiles(home.resolving(key)).others
+  }
+}

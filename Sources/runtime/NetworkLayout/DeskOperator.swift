@@ -1,7 +1,8 @@
 internal import Cryptography
 public import Foundation
 
-/// An employee or a program of a member that may use its desk: `operators/NAME.json` in the home.
+/// An employee or a program of a member that may use its desk. A desk moves each
+/// `operators/NAME.json` of its home into its state when it starts, unless it knows the name.
 public struct DeskOperator: Codable, Hashable, Sendable {
   /// Roles that the chain does not know.
   public enum Role: String, CaseIterable, Sendable {
@@ -57,24 +58,35 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     home: URL
   ) throws(LayoutFault) -> String {
     let file = try file(of: name, home: home)
-    let former = try? Files.decode(Self.self, from: file)
+    let (user, secret) = try made(
+      name, roles: roles, isProgram: isProgram, staff: staff, posts: posts,
+      replacing: try? Files.decode(Self.self, from: file))
+    try user.write(home: home)
+    return secret
+  }
+
+  /// An operator with a new secret, who keeps what is not given.
+  package static func made(
+    _ name: String, roles: [String], isProgram: Bool, staff: String?, posts: [String]?,
+    replacing former: DeskOperator?
+  ) throws(LayoutFault) -> (user: DeskOperator, secret: String) {
+    try check(name: name)
     var user = DeskOperator(name: name, roles: roles, isProgram: isProgram, digest: "")
     user.fullName = former?.fullName
     user.posts = posts ?? former?.posts
     let secret = user.drawSecret()
-    try user.write(staff: staff ?? former?.staff ?? "", home: home)
-    return secret
+    return (try user.with(staff: staff ?? former?.staff ?? ""), secret)
   }
 
-  /// Stores the operator with a staff number; an empty one is none. The secret stays.
-  public func write(staff: String, home: URL) throws(LayoutFault) {
+  /// The operator with a staff number; an empty one is none. The secret stays.
+  package func with(staff: String) throws(LayoutFault) -> DeskOperator {
     guard staff.isEmpty || Self.isStaffNumber(staff) else {
       throw .malformed(
         path: staff, reason: "a staff number has 1 to 32 letters, digits, dashes or underscores")
     }
     var changed = self
     changed.staff = staff.isEmpty ? nil : staff
-    try Files.encode(changed, to: Self.file(of: name, home: home))
+    return changed
   }
 
   /// Whether a text has the form of a staff number.
@@ -82,15 +94,7 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     text.wholeMatch(of: #/[A-Za-z0-9_-]{1,32}/#) != nil
   }
 
-  /// Removes an operator. A running desk notices within a second.
-  public static func remove(_ name: String, home: URL) throws(LayoutFault) {
-    let file = try file(of: name, home: home)
-    do { try FileManager.default.removeItem(at: file) } catch {
-      throw .unwritable(path: file.path, reason: error.localizedDescription)
-    }
-  }
-
-  /// The operators of a home by name. A file that cannot be read lets nobody in, nor does a copy.
+  /// The operators that wait in a home, by name. A file that cannot be read lets nobody in, nor does a copy.
   public static func all(home: URL) -> [DeskOperator] {
     let folder = home.appending(path: "operators")
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
@@ -101,10 +105,14 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   }
 
   static func file(of name: String, home: URL) throws(LayoutFault) -> URL {
+    try check(name: name)
+    return home.appending(path: "operators/\(name).json")
+  }
+
+  private static func check(name: String) throws(LayoutFault) {
     guard name.wholeMatch(of: #/[A-Za-z0-9_-]{1,32}/#) != nil else {
       throw .malformed(
         path: name, reason: "a name has 1 to 32 letters, digits, dashes or underscores")
     }
-    return home.appending(path: "operators/\(name).json")
   }
 }

@@ -27,12 +27,7 @@ public struct NetworkFolder: Sendable {
   public func key(of member: String) -> URL { keys.appending(path: "\(member).key") }
   /// Key files that a member had before, under `MEMBER.former-1.key` and so on.
   public func formerKeys(of member: String) -> [URL] {
-    var files: [URL] = []
-    while true {
-      let file = keys.appending(path: "\(member).former-\(files.count + 1).key")
-      guard FileManager.default.fileExists(atPath: file.path) else { return files }
-      files.append(file)
-    }
+    MemberKeyFiles(key(of: member)).formers
   }
   public func home(_ node: Int) -> URL { home(of: "node-\(node)") }
   public func home(of node: String) -> URL {

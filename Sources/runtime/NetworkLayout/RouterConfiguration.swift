@@ -27,6 +27,8 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
     public var member: String
     /// Its key file, opened with the router's passphrase.
     public var memberKey: String
+    /// Key files that the member had before, if they do not lie beside that one.
+    public var formerKeys: [String]?
     /// The policy under which they are released.
     public var policy: String?
     /// Whether the member shares each invoice that a ground covers, without a request.
@@ -47,6 +49,8 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
     public var member: String
     /// The member's key file, of the chain's suite, under the same passphrase.
     public var memberKey: String
+    /// The key file whose public keys the system knows, while that is not `memberKey`.
+    public var envelopeKey: String?
     /// Where the system answers: `http://` or `https://`, a host and a port.
     public var url: String
     /// The system's public keys, of the chain's suite; none for a foreign chain.
@@ -96,6 +100,8 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
   /// Nodes of its chain, asked in this order: addresses, or homes of nodes on this machine, whose
   /// `node.json` has the address.
   public var nodes: [String]
+  /// PEM files that prove nodes over HTTPS, if no public authority does.
+  public var nodeCertificates: [String]?
   /// The member of its chain as whom it submits and opens content.
   public var member: String
   /// The member's key file, of the chain's suite.

@@ -20,3 +20,10 @@ extension URL {
     return "../\(beside)"
   }
 }
+
+extension URL {
+  /// A path of a home's configuration, which is relative to this folder unless it is absolute.
+  package func resolving(_ path: String) -> URL {
+    path.hasPrefix("/") ? URL(filePath: path) : appending(path: path)
+  }
+}

@@ -24,11 +24,17 @@ extension FoundCommand {
     static let configuration = CommandConfiguration(
       abstract: "Creates the keys and nodes of one founder, and the public part for the others.")
 
-    @Option(help: "The folder to create for the founder's keys and nodes; new or empty.")
-    var dir: String
+    @Option(help: "A bureau.json, in the place of --participants, --nodes, --host and --base-port.")
+    var from: String?
+    @Option(
+      help: """
+        The folder to create for the founder's keys and nodes; new or empty. (default with --from: \
+        YILIAN_DIR, or /var/lib/yilian)
+        """)
+    var dir: String?
 
     @Option(help: "The founder's own organisations and members, as in genesis/province.json.")
-    var participants: String
+    var participants: String?
 
     @Option(help: "The file to write for the other founders.")
     var out: String
@@ -37,7 +43,7 @@ extension FoundCommand {
     var nodes = 1
 
     @Option(help: "The address at which the other founders reach this machine.")
-    var host: String
+    var host: String?
 
     @Option(help: "Port of the first node's client API; links use the port 1000 above.")
     var basePort = 7_100
@@ -48,11 +54,50 @@ extension FoundCommand {
     @Option(help: "The version of the rules that the chain begins with. (default: the newest)")
     var rulesVersion: UInt64?
 
+    func validate() throws {
+      guard from != nil else {
+        guard dir == nil || participants == nil || host == nil else { return }
+        throw ValidationError("Give --from bureau.json, or --dir, --participants and --host.")
+      }
+      guard participants == nil, host == nil, nodes == 1, basePort == 7_100 else {
+        throw ValidationError("bureau.json describes the members, hosts and ports: name them there.")
+      }
+    }
+
+    private func create(from file: String) throws {
+      let bureau = try BureauFile(file: URL(filePath: file))
+      guard let suiteID = SuiteID(name: suite) else {
+        throw Failure.usage("--suite is '\(suite)': use sm, intl or nist")
+      }
+      let dir = dir ?? FolderOption.inEnvironment ?? FolderOption.services
+      let folder = NetworkFolder(dir)
+      // It may be another founder's part.
+      if FileManager.default.fileExists(atPath: out),
+        try Files.read(URL(filePath: out)) != (try? Files.read(folder.url.appending(path: "own.part")))
+      {
+        throw Failure.usage("\(out) already exists: choose another name or remove it")
+      }
+      let part = try BureauPart(
+        bureau: bureau, folder: folder, suite: suiteID, rulesVersion: rulesVersion
+      ).create()
+      try Files.encode(part, to: URL(filePath: out))
+      Terminal.print("created \(dir) and \(out)")
+      Terminal.print("send \(out) to the other founders; it holds nothing secret")
+    }
+
     func run() async throws {
       do {
-        let participants = try Participants(file: URL(filePath: participants))
+        if let from { return try create(from: from) }
+        guard let dir, let file = participants, let host else { return }
+        let participants = try Participants(file: URL(filePath: file))
+        let members = participants.members
+        if members.contains(where: { $0.flows != nil || $0.partners != nil || $0.desk != nil }) {
+          Terminal.error(
+            "note: no desk gets the flows, partners and posts of \(file): name them in desk.json, "
+              + "or go live with --from bureau.json")
+        }
         guard let organisation = participants.organisations.first else {
-          throw Failure.usage("\(self.participants) names no organisation: add the founder's own")
+          throw Failure.usage("\(file) names no organisation: add the founder's own")
         }
         // It may be another founder's part.
         guard !FileManager.default.fileExists(atPath: out) else {
@@ -86,8 +131,9 @@ extension FoundCommand {
     @Option(help: "The chain's name; all founders choose the same.")
     var name: String
 
-    @Option(help: "This founder's folder, as 'found part' created it.")
-    var dir: String
+    @OptionGroup var folder: FolderOption
+    @Option(help: "The card to write, with which other chains admit this one.")
+    var out: String?
 
     @Option(
       help: """
@@ -101,8 +147,14 @@ extension FoundCommand {
         let parts = try parts.map { try ChainPart(file: $0) }
         let rules = try ChainPart.rules(parts, version: rulesVersion)
         let document = try ChainPart.genesis(parts, name: name, rules: rules)
-        try NetworkFolder(dir).adopt(document, named: name, nodes: parts.flatMap(\.nodes))
-        let genesis = try Genesis(document: document)
+        let (dir, genesis) = (folder.dir, try Genesis(document: document))
+        let own = NetworkFolder(dir)
+        let bureau = own.hasBureau ? try own.bureau() : nil
+        if let bureau {
+          try own.adopt(genesis, parts, as: bureau)
+        } else {
+          try own.adopt(document, named: name, nodes: parts.flatMap(\.nodes))
+        }
         for part in parts {
           Terminal.print(
             "\(part.participants.organisations.map(\.id).joined(separator: ", ")): "
@@ -111,6 +163,16 @@ extension FoundCommand {
         }
         if let note = rules.note(chain: name) { Terminal.error(note) }
         Terminal.print("chain id \(genesis.chainID.hex)")
+        if let out, let home = try own.firstNodes().nodes.first?.home {
+          let node = try NodeConfiguration(home: home)
+          try ChainCard(genesis, routers: parts.flatMap { $0.routers ?? [] }).publish(
+            to: out,
+            by: KeyFile(
+              opening: home.resolving(node.key), passphrase: home.resolving(node.passphrase)))
+        }
+        guard bureau?.profile != .province else {
+          return Terminal.print("compare it with the other founders, then: yilian network join")
+        }
         Terminal.print(
           "compare it with the other founders, then: \(StartHint.command(dir: dir))")
       } catch {
@@ -155,6 +217,25 @@ extension FoundCommand {
 }
 
 extension NetworkFolder {
+  /// Gives the folders of both machines their chain. A bank gets its desk too.
+  fileprivate func adopt(_ genesis: Genesis, _ parts: [ChainPart], as bureau: BureauFile) throws {
+    guard genesis.name.isFolderName, genesis.name.utf8.count <= 30 else {
+      throw Failure.usage("--name is '\(genesis.name)': use 1 to 30 letters, digits, '-' and '_'")
+    }
+    if let bank = bureau.bank, !genesis.organisations.contains(where: { $0.id == bank }) {
+      throw Failure.usage("no part is of the bank \(bank): give its part as well")
+    }
+    // The folder's own document comes last, so with it all is done.
+    if (try? Files.read(self.genesis)) != genesis.document {
+      let standby = bureau.slots.filter(\.isStandby).map { $0.folder(in: self) }
+      try check(readManifest(), canGet: genesis.document)
+      for folder in standby + [self] {
+        try folder.adopt(genesis.document, named: genesis.name, nodes: parts.flatMap(\.nodes))
+      }
+    }
+    if bureau.profile == .bank { try BureauHomes(bureau: bureau, folder: self).write(hub: nil) }
+  }
+
   /// Gives a founder's folder and its homes their chain, and tells each node whom to dial.
   /// - Parameter all: The nodes of all parts, this folder's among them.
   fileprivate func adopt(_ document: [UInt8], named name: String, nodes all: [ChainPart.Node])
@@ -182,9 +263,9 @@ extension NetworkFolder {
       try Files.write(document, to: home.appending(path: genesis.lastPathComponent))
       try configuration.write(home: home)
     }
-    try Files.write(document, to: genesis)
     manifest.name = name
     try manifest.write(to: self)
+    try Files.write(document, to: genesis)
   }
 
   /// Refuses a folder whose chain has begun, or is another one.

@@ -3,6 +3,7 @@ internal import FoundationEssentials
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
+internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -36,12 +37,15 @@ extension NetworkFolder {
 extension ConnectionOptions {
   /// A member who has the chain's index key: the one who acts, or one whose key file is in the
   /// network's folder.
-  func keeper(on ledger: RemoteLedger) async throws -> Identity? {
+  /// - Parameter changes: A member whose key they replace comes last.
+  func keeper(on ledger: RemoteLedger, sparing changes: [WireChange] = []) async throws -> Identity?
+  {
     let identity = try identity()
     if try await !ledger.member(identity.member).wrappedIndexKey.isEmpty { return identity }
     guard let dir else { return nil }
     let folder = NetworkFolder(dir)
-    for id in try folder.readManifest().members
+    let (members, replaced) = (try folder.readManifest().members, changes.map(\.replaceMemberKeys.member))
+    for id in members.filter({ !replaced.contains($0) }) + members.filter(replaced.contains)
     where try await !ledger.member(id).wrappedIndexKey.isEmpty {
       return try folder.identity(of: id, passphrase: folder.passphrase)
     }

@@ -38,12 +38,16 @@ struct MemberOptions: ParsableArguments {
   @Flag(help: "Create the index key, for a chain on which no member has one yet.")
   var newIndexKey = false
 
-  func read(_ ledger: RemoteLedger, _ connection: ConnectionOptions) async throws -> [WireChange] {
+  /// - Parameter admitted: Organisations of the parts that an earlier proposal has admitted.
+  func read(_ ledger: RemoteLedger, _ connection: ConnectionOptions, admitted: Set<String>?)
+    async throws -> [WireChange]
+  {
     guard replaceMemberKey.count.isMultiple(of: 2) else {
       throw Failure.usage("--replace-member-key needs a member and a key file")
     }
     var members = MemberChanges()
     members.parts = try admit.map { try ChainPart(file: $0, of: ledger.suite.id) }
+    members.admitted = admitted ?? []
     members.added = try addMember.map { try NewMember(file: $0) }
     members.newKeys = replaceMemberKey.chunks(of: 2).map { ($0[0], URL(filePath: $0[1])) }
     members.giveIndexKey = giveIndexKey

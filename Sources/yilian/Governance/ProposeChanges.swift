@@ -32,7 +32,11 @@ struct ProposeChanges: AsyncParsableCommand {
     try await connection.act { session in
       let ledger = session.ledger
       var changes = try options.read(ledger.suite, await ledger.registers().registers)
-      changes += try await members.read(ledger, connection)
+      let admission = members.admit.isEmpty ? nil : try await PartAdmission(id, on: ledger)
+      changes += try await members.read(ledger, connection, admitted: admission?.organisations)
+      let id = admission?.id ?? id
+      var later = 0
+      if let admission { (changes, later) = try admission.next(of: changes) }
       guard !changes.isEmpty else {
         throw Failure.usage("name at least one change: see 'yilian governance propose --help'")
       }
@@ -41,6 +45,10 @@ struct ProposeChanges: AsyncParsableCommand {
         onStandstill: force ? .warn : .refuseUnlessForced
       ) { if !json { Terminal.print($0.words) } }
       try await perform(plan, in: session, done: "proposed \(id)", json: json)
+      guard later > 0 else { return }
+      Terminal.error(
+        "\(later) changes remain: repeat this command when \(id) is in force. The new "
+          + "organisations vote on those too")
     }
   }
 }

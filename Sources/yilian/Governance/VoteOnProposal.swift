@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -33,7 +34,7 @@ struct VoteOnProposal: SessionCommand {
       on: id, proposal, approves: answer == .yes,
       opinion: opinion ?? (answer == .yes ? "in favour" : "against"),
       onStandstill: force ? .warn : .refuseUnlessForced
-    ) { try await connection.keeper(on: session.ledger) }
+    ) { try await connection.keeper(on: session.ledger, sparing: proposal.changes) }
     try await perform(
       plan, in: session, done: answer == .yes ? "voted yes on \(id)" : "voted no on \(id)",
       json: json)

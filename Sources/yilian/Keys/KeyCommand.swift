@@ -10,7 +10,7 @@ struct KeyCommand: ParsableCommand {
     commandName: "key", abstract: "Manages keys, from their creation to their destruction.",
     subcommands: [
       Create.self, Show.self, Check.self, ChangePassphrase.self, Split.self, Join.self, List.self,
-      Archive.self, Destroy.self, Export.self, Import.self,
+      RotateKey.self, Archive.self, Destroy.self, Export.self, Import.self,
     ])
 }
 
@@ -33,8 +33,8 @@ extension KeyCommand {
 
     @Option(
       help: """
-        A cryptographic device that generates and keeps the keys, e.g. pkcs11:token=LABEL. The \
-        passphrase is its PIN.
+        A cryptographic device that generates and keeps the keys, as pkcs11:token=LABEL or \
+        sdf:module=NAME;index=NUMBER. The passphrase is its PIN.
         """)
     var device: String?
 

@@ -37,10 +37,12 @@ extension KeyFile {
   }
 
   /// These keys as a file under a passphrase.
-  func encoded(passphrase: SecretBytes) throws -> [UInt8] {
+  func encoded(passphrase: SecretBytes, strength: PassphraseStrength = .interactive) throws
+    -> [UInt8]
+  {
     let text = try Self.encode(
       name: identity.name, suite: identity.suite, signing: signing, sealing: sealing,
-      passphrase: passphrase)
+      passphrase: passphrase, strength: strength)
     return Array(text.utf8)
   }
 }

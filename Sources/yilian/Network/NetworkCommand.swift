@@ -8,7 +8,10 @@ struct NetworkCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "network",
     abstract: "Creates, starts, monitors and stops a network, or several with their routers.",
-    subcommands: [Create.self, Start.self, Status.self, Stop.self, TrialCommand.self])
+    subcommands: [
+      Create.self, Start.self, Status.self, Stop.self, TrialCommand.self, WriteCard.self,
+      JoinNation.self, AdmitProvince.self, CheckNetwork.self,
+    ])
 }
 
 extension NetworkCommand {
@@ -133,6 +136,10 @@ extension NetworkCommand {
           try nodes.launch()
           try await nodes.waitUntilUp()
           try await NetworkFolder(dir).compare(with: [])
+          for router in try RouterProcess.ofBureau(in: NetworkFolder(dir)) {
+            try router.launchUnlessRunning()
+            Terminal.print("\(router.name) is up at \(try await router.waitUntilUp())")
+          }
           for desk in try DeskProcess.all(in: NetworkFolder(dir)) { try await desk.start() }
         }
       } catch {
@@ -154,6 +161,10 @@ extension NetworkCommand {
           try await chains.stop()
         } else {
           for desk in try DeskProcess.all(in: NetworkFolder(dir)) { try await desk.stop() }
+          for router in try RouterProcess.ofBureau(in: NetworkFolder(dir)) {
+            let wasRunning = try await router.stop()
+            Terminal.print(wasRunning ? "\(router.name) stopped" : "\(router.name) was not running")
+          }
           try await NetworkNodes(NetworkFolder(dir)).stop()
         }
       } catch {

@@ -117,17 +117,22 @@ struct NetworkCreation {
       let governor = participants.members.first {
         $0.organisation == member.organisation && $0.roles.contains("governor")
       }
-      try DeskProcess(of: member.id, in: folder).create(
-        for: member,
-        posts: participants.members.filter { $0.desk == member.id && !desks.contains($0.id) },
-        governor: governor?.id,
+      var shared = DeskConfiguration(
+        genesis: "../genesis.json", key: "", passphrase: "../passphrase",
         nodes: (0..<nodes).map { configuration(of: $0).apiURL },
-        validators: Dictionary(
-          uniqueKeysWithValues: (0..<nodes).map {
-            let owners = participants.organisations
-            return (configuration(of: $0).name, owners[$0 % owners.count].id)
-          }),
-        port: (deskPort ?? basePort + DeskProcess.portOffset) + index, provider: provider,
+        port: (deskPort ?? basePort + DeskProcess.portOffset) + index)
+      shared.provider = provider
+      shared.validators = Dictionary(
+        uniqueKeysWithValues: (0..<nodes).map {
+          let owners = participants.organisations
+          return (configuration(of: $0).name, owners[$0 % owners.count].id)
+        })
+      let desk = DeskCreation(
+        home: folder.home(of: "desk-\(member.id)"), member: member,
+        posts: participants.members.filter { $0.desk == member.id && !desks.contains($0.id) },
+        governor: governor?.id, shared: shared)
+      try desk.writeSettings()
+      try desk.addOperators(
         needsStaff: genesis.settings.safeguards.contains(Safeguard.staff.rawValue))
     }
     let document = Genesis.document(genesis)
@@ -182,12 +187,7 @@ struct NetworkCreation {
 
   /// Makes keys under a new passphrase, which is kept in a file.
   private func keyMaker(passphraseIn file: URL) throws -> KeyMaker {
-    let suiteID = try checked()
-    let passphrase = randomBytes(24).hex
-    try Files.write(Array((passphrase + "\n").utf8), to: file, isSecret: true)
-    return KeyMaker(
-      suiteID: suiteID, passphrase: SecretBytes(copying: Array(passphrase.utf8)),
-      strength: .unguessable)
+    try KeyMaker(try checked(), newPassphraseIn: file)
   }
 
   /// Links are accepted this many ports above the client API.

@@ -9,8 +9,20 @@ struct RouterProcess {
   private let process: HomeProcess
 
   init(_ name: String, in folder: ChainsFolder) {
+    self.init(name, home: folder.home(ofRouter: name))
+  }
+
+  /// The routers of a folder that was made from `bureau.json`.
+  static func ofBureau(in folder: NetworkFolder) throws -> [RouterProcess] {
+    guard folder.hasBureau, FileManager.default.fileExists(atPath: folder.genesis.path) else {
+      return []
+    }
+    return try ChainHomes(folder).routers.map { RouterProcess($1.name, home: $0) }
+  }
+
+  private init(_ name: String, home: URL) {
     self.name = name
-    home = folder.home(ofRouter: name)
+    self.home = home
     process = HomeProcess(home: home, program: .router)
   }
 

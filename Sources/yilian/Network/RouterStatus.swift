@@ -50,6 +50,7 @@ struct RouterStatus: Codable {
   private struct Report: Decodable {
     var channels: [Channel]
     var gateways: [Gateway]?
+    var unmet: [String]?
   }
 
   var name: String
@@ -58,6 +59,8 @@ struct RouterStatus: Codable {
   var up: Bool
   var channels: [Channel]
   var gateways: [Gateway] = []
+  /// What keeps it from its work, and what would soon.
+  var unmet: [String]?
   /// Why it does not answer.
   var why: String?
 
@@ -71,6 +74,7 @@ struct RouterStatus: Codable {
       let told = try JSONDecoder().decode(Report.self, from: Data(report))
       channels = told.channels
       gateways = told.gateways ?? []
+      unmet = told.unmet?.isEmpty == false ? told.unmet : nil
       up = true
     } catch {
       channels = []
@@ -103,8 +107,12 @@ struct RouterStatus: Codable {
     guard why else { return }
     for router in routers {
       if let why = router.why { Terminal.print("\(router.name): \(why)") }
+      let lines = router.channels.map { "\($0.channel): \($0.why)" }
       for channel in router.channels {
         Terminal.print("\(router.name): \(channel.channel): \(Words(finished: channel.why))")
+      }
+      for line in router.unmet ?? [] where !lines.contains(line) {
+        Terminal.print("\(router.name): \(Words(finished: line))")
       }
       for gateway in router.gateways {
         for line in gateway.reasons {

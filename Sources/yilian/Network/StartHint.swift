@@ -4,7 +4,7 @@ internal import NetworkLayout
 /// The command that starts a node. Homes of the packages belong to services: a node that root
 /// starts there by hand runs without their limits.
 enum StartHint {
-  private static let services = "/var/lib/yilian"
+  private static let services = FolderOption.services
 
   static func command(home: String) -> String {
     let url = URL(filePath: home).absoluteURL.standardized
@@ -17,6 +17,7 @@ enum StartHint {
     guard URL(filePath: dir).absoluteURL.standardized.path == services,
       let nodes = try? NetworkFolder(dir).readManifest().nodes
     else { return "yilian network start --dir \(dir)" }
+    if NetworkFolder(dir).hasBureau { return "systemctl enable --now yilian.target" }
     return "systemctl start " + nodes.map { "yilian-node@\($0.home)" }.joined(separator: " ")
   }
 }

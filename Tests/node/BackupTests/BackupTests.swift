@@ -10,6 +10,7 @@ import Testing
 import Wire
 
 @testable import Backup
+@testable import BackupStore
 
 @Suite("Writing backups") struct BackupTests {
   @Test("A restore has every block, content and state of the node", arguments: SuiteID.allCases)

@@ -9,6 +9,7 @@ import TestLedger
 import Testing
 
 @testable import Backup
+@testable import BackupStore
 
 /// A chain of four validators, a backup key and a folder that goes with the test.
 final class Rig {

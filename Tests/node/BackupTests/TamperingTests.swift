@@ -8,6 +8,7 @@ import TestLedger
 import Testing
 
 @testable import Backup
+@testable import BackupStore
 
 @Suite("Backups that were tampered with") struct TamperingTests {
   @Test("No altered byte of a backup's index or blocks passes")

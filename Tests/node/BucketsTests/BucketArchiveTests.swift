@@ -8,6 +8,7 @@ import TestLedger
 import Testing
 import Wire
 
+@testable import BucketArchives
 @testable import Buckets
 
 /// An object store in memory that can misbehave.

@@ -171,7 +171,7 @@ final class Nation {
   }
 
   private func link(by manifest: ChainsManifest) async throws {
-    let links = ManifestLinks(manifest: manifest, standIn: nil) {
+    let links = ManifestLinks(manifest: manifest) {
       try self[$0.chain].routerRecord()
     }
     let ledgers = Dictionary(uniqueKeysWithValues: chains.map { ($0.name, $0.ledger) })

@@ -43,6 +43,12 @@ WELL = {
     'yilian_router_stalled{channel="x"}': 0, "yilian_router_gateway_stalled_seconds": 0,
     "yilian_router_gateway_set_aside": 0, "yilian_router_gateway_unusable_nodes": 0,
     "yilian_desk_todo_age_seconds": 3600, "yilian_desk_follower_stalled": 0,
+    "yilian_router_work_age_seconds": 300, "yilian_desk_failing_todo_age_seconds": 300,
+    "yilian_router_has_node": 1, "yilian_desk_ready": 1, "yilian_desk_logins_locked": 0,
+    "yilian_router_unusable_nodes": 0, "yilian_desk_unusable_nodes": 0,
+    "yilian_router_clock_offset_seconds": 30, "yilian_desk_clock_offset_seconds": -30,
+    "yilian_desk_unmet_conditions": 0, "yilian_desk_order_age_seconds": 3 * DAY,
+    "yilian_desk_member_expiry_timestamp_seconds": 23 * DAY, "yilian_backup_timestamp_seconds": 0,
 }
 
 # `alerts` has the minute after the fault at which each begins to fire. No other may.
@@ -90,6 +96,21 @@ STORIES = {
     "a foreign node is away": Story({"yilian_router_gateway_unusable_nodes": 1}, {"ForeignNodeAway": 5}),
     "a to-do is left for an hour": Story({"yilian_desk_todo_age_seconds": 3601}, {"TodoWaits": 0}),
     "a flow stalls": Story({"yilian_desk_follower_stalled": 1}, {"FlowStalled": 5}),
+    "a router's work stays undone": Story({"yilian_router_work_age_seconds": 301}, {"WorkStopped": 0}),
+    "a to-do keeps failing": Story({"yilian_desk_failing_todo_age_seconds": 301}, {"TodoFails": 0}),
+    "a router has no node": Story({"yilian_router_has_node": 0}, {"CannotServe": 2}),
+    "a desk is unready": Story({"yilian_desk_ready": 0}, {"CannotServe": 2}),
+    "a router has left a node": Story({"yilian_router_unusable_nodes": 1}, {"NodeLeft": 5}),
+    "a desk has left a node": Story({"yilian_desk_unusable_nodes": 1}, {"NodeLeft": 5}),
+    "a router's clock is fast": Story({"yilian_router_clock_offset_seconds": 61}, {"ClientClockWrong": 2}),
+    "a desk's clock is slow": Story({"yilian_desk_clock_offset_seconds": -61}, {"ClientClockWrong": 2}),
+    "a partner is misspelt": Story({"yilian_desk_unmet_conditions": 1}, {"ConditionUnmet": 5}),
+    "a restore is not confirmed": Story({"yilian_desk_logins_locked": 1}, {"LoginsLocked": 5}),
+    "a bank does not answer": Story({"yilian_desk_order_age_seconds": 3 * DAY + 1}, {"OrderUnanswered": 0}),
+    "a member has 21 days left": Story(
+        {}, {"MemberExpires": 10}, {"yilian_desk_member_expiry_timestamp_seconds": 21 * DAY + (CALM + 9) * 60}),
+    "a backup's timer fails": Story(
+        {"yilian_backup_timestamp_seconds": CALM * 60}, {"BackupOld": 61}, minutes=70),
 }
 
 

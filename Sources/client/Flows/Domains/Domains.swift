@@ -19,5 +19,5 @@ extension FlowContext {
 }
 
 extension Rule {
-  static let ofDomains: [Rule] = [answerUses, linkLate, feedback, transfer, recordRed]
+  static let ofDomains: [Rule] = [answerUses, linkLate, feedback, transfer, recordRed, askBank]
 }

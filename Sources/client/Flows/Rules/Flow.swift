@@ -7,6 +7,14 @@ package import NetworkLayout
 package struct Flow: Sendable {
   package static let all: [Flow] = ofRecords + ofSharing + ofApplications + ofPayments
 
+  /// The roles without which a flow can do none of its work.
+  static let roles: [String: [String]] = [
+    "sync": ["reimburser", "sender"], "feedback": ["reimburser", "sender"],
+    "applications": ["handler", "sender"], "releases": ["sender"],
+    "postings": ["handler", "reimburser"], "batches": ["treasurer"],
+    "results": ["treasurer", "sender"], "filings": ["handler"],
+  ]
+
   /// Its entry in `rules.flows`.
   package let name: String
   /// The kinds of its jobs.

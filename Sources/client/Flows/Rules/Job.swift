@@ -35,4 +35,7 @@ package struct Todo: Codable, Sendable {
   package let sinceMs: UInt64
   /// Why the last try failed; `nil` if the job is for a person to decide.
   package let failure: Obstacle?
+
+  /// Whether it has failed, and not for lack of a record that is expected to come.
+  package var isFailing: Bool { failure?.awaited.isEmpty ?? false }
 }

@@ -26,6 +26,19 @@ package final class TodoList: Sendable {
     entries = Mutex(Dictionary(stored) { first, _ in first })
   }
 
+  /// Takes the store's to-dos after another desk has changed them.
+  package func replace(by stored: [Todo]) {
+    let now = clock.steadyMs()
+    entries.withLock { entries in
+      let known = entries
+      entries = [:]
+      for todo in stored {
+        entries[todo.job.id] = known[todo.job.id] ?? Entry(todo: todo, reviewedMs: now)
+        entries[todo.job.id]?.todo = todo
+      }
+    }
+  }
+
   /// The oldest first.
   package var all: [Todo] {
     entries.withLock { $0.map { (id: $0, todo: $1.todo) } }

@@ -57,7 +57,7 @@ extension RemoteLedger {
       question.verdict == .open, question.ask.keeper == identity.member
     else { return false }
     // What does not open differs like any wrong code: the asker learns nothing about the key.
-    let code = try? suite.unwrap(question.ask.checkCode.octets, with: identity.sealing).copyBytes()
+    let code = try? identity.unwrap(question.ask.checkCode.octets, suite: suite).copyBytes()
     var reply = InvoiceReply.with { $0.name = asset.key }
     reply.verdict = try await compare(
       checkCode: code.map { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) } ?? "\0",

@@ -173,6 +173,7 @@ package final class LogFeed: Sendable {
       return move(to: header, from: known, in: run, isLost: isLost, hasPages: page != nil)
     }
     ledger.note(page.header)
+    if page.header != known { node.health.hear(from: node.url) }
     if waitMs > 0, page.header == known { ledger.leave(node) }
     return move(to: page.header, from: known, in: run, isLost: false, hasPages: true) {
       if known != nil, page.next > size { member?.keep(page, from: size, in: run) }

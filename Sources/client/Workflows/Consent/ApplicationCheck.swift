@@ -37,8 +37,8 @@ extension RemoteLedger {
     madeOn chain: [UInt8]? = nil, atMs time: UInt64? = nil
   ) async throws(LedgerClientFault) {
     let settings = try await standing().settings
-    let providers = settings.providers
     let signed = check.outcome.signed
+    let providers = try await providers(for: signed, among: settings)
     do throws(Refusal) {
       try signed.checkSignature(among: providers)
       if let chain { try signed.checkChain(chain) }

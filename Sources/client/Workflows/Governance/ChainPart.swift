@@ -19,6 +19,9 @@ package struct ChainPart: Codable {
     /// Where the other founders' nodes reach it.
     package var host: String
     package var port: Int
+    /// It is an observer unless the chain has three nodes: with two validators, the loss of either
+    /// would stop the chain.
+    package var isSpare: Bool?
 
     package init(name: String, key: String, host: String, port: Int) {
       self.name = name
@@ -31,6 +34,8 @@ package struct ChainPart: Codable {
   package struct Keys: Codable, Hashable {
     package var signing: String
     package var sealing: String
+    /// The founder's index key, wrapped to this member.
+    package var indexKey: String?
 
     package init(signing: String, sealing: String) {
       self.signing = signing
@@ -46,6 +51,8 @@ package struct ChainPart: Codable {
   package var nodes: [Node]
   /// The version of the rules that its founder begins with; 1 without this.
   package var rulesVersion: UInt64?
+  /// Those of a founder who goes live from `bureau.json`.
+  package var routers: [ChainCard.Router]?
   /// Of all the rest, by the key of the first node, in hexadecimal digits.
   var signature = ""
 
@@ -74,13 +81,15 @@ package struct ChainPart: Codable {
 
   package init(
     suite: String, timeMs: UInt64, participants: Participants, keys: [String: Keys],
-    nodes: [Node], rulesVersion: UInt64, signedWith key: PrivateKey
+    nodes: [Node], routers: [ChainCard.Router]? = nil, rulesVersion: UInt64,
+    signedWith key: PrivateKey
   ) throws {
     self.suite = suite
     self.timeMs = timeMs
     self.participants = participants
     self.keys = keys
     self.nodes = nodes
+    self.routers = routers
     if rulesVersion > 1 {
       self.rulesVersion = rulesVersion
     } else {
@@ -143,6 +152,8 @@ extension ChainPart {
     genesis.name = name
     genesis.suite = suite
     genesis.timeMs = parts.map(\.timeMs).max() ?? 0
+    let nodeCount = parts.flatMap(\.nodes).count
+    let hasOneIndexKey = parts.count { $0.keys.values.contains { $0.indexKey != nil } } == 1
     for part in sorted {
       try part.checkOrganisations()
       genesis.organisations += part.participants.organisations.map(\.wire)
@@ -150,8 +161,20 @@ extension ChainPart {
         try Self.check(range, isNotIn: genesis.registers)
         genesis.registers.append(range)
       }
-      genesis.validators += part.nodeRecords
-      genesis.members += try part.participants.members.map(part.record)
+      for (node, record) in zip(part.nodes, part.nodeRecords) {
+        if node.isSpare == true, nodeCount < 3 {
+          genesis.observers.append(record)
+        } else {
+          genesis.validators.append(record)
+        }
+      }
+      for member in part.participants.members {
+        var record = try part.record(member)
+        if hasOneIndexKey, let wrapped = part.keys[member.id]?.indexKey {
+          record.wrappedIndexKey = ([UInt8](hex: wrapped) ?? []).data
+        }
+        genesis.members.append(record)
+      }
     }
     // Nothing could mend that later: every change needs a decision.
     let voters = Set(genesis.members.filter { $0.roles.contains("governor") }.map(\.organisation))

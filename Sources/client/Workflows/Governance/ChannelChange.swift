@@ -73,6 +73,10 @@ package struct ChannelChange {
       }
     }
     for router in terms.remoteRouters {
+      guard terms.remoteRouters.count(where: { $0.name == router.name }) == 1 else {
+        throw Objection.usage(
+          "--remote-routers has two keys named \(router.name): give a router's new key a new name")
+      }
       try router.check(mechanism: terms.mechanism)
     }
     return terms

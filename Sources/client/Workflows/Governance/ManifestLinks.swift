@@ -5,15 +5,38 @@ internal import FoundationEssentials
 package import LedgerClient
 internal import LedgerModel
 package import NetworkLayout
+internal import SwiftProtobuf
 package import Wire
 internal import Wording
+
+/// What is known of a chain that another one is to link to.
+struct LinkedChain {
+  let id: Digest
+  let ranges: Registers
+  /// Its document, and from where on it can be believed; `nil` for a chain behind the hub.
+  var trust: (genesis: Genesis, anchor: () async throws -> WireChainRecord)?
+}
+
+extension LinkedChain {
+  init(_ ledger: RemoteLedger) async throws {
+    id = ledger.genesis.lineageID
+    ranges = try await ledger.registers().registers
+    trust = (ledger.genesis, { try await ledger.anchor() })
+  }
+}
 
 /// The links and channels that a manifest of several chains asks for.
 package struct ManifestLinks {
   let manifest: ChainsManifest
-  let standIn: StandInHome?
   /// Gives a router's name and public keys.
   let record: (ChainsManifest.Router) throws -> WireRouterRecord
+  /// The change that registers the providers which a chain lacks.
+  var providers: (RemoteLedger) async throws -> [WireChange] = { _ in [] }
+  /// The deciding chain's carriers, if the manifest does not have its members.
+  var carriers: [String]?
+  /// Whether a channel that is open gets the sharing rules that it lacks. A folder's manifest adds
+  /// none, because governors may have removed them.
+  var addsGrounds: Bool = false
 
   /// Has all governors of one chain decide what is missing there.
   /// - Parameters:
@@ -24,62 +47,91 @@ package struct ManifestLinks {
     by governors: (RemoteLedger) async throws -> [Governor], decided: (WireChange, String) -> Void
   ) async throws {
     guard let ledger = ledgers[chain] else { return }
-    let decision = JointDecision(on: ledger, clock: clock) { _ in }
+    var chains: [String: LinkedChain] = [:]
+    for (name, other) in ledgers { chains[name] = try await LinkedChain(other) }
+    let open = try await decide(
+      on: chain, among: chains, in: JointDecision(on: ledger, clock: clock) { _ in },
+      by: governors, decided: decided)
+    if let missing = open?.missing { throw Objection(missing) }
+  }
+
+  /// Proposes what is missing, 16 changes at a time, and votes. Each governor who has the same
+  /// manifest comes to the same proposals.
+  /// - Parameter show: Shows each change before the vote.
+  /// - Returns: The decision that waits for votes; `nil` if all is in force.
+  func decide(
+    on chain: String, among chains: [String: LinkedChain], in decision: JointDecision,
+    by governors: (RemoteLedger) async throws -> [Governor], show: (WireChange) -> Void = { _ in },
+    decided: (WireChange, String) -> Void = { _, _ in }
+  ) async throws -> DecisionView? {
+    let ledger = decision.ledger
     try await decision.awaitOthers()
-    let standIn = try await ledger.registration(of: standIn)
-    for changes in try await (missing(chain, ledger, ledgers, clock) + standIn).chunks(
-      of: Governance.changesPerProposal)
-    {
-      let id = "join-\(randomBytes(4).hex)"
-      let governors = try await governors(ledger)
-      try await decision.propose(
-        id, changes, because: "as the manifest says", hours: 1, by: governors)
-      try await decision.vote(id, by: governors)
-      try await decision.awaitEffect(id)
-      for change in changes { decided(change, id) }
+    var chains = chains
+    chains[chain] = try await LinkedChain(ledger)
+    let all = try await missing(chain, ledger, chains, decision.clock) + providers(ledger)
+    for changes in all.chunks(of: Governance.changesPerProposal) {
+      let view = try await decision.settle(
+        Self.name(of: changes), changes, because: "as the manifest says", hours: 168,
+        by: governors(ledger), agrees: { $0 == changes }, show: { $0.forEach(show) })
+      guard view.inForce else { return view }
+      for change in changes { decided(change, view.proposal) }
     }
+    return nil
+  }
+
+  private static func name(of changes: [WireChange]) -> String {
+    let bytes = changes.flatMap(\.encoded)
+    return "join-\(SuiteID.sm.suite.hash(bytes.span).hex.prefix(8))"
   }
 
   /// Chains that this one does not trust and should, their ranges, channels that it does not
   /// have yet, and then the ranges that come through the hub.
   private func missing(
-    _ chain: String, _ ledger: RemoteLedger, _ ledgers: [String: RemoteLedger],
-    _ clock: ProgramClock
+    _ chain: String, _ ledger: RemoteLedger, _ chains: [String: LinkedChain], _ clock: ProgramClock
   ) async throws -> [WireChange] {
     var links: [WireChange] = []
-    var ranges: [String: Registers] = [:]
-    for (name, remote) in ledgers { ranges[name] = try await remote.registers().registers }
     for other in manifest.chains.map(\.name)
     where !manifest.channels(between: chain, and: other).isEmpty {
-      guard let remote = ledgers[other] else { continue }
-      let known = try await ledger.trustedChain(remote.genesis.lineageID).record
-      if let known, try await !ledger.isDue(known, for: remote.genesis, atMs: clock.nowMs()) {
-        continue
-      }
-      try await ledger.checkMayTrust(remote.genesis)
-      if known?.idOfHeaders != remote.genesis.chainID.bytes {
-        try await ledger.checkNothingLost(by: remote.genesis)
-      }
-      var record = try await remote.anchor()
+      guard let (remote, anchor) = chains[other]?.trust else { continue }
+      let known = try await ledger.trustedChain(remote.lineageID).record
+      if let known, try await !ledger.isDue(known, for: remote, atMs: clock.nowMs()) { continue }
+      try await ledger.checkMayTrust(remote)
+      if known?.idOfHeaders != remote.chainID.bytes { try await ledger.checkNothingLost(by: remote) }
+      var record = try await anchor()
       record.revision = (known?.revision ?? 0) + 1
       record.trustingMs = known?.trustingMs ?? ChainTrust.standardMs
       links.append(WireChange(.trustChain(record)))
     }
-    let documents = ledgers.mapValues(\.genesis)
-    let channels = try channels(of: chain, among: documents)
+    let channels = try channels(of: chain, ledger.genesis, among: chains)
     var openings: [WireChange] = []
-    for terms in channels where try await ledger.terms(terms.id).terms == nil {
-      openings.append(WireChange(.setChannel(terms)))
+    for terms in channels {
+      let open = try await ledger.terms(terms.id).terms
+      if let new = try changed(open, toward: terms) { openings.append(WireChange(.setChannel(new))) }
     }
-    let registers = try registers(of: chain, over: channels, among: documents, ranges)
+    let registers = try registers(of: chain, ledger.genesis, over: channels, among: chains)
     let direct = registers.filter { !$0.namesHub }.map { WireChange(.setRegister($0)) }
     let passed = registers.filter(\.namesHub).map { WireChange(.setRegister($0)) }
-    if chain == manifest.hub, ranges[chain]?.isHub == false,
+    if chain == manifest.hub, chains[chain]?.ranges.isHub == false,
       let organisation = ledger.genesis.organisations.first?.id
     {
       links.append(WireChange(.give(Registers.hub, "", to: organisation)))
     }
     return links + direct + openings + passed
+  }
+
+  /// - Returns: `nil` if the open channel stays as it is.
+  private func changed(_ open: WireChannelRecord?, toward terms: WireChannelRecord) throws
+    -> WireChannelRecord?
+  {
+    guard var open else { return terms }
+    guard addsGrounds else { return nil }
+    guard open.remoteChain == terms.remoteChain else {
+      throw Objection(
+        "channel \(terms.id) leads to another chain of that name: found the chain under a new name")
+    }
+    let lacking = terms.grounds.filter { !open.grounds.contains($0) }
+    open.grounds += lacking
+    return lacking.isEmpty ? nil : open
   }
 
   /// Refuses a new folder whose chains would refuse the links that the manifest asks for.
@@ -88,11 +140,12 @@ package struct ManifestLinks {
     for chain in manifest.chains {
       documents[chain.name] = try Genesis(document: Files.read(folder.chain(chain.name).genesis))
     }
+    let chains = documents.mapValues { LinkedChain(id: $0.lineageID, ranges: $0.registers) }
     for chain in manifest.chains.map(\.name) {
-      let channels = try channels(of: chain, among: documents)
+      guard let own = documents[chain] else { continue }
+      let channels = try channels(of: chain, own, among: chains)
       for terms in channels { try Self.check(terms) }
-      let registers = try registers(
-        of: chain, over: channels, among: documents, documents.mapValues(\.registers))
+      let registers = try registers(of: chain, own, over: channels, among: chains)
       guard let hub = manifest.hub, registers.contains(where: \.namesHub) else { continue }
       for name in [chain, hub] where documents[name]?.settings.rulesVersion == 1 {
         throw Objection.usage(
@@ -118,24 +171,25 @@ package struct ManifestLinks {
 
   /// The registers that a chain lacks: of its neighbours, and of the chains behind the hub.
   private func registers(
-    of chain: String, over channels: [WireChannelRecord], among documents: [String: Genesis],
-    _ ranges: [String: Registers]
+    of chain: String, _ own: Genesis, over channels: [WireChannelRecord],
+    among chains: [String: LinkedChain]
   ) throws -> [WireRegister] {
-    guard let own = documents[chain], let before = ranges[chain] else { return [] }
+    guard let before = chains[chain]?.ranges else { return [] }
     var after = before
     var missing: [WireRegister] = []
     for other in manifest.chains.map(\.name) {
       let hub = manifest.hubChannel(from: chain, to: other).flatMap { channel in
         channels.first { $0.id == channel.id }
       }
-      guard let genesis = documents[other], let theirs = ranges[other] else { continue }
+      guard let theirs = chains[other] else { continue }
       // Governors may have linked the two chains since the folder was made.
-      let isPassed = hub != nil && !before.followsDirectly(genesis.lineageID.bytes)
+      let isPassed = hub != nil && !before.followsDirectly(theirs.id.bytes)
       guard isPassed || !manifest.channels(between: chain, and: other).isEmpty else { continue }
-      for register in try before.following(theirs, of: genesis, on: own, through: hub) {
+      let new = try before.following(theirs.ranges, of: (theirs.id, other), on: own, through: hub)
+      for register in new {
         if let rival = after.rival(of: register) {
           let first =
-            documents.first { $0.value.lineageID.bytes == rival.chain.octets }?.key ?? chain
+            chains.first { $0.value.id.bytes == rival.chain.octets }?.key ?? chain
           throw Objection(
             "chains \(first) and \(other) both record \(register.kind) '\(register.prefix)…', and "
               + "\(chain) can take a range from one chain only: give each chain ranges of its own "
@@ -150,12 +204,11 @@ package struct ManifestLinks {
 
   /// The terms of a chain's channels: to other chains, then to external systems.
   private func channels(
-    of chain: String, among documents: [String: Genesis]
+    of chain: String, _ own: Genesis, among chains: [String: LinkedChain]
   ) throws -> [WireChannelRecord] {
-    guard let own = documents[chain] else { return [] }
     var channels: [WireChannelRecord] = []
     for other in manifest.chains.map(\.name) {
-      guard let remote = documents[other] else { continue }
+      guard let remote = chains[other]?.id else { continue }
       channels += try manifest.channels(between: chain, and: other).map {
         try terms($0, from: chain, to: other, own, remote)
       }
@@ -196,12 +249,12 @@ package struct ManifestLinks {
 
   private func terms(
     _ channel: ChainsManifest.Channel, from chain: String, to other: String,
-    _ own: Genesis, _ remote: Genesis
+    _ own: Genesis, _ remote: Digest
   ) throws -> WireChannelRecord {
     var terms = try terms(channel, from: chain, own)
-    terms.remoteChain = remote.lineageID.bytes.data
+    terms.remoteChain = remote.bytes.data
     terms.mechanism = channel.mechanismOrDefault
-    terms.carriers = manifest.carriers(of: chain)
+    terms.carriers = carriers ?? manifest.carriers(of: chain)
     terms.remoteRouters = try manifest.routers(of: other, for: channel).map(record)
     return terms
   }
@@ -209,10 +262,12 @@ package struct ManifestLinks {
 
 extension ManifestLinks {
   package init(_ manifest: ChainsManifest, in folder: ChainsFolder) {
-    self.init(manifest: manifest, standIn: manifest.standIn(in: folder)) { router in
+    self.init(manifest: manifest) { router in
       let home = folder.home(ofRouter: router.name)
       let configuration = try RouterConfiguration(home: home)
       return try WireRouterRecord(keyFile: home.appending(path: configuration.key))
+    } providers: {
+      try await $0.registration(of: manifest.standIn(in: folder))
     }
   }
 }

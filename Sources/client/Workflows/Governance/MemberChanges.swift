@@ -11,6 +11,8 @@ internal import Wording
 /// index key, wrapped by one who has it; a new index key is wrapped to all who then have it.
 package struct MemberChanges {
   package var parts: [ChainPart] = []
+  /// Organisations of these parts that an earlier proposal has admitted.
+  package var admitted: Set<String> = []
   package var added: [NewMember] = []
   /// Members, each with the file of its new public keys.
   package var newKeys: [(member: String, file: URL)] = []
@@ -61,7 +63,9 @@ package struct MemberChanges {
     }
     var changes: [WireChange] = []
     for part in parts {
-      let registers = try await ledger.registers().0.records + changes.map(\.setRegister)
+      let registers = try await ledger.registers().0.records.filter {
+        !admitted.contains($0.organisation)
+      } + changes.map(\.setRegister)
       changes += try part.admission(beside: registers, index: index)
     }
     changes +=

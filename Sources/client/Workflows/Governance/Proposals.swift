@@ -39,7 +39,11 @@ extension Session {
       if changes.contains(where: { $0.replaceIndexKey.generation > 0 }),
         let keeper = try await keeper()
       {
-        try await ledger.checkIndexKey(of: changes, for: keeper)
+        if ledger.canCheckIndexKey(of: changes, as: keeper) {
+          try await ledger.checkIndexKey(of: changes, for: keeper)
+        } else {
+          notify("note: the new index key is not checked: \(keeper.member)'s new key is not here")
+        }
       }
     }
     return ballot(id, proposal, approves: approves, opinion)

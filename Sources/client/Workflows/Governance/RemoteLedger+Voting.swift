@@ -81,6 +81,14 @@ extension RemoteLedger {
     return (reason, true)
   }
 
+  /// Whether a keeper's key at hand can open the index key that these changes give it.
+  package func canCheckIndexKey(of changes: [WireChange], as keeper: Identity) -> Bool {
+    let held = keeper.sealingKeys.map(\.publicKey.encoded)
+    return changes.map(\.replaceMemberKeys).allSatisfy {
+      $0.member != keeper.member || $0.sealingKey.isEmpty || held.contains($0.sealingKey.octets)
+    }
+  }
+
   /// Refuses to agree to an index key that a keeper could not use, or with which it would no longer
   /// find what was recorded before.
   package func checkIndexKey(of changes: [WireChange], for keeper: Identity) async throws {

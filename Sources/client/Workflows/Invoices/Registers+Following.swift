@@ -24,6 +24,14 @@ extension Registers {
   package func following(
     _ other: Registers, of genesis: Genesis, on own: Genesis, through hub: WireChannelRecord? = nil
   ) throws -> [WireRegister] {
+    try following(other, of: (genesis.lineageID, genesis.name), on: own, through: hub)
+  }
+
+  /// The same for a chain of which only the id and the name are known.
+  func following(
+    _ other: Registers, of genesis: (lineageID: Digest, name: String), on own: Genesis,
+    through hub: WireChannelRecord?
+  ) throws -> [WireRegister] {
     var missing = rerouting(genesis.lineageID.bytes, through: hub)
     for range in other.recorded {
       let known = register(range.kind, for: range.prefix)
@@ -82,7 +90,7 @@ extension Registers {
 
   /// Ranges that this chain records itself and can pass on. Names of other records than invoices
   /// begin with a place, and a register without one claims nothing against other chains.
-  private var recorded: [WireRegister] {
+  var recorded: [WireRegister] {
     records.filter { range in
       let isForwarded = RecordRoute.namespaces[range.kind] != nil && !range.prefix.isEmpty
       return range.chain.isEmpty && (range.kind == InvoiceContract.name || isForwarded)

@@ -43,6 +43,7 @@ extension Session {
       throw Objection.usage("the order is too large for a packet: use --format text")
     }
     if try await orderAsMissing(batch, decision) { return }
+    let before = batch.state.status == .ordered ? try await copies(of: name) : nil
     var plans: [Plan] = []
     if batch.state.status == .approved {
       try await checkPayees(of: batch, decision, overrides: !checksPayees)
@@ -55,6 +56,7 @@ extension Session {
     if let first = plans.first { try await submit(plans.dropFirst().reduce(first, +)) }
     if !order.payees.isEmpty {
       try write(file, order)
+      if let before { notify(before.warning(of: name)) }
       if profile == nil { notify(format.warningWithoutProfile) }
       if let crossing { try await send(order: content, of: name, isTied: isTied, over: crossing) }
     }

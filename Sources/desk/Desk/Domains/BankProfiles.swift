@@ -1,14 +1,13 @@
 internal import Documents
-internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
+internal import Projection
 internal import Workflows
 
-// The bank profiles that a manager has stored: `bank-profiles/ORGANISATION.json` in the home. The
-// posts of a bureau share them.
+// The bank profiles that a manager has stored. The posts of a bureau share them.
 extension Desk {
   static let bankProfileRoutes: [Route] = [
     Route(
@@ -35,12 +34,10 @@ extension Desk {
     return ["name": .text("\(format)"), "elements": .list(elements)]
   }
 
-  /// - Throws: If the stored file is no profile: an order without it would mean something else.
+  /// - Throws: If the stored text is no profile: an order without it would mean something else.
   func storedProfile(ofBank bank: String) async throws -> BankProfile? {
-    let file = profileFile(ofBank: bank)
-    return try await blocking(on: .home) {
-      try FileManager.default.fileExists(atPath: file.path) ? BankProfile(Files.read(file)) : nil
-    }
+    try await logins.state.read { try $0.row(.bankProfiles, bank) }
+      .map { try BankProfile(Array($0.value.utf8)) }
   }
 
   private func banks() async throws -> [String] {
@@ -69,24 +66,10 @@ extension Desk {
       }
       return try BankProfile(given.encoded)
     }
-    let file = profileFile(ofBank: call.key)
-    try await blocking(on: .home) {
-      let files = FileManager.default
-      if let profile {
-        try files.createDirectory(
-          at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try Files.replace(key: Array(profile.text.utf8), at: file)
-      } else if files.fileExists(atPath: file.path) {
-        try files.removeItem(at: file)
-      }
-    }
+    try await logins.state.write { try $0.set(.bankProfiles, call.key, to: profile?.text ?? "") }
+    logins.state.noteChangeOfRights()
     logger.notice(
       "bank profile changed", metadata: ["operator": "\(call.user.name)", "bank": "\(call.key)"])
     return try await bankProfiles()
-  }
-
-  private func profileFile(ofBank bank: String) -> URL {
-    let name = bank.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
-    return logins.home.resolving("bank-profiles/\(name).json")
   }
 }

@@ -40,7 +40,7 @@ extension Desk {
         "account": .string, "format": .choice(BankOrder.Format.allCases.map { "\($0)" }),
         "profile": .shape([:]), "despiteSuspensions": .boolean, "version": .whole,
         "reason": .string,
-      ]), answer: .shape(batchFields + ["file": .file])
+      ]), answer: .shape(batchFields + ["file": .file, "copy": .whole])
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.writeOrder(call) }
     },
@@ -122,6 +122,7 @@ extension Desk {
     let payer = try Call.payingAccount(call.fields["account"] ?? "")
     let given = try call.fields["profile"].map { try BankProfile($0.encoded) }
     let batch = try await ledger.existing(FundState.self, Funds.asset(call.key))
+    try await checkBankWasAsked(about: call.key, batch)
     let stored = try await storedProfile(ofBank: batch.facts.bank)
     guard given == nil || stored == nil || given == stored else {
       throw Problem.invalid("profile", "", remedy: "a manager has stored this bank's: leave it out")
@@ -132,6 +133,7 @@ extension Desk {
       throw Problem.invalid("format", named, oneOf: BankOrder.Format.allCases.map { "\($0)" })
     }
     if given == nil, profile?.format != format { profile = nil }
+    let copies = batch.status == .ordered ? try await session.copies(of: call.key) : nil
     var file: [UInt8]?
     var answer = try await changeBatch(call) { [profile] session in
       try await session.order(
@@ -140,6 +142,7 @@ extension Desk {
       ) { written, _ in file = written }
     }
     answer["file"] = file.map(JSON.base64)
+    if file != nil { answer["copy"] = .number(UInt64(1 + (copies?.count ?? 0))) }
     return WebResponse(answer)
   }
 

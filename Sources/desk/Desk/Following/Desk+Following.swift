@@ -35,7 +35,7 @@ extension Desk {
       let log = SharedLog(watch, member: following.log)
       await withTaskGroup { tasks in
         tasks.addTask { await self.followRules(on: log) }
-        let webhooks = (configuration.webhooks ?? []).map(follower(for:))
+        let webhooks = lease.isHeld ? (configuration.webhooks ?? []).map(follower(for:)) : []
         for follower in [projecting, tallying] + webhooks {
           tasks.addTask { await self.run(follower, on: log) }
         }
@@ -75,7 +75,7 @@ extension Desk {
     let flows = flows(in: followersSession)
     await withDiscardingTaskGroup { tasks in
       repeat {
-        let due = todos.rulesToReview
+        let due = lease.isHeld ? todos.rulesToReview : []
         for rule in due.isEmpty ? [] : flows.allRules where due.contains(rule.name) {
           guard reviewing.withLock({ $0.insert(rule.name).inserted }) else { continue }
           tasks.addTask {

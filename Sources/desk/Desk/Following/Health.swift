@@ -8,7 +8,6 @@ internal import Workflows
 
 /// What the nodes say of themselves. The desk asks for all its operators together.
 struct Health {
-  static let interval = Duration.seconds(2)
   /// One for each minute of a day.
   private static let samplesMax = 1_440
 
@@ -88,30 +87,11 @@ struct Health {
 }
 
 extension Desk {
-  /// Asks the nodes of all posts at once. One that is silent for five seconds counts as down.
+  /// Probes the nodes of all posts together, until the task is cancelled.
   func watchNodes() async {
-    var connections: [String: NodeConnection] = [:]
-    for post in allPosts {
-      for url in post.configuration.nodes where connections[url] == nil {
-        connections[url] = try? post.ledger.connection.sibling(url: url)
-      }
+    await NodeWatch(ledger, others: posts.map(\.ledger)).run { [self] statuses in
+      for post in allPosts { await post.note(statuses) }
     }
-    var statuses: [String: WireStatusResponse] = [:]
-    await withTaskGroup(of: (url: String, status: WireStatusResponse?)?.self) { tasks in
-      for (url, connection) in connections {
-        tasks.addTask { (url, try? await connection.status()) }
-      }
-      tasks.addTask {
-        try? await Task.sleep(for: .seconds(5))
-        return nil
-      }
-      for _ in connections {
-        guard let answer = await tasks.next() ?? nil else { break }
-        statuses[answer.url] = answer.status
-      }
-      tasks.cancelAll()
-    }
-    for post in allPosts { await post.note(statuses) }
   }
 
   private func note(_ statuses: [String: WireStatusResponse]) async {

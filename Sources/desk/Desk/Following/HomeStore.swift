@@ -1,55 +1,57 @@
 internal import Cryptography
 internal import Flows
-internal import Foundation
 internal import LedgerClient
-internal import NetworkLayout
-internal import Workflows
+internal import Projection
 
-/// The folders `positions` and `todos` of a desk's home.
+/// The positions and to-dos in a desk's state.
 struct HomeStore: FlowStore {
-  let home: URL
+  private let state: DeskState
   /// The first chain's id, which its successors keep.
-  let lineage: Digest
+  private let lineage: Digest
+  private let first: (todos: [Todo], history: LogHistory?)
 
-  func place(of follower: String) async -> LogPlace {
-    await ThreadLane.home.run(LogCursor(file: position(follower)).read)
+  /// Blocks.
+  init(_ state: DeskState, lineage: Digest) throws {
+    (self.state, self.lineage) = (state, lineage)
+    first = try state.store.read { rows in
+      let history = try rows.row(.positions, Self.name("log", lineage))
+      return (try rows.values(.todos), try? history?.decoded())
+    }
+  }
+
+  /// A row has the position, and from its second line on the history.
+  func place(of follower: String) async throws -> LogPlace {
+    let text = try await state.read { try $0.row(.positions, name(follower))?.value } ?? ""
+    let position = text.prefix { $0 != "\n" }
+    return LogPlace(
+      position: UInt64(position) ?? 0, history: String(text.dropFirst(position.count + 1)))
   }
 
   func store(_ place: LogPlace, of follower: String) async throws {
-    try await blocking(on: .home) { try LogCursor(file: position(follower)).write(place) }
-  }
-
-  /// A file under another name than its job's id is one that a crash left half written.
-  func todos() -> [Todo] {
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: todoFolder.path)) ?? []
-    return names.compactMap { name in
-      let todo = try? Files.decode(Todo.self, from: todoFolder.appending(path: name))
-      return todo?.job.id == name ? todo : nil
+    try await state.write {
+      try $0.set(.positions, name(follower), to: "\(place.position)\n\(place.history)")
     }
   }
+
+  func todos() -> [Todo] { first.todos }
 
   func store(_ todo: Todo) async throws {
-    try await blocking(on: .home) {
-      try Files.replace(
-        key: Array(try JSONEncoder().encode(todo)), at: todoFolder.appending(path: todo.job.id))
-    }
+    try await state.write { try $0.store(todo, .todos, todo.job.id) }
   }
 
   func removeTodo(of job: Job) async throws {
-    try await blocking(on: .home) {
-      try FileManager.default.removeItem(at: todoFolder.appending(path: job.id))
-    }
+    try await state.write { try $0.remove(.todos, job.id) }
   }
 
-  func history() -> LogHistory? { try? Files.decode(LogHistory.self, from: position("log")) }
+  func history() -> LogHistory? { first.history }
 
   func store(_ history: LogHistory) async throws {
-    try await blocking(on: .home) { try Files.encode(history, to: position("log")) }
+    try await state.write { try $0.store(history, .positions, name("log")) }
   }
 
-  private var todoFolder: URL { home.resolving("todos") }
+  private func name(_ follower: String) -> String { Self.name(follower, lineage) }
 
-  private func position(_ name: String) -> URL {
-    home.resolving("positions/\(name)-\(lineage.hex.prefix(8))")
+  private static func name(_ follower: String, _ lineage: Digest) -> String {
+    "\(follower)-\(lineage.hex.prefix(8))"
   }
 }

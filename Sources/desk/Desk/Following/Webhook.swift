@@ -125,7 +125,7 @@ extension Desk {
     let store = store
     let webhook = Webhook(hook, nowMs: nowMs)
     return Follower(name: name, namespaces: notices.namespaces) {
-      await store.place(of: name)
+      try await store.place(of: name)
     } rewind: { kept in
       try await store.store(kept, of: name)
       return kept

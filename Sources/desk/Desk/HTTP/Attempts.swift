@@ -3,13 +3,15 @@ internal import Flows
 internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout
+internal import Projection
 internal import Synchronization
 internal import Workflows
 
 /// Requests with an idempotency key: each happens once, and who repeats it gets the first outcome.
 ///
 /// A step's transaction is on disk before it leaves. So after a crash or a lost answer the same
-/// bytes are submitted again, which the chain executes at most once.
+/// bytes are submitted again, which the chain executes at most once. Of two desks that get the
+/// same request at once, only the first stores its transaction.
 final class Attempts: Sendable {
   /// What is on disk of a request.
   struct Kept: Codable {
@@ -36,26 +38,27 @@ final class Attempts: Sendable {
   }
 
   struct Attempt: Sendable {
-    fileprivate let file: URL
+    fileprivate let state: DeskState
+    fileprivate let name: String
     var kept: Kept
 
+    /// - Throws: `Problem.busy` if another desk has stored another transaction or use meanwhile.
     func save() async throws {
-      try await blocking(on: .home) {
-        try Files.replace(key: Array(try JSONEncoder().encode(kept)), at: file)
+      try await state.write { rows in
+        let stored: Kept = try rows.value(.attempts, name) ?? kept
+        guard stored.request == kept.request, stored.use ?? kept.use == kept.use,
+          stored.transaction ?? kept.transaction == kept.transaction
+        else { throw Problem.busy }
+        try rows.store(kept, .attempts, name)
       }
     }
   }
 
-  private static let keptSeconds: TimeInterval = 7 * 86_400
-
-  private let folder: URL
-  private let nowMs: @Sendable () -> UInt64
+  static let keptMs: UInt64 = 7 * 86_400_000
+  private let state: DeskState
   private let running = Mutex<Set<String>>([])
 
-  init(folder: URL, nowMs: @escaping @Sendable () -> UInt64) {
-    self.folder = folder
-    self.nowMs = nowMs
-  }
+  init(_ state: DeskState) { self.state = state }
 
   /// Answers a call, unless that was done under its key. What `answer` throws is no outcome.
   /// If a restore may have undone the answer, the call is made again, as after a crash.
@@ -73,8 +76,7 @@ final class Attempts: Sendable {
     let name = Self.digest(Array("\(call.user.name):\(key)".utf8))
     guard running.withLock({ $0.insert(name).inserted }) else { throw Problem.busy }
     defer { _ = running.withLock { $0.remove(name) } }
-    let file = folder.appending(path: name)
-    let kept = try await blocking { try Self.kept(of: call, in: file, key: key) }
+    let kept = try await kept(of: call, named: name, key: key)
     if let status = kept.status, let first = kept.answer.flatMap(JSON.read),
       kept.basis?.mayBeLost(in: restores) != true
     {
@@ -82,35 +84,27 @@ final class Attempts: Sendable {
       response.headers["idempotent-replayed"] = "true"
       return response
     }
-    var (call, attempt) = (call, Attempt(file: file, kept: kept))
-    call.attempt = attempt
+    var call = call
+    call.attempt = Attempt(state: state, name: name, kept: kept)
     let response = try await answer(call)
     guard what == .answer else { return response }
-    // The route has stored its transaction through its own copy of the attempt.
-    let stored = try await blocking(on: .home) { try? Files.decode(Kept.self, from: file) }
-    attempt.kept = Kept(
-      request: kept.request, transaction: stored?.transaction, status: response.status,
-      answer: Data(response.body), basis: Basis(logSize: logSize(), restores: restores.count))
-    try await attempt.save()
+    let basis = Basis(logSize: logSize(), restores: restores.count)
+    try await state.write { [status = response.status, body = response.body] rows in
+      // The route has stored its transaction meanwhile.
+      let stored: Kept? = try rows.value(.attempts, name)
+      let answered = Kept(
+        request: kept.request, transaction: stored?.transaction, status: status,
+        answer: Data(body), basis: basis)
+      try rows.store(answered, .attempts, name)
+    }
     return response
   }
 
-  /// Forgets what is a week old. Blocks.
-  func expire() {
-    let files = FileManager.default
-    for name in (try? files.contentsOfDirectory(atPath: folder.path)) ?? [] {
-      let path = folder.appending(path: name).path
-      guard let time = try? files.attributesOfItem(atPath: path)[.modificationDate] as? Date,
-        Double(nowMs() / 1_000) - time.timeIntervalSince1970 > Self.keptSeconds
-      else { continue }
-      try? files.removeItem(atPath: path)
+  private func kept(of call: Call, named name: String, key: String) async throws -> Kept {
+    let request = try await blocking {
+      Self.digest(JSON.list([.text(call.request.path), call.query]).encoded + call.body)
     }
-  }
-
-  private static func kept(of call: Call, in file: URL, key: String) throws -> Kept {
-    let request = digest(JSON.list([.text(call.request.path), call.query]).encoded + call.body)
-    guard FileManager.default.fileExists(atPath: file.path) else { return Kept(request: request) }
-    let kept = try Files.decode(Kept.self, from: file)
+    let kept: Kept = try await state.read { try $0.value(.attempts, name) } ?? Kept(request: request)
     guard kept.request == request else {
       throw Problem(
         "desk.idempotency_conflict", status: 422, field: "idempotency-key", value: key,

@@ -61,6 +61,7 @@ extension Desk {
     case ("POST", "/v1/sessions"): return try await logIn(request)
     case ("GET", "/v1/openapi.json"): return OpenAPI.response
     case ("GET", "/healthz"): return WebResponse(["member": .text(identity.member)])
+    case ("GET", "/readyz"), ("HEAD", "/readyz"): return readinessResponse
     case (_, "/trial"), (_, "/trial/"):
       guard try await tour(for: request) != nil, let page = Workbench.file(at: "/") else {
         throw unknown
@@ -77,11 +78,13 @@ extension Desk {
       return file
     default: break
     }
-    let user = try admit(
-      request, isActivity: !["/v1/network", "/v1/packets"].contains(request.path))
+    let isActivity = !["/v1/network", "/v1/packets"].contains(request.path)
+    await logins.lookUp(request.token, isActivity: isActivity)
+    let user = try admit(request, isActivity: isActivity)
     let segments = request.segments
     for route in Self.routes where route.method == request.method {
       guard let key = route.key(in: segments) else { continue }
+      try logins.check(user, for: route.name)
       try user.need(route.roles)
       if !key.isEmpty { try Problem.check(name: key, of: "key") }
       let limit: Int? = if case .file = route.body { Self.bodyBytes.file } else { route.bodyBytes }
@@ -137,18 +140,20 @@ extension Desk {
     return try await request.withBody(limit: Self.bodyBytes.login) { body in
       let fields = JSON.read(body)
       let name = fields?["operator"]?.text ?? ""
+      let user: DeskOperator
       do {
-        try logins.sessions.withLock {
+        user = try logins.sessions.withLock {
           try $0.logIn(
             name, password: fields?["password"]?.text ?? "", token: token,
             atMs: logins.steadyMs)
         }
+        try logins.check(user, for: "logIn")
       } catch let problem as Problem {
         let isKnown = logins.sessions.withLock { $0.isOperator(name) }
         log(refusal: problem, of: isKnown ? name : nil, route: "logIn")
         return WebResponse(problem: problem)
       }
-      try await blocking(on: .home) { [logins, nowMs] in logins.noteLogin(of: name, atMs: nowMs()) }
+      await logins.noteLogin(of: user, token: token, atMs: nowMs())
       logger.info("logged in", metadata: ["operator": "\(name)"])
       return WebResponse(["token": .text(token), "idleSeconds": .number(Sessions.idleMs / 1_000)])
     }

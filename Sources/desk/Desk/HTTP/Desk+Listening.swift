@@ -4,6 +4,7 @@ internal import HTTPServer
 internal import Logging
 internal import NetworkLayout
 internal import Synchronization
+internal import Workflows
 
 extension Desk {
   private static let expiryInterval: Duration = .seconds(5)
@@ -40,13 +41,15 @@ extension Desk {
     }
   }
 
-  /// Gives new connections the certificate that `desk.json` names. After a fault nothing changes.
+  /// Gives new connections the certificate that `desk.json` names, and each post the rules of its
+  /// own. After a fault in the certificate nothing changes.
   package func reload() async {
     do {
       let needsRestart = try await blocking {
         let new = try DeskConfiguration(home: self.home)
         let certificate = try self.tlsFiles(of: new).map(ServedCertificate.init)
         if let certificate { self.listener.withLock { $0?.serve(certificate) } }
+        for post in self.allPosts { try post.rules.change([:]) }
         return self.needsRestart(for: new)
       }
       logger.notice("configuration reloaded")

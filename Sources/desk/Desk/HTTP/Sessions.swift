@@ -34,16 +34,30 @@ struct Sessions {
   }
 
   /// Lets a token stand for a person.
+  @discardableResult
   mutating func logIn(
     _ name: String, password: String, token: String, atMs now: UInt64
-  ) throws(Problem) {
+  ) throws(Problem) -> DeskOperator {
     // A stranger behind the same proxy must lock nobody out, and 96 drawn bits are not guessed.
     guard let user = users[DeskOperator.digest(of: password)], user.name == name, !user.isProgram
     else { throw .notLoggedIn }
     try begin(for: user, token: token, atMs: now)
+    return user
   }
 
-  /// The same without the person's password, for the tour of a trial.
+  /// Lets a token stand for the person whose session the database has.
+  mutating func resume(_ token: String, of digest: String, atMs now: UInt64) {
+    guard let user = users[digest] else { return }
+    guard sessions[DeskOperator.digest(of: token)] == nil else {
+      sessions[DeskOperator.digest(of: token)] = Session(digest: digest, beganMs: now, usedMs: now)
+      return
+    }
+    try? begin(for: user, token: token, atMs: now)
+  }
+
+  func isProgram(_ token: String) -> Bool { users[DeskOperator.digest(of: token)]?.isProgram == true }
+
+  /// Lets a token stand for a person without the password, for the tour of a trial.
   mutating func lend(_ name: String, token: String, atMs now: UInt64) throws(Problem) {
     guard let user = users.values.first(where: { $0.name == name && !$0.isProgram }) else {
       throw .invalid("person", .text(name), remedy: "the tour needs this login: add it again")

@@ -1,9 +1,7 @@
-internal import Foundation
-internal import NetworkLayout
-internal import Synchronization
+internal import Projection
 
 /// The double claims that a desk has stopped. A refused rehearsal leaves nothing on the ledger, so
-/// these are files of the home: one of lines for each month, and a mark for each that is known.
+/// these are in the desk's state: rows for each month, and a mark for each that is known.
 struct StoppedClaims: Sendable {
   struct Stop: Codable, Sendable {
     let invoice: String
@@ -17,48 +15,36 @@ struct StoppedClaims: Sendable {
     let groups: [String]
   }
 
-  /// A month's file takes no further line from this size on: about 10,000 stops.
-  private static let bytesMax: UInt64 = 2 << 20
-  private static let writer = Mutex(())
+  /// Of one month.
+  private static let stopsMax: Int = 10_000
 
-  let folder: URL
+  let store: StateStore
 
   /// Whether a stop with this mark was kept. Blocks.
-  func has(_ mark: String) -> Bool { FileManager.default.fileExists(atPath: file(mark).path) }
+  func has(_ mark: String) throws -> Bool { try store.read { try $0.row(.stopMarks, mark) != nil } }
 
   /// Keeps a stop, unless one with the same mark was kept. Blocks.
   /// - Parameter mark: Hexadecimal digits that stand for its invoice and unit.
   func add(_ stop: Stop, in month: Int64, mark: String) throws {
-    try Self.writer.withLock { _ in
-      guard !has(mark) else { return }
-      if !FileManager.default.fileExists(atPath: file(month).path) {
-        try Files.create(key: [], at: file(month))
-      }
-      let lines = try FileHandle(forWritingTo: file(month))
-      defer { try? lines.close() }
-      guard try lines.seekToEnd() < Self.bytesMax else { return }
-      // The mark first: after a crash a stop may be missing, but none counts twice.
-      try Files.create(key: [], at: file(mark))
-      // The break first, so that a line that was cut off spoils no other.
-      try lines.write(contentsOf: Data("\n".utf8) + JSONEncoder().encode(stop))
-      try lines.synchronize()
+    try store.write { rows in
+      guard try rows.row(.stopMarks, mark) == nil,
+        try rows.count(.stops(in: month)) < Self.stopsMax
+      else { return }
+      try rows.set(.stopMarks, mark, to: "yes")
+      try rows.store(stop, .stops(in: month), mark)
     }
   }
 
   /// The stops of a unit in a month, the newest first. Blocks.
   func all(of unit: String?, in month: Int64) throws -> [Stop] {
-    guard FileManager.default.fileExists(atPath: file(month).path) else { return [] }
-    let decoder = JSONDecoder()
-    return try Files.read(file(month)).split(separator: UInt8(ascii: "\n")).reversed()
-      .compactMap { try? decoder.decode(Stop.self, from: Data($0)) }.filter { $0.unit == unit }
+    // An earlier release may have left a line that was cut off.
+    let stops: [Stop] = try store.read { try $0.all(.stops(in: month)) }
+      .compactMap { try? $0.decoded() }
+    return stops.filter { $0.unit == unit }.sorted { $0.timeMs > $1.timeMs }
   }
-
-  private func file(_ month: Int64) -> URL { folder.appending(path: "\(month).jsonl") }
-
-  private func file(_ mark: String) -> URL { folder.appending(path: "known/\(mark)") }
 }
 
 extension Desk {
   /// The posts of a bureau share them.
-  var stoppedClaims: StoppedClaims { StoppedClaims(folder: logins.home.resolving("stopped")) }
+  var stoppedClaims: StoppedClaims { StoppedClaims(store: logins.state.store) }
 }

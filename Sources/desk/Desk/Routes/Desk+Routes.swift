@@ -19,7 +19,7 @@ extension Desk {
       method: "DELETE", path: "/v1/sessions", name: "logOut", summary: "Ends the session.",
       answer: .shape([:])
     ) { desk, call in
-      desk.logins.sessions.withLock { $0.logOut(call.request.token) }
+      try await desk.logins.logOut(call.request.token)
       return WebResponse([:])
     },
     Route(

@@ -1,7 +1,7 @@
 internal import Cryptography
-internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout
+internal import Projection
 internal import Workflows
 
 /// The lists of earlier imports: which files were recorded, and why others were not.
@@ -12,12 +12,10 @@ internal import Workflows
 struct ImportLists: Sendable {
   /// Of one operator.
   private static let listsMax: Int = 50
-  private static let keptMs: UInt64 = 30 * 86_400_000
+  static let keptMs: UInt64 = 30 * 86_400_000
   private static let bytes: (summary: Int, rows: Int) = (2 << 10, 1 << 20)
-  /// The rows lie apart from the summary, so that the overview reads little.
-  private static let rowsEnding: String = ".rows"
 
-  let folder: URL
+  let state: DeskState
   let nowMs: UInt64
 
   static let routes: [Route] = [
@@ -26,7 +24,7 @@ struct ImportLists: Sendable {
       summary: "The operator's own lists of imports of the last 30 days, the newest first.",
       answer: .shape(["imports": .array(.shape(headFields))])
     ) { desk, call in
-      let heads = try await blocking(on: .home) { desk.importLists.heads(of: call.user) }
+      let heads = try await desk.state.read { try ImportLists.heads(of: call.user, in: $0) }
       return WebResponse(["imports": .list(heads)])
     },
     Route(
@@ -34,7 +32,7 @@ struct ImportLists: Sendable {
       summary: "One of the operator's own lists, with its rows. Not proven.",
       answer: .shape(headFields + ["rows": .array(.shape([:]))])
     ) { desk, call in
-      WebResponse(try await blocking { try desk.importLists.list(call) })
+      WebResponse(try await desk.importLists.list(call))
     },
     Route(
       method: "POST", path: "/v1/imports/{key}", name: "keepImportList",
@@ -42,7 +40,7 @@ struct ImportLists: Sendable {
       roles: [importing], body: .fields(["summary": .shape([:]), "rows": .array(.shape([:]))]),
       answer: .shape(headFields), bodyBytes: bytes.rows
     ) { desk, call in
-      WebResponse(try await blocking { try desk.importLists.keep(call) })
+      WebResponse(try await desk.importLists.keep(call))
     },
   ].map(\.ofBureau)
 
@@ -52,12 +50,7 @@ struct ImportLists: Sendable {
 
   private static let headFields: JSON = ["key": .string, "timeMs": .whole, "summary": .shape([:])]
 
-  /// Forgets the lists that are too old, also those of operators who have left. Blocks.
-  func expire() {
-    for name in names where (head(name)?.timeMs ?? nowMs) + Self.keptMs < nowMs { remove(name) }
-  }
-
-  private func keep(_ call: Call) throws -> JSON {
+  private func keep(_ call: Call) async throws -> JSON {
     let name = try Self.name(in: call)
     guard let summary = call.fields["summary"], case .object = summary,
       summary.encoded.count <= Self.bytes.summary, let rows = call.fields["rows"], case .list = rows
@@ -66,52 +59,34 @@ struct ImportLists: Sendable {
         "summary", "", remedy: "give an object of at most 2 KiB, and a list as 'rows'")
     }
     let head: JSON = ["key": .text(call.key), "timeMs": .number(nowMs), "summary": summary]
-    try FileManager.default.createDirectory(
-      at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-    // The head first: rows without one would never expire.
-    try Files.replace(key: head.encoded, at: folder.appending(path: name))
-    try Files.replace(key: rows.encoded, at: folder.appending(path: name + Self.rowsEnding))
-    for old in heads(of: call.user).dropFirst(Self.listsMax) {
-      remove(Self.prefix(of: call.user) + (old["key"]?.text ?? ""))
+    try await state.write { stored in
+      try stored.set(.imports, name, to: String(decoding: head.encoded, as: UTF8.self))
+      // The rows lie apart from the summary, so that the overview reads little.
+      try stored.set(.importRows, name, to: String(decoding: rows.encoded, as: UTF8.self))
+      for old in try Self.heads(of: call.user, in: stored).dropFirst(Self.listsMax) {
+        let name = Self.prefix(of: call.user) + (old["key"]?.text ?? "")
+        for kind in [StateKind.imports, .importRows] { try stored.remove(kind, name) }
+      }
     }
     return head
   }
 
-  private func list(_ call: Call) throws -> JSON {
+  private func list(_ call: Call) async throws -> JSON {
     let name = try Self.name(in: call)
-    guard let head = head(name), let rows = read(name + Self.rowsEnding) else {
+    let (head, rows) = try await state.read {
+      (try $0.row(.imports, name)?.json, try $0.row(.importRows, name)?.json)
+    }
+    guard let head, let rows else {
       throw Problem(
         "desk.no_import", status: 404, field: "key", value: call.key,
         remedy: "the desk keeps only your own newest 50 lists, for 30 days")
     }
-    return head.json + ["rows": rows]
+    return head + ["rows": rows]
   }
 
-  private func heads(of user: DeskOperator) -> [JSON] {
-    let prefix = Self.prefix(of: user)
-    return names.filter { $0.hasPrefix(prefix) }.compactMap(head)
-      .sorted { $0.timeMs > $1.timeMs }.map(\.json)
-  }
-
-  /// The files of all heads.
-  private var names: [String] {
-    ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
-      .filter { !$0.contains(".") }
-  }
-
-  private func head(_ name: String) -> (json: JSON, timeMs: UInt64)? {
-    guard let json = read(name), case .integer(let time) = json["timeMs"] else { return nil }
-    return (json, UInt64(clamping: time))
-  }
-
-  private func read(_ name: String) -> JSON? {
-    (try? Files.read(folder.appending(path: name))).flatMap(JSON.read)
-  }
-
-  private func remove(_ name: String) {
-    for file in [name + Self.rowsEnding, name] {
-      try? FileManager.default.removeItem(at: folder.appending(path: file))
-    }
+  private static func heads(of user: DeskOperator, in rows: StateRows) throws -> [JSON] {
+    try rows.all(.imports).filter { $0.name.hasPrefix(prefix(of: user)) }
+      .sorted { $0.timeMs > $1.timeMs }.compactMap(\.json)
   }
 
   private static func name(in call: Call) throws(Problem) -> String {
@@ -127,5 +102,9 @@ struct ImportLists: Sendable {
 }
 
 extension Desk {
-  var importLists: ImportLists { ImportLists(folder: home.resolving("imports"), nowMs: nowMs()) }
+  var importLists: ImportLists { ImportLists(state: state, nowMs: nowMs()) }
+}
+
+extension StateRow {
+  fileprivate var json: JSON? { JSON.read(Array(value.utf8)) }
 }

@@ -1,29 +1,95 @@
 internal import Flows
 internal import HTTPServer
 internal import LedgerClient
+internal import NetworkLayout
+internal import Synchronization
 internal import Telemetry
 
 extension Desk {
   static let metricsRoute: Route = Route(
     method: "GET", path: "/v1/metrics", name: "metrics",
-    summary: "Metrics of waiting work, in the text format of Prometheus."
-  ) { desk, _ in WebResponse(contentType: Exposition.contentType, Array(desk.metrics.text.utf8)) }
+    summary: "Metrics of all posts, in the text format of Prometheus."
+  ) { desk, _ in
+    let page = try await blocking(on: .home) { desk.metrics }
+    return WebResponse(contentType: Exposition.contentType, Array(page.text.utf8))
+  }.ofBureau
 
+  /// Blocks.
   private var metrics: Exposition {
-    let (now, waiting) = (nowMs(), Dictionary(grouping: todos.all, by: \.job.rule))
-    let byRule = Dictionary(Self.ruleNames.map { ($0, waiting[$0] ?? []) }) { first, _ in first
-    }
     var page = Exposition()
+    addWork(to: &page)
+    addDeadlines(to: &page)
+    page.addNodes(
+      of: "desk", ready: ledger.outage == nil, unusable: ledger.unusableNodes.count,
+      clockOffset: ledger.clockOffsetSeconds)
+    page.gauge("yilian_desk_ready", "1 while /readyz answers 200.", obstacles.isEmpty)
+    page.gauge("yilian_desk_runs_flows", "1 unless a standby runs the flows.", lease.isHeld)
+    page.gauge("yilian_desk_logins_locked", "1 while a restore locks logins.", logins.hold != nil)
+    page.gauge(
+      "yilian_desk_unmet_conditions", "Keys, roles and partners that do not fit the chain.",
+      samples { $0.findings.withLock(\.unmet.count) })
+    return page
+  }
+
+  private func addWork(to page: inout Exposition) {
     page.gauge(
       "yilian_desk_todos", "Entries of the to-do list.",
-      byRule.mapValues(\.count).samples(by: "rule"))
+      samples(by: "rule") { $0.todosByRule.mapValues(\.count) })
     page.gauge(
       "yilian_desk_todo_age_seconds", "Age of the oldest entry of the to-do list.",
-      byRule.mapValues { (now - min(now, $0.first?.sinceMs ?? now)) / 1_000 }.samples(by: "rule"))
+      samples(by: "rule") { $0.todosByRule.mapValues { age(since: $0.first?.sinceMs) } })
+    page.gauge(
+      "yilian_desk_failing_todo_age_seconds", "Age of the oldest entry that has failed.",
+      samples { age(since: $0.todos.all.first(where: \.isFailing)?.sinceMs) })
     page.gauge(
       "yilian_desk_follower_stalled", "1 while a rule, flow or webhook does not follow the log.",
-      followers.all.mapValues { !$0.follows(ledger.provenLogSize, at: .now) }
-        .samples(by: "follower"))
-    return page
+      samples(by: "follower") { post in
+        post.followers.all.mapValues { !$0.follows(post.ledger.provenLogSize, at: .now) }
+      })
+  }
+
+  private func addDeadlines(to page: inout Exposition) {
+    page.gauge(
+      "yilian_desk_order_age_seconds", "Age of the oldest order that its bank has not answered.",
+      samples { post in age(since: post.findings.withLock { $0.orderedMs.values.min() }) })
+    page.gauge(
+      "yilian_desk_member_expiry_timestamp_seconds", "When the member's validity ends.",
+      samples { $0.findings.withLock(\.validUntilMs).map { $0 / 1_000 } })
+    let expiries: [String: Int?] = [
+      "desk": listener.withLock { $0?.certificateExpiry },
+      "patients": findings.withLock(\.pageExpiry),
+    ]
+    page.gauge(
+      "yilian_certificate_expiry_timestamp_seconds", "When a listener's certificate expires.",
+      expiries.compactMapValues(\.self).samples(by: "listener"))
+    page.addBackup(seconds: BackupMark(home: home).seconds)
+  }
+
+  private var todosByRule: [String: [Todo]] {
+    let waiting = Dictionary(grouping: todos.all, by: \.job.rule)
+    return Dictionary(Self.ruleNames.map { ($0, waiting[$0] ?? []) }) { first, _ in first }
+  }
+
+  private func age(since timeMs: UInt64?) -> UInt64 {
+    let now = nowMs()
+    return (now - min(now, timeMs ?? now)) / 1_000
+  }
+
+  /// The samples of all posts. Those of the desk's own member have no label `post`.
+  private func samples<Value: MetricValue>(_ value: (Desk) -> Value?) -> [Exposition.Sample] {
+    allPosts.compactMap { post in
+      value(post).map { Exposition.Sample(post === self ? [:] : ["post": post.identity.member], $0) }
+    }
+  }
+
+  private func samples<Value: MetricValue>(by label: String, _ values: (Desk) -> [String: Value])
+    -> [Exposition.Sample]
+  {
+    values(self).samples(by: label)
+      + posts.flatMap { post in
+        values(post).sorted { $0.key < $1.key }.map {
+          Exposition.Sample(["post": post.identity.member, label: $0.key], $0.value)
+        }
+      }
   }
 }

@@ -6,22 +6,27 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
+internal import Projection
 internal import Synchronization
 internal import Workflows
 
 /// The rules in force. A change is in `desk.json` before the desk acts on it.
+///
+/// With PostgreSQL they are a row too, which gets what was edited in the file of any desk.
 final class Rulebook: Sendable {
   /// Rings after each change.
   let changed: WakeUp = WakeUp()
-  private let home: URL
+  private let state: DeskState
   private let rules: Mutex<Rules>
   /// Held while the file is written, so that nobody who only reads waits for the disk.
   private let writing = Mutex(())
   private let changes: Atomic<Int> = Atomic(0)
 
-  init(_ rules: Rules, home: URL) {
+  /// Blocks.
+  init(_ rules: Rules, _ state: DeskState) throws {
     self.rules = Mutex(rules)
-    self.home = home
+    self.state = state
+    if state.isShared { try change([:]) }
   }
 
   var current: Rules { rules.withLock { $0 } }
@@ -29,18 +34,41 @@ final class Rulebook: Sendable {
   /// Rises with each change.
   var revision: Int { changes.load(ordering: .acquiring) }
 
-  /// Replaces the rules that `fields` names. Blocks.
+  /// Takes over the rules of `desk.json` and of a standby, and replaces those that `fields` names.
+  /// Blocks.
   func change(_ fields: JSON) throws {
-    try writing.withLock { _ in
-      let replaced = try current.replacing(fields)
+    let isChanged = try writing.withLock { _ in
       // Other settings may have been edited for the next start.
-      var configuration = try DeskConfiguration(home: home)
-      configuration.rules = replaced
-      try configuration.write(home: home)
-      rules.withLock { $0 = replaced }
+      var configuration = try DeskConfiguration(home: state.home)
+      let new =
+        try state.isShared
+        ? shared(configuration.rules, fields) : configuration.rules.replacing(fields)
+      if configuration.rules != new {
+        configuration.rules = new
+        try configuration.write(home: state.home)
+      }
+      if state.isShared { try state.local.write { try $0.store(new, .own, "rules") } }
+      return rules.withLock { rules in
+        defer { rules = new }
+        return rules != new
+      }
     }
+    guard isChanged || !fields.fields.isEmpty else { return }
     changes.add(1, ordering: .releasing)
     changed.wake()
+  }
+
+  private func shared(_ file: Rules, _ fields: JSON) throws -> Rules {
+    let seen: Rules? = try state.local.read { try $0.value(.own, "rules") }
+    let edited = file.json.fields.filter { name, value in
+      seen.map { $0.json[name] != value } ?? false
+    }
+    return try state.store.write { rows in
+      let stored: Rules? = try rows.value(.rules, "all")
+      let new = try (stored ?? file).replacing(.object(edited) + fields)
+      if new != stored { try rows.store(new, .rules, "all") }
+      return new
+    }
   }
 }
 
@@ -128,7 +156,8 @@ extension Desk {
         _ = try await ledger.way(over: partner.channel)
       }
     }
-    try await blocking(on: .home) { try self.rules.change(fields) }
+    try await DeskState.run { try self.rules.change(fields) }
+    logins.state.noteChangeOfRights()
     logger.notice(
       "rules changed",
       metadata: [
@@ -146,7 +175,8 @@ extension Desk {
       todos.reviewAllSoon()
       await withTaskGroup { tasks in
         tasks.addTask { await self.deleteTexts(except: current.index) }
-        for follower in flows(in: followersSession).followers + indexing(current) {
+        let acting = lease.isHeld ? flows(in: followersSession).followers : []
+        for follower in acting + indexing(current) {
           assert(Self.followed.isSuperset(of: follower.namespaces))
           tasks.addTask { await self.run(follower, on: log) }
         }

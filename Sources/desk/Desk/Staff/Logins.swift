@@ -1,58 +1,87 @@
-internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout
+internal import Projection
 internal import Synchronization
 
 /// The operators of a desk and their sessions. A bureau's posts share them.
 final class Logins: Sendable {
-  let home: URL
+  private struct Known {
+    var all: [DeskOperator] = []
+    var hold: LoginHold?
+    var revision: String = ""
+    var hasStandby: Bool = false
+    var readAt: ContinuousClock.Instant = .now
+  }
+
+  /// After so long without its database, a desk cannot know whom its standby has dismissed.
+  private static let patience: Duration = .seconds(10)
+
+  let state: DeskState
   let sessions: Mutex<Sessions> = Mutex(Sessions())
   /// At a desk with posts, every operator acts under a staff number.
   private let hasPosts: Bool
   private let started: ContinuousClock.Instant = .now
-  /// Held while files of operators are read or changed, so that no older reading replaces a newer.
-  private let files: Mutex<Void> = Mutex(())
-  private let known: Mutex<[DeskOperator]> = Mutex([])
+  /// Held while operators are read, so that no older reading replaces a newer.
+  private let reading: Mutex<Void> = Mutex(())
+  private let known: Mutex<Known> = Mutex(Known())
 
-  /// Reads the home's operators. Blocks.
-  init(home: URL, hasPosts: Bool) {
-    self.home = home
+  /// Reads the operators. Blocks.
+  init(_ state: DeskState, hasPosts: Bool) throws {
+    self.state = state
     self.hasPosts = hasPosts
-    reread()
+    try reread()
   }
 
   /// Milliseconds of a clock that is never set back.
   var steadyMs: UInt64 { UInt64((ContinuousClock.now - started) / .milliseconds(1)) }
 
   /// Also those who have left.
-  var all: [DeskOperator] { known.withLock { $0 } }
+  var all: [DeskOperator] { known.withLock { $0.all } }
 
-  /// Blocks.
-  func reread() { change {} }
+  var hold: LoginHold? { known.withLock { $0.hold } }
 
-  /// Runs one change of the operators' files at a time, and lets in whom they name then. Blocks.
-  func change<Value: Sendable>(_ work: () throws -> Value) rethrows -> Value {
-    try files.withLock { _ in
-      defer {
-        let all = DeskOperator.all(home: home).map { hasPosts ? $0.numbered : $0 }
-        known.withLock { $0 = all }
-        sessions.withLock { $0.allow(all.filter { !$0.hasLeft }) }
+  /// Whether the state has answered lately.
+  var isCurrent: Bool { known.withLock { .now < $0.readAt + Self.patience } }
+
+  /// Lets in whom the state names now. Blocks.
+  func reread() throws {
+    try reading.withLock { _ in
+      let before = known.withLock { $0 }
+      let now = try state.store.read { [hasPosts] rows in
+        var now = before
+        (now.revision, now.readAt) = (try rows.revision(of: [.operators, .restored, .desks]), .now)
+        guard now.revision != before.revision else { return now }
+        now.all = try rows.operators().map { hasPosts ? $0.numbered : $0 }
+        (now.hold, now.hasStandby) = (try rows.loginHold(), try rows.count(.desks) > 1)
+        return now
       }
-      return try work()
+      known.withLock { $0 = now }
+      guard now.revision != before.revision else { return }
+      sessions.withLock { $0.allow(now.all.filter { !$0.hasLeft }) }
     }
   }
 
-  /// The newest login of each operator, in milliseconds since 1970. Blocks.
-  func latest() -> [String: UInt64] {
-    (try? Files.decode([String: UInt64].self, from: latestFile)) ?? [:]
-  }
-
-  /// A full disk must keep nobody out, so a failure is ignored. Blocks.
-  func noteLogin(of name: String, atMs time: UInt64) {
-    files.withLock { _ in
-      try? Files.encode(latest().merging([name: time]) { $1 }, to: latestFile)
+  /// Changes operators, all or nothing, and lets in whom the state names then.
+  func change<Value: Sendable>(_ work: @escaping @Sendable (StateRows) throws -> Value) async throws
+    -> Value
+  {
+    try await DeskState.run { [self] in
+      let value = try state.store.write(work)
+      state.noteChangeOfRights()
+      try? reread()
+      return value
     }
   }
 
-  private var latestFile: URL { home.appending(path: "logins.json") }
+  /// Refuses a login whose rights may have been withdrawn without this desk's knowledge.
+  /// - Parameter route: The route's name.
+  func check(_ user: DeskOperator, for route: String) throws {
+    guard route != "metrics" else { return }
+    guard isCurrent || !known.withLock(\.hasStandby) else { throw ProjectionFault.unreachable }
+    guard let hold, !hold.admits(user, to: route) else { return }
+    throw Problem(
+      "desk.restored", status: 403, field: "operator", value: user.name,
+      remedy: "this desk was restored from a copy: two managers must confirm the list on the "
+        + "page Staff, or its administrator with 'yilian-desk operator confirm'")
+  }
 }

@@ -1,9 +1,9 @@
-internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
+internal import Projection
 internal import Workflows
 
 // The people of a desk and their posts. Logins of programs are made on the desk's machine only.
@@ -33,6 +33,7 @@ extension Desk {
             staffFields + personFields + [
               "id": .string, "by": .string, "newPassword": .boolean, "timeMs": .whole,
             ])),
+        "restored": .shape(["id": .string, "confirmedBy": .string]),
       ])
     ) { desk, _ in try await desk.listStaff() },
     Route(
@@ -59,6 +60,12 @@ extension Desk {
       roles: .only(.manager), body: .fields([:]), answer: .shape([:])
     ) { try await $0.dismiss($1) },
     Route(
+      method: "POST", path: "/v1/restore/confirm", name: "confirmStaff",
+      summary: "Confirms the staff list of a restored desk. The second manager unlocks the logins.",
+      roles: .only(.manager), body: .fields(["id": .string]), answer: .shape(["waits": .boolean]),
+      isForPeople: true
+    ) { try await $0.confirmStaff($1) },
+    Route(
       method: "POST", path: "/v1/password", name: "changePassword",
       summary: "Draws a new password for the person who gives the present one, and ends sessions.",
       body: .fields(["password": .string]), answer: .shape(["password": .string]), isForPeople: true
@@ -66,9 +73,12 @@ extension Desk {
   ].map(\.ofBureau)
 
   private func listStaff() async throws -> WebResponse {
-    let (changes, latest) = try await blocking(on: .home) { [logins] in
-      logins.reread()
-      return (StaffChange.waiting(in: logins.home), logins.latest())
+    let (changes, latest, restored) = try await DeskState.run { [logins] in
+      try logins.reread()
+      return try logins.state.store.read { rows in
+        let latest = try rows.all(.logins).map { ($0.name, UInt64($0.value) ?? 0) }
+        return (try rows.staffChanges(), Dictionary(latest) { $1 }, try rows.restoredList())
+      }
     }
     let manager = DeskOperator.Role.manager.rawValue
     let operators = logins.all.map { user -> JSON in
@@ -87,7 +97,9 @@ extension Desk {
         "newPassword": .flag(change.password != nil), "timeMs": .number(change.timeMs),
       ]
     }
-    return WebResponse(["operators": .list(operators), "changes": .list(waiting)])
+    var answer: JSON = ["operators": .list(operators), "changes": .list(waiting)]
+    answer["restored"] = restored
+    return WebResponse(answer)
   }
 
   private func assignStaff(_ call: Call) async throws -> WebResponse {
@@ -105,7 +117,7 @@ extension Desk {
         remedy: "at a desk with posts, use 'yilian-desk operator add --staff' on its machine")
     }
     let isFinal = try await ledger.standing().settings.safeguards.contains(.staff)
-    try await changeLogins { home, all in
+    try await changeLogins { rows, all in
       guard let user = all.first(where: { $0.name == name }) else {
         throw Problem.invalid("operator", .text(name), remedy: "name one that GET /v1/staff lists")
       }
@@ -118,7 +130,7 @@ extension Desk {
           "staff", .text(staff),
           remedy: "only 'yilian-desk operator add --staff' changes the number of this login")
       }
-      try changed.write(home: home)
+      try rows.store(changed)
     }
     logger.notice(
       "staff number assigned",
@@ -138,10 +150,10 @@ extension Desk {
     let held = try call.fields.words("posts")
     let roles = try await roles(at: held, isManager: call.fields.truth("manager"))
     let (resets, time) = (try call.fields.truth("newPassword"), nowMs())
-    let (waits, password) = try await changeLogins { home, all -> (Bool, String) in
+    let (waits, password) = try await changeLogins { rows, all -> (Bool, String) in
       let former = all.first { $0.name.lowercased() == call.key.lowercased() }
       guard former.map({ !$0.isProgram && $0.name == call.key }) ?? true,
-        all.count + StaffChange.waiting(in: home).count < Self.operatorsMax
+        try all.count + rows.staffChanges().count < Self.operatorsMax
       else { throw Problem.invalid("key", .text(call.key), remedy: "choose another login") }
       // The page has no word for these, so a change of posts keeps them.
       let kept = (former?.roles ?? []).filter { ["governor", "auditor"].contains($0) }
@@ -153,10 +165,10 @@ extension Desk {
         posts: held.isEmpty ? nil : held, roles: Set(roles + kept).sorted(),
         password: drawn?.kept, by: call.user.numbered.person, timeMs: time)
       guard change.needsSecondManager(replacing: former) else {
-        try change.apply(in: home)
+        try change.apply(in: rows)
         return (false, drawn.map { $0.firstHalf + $0.kept.secondHalf } ?? "")
       }
-      try change.wait(in: home)
+      try rows.store(change, .staffChanges, change.login)
       return (true, drawn?.firstHalf ?? "")
     }
     log(waits ? "change of staff proposed" : "staff changed", call)
@@ -165,9 +177,9 @@ extension Desk {
 
   private func confirmAppointment(_ call: Call) async throws -> WebResponse {
     let (id, drops) = (try call.text("id"), try call.fields.truth("drop"))
-    let password = try await changeLogins { home, all -> String? in
+    let password = try await changeLogins { rows, all -> String? in
       guard
-        let change = StaffChange.waiting(in: home).first(where: {
+        let change = try rows.staffChanges().first(where: {
           $0.login == call.key && $0.id == id
         })
       else {
@@ -176,7 +188,7 @@ extension Desk {
           remedy: "this change was decided or replaced: read the list again")
       }
       if drops {
-        StaffChange.drop(of: change.login, in: home)
+        try rows.withdraw(.staffChanges, change.login)
         return nil
       }
       guard !change.isBy(call.user.name, among: all) else {
@@ -184,7 +196,7 @@ extension Desk {
           "desk.same_manager", status: 409, field: "operator", value: call.user.name,
           remedy: "you proposed this change: another manager must confirm it")
       }
-      try change.apply(in: home)
+      try change.apply(in: rows)
       return change.password?.secondHalf
     }
     log(drops ? "change of staff dropped" : "staff changed", call)
@@ -192,17 +204,17 @@ extension Desk {
   }
 
   private func dismiss(_ call: Call) async throws -> WebResponse {
-    try await changeLogins { home, all in
+    try await changeLogins { rows, all in
       guard let user = all.first(where: { $0.name == call.key }), !user.isProgram,
         user.name != call.user.name
       else {
         throw Problem.invalid("key", .text(call.key), remedy: "name the login of another person")
       }
-      try user.with(roles: []).write(home: home)
+      try rows.store(user.with(roles: []))
       // Neither the person's changes nor changes of the person outlive the login.
-      for change in StaffChange.waiting(in: home)
+      for change in try rows.staffChanges()
       where change.login == user.name || change.isBy(user.name, among: all) {
-        StaffChange.drop(of: change.login, in: home)
+        try rows.withdraw(.staffChanges, change.login)
       }
     }
     log("staff dismissed", call)
@@ -211,11 +223,11 @@ extension Desk {
 
   private func changePassword(_ call: Call) async throws -> WebResponse {
     let digest = DeskOperator.digest(of: try call.text("password"))
-    let password = try await changeLogins { home, all in
+    let password = try await changeLogins { rows, all in
       guard var user = all.first(where: { $0.name == call.user.name && $0.digest == digest })
       else { throw Problem.invalid("password", "", remedy: "give your present password") }
       let password = user.drawSecret()
-      try user.write(home: home)
+      try rows.store(user)
       return password
     }
     log("password changed", call)
@@ -236,14 +248,12 @@ extension Desk {
   }
 
   private func changeLogins<Value: Sendable>(
-    _ work: @escaping @Sendable (URL, [DeskOperator]) throws -> Value
+    _ work: @escaping @Sendable (StateRows, [DeskOperator]) throws -> Value
   ) async throws -> Value {
-    try await blocking(on: .home) { [logins] in
-      try logins.change { try work(logins.home, DeskOperator.all(home: logins.home)) }
-    }
+    try await logins.change { try work($0, $0.operators()) }
   }
 
-  private func log(_ message: Logger.Message, _ call: Call) {
+  func log(_ message: Logger.Message, _ call: Call) {
     logger.notice(message, metadata: ["operator": "\(call.user.name)", "of": "\(call.key)"])
   }
 }

@@ -1,9 +1,9 @@
-internal import Foundation
 internal import HTTPServer
 internal import NetworkLayout
+internal import Projection
 
 /// A manager's change of one person's login. One that gives power over money or over staff waits
-/// for a second manager, as `staff-changes/LOGIN.json`.
+/// for a second manager.
 struct StaffChange: Codable, Hashable, Sendable {
   /// The roles of the chain and of the desk that one manager alone does not give or take over.
   private static let guarded: Set<String> = [
@@ -58,39 +58,23 @@ struct StaffChange: Codable, Hashable, Sendable {
     return all.contains { $0.name == login && !$0.allNumbers.isDisjoint(with: own) }
   }
 
-  /// Blocks.
-  static func waiting(in home: URL) -> [StaffChange] {
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder(in: home).path)) ?? []
-    return names.sorted().compactMap {
-      try? Files.decode(Self.self, from: folder(in: home).appending(path: $0))
-    }
-  }
-
-  /// Blocks.
-  func wait(in home: URL) throws {
-    try Files.replace(key: Array(JSONEncoder().encode(self)), at: Self.file(of: login, in: home))
-  }
-
-  /// Blocks.
-  static func drop(of login: String, in home: URL) {
-    try? FileManager.default.removeItem(at: file(of: login, in: home))
-  }
-
-  /// Blocks.
-  func apply(in home: URL) throws {
-    let former = DeskOperator.all(home: home).first { $0.name == login }
+  func apply(in rows: StateRows) throws {
+    let former: DeskOperator? = try rows.value(.operators, login)
     var user = (former ?? DeskOperator(staff: login)).with(roles: roles)
     user.fullName = fullName
     user.posts = posts
     // A number that was assigned while the change waited stays.
     let number = former?.staff ?? staff
-    try user.with(digest: password?.digest ?? user.digest).write(staff: number, home: home)
-    Self.drop(of: login, in: home)
+    try rows.store(user.with(digest: password?.digest ?? user.digest).with(staff: number))
+    try rows.withdraw(.staffChanges, login)
   }
+}
 
-  private static func folder(in home: URL) -> URL { home.appending(path: "staff-changes") }
+extension StateRows {
+  /// Also those who have left, by name.
+  func operators() throws -> [DeskOperator] { try values(.operators) }
 
-  private static func file(of login: String, in home: URL) -> URL {
-    folder(in: home).appending(path: "\(login).json")
-  }
+  func staffChanges() throws -> [StaffChange] { try values(.staffChanges) }
+
+  func store(_ user: DeskOperator) throws { try store(user, .operators, user.name) }
 }

@@ -27,8 +27,11 @@ public enum KeyDevices {
   public static func open(
     _ address: String, pin: SecretBytes
   ) throws(CryptographyFault) -> any KeyDevice {
+    if address.hasPrefix("sdf:") { return try SDFDevice(address, pin: pin) }
     guard address.hasPrefix("pkcs11:") else {
-      throw .device(reason: "no driver knows the device '\(address)': use pkcs11:token=LABEL")
+      throw .device(
+        reason: "no driver knows the device '\(address)': use pkcs11:token=LABEL or "
+          + "sdf:module=NAME;index=NUMBER")
     }
     return try PKCS11Token(address, pin: pin)
   }

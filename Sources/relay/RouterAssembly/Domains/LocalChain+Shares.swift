@@ -102,10 +102,8 @@ extension LocalChain {
     for (index, invoice) in invoices.enumerated() {
       outcomes.append(.later(reason: "not submitted"))
       do throws(LedgerClientFault) {
-        let (share, files) = try await timed(timeMs, on: ledger) {
-          (timeMs) async throws(LedgerClientFault) in
-          try await ledger.shareWithFiles(of: invoice, under: use, by: identity, timeMs: timeMs)
-        }
+        let (share, files) = try await ledger.shareWithFiles(
+          of: invoice, under: use, by: identity, timeMs: timeMs)
         var packet = RemoteLedger.packet(share)
         packet.channel = channel
         packet.recipient = view.request.requester

@@ -40,7 +40,7 @@ final class MemoryRouter: Program {
       let waiting = first ?? FeedDriver(for: member, on: line.chain, clock: clock)
       first = waiting
       let sharer = SharingDriver.Sharer(
-        chain: LocalChain(ledgers: [ledger], identity: identity, following: member),
+        chain: LocalChain(ledger: ledger, identity: identity, following: member),
         policy: RouterConfiguration.Shares.standardPolicy,
         hasSubscription: share.subscription ?? false)
       let driver = ForwardingDriver(

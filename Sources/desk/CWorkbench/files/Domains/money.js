@@ -90,7 +90,7 @@ export const claim = {
     'fund.POOLED': ['统筹', 'Pooled'], 'fund.SERIOUS': ['大病', 'Serious illness'],
     'fund.ACCOUNT': ['个账', 'Accounts'], 'fund.CIVIL': ['公务员', 'Civil servants'],
     'fund.AID': ['救助', 'Medical aid'], 'fund.OTHER': ['其他基金', 'Other funds'],
-    postings: ['入账'], batches: ['拨付批次'], results: ['支付结果'],
+    askBank: ['向银行核实', 'Ask the bank'], postings: ['入账'], batches: ['拨付批次'], results: ['支付结果'],
     writeOff: ['核销'], corrections: ['止付与欠款', 'Stopped payments and debts'],
     namePayee: ['收款账户', 'Enter payee', 'Payee entered'],
     confirmBasis: ['确认依据', 'Confirm basis', 'Basis confirmed'],

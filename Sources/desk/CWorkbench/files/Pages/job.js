@@ -27,6 +27,11 @@ function wordsOf({ rule, details, problem }) {
   const again = { corrections: t('重新检查', 'Check again'), correctClaim: word(rule) }[rule]
     ?? t('再试一次', 'Try again');
   const drop = t('不再办理', 'Give up');
+  if (rule === 'askBank') {
+    return [t('工作台已从备份恢复，这一批可能已送交银行。重发前请先向银行核实。',
+      'This desk was restored, and the order may have reached the bank. Ask it before you send again.'),
+    t('已向银行核实', 'I have asked the bank'), false];
+  }
   if (problem) {
     const isHold = rule === 'corrections' || HOLDS.includes(problem.code);
     const cause = isHold && new Problem(problem).what;

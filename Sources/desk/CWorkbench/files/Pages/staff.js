@@ -96,12 +96,21 @@ function changeRow(change) {
   ];
 }
 
+/** @param {{ id: string, confirmedBy: string }} restored */
+const restoredSection = ({ id, confirmedBy }) => section(t('恢复后的核对', 'After the restore'), null,
+  message('wait', t('工作台已从备份恢复，登录已锁定。请先停用备份之后离职、调岗或换过密码的人，再由两位管理员确认名单。',
+    'This desk was restored, and its logins are locked. Dismiss each person who has left, or whose '
+    + 'posts or password have changed, since the backup. Then two managers confirm the list.')),
+  confirmedBy && note(recorded(confirmedBy), t('已确认。', ' has confirmed it.')),
+  h('div.actions', button(t('确认名单', 'Confirm the list'), async () =>
+    tell('', await call('POST', '/restore/confirm', { id })), { look: 'main' })));
+
 export async function staffPage() {
   if (!hasRole('manager')) {
     return heading({ title: t('人员与岗位由管理岗维护。', "The manager's post keeps the staff.") });
   }
-  /** @type {{ operators: Person[], changes: Change[] }} */
-  const { operators, changes } = await call('GET', '/staff');
+  /** @type {{ operators: Person[], changes: Change[], restored?: any }} */
+  const { operators, changes, restored } = await call('GET', '/staff');
   const people = operators.filter(({ program }) => !program);
   const count = people.filter(({ left }) => !left).length;
   return [
@@ -113,6 +122,7 @@ export async function staffPage() {
         + 'Nobody handles one record at two posts.'),
       actions: button(t('添加人员', 'Add a person'), () => personDialog(), { key: 'A', look: 'main' }),
     }),
+    restored && restoredSection(restored),
     changes.length > 0 && section(t('等另一位管理员复核', 'For a second manager'), null, table(
       [t('姓名', 'Name'), t('岗位', 'Posts'), t('提出人', 'Proposed by'), t('办理', 'Decision')],
       changes.map(changeRow))),

@@ -72,7 +72,10 @@ final class PatientPage: Sendable {
   /// Forgets what has ended, and serves a renewed certificate.
   private func tend(_ server: APIServer, _ tls: APIConfiguration.TLSFiles?) async {
     var warning = ExpiryWarning(logger: desk.logger)
+    func noteExpiry() { desk.findings.withLock { $0.pageExpiry = server.certificateExpiry } }
+    noteExpiry()
     while (try? await Task.sleep(for: .seconds(30))) != nil {
+      defer { noteExpiry() }
       visitors.withLock { $0.expire(atMs: steadyMs) }
       repeats.expire(atMs: steadyMs)
       guard let tls else { continue }

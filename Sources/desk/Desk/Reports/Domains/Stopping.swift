@@ -26,7 +26,7 @@ extension Desk {
     do {
       let unit = try await ledger.member(identity.member).organisation
       let mark = ledger.suite.hash(Array("\(invoice) \(unit)".utf8).span).hex
-      guard try await !blocking(on: .home, { stops.has(mark) }) else { return }
+      guard try await !blocking(on: .home, { try stops.has(mark) }) else { return }
       var values = TalliedValues()
       try await read([asset], into: &values)
       guard let state = values.invoices[invoice] else { return }

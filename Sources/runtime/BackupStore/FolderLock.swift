@@ -13,12 +13,12 @@ package struct FolderLock {
     defer { try? handle.close() }
     guard flock(handle.fileDescriptor, LOCK_EX | LOCK_NB) == 0 else {
       if let ifHeld { throw ifHeld }
-      throw BackupFault.refused(
+      throw BackupStoreFault.refused(
         reason: "another backup or restore is working in \(folder.path): wait until it ends")
     }
     return try body(FolderLock(handle: handle))
   }
 
   /// Returns once the names in the folder survive a power loss.
-  func sync() throws { try handle.synchronize() }
+  package func sync() throws { try handle.synchronize() }
 }

@@ -25,6 +25,8 @@ package protocol ObjectStore: Sendable {
 package final class Bucket: ObjectStore {
   /// The most bytes of an answer that is no object: a page of a listing is the longest.
   static let answerBytesMax: Int = 4 << 20
+  /// Each has a connection, and writes have one more.
+  package static let readsAtOnce: Int = 16
   /// A transfer may take a second for so many bytes, beyond the longest silence.
   private static let slowestBytesPerSecond: Int = 256 << 10
 
@@ -50,7 +52,7 @@ package final class Bucket: ObjectStore {
     credentials = .init(
       region: settings.region, accessKey: settings.accessKey, secretKey: settings.secretKey)
     timeout = .seconds(settings.timeoutSeconds ?? 10)
-    client = WebClient(trust: trust, timeout: timeout, connections: BucketArchive.readsAtOnce + 1)
+    client = WebClient(trust: trust, timeout: timeout, connections: Self.readsAtOnce + 1)
   }
 
   deinit { Task { [client] in await client.close() } }

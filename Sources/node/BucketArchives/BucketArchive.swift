@@ -1,3 +1,4 @@
+package import Buckets
 internal import Cryptography
 package import LedgerModel
 internal import LedgerStore
@@ -11,7 +12,7 @@ internal import Synchronization
 /// - Source: docs/spec/09-storage.md, rule L14.
 package final class BucketArchive: KeyValueStore {
   /// The most threads that may wait for the object store. Further reads fail at once.
-  package static let readsAtOnce: Int = 16
+  package static let readsAtOnce: Int = Bucket.readsAtOnce
   /// Digest of a batch or content 32 ‖ name of its table → `Pack.Entry`.
   static let packed: Table = Table("packed")
   /// The tables of the folder.

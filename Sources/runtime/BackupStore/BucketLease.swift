@@ -52,7 +52,7 @@ final class BucketLease: Sendable {
     if (try? read())?.holder == holder { try? bucket.delete(name) }
   }
 
-  private var taken: BackupFault {
+  private var taken: BackupStoreFault {
     .refused(
       reason: "another backup holds \(bucket.location(of: name)): wait until it ends, or five "
         + "minutes if it was killed")

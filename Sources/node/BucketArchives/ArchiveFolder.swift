@@ -1,3 +1,4 @@
+package import Buckets
 package import LedgerModel
 internal import LedgerStore
 package import RocksStorage

@@ -77,6 +77,8 @@ struct BucketFiles: BackupFiles {
     }
   }
 
+  func remove(_ name: String) throws { try bucket.delete(object(name)) }
+
   private func object(_ name: String) -> String { "\(folder)/\(name)" }
 
   private func missing(_ name: String) -> LayoutFault {

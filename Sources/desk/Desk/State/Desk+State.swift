@@ -1,0 +1,73 @@
+internal import Flows
+internal import LedgerClient
+internal import Logging
+internal import Projection
+internal import Workflows
+
+extension Desk {
+  /// Takes over each second what the administrator or a standby has changed, until it is cancelled.
+  func followState() async {
+    var revisions: [String: String] = [:]
+    var hasFailed = false
+    repeat {
+      do {
+        let wasHeld = lease.isHeld
+        try await DeskState.run { [self] in
+          try logins.reread()
+          if state.isShared { try lease.renew() }
+        }
+        if lease.isHeld != wasHeld {
+          logger.notice(lease.isHeld ? "this desk runs the flows" : "another desk runs the flows")
+          for post in allPosts { post.watch.endRun() }
+        }
+        for post in allPosts where state.isShared {
+          let member = post.identity.member
+          revisions[member] = try await post.takeOver(since: revisions[member])
+        }
+        hasFailed = false
+      } catch {
+        if !hasFailed, !Task.isCancelled {
+          logger.warning("reading the desk's state failed", metadata: ["reason": "\(error)"])
+        }
+        hasFailed = true
+      }
+    } while (try? await Task.sleep(for: .seconds(1))) != nil
+  }
+
+  /// Forgets what is too old, and renews the home's copy.
+  func tendState() async {
+    try? await blocking { [state] in
+      try state.store.write { rows in
+        try rows.remove(.attempts, olderThanMs: Attempts.keptMs)
+        try rows.remove(.sessions, olderThanMs: Sessions.lifeMs)
+        for kind in [StateKind.imports, .importRows] {
+          try rows.remove(kind, olderThanMs: ImportLists.keptMs)
+        }
+      }
+      try state.keepCopy(isLast: false)
+    }
+  }
+
+  /// The last work before the desk ends.
+  func closeState() async {
+    guard logins.isCurrent else { return }
+    try? await blocking { [self] in
+      try lease.release()
+      for post in allPosts { try post.state.keepCopy(isLast: true) }
+    }
+  }
+
+  /// - Returns: The revision of the rules and to-dos that the post now has.
+  private func takeOver(since known: String?) async throws -> String {
+    try await DeskState.run { [self] in
+      let (revision, stored, shared): (String, [Todo]?, Rules?) = try state.store.read { rows in
+        let revision = try rows.revision(of: [.todos, .rules])
+        guard revision != known else { return (revision, nil, nil) }
+        return (revision, try rows.values(.todos), try rows.value(.rules, "all"))
+      }
+      if let stored { todos.replace(by: stored) }
+      if let shared, shared != rules.current { try rules.change([:]) }
+      return revision
+    }
+  }
+}

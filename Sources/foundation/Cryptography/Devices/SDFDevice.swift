@@ -1,0 +1,176 @@
+internal import CSodium
+internal import Synchronization
+
+/// The two SM2 key pairs at one index of a device that is reached through GM/T 0018.
+///
+/// Numbers lie big-endian at the end of their fields. With fields of 64 bytes a ciphertext is
+/// `x y M L C`, and with fields of 32 it is `L x y C(136) M`.
+/// - Source: GM/T 0018; docs/operating/keys.md, "SM2 keys".
+final class SDFDevice: KeyDevice {
+  private typealias Handle = SDFLibrary.Handle
+  private typealias Bytes = UnsafeMutablePointer<UInt8>
+  private typealias Count = UnsafeMutablePointer<UInt32>
+
+  // @unchecked because a `Mutex` lends it to one thread at a time.
+  private struct Session: @unchecked Sendable {
+    var handle: Handle = nil
+  }
+
+  /// More than any vendor declares for a structure.
+  private static let bufferBytes: Int = 2_048
+  private static let numberBytes: Int = EllipticCurve.coordinateByteCount
+  /// `SDR_PARDENY`, and SoftSDF's own code for a wrong PIN.
+  private static let denials: [Int32] = [0x0100_0007, 0x0100_0100]
+
+  let address: String
+  private let library: SDFLibrary
+  private let index: UInt32
+  private let session: Mutex<Session>
+
+  /// - Parameter address: `sdf:module=NAME;index=NUMBER`.
+  init(_ address: String, pin: SecretBytes) throws(CryptographyFault) {
+    let parts = address.split(separator: ";").map { $0.split(separator: "=") }
+    guard parts.map(\.count) == [2, 2], parts.map(\.first) == ["sdf:module", "index"],
+      address.utf8.allSatisfy({ $0 > 0x20 }), let index = UInt32(parts[1][1])
+    else { throw .device(reason: "'\(address)' names no keys: use sdf:module=NAME;index=NUMBER") }
+    let library = try SDFLibrary.named(String(parts[0][1]))
+    session = Mutex(try Self.logIn(at: index, of: library, pin: pin))
+    (self.address, self.library, self.index) = (address, library, index)
+  }
+
+  deinit { session.withLock { Self.close($0, at: index, of: library) } }
+
+  /// The vendor's tool makes the keys, so this gives the key that is there.
+  func generateKey(_ suite: SuiteID, use: KeyUse) throws(CryptographyFault) -> PublicKey {
+    guard suite == .sm else {
+      throw .device(reason: "the SDF driver has no keys of suite \(suite.name), only of sm")
+    }
+    let name = use == .signing ? "ExportSignPublicKey_ECC" : "ExportEncPublicKey_ECC"
+    let export: @convention(c) (Handle, UInt32, Bytes) -> Int32 = try library.function(name)
+    var key = [UInt8](repeating: 0, count: Self.bufferBytes)
+    try SDFLibrary.check(session.withLock { export($0.handle, index, &key) }, name)
+    let point = [EllipticCurve.pointPrefix] + twoNumbers(in: key.dropFirst(4))
+    guard let found = try? suite.suite.publicKey(point, use: use) else {
+      throw .device(reason: "\(address) gives no SM2 key: check 'fields' of its module")
+    }
+    return found
+  }
+
+  func sign(_ message: Span<UInt8>, with key: PublicKey) throws(CryptographyFault) -> Signature {
+    try require(key, .signing)
+    var signed = SM2Verifier.identityDigest(of: key)
+    for place in message.indices { signed.append(message[place]) }
+    var digest = HashFunction.sm3.hash(signed.span).bytes
+    let sign: @convention(c) (Handle, UInt32, Bytes, UInt32, Bytes) -> Int32 =
+      try library.function("InternalSign_ECC")
+    var result = [UInt8](repeating: 0, count: Self.bufferBytes)
+    let status = session.withLock {
+      sign($0.handle, index, &digest, UInt32(Digest.byteCount), &result)
+    }
+    try SDFLibrary.check(status, "InternalSign_ECC")
+    guard let signature = Signature(twoNumbers(in: result[...])),
+      SuiteID.sm.suite.isValid(signature, of: message, by: key)
+    else { throw .device(reason: "\(address) did not sign with the key \(key.encoded.hex)") }
+    return signature
+  }
+
+  func unwrap(_ wrapped: [UInt8], with key: PublicKey) throws(CryptographyFault) -> SecretBytes {
+    try require(key, .sealing)
+    let count = try WrapLimits.secretByteCount(
+      of: wrapped, overhead: SuiteID.sm.suite.wrapOverheadByteCount)
+    guard wrapped[0] == EllipticCurve.pointPrefix else { throw .notAuthentic }
+    var plain = [UInt8](repeating: 0, count: Self.bufferBytes)
+    defer { sodium_memzero(&plain, Self.bufferBytes) }
+    // Vendors give no common code for a ciphertext that is not for this key. `require` has just
+    // shown that the device answers.
+    guard try decrypt(cipher(of: wrapped, count: count), into: &plain) == count else {
+      throw .notAuthentic
+    }
+    return SecretBytes(copying: plain.span.extracting(first: count))
+  }
+
+  func destroy(_ key: PublicKey) throws(CryptographyFault) {
+    throw .device(
+      reason: "GM/T 0018 has no call that destroys a key: delete the keys at index \(index) with "
+        + "the vendor's tool")
+  }
+
+  /// - Returns: The number of bytes; `nil` if the device refuses.
+  private func decrypt(_ cipher: [UInt8], into plain: inout [UInt8]) throws(CryptographyFault)
+    -> Int?
+  {
+    var (cipher, count) = (cipher, UInt32(plain.count))
+    let status: Int32
+    if library.variant.takesAlgorithm {
+      let decrypt: @convention(c) (Handle, UInt32, UInt32, Bytes, Bytes, Count) -> Int32 =
+        try library.function("InternalDecrypt_ECC")
+      status = session.withLock {
+        decrypt($0.handle, index, library.variant.algorithm, &cipher, &plain, &count)
+      }
+    } else {
+      let decrypt: @convention(c) (Handle, UInt32, Bytes, Bytes, Count) -> Int32 =
+        try library.function("InternalDecrypt_ECC")
+      status = session.withLock { decrypt($0.handle, index, &cipher, &plain, &count) }
+    }
+    return status == 0 ? Int(count) : nil
+  }
+
+  /// The device's form of `04 x y C3 C2`.
+  private func cipher(of wrapped: [UInt8], count: Int) -> [UInt8] {
+    func padding(_ count: Int) -> [UInt8] { [UInt8](repeating: 0, count: count) }
+    func number(_ place: Int) -> [UInt8] {
+      Array(wrapped.dropFirst(1 + place * Self.numberBytes).prefix(Self.numberBytes))
+    }
+    let length = withUnsafeBytes(of: UInt32(count)) { Array($0) }
+    let (check, masked) = (number(2), Array(wrapped.suffix(count)))
+    let fields: [[UInt8]] =
+      library.variant.fieldBytes == 64
+      ? [padding(32), number(0), padding(32), number(1), check, length, masked]
+      : [length, number(0), number(1), masked, padding(136 - count), check]
+    return fields.joined() + padding(Self.bufferBytes)
+  }
+
+  private func twoNumbers(in bytes: ArraySlice<UInt8>) -> [UInt8] {
+    let width = library.variant.fieldBytes
+    return [width, 2 * width].flatMap { bytes.prefix($0).suffix(Self.numberBytes) }
+  }
+
+  private func require(_ key: PublicKey, _ use: KeyUse) throws(CryptographyFault) {
+    try key.require(.sm, use)
+    guard try generateKey(.sm, use: use) == key else {
+      throw .device(reason: "the device \(address) does not have the key \(key.encoded.hex)")
+    }
+  }
+}
+
+// The right to use the keys belongs to one session.
+extension SDFDevice {
+  private static func logIn(at index: UInt32, of library: SDFLibrary, pin: SecretBytes)
+    throws(CryptographyFault) -> Session
+  {
+    let open: @convention(c) (Handle, UnsafeMutablePointer<Handle>) -> Int32 =
+      try library.function("OpenSession")
+    let ask: @convention(c) (Handle, UInt32, UnsafePointer<UInt8>, UInt32) -> Int32 =
+      try library.function("GetPrivateKeyAccessRight")
+    let attempt = SuiteID.sm.suite.authenticate(Array("\(index)".utf8).span, key: pin)
+    guard library.refusedPINs.withLock({ !$0.contains(attempt) }) else { throw .wrongPassphrase }
+    var session = Session()
+    try SDFLibrary.check(open(library.device, &session.handle), "OpenSession")
+    let status = pin.withAddress { ask(session.handle, index, $0, UInt32(pin.count)) }
+    if status != 0 { close(session, at: index, of: library) }
+    guard !denials.contains(status) else {
+      library.refusedPINs.withLock { _ = $0.insert(attempt) }
+      throw .wrongPassphrase
+    }
+    try SDFLibrary.check(status, "GetPrivateKeyAccessRight")
+    return session
+  }
+
+  private static func close(_ session: Session, at index: UInt32, of library: SDFLibrary) {
+    _ = (try? library.function("ReleasePrivateKeyAccessRight") as Release)?(session.handle, index)
+    _ = (try? library.function("CloseSession") as Close)?(session.handle)
+  }
+
+  private typealias Release = @convention(c) (Handle, UInt32) -> Int32
+  private typealias Close = @convention(c) (Handle) -> Int32
+}

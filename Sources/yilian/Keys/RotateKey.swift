@@ -1,0 +1,68 @@
+internal import ArgumentParser
+internal import Cryptography
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import NetworkLayout
+internal import Wording
+internal import Workflows
+
+struct RotateKey: AsyncParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "rotate", abstract: "Replaces a member's key, while its desks and routers run.",
+    discussion: """
+      It puts the new key beside the old one in each home on this machine, proposes it and votes. \
+      The programs change over when the decision is in force. If votes are missing, repeat the \
+      command after them: the old key then becomes a former one.
+      """)
+
+  @Argument(help: "The member.")
+  var member: String
+  @OptionGroup var folder: FolderOption
+  @Flag(help: "Replace the chain's index key too, as after a theft.")
+  var replaceIndexKey: Bool = false
+  @Option(help: "The device with the new keys, as for 'key create'. The passphrase is its PIN.")
+  var device: String?
+
+  func run() async throws {
+    let own = NetworkFolder(folder.dir)
+    let connection = try ConnectionOptions.parse(["--dir=\(folder.dir)", "--as=\(member)"])
+    try await withLedger(connection) { ledger in
+      let registered = try await ledger.member(member).signingKey
+      let files = try KeyCopies(of: member, in: own)
+      try files.createNext(suite: ledger.suite.id, device: device)
+      try files.distribute()
+      let new = try PublicIdentity(file: files.next)
+      if new.signing.encoded != registered, try await !decide(files.next, ledger, connection) {
+        Terminal.print("repeat this command when the decision is in force")
+      } else {
+        try files.promote()
+        Terminal.print("\(member) has the key \(new.signing.encoded.hex)")
+      }
+    }
+  }
+
+  /// - Returns: Whether the new key is in force.
+  private func decide(_ file: URL, _ ledger: RemoteLedger, _ connection: ConnectionOptions)
+    async throws -> Bool
+  {
+    let own = NetworkFolder(folder.dir)
+    let governors = (try? await own.governors(on: ledger)) ?? []
+    guard !governors.isEmpty else {
+      Terminal.print(
+        "no governor's key is here: unless it is proposed, give a governor the output of 'yilian "
+          + "key show --json \(file.path)' for --replace-member-key")
+      return false
+    }
+    let decision = try await JointDecision(on: ledger, json: false).replaceKey(
+      of: member, by: file, withIndexKey: replaceIndexKey, by: governors
+    ) {
+      guard let keeper = try await connection.keeper(on: ledger) else {
+        throw Failure.refused("no member with a key in \(own.keys.path) has the chain's index key")
+      }
+      return keeper
+    }
+    if let missing = decision.missing { Terminal.print(missing) }
+    return decision.inForce
+  }
+}
