@@ -6,7 +6,7 @@ from .literals import Call, Literal
 
 # Labels and functions that give a text to the command-line parser, a refusal or an error.
 LABELS = {"help", "abstract", "discussion", "remedy", "description", "reason", "meaning"}
-FUNCTIONS = {"ValidationError", "Code", "Self", "malformedPart", "Objection"}
+FUNCTIONS = {"ValidationError", "Code", "Self", "malformedPart", "Objection", "Condition"}
 # Properties and functions of type String in which libraries and nodes speak to people.
 SPEAKERS = set(
     """description words wordsForOperators why doing waitsFor votes names seconds lastResort

@@ -12,7 +12,7 @@ from .spoken import Spoken, has_words
 PROGRAMS = """Sources/yilian Sources/node/yilian-node Sources/relay/yilian-router
     Sources/desk/yilian-desk Sources/client/Workflows Sources/runtime/Console/TraceExport.swift
     Sources/runtime/Console/HomeOwner.swift Sources/runtime/Console/LogOptions.swift
-    Sources/runtime/Wording/Language.swift""".split()
+    Sources/runtime/Wording/Language.swift Sources/client/Flows/Conditions.swift""".split()
 # Sources of libraries and nodes that describe errors and remedies as strings.
 LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
     Sources/ledger/LedgerStore/LedgerFault.swift Sources/client Sources/relay
@@ -20,7 +20,7 @@ LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
     Sources/node/NodeCore/Overview.swift Sources/node/NodeCore/Joining.swift
     Sources/node/NodeCore/Abstention.swift Sources/node/NodeCore/NodeCore+Inspection.swift
     Sources/foundation/Cryptography Sources/runtime/NetworkLayout Sources/foundation/Listening
-    Sources/node/Buckets
+    Sources/runtime/Buckets Sources/runtime/BackupStore Sources/node/BucketArchives
     Sources/node/Backup Sources/node/Succession Sources/desk Sources/documents/Layout
     Sources/runtime/HTTPServer""".split()
 # Sources that also name parts of files and values in phrases.

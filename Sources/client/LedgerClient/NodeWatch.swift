@@ -40,7 +40,8 @@ package struct NodeWatch {
     repeat {
       let current = ledger.connection.url
       let silence = nodes.count > 1 ? Self.interval : Self.silenceOfOnlyNode
-      let isDue = health.obstacle(of: current) != nil || !health.hasHeard(from: current, within: silence)
+      let isDue =
+        health.obstacle(of: current) != nil || !health.hasHeard(from: current, within: silence)
       guard isDue || show != nil else { continue }
       let findings = await probe(readiness: isDue)
       let statuses = findings.compactMapValues(\.status)
@@ -126,7 +127,9 @@ extension RemoteLedger {
   }
 
   /// By how much this machine's clock is ahead of its node's; 0 while the node accepts its time.
-  package var clockOffsetSeconds: Int { Int(nodes.health.clockAheadMs(of: connection.url) / -1_000) }
+  package var clockOffsetSeconds: Int {
+    Int(nodes.health.clockAheadMs(of: connection.url) / -1_000)
+  }
 
   /// One client for the nodes of several.
   package init(joining ledgers: [RemoteLedger]) {

@@ -88,8 +88,8 @@ public final class Desk: Service {
     }
     let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
     let state = try DeskState(home: home, configuration, orIn: bureau?.postgresql)
-    let logins = try bureau?.logins ?? Logins(state, hasPosts: !homes.isEmpty)
     let lease = try bureau?.lease ?? Lease(state)
+    let logins = try bureau?.logins ?? Logins(state, hasPosts: !homes.isEmpty)
     (self.state, self.logins, self.lease) = (state, logins, lease)
     rules = try Rulebook(configuration.rules, state)
     store = try HomeStore(state, lineage: genesis.lineageID)
@@ -152,7 +152,7 @@ public final class Desk: Service {
       do { return .success(try await listen()) } catch { return .failure(error) }
     }
     logOmittedRefusals()
-    await closeState()
+    await releaseLease()
     for post in allPosts {
       await post.ledger.connection.close()
       await post.provider?.close()

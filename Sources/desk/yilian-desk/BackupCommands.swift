@@ -27,7 +27,7 @@ struct BackUp: ParsableCommand {
   var key: String
   @Flag(help: "Begin a backup. Without it the folder must hold one.")
   var new: Bool = false
-  @Flag(help: "Print JSON.") var json: Bool = false
+  @Flag(help: "Print the result as JSON.") var json: Bool = false
 
   func run() throws {
     let recipient = try PublicIdentity(file: URL(filePath: key)).sealing
@@ -35,7 +35,9 @@ struct BackUp: ParsableCommand {
     try HomeOwner(ofForeign: home.url)?.become()
     let (index, leftOut) = try backup.add(
       home: home.url, to: recipient, isNew: new, nowMs: ProgramClock.system.nowMs)
-    for path in leftOut { tell("not in the backup, so keep your own copy: \(path)", on: .standardError) }
+    for path in leftOut {
+      tell("not in the backup, so keep your own copy: \(path)", on: .standardError)
+    }
     if json { return try show(index) }
     tell("added file \(index.files) to \(to): the desk of \(index.member)")
   }
@@ -90,7 +92,7 @@ struct BackupSource: ParsableArguments {
   var passphraseFile: String
   @Option(help: "For a damaged backup: use the earlier file of this number.")
   var files: Int?
-  @Flag(help: "Print JSON.") var json: Bool = false
+  @Flag(help: "Print the result as JSON.") var json: Bool = false
 
   func read<Value>(_ work: (DeskBackup, PrivateKey) throws -> Value) throws -> Value {
     let keys = try KeyFile(opening: URL(filePath: key), passphrase: URL(filePath: passphraseFile))

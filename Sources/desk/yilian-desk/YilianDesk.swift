@@ -32,10 +32,10 @@ struct Home: ParsableArguments {
 
   var url: URL { URL(filePath: home, directoryHint: .isDirectory).absoluteURL }
 
-  /// Works on the home's state as the user who owns it, so that the service can read all of it.
-  func administer<Value>(_ work: (DeskAdministration) throws -> Value) throws -> Value {
+  /// Opens the home's state as the user who owns it, so that the service can read all of it.
+  func administration() throws -> DeskAdministration {
     try HomeOwner(ofForeign: url)?.become()
-    return try DeskAdministration.with(home: url, work)
+    return try DeskAdministration(home: url)
   }
 }
 
@@ -140,10 +140,8 @@ struct Operator: ParsableCommand {
       guard !roles.isEmpty, known.isSuperset(of: roles) else {
         throw ValidationError("--roles takes \(known.sorted().joined(separator: ", ")).")
       }
-      let secret = try home.administer {
-        try $0.add(
-          name, roles: roles, isProgram: program, staff: staff, posts: post.isEmpty ? nil : post)
-      }
+      let secret = try home.administration().add(
+        name, roles: roles, isProgram: program, staff: staff, posts: post.isEmpty ? nil : post)
       print(secret)
     }
   }
@@ -156,7 +154,7 @@ struct Operator: ParsableCommand {
     var name: String
     @OptionGroup var home: Home
 
-    func run() throws { try home.administer { try $0.remove(name) } }
+    func run() throws { try home.administration().remove(name) }
   }
 
   struct Confirm: ParsableCommand {
@@ -170,8 +168,9 @@ struct Operator: ParsableCommand {
     @OptionGroup var home: Home
 
     func run() throws {
-      guard try home.administer({ try $0.isLocked() }) else { return print("no login is locked") }
-      try home.administer { try $0.confirm() }
+      let desk = try home.administration()
+      guard try desk.isLocked() else { return print("no login is locked") }
+      try desk.confirm()
       print("the logins are unlocked")
     }
   }
@@ -183,7 +182,7 @@ struct Operator: ParsableCommand {
     @OptionGroup var home: Home
 
     func run() throws {
-      for user in try home.administer({ try $0.operators() }) {
+      for user in try home.administration().operators() {
         let sort = user.isProgram ? "program" : "person"
         let staff = user.staff == nil ? [] : [user.person]
         let cells = [user.name, sort, user.roles.joined(separator: ",")] + staff

@@ -107,7 +107,9 @@ extension KeyFile {
       sealing: try device.generateKey(suite, use: .sealing))
     let secret = SecretBytes(randomByteCount: PrivateKey.secretByteCount)
     let file = try DeviceKeyFile(identity, in: device, secret: secret)
-    try file.keys(in: device).check()
+    do { try file.keys(in: device).check() } catch .notAuthentic {
+      throw .device(reason: "\(device.address) does not open what is wrapped to its key")
+    }
     return file.text
   }
 

@@ -55,14 +55,25 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
 
   /// The other chain has this change, or it is not for that chain.
   public mutating func finish(_ position: UInt64) {
-    guard let place = entries.firstIndex(where: { $0.position == position }) else { return }
+    guard let place = place(of: position) else { return }
     if entries.remove(at: place).restMs > 0 { failing -= 1 }
     if entries.isEmpty, let first = setAside { (unread, setAside) = (first, nil) }
   }
 
+  /// A search by halves: thousands of failing changes may stand before it.
+  private func place(of position: UInt64) -> Int? {
+    var range = entries.indices
+    while !range.isEmpty {
+      let middle = range.lowerBound + range.count / 2
+      guard entries[middle].position != position else { return middle }
+      range = entries[middle].position < position ? middle + 1..<range.upperBound : range.lowerBound..<middle
+    }
+    return nil
+  }
+
   /// The change did not arrive: it rests twice as long as the last time.
   public mutating func fail(_ position: UInt64, atMs now: UInt64) {
-    guard let place = entries.firstIndex(where: { $0.position == position }) else { return }
+    guard let place = place(of: position) else { return }
     if entries[place].restMs == 0 {
       guard failing < Self.failingMax else {
         setAside = min(setAside ?? .max, entries.remove(at: place).position)

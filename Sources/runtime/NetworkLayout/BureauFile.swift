@@ -67,9 +67,13 @@ package struct BureauFile: Codable, Sendable {
     guard region.wholeMatch(of: #/[1-9][0-9]0000/#) != nil else {
       return "region is '\(region)': use a province's region code, such as 430000"
     }
-    guard bank != organisation else { return "bank is '\(organisation)': name another organisation" }
+    guard bank != organisation else {
+      return "bank is '\(organisation)': name another organisation"
+    }
     let most = profile == .province ? 2 : 1
-    guard 1...most ~= hosts.count else { return "hosts has \(hosts.count) entries: name 1 to \(most)" }
+    guard 1...most ~= hosts.count else {
+      return "hosts has \(hosts.count) entries: name 1 to \(most)"
+    }
     guard 1_024...60_000 ~= basePort ?? 7_100 else {
       return "basePort is \(basePort ?? 0): use 1024 to 60000"
     }

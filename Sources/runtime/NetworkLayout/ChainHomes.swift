@@ -17,7 +17,9 @@ package struct ChainHomes {
   package init(_ folder: NetworkFolder) throws(LayoutFault) {
     let genesis = try Files.read(folder.genesis)
     let around = ChainsFolder(folder.url.absoluteURL.standardized.deletingLastPathComponent().path)
-    let places = [folder.url] + (around.isPresent ? [around.url.appending(path: ChainsFolder.routersName)] : [])
+    let places =
+      [folder.url]
+      + (around.isPresent ? [around.url.appending(path: ChainsFolder.routersName)] : [])
     for home in places.flatMap(Self.folders) {
       func has(_ name: String) -> Bool {
         FileManager.default.fileExists(atPath: home.appending(path: name).path)
@@ -47,7 +49,8 @@ package struct ChainHomes {
       }
     }
     for (home, router) in routers {
-      let further = (router.shares ?? []).map(\.memberKey) + (router.gateways ?? []).map(\.memberKey)
+      let further =
+        (router.shares ?? []).map(\.memberKey) + (router.gateways ?? []).map(\.memberKey)
       add([router.memberKey] + further, under: router.passphrase, in: home)
     }
     for home in desks.flatMap({ [$0.home] + $0.posts }) {

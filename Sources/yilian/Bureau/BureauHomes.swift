@@ -54,7 +54,8 @@ struct BureauHomes {
     try configuration.write(home: home)
   }
 
-  private func writeDesk(_ slot: BureauFile.Slot, at home: URL, _ members: [Participants.Member]) throws
+  private func writeDesk(_ slot: BureauFile.Slot, at home: URL, _ members: [Participants.Member])
+    throws
   {
     let posts = members.filter { $0.desk != nil }
     try fill(home, withKeysOf: ([members[0]] + posts).map(\.id))
@@ -69,7 +70,8 @@ struct BureauHomes {
       for name in ["tls.pem", "tls.key"] { try copy(node.appending(path: name), to: home) }
     }
     if bureau.backup != nil {
-      try bureau.planBackups(of: home, key: Files.read(node.appending(path: BureauPart.backupKeyName)))
+      try bureau.planBackups(
+        of: home, key: Files.read(node.appending(path: BureauPart.backupKeyName)))
     }
     let desk = DeskCreation(
       home: home, member: members[0], posts: posts, shared: shared, isSelfContained: true)
@@ -86,7 +88,7 @@ struct BureauHomes {
   private var certificates: [String]? { bureau.authority.map { _ in [BureauPart.authorityName] } }
 
   private func fill(_ home: URL, withKeysOf members: [String]) throws {
-    let passphrase = try SecretBytes(newPassphraseFile: home.appending(path: "passphrase").path)
+    let passphrase = try SecretBytes(newPassphraseFile: NetworkFolder(home.path).passphrase.path)
     for file in [folder.genesis] + (certificates ?? []).map({ folder.url.appending(path: $0) }) {
       try copy(file, to: home)
     }
@@ -119,5 +121,7 @@ struct BureauHomes {
 }
 
 extension ChainCard.Router {
-  var peer: RouterConfiguration.Peer { RouterConfiguration.Peer(name: name, host: host, port: port) }
+  var peer: RouterConfiguration.Peer {
+    RouterConfiguration.Peer(name: name, host: host, port: port)
+  }
 }

@@ -18,7 +18,9 @@ struct BureauPart {
 
   /// Does nothing twice: a folder that has its part gives that again.
   func create() throws -> ChainPart {
-    let (kept, begun) = (folder.url.appending(path: "own.part"), folder.url.appending(path: ".founding"))
+    let (kept, begun) = (
+      folder.url.appending(path: "own.part"), folder.url.appending(path: "own.unfinished")
+    )
     let files = FileManager.default
     if files.fileExists(atPath: kept.path), try folder.bureau().encoded == bureau.encoded {
       return try ChainPart(file: kept.path)
@@ -42,9 +44,12 @@ struct BureauPart {
 
   private func checkFiles() throws {
     let certificates = bureau.hosts.map(\.certificate) + [bureau.authority]
-    let wanted = certificates.map { ($0, "CERTIFICATE") } + bureau.hosts.map { ($0.key, "PRIVATE KEY") }
+    let wanted =
+      certificates.map { ($0, "CERTIFICATE") } + bureau.hosts.map { ($0.key, "PRIVATE KEY") }
     for case (let path?, let word) in wanted
-    where !String(decoding: try Files.read(URL(filePath: path)), as: UTF8.self).contains(word + "--") {
+    where !String(decoding: try Files.read(URL(filePath: path)), as: UTF8.self).contains(
+      word + "--")
+    {
       throw Failure.usage("\(path) has no \(word) in PEM: name another file in bureau.json")
     }
     for case let path? in ProviderAccess.paths.map({ bureau.provider?[keyPath: $0] }) {
@@ -111,7 +116,7 @@ struct BureauPart {
   private func createRouterKey(_ slot: BureauFile.Slot) throws -> ChainCard.Router {
     let home = slot.folder(in: folder).home(of: slot.routerHome)
     let file = home.appending(path: "router.key")
-    _ = try KeyMaker(.intl, newPassphraseIn: home.appending(path: "passphrase"))
+    _ = try KeyMaker(.intl, newPassphraseIn: NetworkFolder(home.path).passphrase)
       .pair(slot.router, to: file)
     return ChainCard.Router(
       try PublicIdentity(file: file), host: slot.host.address, port: slot.routerLinkPort)
@@ -145,7 +150,8 @@ struct BureauPart {
     guard let safe = bureau.safe.map({ URL(filePath: $0) }) else { return nil }
     let file = safe.appending(path: Self.backupKeyName)
     if !FileManager.default.fileExists(atPath: file.path) {
-      let passphrase = try SecretBytes(newPassphraseFile: safe.appending(path: "backup.passphrase").path)
+      let passphrase = try SecretBytes(
+        newPassphraseFile: safe.appending(path: "backup.passphrase").path)
       _ = try KeyMaker(suiteID: suite, passphrase: passphrase).pair("backup", to: file)
     }
     guard try PublicIdentity(file: file).suite == suite else {

@@ -9,7 +9,8 @@ internal import Workflows
 
 struct WriteCard: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "card", abstract: "Writes the public card with which other chains link to this one.",
+    commandName: "card",
+    abstract: "Writes the public card with which other chains link to this one.",
     discussion: "Tell them its fingerprint by another way than the card, for example by telephone.")
 
   @OptionGroup var folder: FolderOption
@@ -29,7 +30,8 @@ struct WriteCard: AsyncParsableCommand {
       }
       let routers = try homes.map { home, router in
         guard host != nil || router.linkHost != "0.0.0.0" else {
-          throw Failure.usage("router \(router.name) listens at all addresses: name one with --host")
+          throw Failure.usage(
+            "router \(router.name) listens at all addresses: name one with --host")
         }
         return ChainCard.Router(
           try PublicIdentity(file: home.resolving(router.key)), host: host ?? router.linkHost,
@@ -38,7 +40,9 @@ struct WriteCard: AsyncParsableCommand {
       // A bureau's own part also has the router of its second machine.
       let part = try? ChainPart(file: own.url.appending(path: "own.part").path)
       let others = (part?.routers ?? []).filter { known in
-        !routers.contains { ($0.host, $0.port) == (known.host, known.port) || $0.name == known.name }
+        !routers.contains {
+          ($0.host, $0.port) == (known.host, known.port) || $0.name == known.name
+        }
       }
       let signer = try KeyFile(
         opening: first.home.resolving(first.configuration.key),
@@ -86,7 +90,8 @@ struct JoinNation: AsyncParsableCommand {
     let bureau = try folder.bureau()
     let channel = try CardLinks.channel(of: Genesis(file: folder.genesis), toHubOf: card)
     guard bureau.profile == .province else { return }
-    for home in try BureauHomes(bureau: bureau, folder: folder).write(hub: (channel, card.routers)) {
+    for home in try BureauHomes(bureau: bureau, folder: folder).write(hub: (channel, card.routers))
+    {
       Terminal.print("created \(home.path)")
     }
   }

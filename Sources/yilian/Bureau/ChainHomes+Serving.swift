@@ -34,7 +34,8 @@ extension ChainHomes {
     }
   }
 
-  private func tell(_ program: HomeProgram, at home: URL, changed file: String, of channel: String) {
+  private func tell(_ program: HomeProgram, at home: URL, changed file: String, of channel: String)
+  {
     Files.giveToFolderOwner(home.appending(path: file))
     if let pid = HomeProcess(home: home, program: program).recorded { kill(pid, SIGHUP) }
     Terminal.print("\(home.path) serves channel \(channel)")

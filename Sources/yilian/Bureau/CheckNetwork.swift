@@ -40,7 +40,9 @@ struct CheckNetwork: AsyncParsableCommand {
       throw Failure(error)
     }
     let unmet = rows.count { !$0.met }
-    guard unmet == 0 else { throw Failure.refused("\(unmet) of \(rows.count) conditions are unmet") }
+    guard unmet == 0 else {
+      throw Failure.refused("\(unmet) of \(rows.count) conditions are unmet")
+    }
     if !json { Terminal.print("all \(rows.count) conditions are met") }
   }
 }

@@ -29,7 +29,8 @@ struct Readiness {
     all += try await programs()
     let ledger = try await folder.ledger()
     do {
-      all += try await members(on: ledger) + channels(on: ledger)
+      all += try await members(on: ledger)
+      all += try await channels(on: ledger)
     } catch {
       all.append(Condition(false, "", else: "the chain cannot be asked: \(Failure(error).reason)"))
     }
@@ -88,9 +89,11 @@ struct Readiness {
       ?? ["it does not answer at \(desk.url): start it, and see its log"]
   }
 
-  private func twoNodes(_ urls: [String], _ certificates: [String]?, of home: URL) async -> Condition
+  private func twoNodes(_ urls: [String], _ certificates: [String]?, of home: URL) async
+    -> Condition
   {
-    let files = (certificates ?? []).map { home.resolving($0).path } + nodes.compactMap(\.certificate)
+    let files =
+      (certificates ?? []).map { home.resolving($0).path } + nodes.compactMap(\.certificate)
     var ready = 0
     for url in Set(urls) {
       let node = try? NodeConnection(url: url, ownCertificates: files)
@@ -120,11 +123,14 @@ struct Readiness {
       all += own.map { Condition($0.isMet, "\(name): \($0.words)", else: "\(name): \($0.words)") }
     }
     guard folder.hasBureau else { return all }
-    let hasBank = try await ledger.members().contains { $0.roles.contains("bank") && !$0.isSuspended }
+    let hasBank = try await ledger.members().contains {
+      $0.roles.contains("bank") && !$0.isSuspended
+    }
     return all + [
       Condition(
         hasBank, "a bank answers orders",
-        else: "no member has the role bank: admit the bank's part with 'governance propose --admit'")
+        else: "no member has the role bank: admit the bank's part with 'governance propose --admit'"
+      )
     ]
   }
 

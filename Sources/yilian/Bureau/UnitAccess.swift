@@ -14,12 +14,15 @@ struct UnitAccess {
     for home in nodes.map(\.home) {
       let node = try NodeConfiguration(home: home)
       let paths = [node.genesis, node.key, node.passphrase, node.tlsCertificate, node.tlsKey]
-      homes.append((home, (paths + [NodeConfiguration.fileName]).compactMap { $0.map(home.resolving) }, []))
+      homes.append(
+        (home, (paths + [NodeConfiguration.fileName]).compactMap { $0.map(home.resolving) }, []))
     }
     let uses = try others.keyUses()
     for (home, router) in others.routers {
       let paths = [RouterConfiguration.fileName, router.genesis, router.key, router.passphrase]
-      let keys = uses.filter { $0.home == home }.flatMap { [$0.key] + MemberKeyFiles($0.key).others }
+      let keys = uses.filter { $0.home == home }.flatMap {
+        [$0.key] + MemberKeyFiles($0.key).others
+      }
       homes.append((home, (paths + (router.nodeCertificates ?? [])).map(home.resolving) + keys, []))
     }
     for (home, _, posts) in others.desks {
@@ -58,6 +61,7 @@ struct UnitAccess {
   }
 
   private static func lies(_ file: URL, in home: URL) -> Bool {
-    file.absoluteURL.standardizedFileURL.path.hasPrefix(home.absoluteURL.standardizedFileURL.path + "/")
+    file.absoluteURL.standardizedFileURL.path.hasPrefix(
+      home.absoluteURL.standardizedFileURL.path + "/")
   }
 }

@@ -44,7 +44,9 @@ extension ConnectionOptions {
     if try await !ledger.member(identity.member).wrappedIndexKey.isEmpty { return identity }
     guard let dir else { return nil }
     let folder = NetworkFolder(dir)
-    let (members, replaced) = (try folder.readManifest().members, changes.map(\.replaceMemberKeys.member))
+    let (members, replaced) = (
+      try folder.readManifest().members, changes.map(\.replaceMemberKeys.member)
+    )
     for id in members.filter({ !replaced.contains($0) }) + members.filter(replaced.contains)
     where try await !ledger.member(id).wrappedIndexKey.isEmpty {
       return try folder.identity(of: id, passphrase: folder.passphrase)

@@ -46,7 +46,13 @@ extension KeyCommand {
         throw LayoutFault.exists(path: out)
       }
       if let device {
-        let opened = try KeyDevices.open(device, pin: SecretBytes(passphraseFile: passphraseFile))
+        let pin = try SecretBytes(passphraseFile: passphraseFile)
+        let opened: any KeyDevice
+        do throws(CryptographyFault) { opened = try KeyDevices.open(device, pin: pin) } catch {
+          guard error == .wrongPassphrase else { throw error }
+          throw Failure.refused(
+            "the device refuses the PIN in \(passphraseFile): it may lock after a few more tries")
+        }
         let text = try KeyFile.generate(name: name, suite: suiteID, in: opened)
         try Files.create(key: Array(text.utf8), at: URL(filePath: out))
       } else {

@@ -113,7 +113,8 @@ struct KeyCopies {
       throw Failure.usage(
         "\(copy.passphrase.path) is not the device's PIN: use 'key change-passphrase' there first")
     }
-    let text = try KeyFile.generate(name: member, suite: suite, in: KeyDevices.open(address, pin: pin))
+    let text = try KeyFile.generate(
+      name: member, suite: suite, in: KeyDevices.open(address, pin: pin))
     guard try KeyFile.readPublic(text).signing != old.identity.signing else {
       throw Failure.usage("\(address) has the present key: name another index")
     }

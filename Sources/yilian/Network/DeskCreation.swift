@@ -68,15 +68,20 @@ struct DeskCreation {
   private func configuration(of member: Participants.Member, below up: String) -> DeskConfiguration
   {
     var own = DeskConfiguration(
-      genesis: up + shared.genesis, key: up + key(of: member.id), passphrase: up + shared.passphrase,
+      genesis: up + shared.genesis, key: up + key(of: member.id),
+      passphrase: up + shared.passphrase,
       nodes: shared.nodes, port: shared.port)
     own.nodeCertificates = shared.nodeCertificates?.map { up + $0 }
     own.provider = shared.provider.map { access in
       var access = access
-      for path in ProviderAccess.paths { access[keyPath: path] = access[keyPath: path].map { up + $0 } }
+      for path in ProviderAccess.paths {
+        access[keyPath: path] = access[keyPath: path].map { up + $0 }
+      }
       return access
     }
-    (own.validators, own.postgresql, own.title) = (shared.validators, shared.postgresql, member.title)
+    (own.validators, own.postgresql, own.title) = (
+      shared.validators, shared.postgresql, member.title
+    )
     (own.rules.flows, own.rules.partners) = (member.flows, member.partners)
     return own
   }

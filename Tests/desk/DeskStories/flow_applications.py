@@ -3,7 +3,6 @@
 import base64
 import http.server
 import json
-import shutil
 import threading
 
 import applicants
@@ -239,8 +238,7 @@ class Applications(Stories):
         name = apply(self.nation, application("YD-1101", person(13), invoices[1:]))
         self.todo(self.beijing, "YD-1101", "application.waiting")
         self.beijing.kill()
-        for folder in ("positions", "todos"):
-            shutil.rmtree(self.beijing.home / folder)
+        self.beijing.state("DELETE FROM desk_state WHERE kind IN ('positions', 'todos')")
         hook = {"url": f"http://127.0.0.1:{system.server_port}/", "operations": ["assess"]}
         self.beijing.configure(lambda settings: settings.update(webhooks=[hook]))
         self.addCleanup(self.beijing.configure, lambda settings: settings.update(webhooks=[]))

@@ -94,10 +94,10 @@ class Chains(unittest.TestCase):
         self.province.done(f"/v1/invoice/{key}/post", {"amountFen": 500, "postingId": "V-1"})
         self.assertEqual(amounts(1), [500])
         self.province.kill()
-        for position in self.province.home.glob("positions/feedback-*"):
-            position.unlink()
+        position = "FROM desk_state WHERE kind = 'positions' AND CAST(name AS TEXT) LIKE 'feedback-%'"
+        self.assertTrue(self.province.state(f"DELETE {position} RETURNING 1"))
         run("yilian", "network", "start", "--dir", self.net)
-        eventually(lambda: list(self.province.home.glob("positions/feedback-*")))
+        eventually(lambda: self.province.state(f"SELECT 1 {position}"))
         self.province.done(f"/v1/invoice/{key}/unpost", {"postingId": "V-1"})
         self.assertEqual(amounts(2), [])
         path = f"/v1/packets/{CHANNEL}:{min(told())}/open"

@@ -307,7 +307,7 @@ class Rules(unittest.TestCase):
         todo, = eventually(lambda: [one for one in insurer.done("/v1/todos")["todos"] if one["records"][0]["key"] == key])
         self.assertEqual((todo["problem"]["code"], todo["retried"]), ("relay.unknown_channel", True))
         insurer.admin().done("/v1/rules", {"feedback": None})
-        eventually(lambda: not list(insurer.home.glob("todos/*")))
+        eventually(lambda: not insurer.state("SELECT 1 FROM desk_state WHERE kind = 'todos'"))
 
     def test_a_person_proposes_changes_and_a_wrong_one_is_named(self):
         path, admin = "/v1/proposals/pause", finance.admin()
@@ -364,8 +364,9 @@ class Once(unittest.TestCase):
         record = f"/v1/invoice/{recorded()}"
         first, again = (finance.done(record + "/open", {"purpose": "核对"}, idempotency_key="o") for _ in "ab")
         self.assertEqual((again["use"], again["files"], openings(finance, record)), (first["use"], first["files"], 1))
-        kept, = (file for file in finance.home.glob("attempts/*") if first["use"] in file.read_text())
-        self.assertLess(kept.stat().st_size, 200)
+        attempts = finance.state("SELECT value FROM desk_state WHERE kind = 'attempts'")
+        kept, = (value for value, in attempts if first["use"].encode() in value)
+        self.assertLess(len(kept), 200)
 
     def test_a_key_tells_the_first_outcome_and_serves_no_other_request(self):
         record = f"/v1/invoice/{recorded()}"

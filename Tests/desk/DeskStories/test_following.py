@@ -237,11 +237,10 @@ class Restores(Story):
         self.world.start()
         (key,) = self.record(1)
         eventually(lambda: self.told(taken) == [key])
-        eventually(lambda: list(self.desk.home.glob("positions/webhook-*.history")))
+        hook = "kind = 'positions' AND CAST(name AS TEXT) LIKE 'webhook-%'"
+        eventually(lambda: self.desk.state(f"SELECT 1 FROM desk_state WHERE {hook}"))
         self.desk.kill()
-        for file in self.desk.home.glob("positions/webhook-*.history"):
-            file.unlink()
-            file.with_suffix("").write_text("5000")
+        self.desk.state(f"UPDATE desk_state SET value = CAST('5000' AS BLOB) WHERE {hook}")
         self.world.start()
         eventually(lambda: self.told(taken) == [key, key])
 

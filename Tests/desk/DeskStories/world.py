@@ -7,6 +7,7 @@ import os
 import pathlib
 import shutil
 import signal
+import sqlite3
 import subprocess
 import tempfile
 import time
@@ -113,6 +114,11 @@ class Desk:
         settings = json.loads(file.read_text())
         change(settings)
         file.write_text(json.dumps(settings))
+
+    def state(self, statement):
+        """Runs SQL on the desk's own state."""
+        with contextlib.closing(sqlite3.connect(self.home / "desk.db", 30)) as database, database:
+            return database.execute(statement).fetchall()
 
     def kill(self):
         pid = int((self.home / "desk.pid").read_text())

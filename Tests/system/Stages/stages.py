@@ -132,6 +132,7 @@ def with_programs(programs, packages):
         suite("monitoring", "monitoring"),
         suite("clients", "clients"),
         suite("buckets", "buckets"),
+        suite("devices", "devices"),
         serial("connections", CONNECTING),
         serial("deadlines", DEADLINES),
     ]

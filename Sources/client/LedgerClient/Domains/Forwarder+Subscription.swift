@@ -34,13 +34,14 @@ extension Forwarder {
   private func share(_ changes: [LogChange], on grounds: [WireGround]) async throws -> [Outcome] {
     var outcomes = changes.map { _ in Outcome.done }
     let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
-    var wanted: [Shared] = []
+    var (wanted, closed): ([Shared], Set<Int>) = ([], [])
     for case (let place, let value?) in values.enumerated() {
       let invoice = try ledger.invoiceState(value.value)
       guard let packet = packet(sharing: invoice, at: changes[place].position, on: grounds) else {
         continue
       }
       wanted.append((place, value.asset, packet))
+      if lacksKey(for: invoice.head) { closed.insert(place) }
     }
     var unsent: [Shared] = []
     for (shared, fate) in zip(wanted, try await fates(of: wanted.map(\.packet))) {
@@ -48,6 +49,7 @@ extension Forwarder {
       case .delivered: break
       case .underWay, .UNRECOGNIZED: outcomes[shared.place] = .waiting
       case .undelivered where Self.knownThere.contains(fate?.result.octets ?? []): break
+      case _ where closed.contains(shared.place): outcomes[shared.place] = lackOfKey
       case .undelivered, nil:
         outcomes[shared.place] = fate.map { .failed(reason: $0.reason) } ?? .waiting
         unsent.append(shared)

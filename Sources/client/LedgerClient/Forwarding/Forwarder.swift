@@ -95,6 +95,7 @@ public struct Forwarder: Sendable {
     var outcomes: [Outcome] = dispatches.map { $0 == nil ? .done : .waiting }
     let wanted = dispatches.enumerated().compactMap { place, one in one.map { (place, $0) } }
     var unsent: [(place: Int, dispatch: Dispatch)] = []
+    let closed = try await withoutKeys(wanted.compactMap(\.1.contents?.record))
     for ((place, dispatch), fate) in zip(wanted, try await fates(of: wanted.map(\.1.packet))) {
       // Several changes of one record need one packet.
       guard !unsent.contains(where: { $0.dispatch.packet.body == dispatch.packet.body }) else {
@@ -105,7 +106,13 @@ public struct Forwarder: Sendable {
       case .undelivered:
         outcomes[place] = .failed(reason: fate?.reason ?? "")
         if let retry = try await retry(dispatch) { unsent.append((place, retry)) }
-      case nil: unsent.append((place, dispatch))
+      case nil:
+        guard let (record, facts) = dispatch.contents, closed.contains(record) else {
+          unsent.append((place, dispatch))
+          continue
+        }
+        outcomes[place] = lackOfKey
+        if try await fates(of: [facts])[0] == nil { unsent.append((place, Dispatch(packet: facts))) }
       case .underWay, .UNRECOGNIZED: break
       }
     }

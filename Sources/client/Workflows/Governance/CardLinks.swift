@@ -44,7 +44,8 @@ package struct CardLinks {
       hub: hub.name, around: [own.name] + others.map(\.name),
       Profile.channel(
         from: own.name, region: region, to: hub.name, others: others.compactMap(\.region).sorted()),
-      to: hub, on: ledger, providers: hub.providers.map { try WireProvider(serializedBytes: [UInt8](hex: $0) ?? []) })
+      to: hub, on: ledger,
+      providers: hub.providers.map { try WireProvider(serializedBytes: [UInt8](hex: $0) ?? []) })
   }
 
   /// For the hub or another chain, from the new province's card.

@@ -70,7 +70,8 @@ package struct ChainCard: Codable {
     card.providers = try await ledger.settings().providers.records.map(\.encoded.hex)
     guard registers.isHub else { return card }
     var known: [Chain] = []
-    let byChain = Dictionary(grouping: registers.records.filter { !$0.namesHub }, by: \.chain.octets.hex)
+    let byChain = Dictionary(
+      grouping: registers.records.filter { !$0.namesHub }, by: \.chain.octets.hex)
     for (id, ranges) in byChain.sorted(by: { $0.key < $1.key }) {
       guard let digest = Digest(hex: id), let trust = try await ledger.trustedChain(digest).record
       else { continue }

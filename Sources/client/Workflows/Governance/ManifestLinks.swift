@@ -96,7 +96,9 @@ package struct ManifestLinks {
       let known = try await ledger.trustedChain(remote.lineageID).record
       if let known, try await !ledger.isDue(known, for: remote, atMs: clock.nowMs()) { continue }
       try await ledger.checkMayTrust(remote)
-      if known?.idOfHeaders != remote.chainID.bytes { try await ledger.checkNothingLost(by: remote) }
+      if known?.idOfHeaders != remote.chainID.bytes {
+        try await ledger.checkNothingLost(by: remote)
+      }
       var record = try await anchor()
       record.revision = (known?.revision ?? 0) + 1
       record.trustingMs = known?.trustingMs ?? ChainTrust.standardMs
@@ -106,7 +108,9 @@ package struct ManifestLinks {
     var openings: [WireChange] = []
     for terms in channels {
       let open = try await ledger.terms(terms.id).terms
-      if let new = try changed(open, toward: terms) { openings.append(WireChange(.setChannel(new))) }
+      if let new = try changed(open, toward: terms) {
+        openings.append(WireChange(.setChannel(new)))
+      }
     }
     let registers = try registers(of: chain, ledger.genesis, over: channels, among: chains)
     let direct = registers.filter { !$0.namesHub }.map { WireChange(.setRegister($0)) }

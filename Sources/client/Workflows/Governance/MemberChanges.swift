@@ -63,9 +63,10 @@ package struct MemberChanges {
     }
     var changes: [WireChange] = []
     for part in parts {
-      let registers = try await ledger.registers().0.records.filter {
-        !admitted.contains($0.organisation)
-      } + changes.map(\.setRegister)
+      let registers =
+        try await ledger.registers().0.records.filter {
+          !admitted.contains($0.organisation)
+        } + changes.map(\.setRegister)
       changes += try part.admission(beside: registers, index: index)
     }
     changes +=

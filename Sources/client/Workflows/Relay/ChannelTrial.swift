@@ -17,9 +17,10 @@ extension Session {
     (crossing.purpose, crossing.timeoutSeconds) = ("network check", 600)
     let (name, _) = try await send(
       notice(
-        Array("network check".utf8), matter: "network check", key: "check-\(randomBytes(8).hex)",
+        Array("network check".utf8), matter: "notice", key: "check-\(randomBytes(8).hex)",
         over: crossing))
-    let packet: RelaySentPacket? = try await clock.poll(seconds: seconds, every: .milliseconds(250)) {
+    let packet: RelaySentPacket? = try await clock.poll(seconds: seconds, every: .milliseconds(250))
+    {
       let asset = RelayContract.sent(channel, name.sequence)
       let sent = try await ledger.message(RelaySentPacket.self, of: asset).message
       return sent?.state == .sent ? nil : sent

@@ -16,7 +16,9 @@ extension Desk {
   /// - Returns: `false` while a restored desk's projection is too far behind for that.
   func checkOrders(as member: Member) async throws -> Bool {
     guard member.roles.contains(FundContract.treasurer) else { return true }
-    let (isRestored, logSize) = (try await state.read { try $0.holdsOrders() }, try await watch.keepUp())
+    let (isRestored, logSize) = (
+      try await state.read { try $0.holdsOrders() }, try await watch.keepUp()
+    )
     if isRestored, try await position() < logSize { return false }
     let names = try await keys(
       of: Funds.name, where: "status", isAmong: ["ORDERED"], limit: Self.openOrdersMax

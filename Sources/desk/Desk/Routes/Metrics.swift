@@ -78,7 +78,9 @@ extension Desk {
   /// The samples of all posts. Those of the desk's own member have no label `post`.
   private func samples<Value: MetricValue>(_ value: (Desk) -> Value?) -> [Exposition.Sample] {
     allPosts.compactMap { post in
-      value(post).map { Exposition.Sample(post === self ? [:] : ["post": post.identity.member], $0) }
+      value(post).map {
+        Exposition.Sample(post === self ? [:] : ["post": post.identity.member], $0)
+      }
     }
   }
 

@@ -7,13 +7,8 @@ internal import Projection
 package struct DeskAdministration {
   private let state: DeskState
 
-  /// Opens a home's state for one piece of work.
-  package static func with<Value>(home: URL, _ work: (DeskAdministration) throws -> Value) throws
-    -> Value
-  {
-    let state = try DeskState(home: home, DeskConfiguration(home: home))
-    defer { if state.wasExact { try? state.keepCopy(isLast: true) } }
-    return try work(DeskAdministration(state: state))
+  package init(home: URL) throws {
+    state = try DeskState(home: home, DeskConfiguration(home: home))
   }
 
   package func operators() throws -> [DeskOperator] { try state.store.read { try $0.operators() } }

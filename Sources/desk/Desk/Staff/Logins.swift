@@ -40,6 +40,9 @@ final class Logins: Sendable {
 
   var hold: LoginHold? { known.withLock { $0.hold } }
 
+  /// Whether another desk has ever used the same database.
+  var hasStandby: Bool { known.withLock { $0.hasStandby } }
+
   /// Whether the state has answered lately.
   var isCurrent: Bool { known.withLock { .now < $0.readAt + Self.patience } }
 
@@ -77,7 +80,7 @@ final class Logins: Sendable {
   /// - Parameter route: The route's name.
   func check(_ user: DeskOperator, for route: String) throws {
     guard route != "metrics" else { return }
-    guard isCurrent || !known.withLock(\.hasStandby) else { throw ProjectionFault.unreachable }
+    guard isCurrent || !hasStandby else { throw ProjectionFault.unreachable }
     guard let hold, !hold.admits(user, to: route) else { return }
     throw Problem(
       "desk.restored", status: 403, field: "operator", value: user.name,

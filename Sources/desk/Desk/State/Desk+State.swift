@@ -11,7 +11,7 @@ extension Desk {
     var hasFailed = false
     repeat {
       do {
-        let wasHeld = lease.isHeld
+        let (wasHeld, hadStandby) = (lease.isHeld, logins.hasStandby)
         try await DeskState.run { [self] in
           try logins.reread()
           if state.isShared { try lease.renew() }
@@ -21,6 +21,7 @@ extension Desk {
           for post in allPosts { post.watch.endRun() }
         }
         for post in allPosts where state.isShared {
+          if logins.hasStandby, !hadStandby { await post.tendState() }
           let member = post.identity.member
           revisions[member] = try await post.takeOver(since: revisions[member])
         }
@@ -36,7 +37,7 @@ extension Desk {
 
   /// Forgets what is too old, and renews the home's copy.
   func tendState() async {
-    try? await blocking { [state] in
+    try? await blocking { [state, logins] in
       try state.store.write { rows in
         try rows.remove(.attempts, olderThanMs: Attempts.keptMs)
         try rows.remove(.sessions, olderThanMs: Sessions.lifeMs)
@@ -44,17 +45,14 @@ extension Desk {
           try rows.remove(kind, olderThanMs: ImportLists.keptMs)
         }
       }
-      try state.keepCopy(isLast: false)
+      try state.keepCopy(hasStandby: logins.hasStandby)
     }
   }
 
   /// The last work before the desk ends.
-  func closeState() async {
+  func releaseLease() async {
     guard logins.isCurrent else { return }
-    try? await blocking { [self] in
-      try lease.release()
-      for post in allPosts { try post.state.keepCopy(isLast: true) }
-    }
+    try? await DeskState.run(lease.release)
   }
 
   /// - Returns: The revision of the rules and to-dos that the post now has.

@@ -16,7 +16,9 @@ extension DeskBackup {
 
   /// Opens every frame of the newest file, or of an earlier one.
   package func check(key: PrivateKey, number: Int?) throws -> Summary {
-    try read(key: key, number: number) { _, _ in } rows: { _ in }
+    try read(key: key, number: number) { _, _ in
+    } rows: { _ in
+    }
   }
 
   /// Creates a home, once the whole file has been checked. A file outside the home is written only
@@ -41,7 +43,8 @@ extension DeskBackup {
           try store.write { [pending] in try $0.merge(pending) }
           pending = []
         }
-        _ = try read(key: key, number: number) { _, _ in } rows: { page in
+        _ = try read(key: key, number: number) { _, _ in
+        } rows: { page in
           if page.home == path { pending += page.rows }
           if pending.count >= 256 { try flush() }
         }

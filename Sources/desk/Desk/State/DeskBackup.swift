@@ -102,7 +102,8 @@ package struct DeskBackup {
 
   private func write(_ contents: HomeContents, as index: Index, to key: PublicKey) throws {
     // Each reading transaction runs on this thread.
-    nonisolated(unsafe) var file = try FrameWriter(files, Self.file(index.files, of: index), to: key)
+    nonisolated(unsafe) var file = try FrameWriter(
+      files, Self.file(index.files, of: index), to: key)
     unsafe try file.write(.state, Array(JSONEncoder().encode(index)))
     for (path, state) in contents.states {
       try state.store.read { rows in

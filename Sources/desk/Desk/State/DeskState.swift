@@ -8,7 +8,7 @@ internal import Workflows
 
 /// All that only one member's desk knows: in `desk.db` of its home, or in PostgreSQL.
 ///
-/// With PostgreSQL the file is a copy. It refills a database that was dropped, and serves a home
+/// With PostgreSQL the file is a copy that gets each change of this home. It refills a database that was dropped, and serves a home
 /// that has lost `postgresql`. State that may lack a later change counts as restored.
 /// - Source: docs/spec/32-projections.md, "The desk's own state".
 final class DeskState: Sendable {
@@ -25,8 +25,6 @@ final class DeskState: Sendable {
   /// The file, which also has what concerns this home alone.
   let local: StateStore
   private let server: (database: Projection.Database, owner: String)?
-  /// Whether the file was an exact copy when it was opened.
-  let wasExact: Bool
 
   /// Whether a standby may use the same state.
   var isShared: Bool { server != nil }
@@ -39,9 +37,10 @@ final class DeskState: Sendable {
     server = try (configuration.postgresql ?? connection).map {
       (.postgreSQL(connection: $0), try Self.owner(of: configuration, in: home))
     }
-    store = try server.map { try StateStore($0.database, owner: $0.owner) } ?? local
+    // A position that lags in the copy costs only repeated work.
+    let mirror: StateStore.Mirror = (local, [.own, .sessions, .desks, .positions])
+    store = try server.map { try StateStore($0.database, owner: $0.owner, mirror: mirror) } ?? local
     let copy = try Self.copy(in: local, of: home)
-    wasExact = copy == .exact
     try ReleasedFiles(home: home).move { rows in
       try local.write { try $0.merge(rows) }
       // Also here, because a copy is not merged again.
@@ -55,30 +54,35 @@ final class DeskState: Sendable {
       }
       return
     }
-    try store.write { [local] rows in
+    let wasEmpty = try store.write { [local] rows in
       let isEmpty = try rows.row(.own, "filled") == nil
-      guard isEmpty || copy == nil else { return }
-      try Self.copy(from: local, to: rows) { isEmpty || StateKind($0.kind) != .restored }
-      if copy == .stale { try rows.holdAfterRestore() }
+      try Self.copy(from: local, to: rows) { row in
+        // A copy may know of a dismissal that a failover or another desk's copy has lost.
+        isEmpty || (copy == nil ? row.kind != StateKind.restored.name : row.isOfRights)
+      }
+      if isEmpty, copy == .stale { try rows.holdAfterRestore() }
       try rows.set(.own, "filled", to: "yes")
+      return isEmpty
     }
-    try local.write { try $0.set(.own, "copy", to: Copy.stale.rawValue) }
+    if wasEmpty || copy == nil { try mark(wasEmpty ? .exact : .stale) }
   }
 
   /// Replaces the file's rows by those of PostgreSQL. Blocks.
-  /// - Parameter isLast: This home changes nothing until it is opened again.
-  func keepCopy(isLast: Bool) throws {
+  func keepCopy(hasStandby: Bool) throws {
     guard let server else { return }
-    // A connection of its own holds up no request.
+    // A connection of its own holds up no reading.
     let source = try StateStore(server.database, owner: server.owner)
-    let (isFilled, desks) = try source.read { (try $0.row(.own, "filled"), try $0.count(.desks)) }
     // A database that was emptied must not empty its copy.
-    guard isFilled != nil else { return }
+    guard try source.read({ try $0.row(.own, "filled") }) != nil else { return }
     try local.write { rows in
       try rows.removeAll(but: .own)
       try Self.copy(from: source, to: rows)
-      try rows.set(.own, "copy", to: (isLast && desks <= 1 ? Copy.exact : .stale).rawValue)
+      try rows.set(.own, "copy", to: (hasStandby ? Copy.stale : .exact).rawValue)
     }
+  }
+
+  private func mark(_ copy: Copy) throws {
+    try local.write { try $0.set(.own, "copy", to: copy.rawValue) }
   }
 
   /// Writes the file of a home that has no desk. Blocks.
@@ -164,9 +168,9 @@ extension DeskState {
     -> Value
   {
     // A task of its own: finished work is stored also if its follower has been cancelled.
-    do { return try await Task { try await lane.run(within: patience, work) }.value } catch
-      is ThreadLane.Overdue
-    {
+    do {
+      return try await Task { try await lane.run(within: patience, work) }.value
+    } catch is ThreadLane.Overdue {
       throw ProjectionFault.silent
     }
   }

@@ -17,7 +17,8 @@ final class Lease: Sendable {
 
   /// Blocks.
   init(_ state: DeskState) throws {
-    let machine = String(decoding: (try? Files.read(URL(filePath: "/etc/machine-id"))) ?? [], as: UTF8.self)
+    let machine = String(
+      decoding: (try? Files.read(URL(filePath: "/etc/machine-id"))) ?? [], as: UTF8.self)
     let place = "\(machine) \(ProcessInfo.processInfo.hostName) \(state.home.standardized.path)"
     self.state = state
     desk = String(DeskOperator.digest(of: place).prefix(16))
@@ -42,7 +43,7 @@ final class Lease: Sendable {
   }
 
   /// Lets a standby take over at once. Blocks.
-  func release() throws {
+  @Sendable func release() throws {
     guard state.isShared else { return }
     try state.store.write { [desk] rows in
       if try rows.row(.own, "lease")?.value == desk { try rows.remove(.own, "lease") }

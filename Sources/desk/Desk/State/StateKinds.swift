@@ -27,6 +27,8 @@ extension StateKind {
 extension StateRow {
   var isCopied: Bool { ![StateKind.own, .sessions, .desks].contains(StateKind(kind)) }
 
+  var isOfRights: Bool { [StateKind.operators, .bankProfiles].contains(StateKind(kind)) }
+
   func decoded<Value: Decodable>() throws -> Value {
     try JSONDecoder().decode(Value.self, from: Data(value.utf8))
   }

@@ -21,11 +21,13 @@ package struct StateRow: Codable, Hashable, Sendable {
 }
 
 /// One owner's rows within a transaction.
-package struct StateRows {
+package final class StateRows {
   private static let pageRows: Int = 16
 
   private let connection: any Connection
   private let owner: String
+  /// The single rows that were set or removed.
+  private(set) var changes: [(row: StateRow, isRemoved: Bool)] = []
 
   init(_ connection: any Connection, owner: String) {
     self.connection = connection
@@ -61,13 +63,15 @@ package struct StateRows {
   }
 
   package func set(_ kind: StateKind, _ name: String, to value: String) throws {
-    try connection.run(
+    let stored = try connection.run(
       """
       INSERT INTO desk_state
       VALUES (\(owner), '\(kind.name)', \(literal(name)), \(literal(value)), \(now))
       ON CONFLICT (owner, kind, name) DO UPDATE SET value = excluded.value, time =
         CASE WHEN excluded.time > desk_state.time THEN excluded.time ELSE desk_state.time + 1 END
+      RETURNING time
       """)
+    changes.append((StateRow(kind, name, value, timeMs: try stored[0].integer(0)), false))
   }
 
   /// Removes a row so that `merge` does not bring it back.
@@ -75,6 +79,7 @@ package struct StateRows {
 
   package func remove(_ kind: StateKind, _ name: String) throws {
     try connection.run("DELETE FROM desk_state WHERE \(of(kind)) AND name = \(literal(name))")
+    changes.append((StateRow(kind, name, "", timeMs: 0), true))
   }
 
   package func remove(_ kind: StateKind, olderThanMs age: UInt64) throws {

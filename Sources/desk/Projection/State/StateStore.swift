@@ -11,10 +11,16 @@ package final class StateStore: Sendable {
 
   private let owner: String
   private let pool: ConnectionPool
+  private let mirror: Mirror?
+
+  /// A store that gets each committed change too, but for those of some kinds.
+  package typealias Mirror = (store: StateStore, without: Set<StateKind>)
 
   /// - Parameter owner: Tells these rows from others in the same database.
-  package init(_ database: Projection.Database, owner: String) throws(ProjectionFault) {
-    self.owner = owner
+  package init(_ database: Projection.Database, owner: String, mirror: Mirror? = nil)
+    throws(ProjectionFault)
+  {
+    (self.owner, self.mirror) = (owner, mirror)
     pool = ConnectionPool(database, writes: true, isDurable: true)
     try pool.transaction { connection throws(ProjectionFault) in
       let (bytes, integer) = (connection.dialect.bytesType, connection.dialect.integerType)
@@ -28,7 +34,8 @@ package final class StateStore: Sendable {
   }
 
   /// Reads from one state of the database.
-  package func read<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value {
+  package func read<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
+  {
     try transaction(onlyReads: true, body)
   }
 
@@ -37,7 +44,16 @@ package final class StateStore: Sendable {
   @discardableResult
   package func write<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
   {
-    try transaction(onlyReads: false, body)
+    let (value, changes) = try transaction(onlyReads: false) { (try body($0), $0.changes) }
+    guard let (store, without) = mirror else { return value }
+    let copied = changes.filter { !without.contains(StateKind($0.row.kind)) }
+    guard !copied.isEmpty else { return value }
+    try store.write { rows in
+      for (row, isRemoved) in copied {
+        try isRemoved ? rows.remove(StateKind(row.kind), row.name) : rows.merge([row])
+      }
+    }
+    return value
   }
 
   private func transaction<Value: Sendable>(

@@ -33,4 +33,16 @@ struct ForwardingQueueTests {
     }
     #expect(tries.prefix(5) == [0, 1, 3, 7, 15] && tries.suffix(2) == [14_895, 18_495])
   }
+
+  @Test("Changes that fail take no room, and those beyond their own limit are read again")
+  func failures() {
+    let count = UInt64(ForwardingQueue<UInt64>.failingMax + 1)
+    var queue = ForwardingQueue<UInt64>(from: 0)
+    queue.add((1...count).map { ($0, $0) }, next: count + 1)
+    #expect(queue.room == 0)
+    for position in 1...count { queue.fail(position, atMs: 0) }
+    #expect(queue.room == ForwardingQueue<UInt64>.capacity && queue.count == count - 1)
+    for position in 1..<count { queue.finish(position) }
+    #expect(queue.failing == 0 && queue.unread == count && queue.resumption == count)
+  }
 }

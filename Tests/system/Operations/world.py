@@ -1,0 +1,142 @@
+"""The events of the manuals: what others do, what breaks, and what no operator can see."""
+
+import shutil
+import socket
+from pathlib import Path
+
+from machines import Machine, Site, sh, wait_for
+
+FIXTURES = Path(__file__).resolve().parents[2] / "Fixtures"
+FOLDERS = ("release", "exchange", "invoices", "own")
+STRANGER, OWN_SYSTEM = "192.0.2.99", "10.0.0.99"
+
+
+class World:
+    """Four provinces that share a chain."""
+
+    NAMES = ("hainan", "guangdong", "guangxi", "hunan")
+
+    def __init__(self, folder, packages, root):
+        self.folder, self.packages = folder, packages
+        shared = {f"/mnt/{name}": folder / name for name in FOLDERS}
+        for path in shared.values():
+            path.mkdir()
+        sh(f"cp {packages}/* {folder}/release")
+        self.invoices = sorted(FIXTURES.glob("invoices/*-blue-*.xml"))
+        self.site = Site(folder, root, shared)
+        self.machines = {}
+
+    def boot(self):
+        sh(f"ip address add {STRANGER}/24 dev switch; ip address add {OWN_SYSTEM}/24 dev switch")
+        for number, name in enumerate(self.NAMES, 1):
+            addresses = [f"192.0.2.{number}/24", f"10.0.0.{number}/24"]
+            self.machines[name] = Machine(self.site, name, addresses)
+        hosts = "".join(f"192.0.2.{n} {name}.example\n" for n, name in enumerate(self.NAMES, 1))
+        for machine in self.machines.values():
+            machine.log_in()
+            machine.succeed(f"echo '{hosts}' >>/etc/hosts; mkdir /mnt/safe /mnt/backup")
+            machine.succeed(
+                '! ls "$(dirname "$(realpath "$(command -v swift)")")/../lib/swift/linux"'
+            )
+
+    def new_invoices(self):
+        """Five that nobody has recorded take the place of those before."""
+        sh(f"rm -f {self.folder}/invoices/*.xml")
+        for _ in range(5):
+            shutil.copy(self.invoices.pop(0), self.folder / "invoices")
+
+    def new_pdf(self):
+        shutil.copy(FIXTURES / "inbox/4 with data.pdf", self.folder / "exchange/invoice.pdf")
+
+    def authority_signs(self, seconds, *names):
+        """Answers the requests for certificates."""
+        sh(f"""mkdir -p {self.folder}/authority; cd {self.folder}/authority; : >index
+            [ -e key ] || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \\
+              -subj /CN=Authority -keyout key -out ../exchange/authority.pem 2>/dev/null
+            printf '%s\\n' [ca] default_ca=ca database=index new_certs_dir=. rand_serial=yes \\
+              default_md=sha256 copy_extensions=copy policy=any [any] commonName=supplied >config
+            for name in {" ".join(names)}; do
+              openssl ca -batch -notext -config config -keyfile key -in ../exchange/$name.csr \\
+                -cert ../exchange/authority.pem -out ../exchange/$name.pem 2>/dev/null \\
+                -enddate $(date -u -d '{seconds} seconds' +%y%m%d%H%M%SZ)
+            done""")
+
+    def certificate_expires(self, name):
+        self.authority_signs("5", name)
+        self.machines[name].succeed(
+            f"cat /mnt/exchange/{{{name},authority}}.pem >{name}-0/tls.pem"
+            f" && systemctl restart yilian-node@{name}-0"
+        )
+
+    def disk_dies(self, name):
+        machine = self.machines[name]
+        machine.succeed(f"systemctl kill --signal=STOP yilian-node@{name}-0")
+        sh(f"find {machine.disk} -mindepth 1 ! -name lost+found -delete")
+        machine.succeed(f"systemctl kill --signal=KILL yilian-node@{name}-0")
+
+    def disk_fills(self, name):
+        disk = self.machines[name].disk
+        sh(f"fallocate -l {shutil.disk_usage(disk).free - (500 << 20)} {disk}/filler")
+
+    def disk_grows(self, name):
+        (self.machines[name].disk / "filler").unlink()
+
+    def node_crashes(self, name):
+        machine, unit = self.machines[name], f"yilian-node@{name}-0"
+        machine.succeed(f"systemctl kill --signal=KILL {unit}")
+        restarts = f"systemctl show --value --property=NRestarts {unit}"
+        wait_for("systemd to start it again", lambda: machine.succeed(restarts) != "0")
+
+    def next_release(self):
+        """The same programs under a later version; scripts/upgrade-trial has different ones."""
+        sh(f"""cd {self.folder}; mkdir previous; mv release/* previous
+            for package in previous/*.deb; do
+              old=$(dpkg-deb --field $package Version) name=${{package#previous/}}
+              dpkg-deb --control $package control; sed -i "s/$old/$old.1/" control/control
+              member=$(ar t $package | grep ^control); tar -caf $member -C control .; rm -r control
+              cp $package release/${{name/$old/$old.1}}; ar r release/${{name/$old/$old.1}} $member
+            done
+            cd release; sha256sum *.deb >SHA256SUMS; mv ../previous .""")
+
+    def check_running_programs(self, *names):
+        """No service runs a program that was replaced on the disk."""
+        for name in names:
+            programs = self.machines[name].succeed("readlink /proc/[0-9]*/exe || true")
+            assert "yilian-node" in programs and "(deleted)" not in programs, programs
+
+    def check_firewall(self):
+        def reaches(source, host, port):
+            try:
+                socket.create_connection((host, port), 10 if is_open else 0.2, (source, 0)).close()
+                return True
+            except TimeoutError:
+                return False
+
+        for source, host, port, is_open in [
+            (OWN_SYSTEM, "10.0.0.1", 7100, True),
+            (OWN_SYSTEM, "192.0.2.1", 8100, False),
+            (STRANGER, "192.0.2.1", 7100, False),
+            (STRANGER, "192.0.2.1", 8100, False),
+        ]:
+            assert reaches(source, host, port) == is_open, f"{source} to {host}:{port}"
+
+    def check_services(self, name):
+        """The units are sound and hardened, and no service can read the keys of another."""
+        machine = self.machines[name]
+        for program, user, home in [
+            ("node", "yilian", f"{name}-0"),
+            ("desk", "yilian-desk", "desk"),
+            ("router", "yilian-router", "router"),
+        ]:
+            unit = f"yilian-{program}@{home}.service"
+            assert machine.succeed(f"systemd-analyze verify --man=no {unit}") == ""
+            machine.succeed(f"systemd-analyze security --threshold=20 {unit}")
+            readable = machine.run(f"runuser -u {user} -- grep -rls ciphertext: . --include=*.key")
+            assert {Path(file).parts[0] for file in readable[1].split()} == {home}, readable
+            machine.succeed(f"bash -n /usr/share/bash-completion/completions/yilian-{program}")
+
+    def check_exchange(self):
+        """No private key has left a province, not even an encrypted one."""
+        for file in (self.folder / "exchange").iterdir():
+            text = file.read_bytes()
+            assert b"ciphertext" not in text and b"PRIVATE KEY" not in text, file
