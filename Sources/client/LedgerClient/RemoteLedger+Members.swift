@@ -30,6 +30,8 @@ extension RemoteLedger {
   public func newestIndex(for identity: Identity) async throws(LedgerClientFault) -> BlindIndex? {
     let member = try await member(identity.member)
     guard !member.wrappedIndexKey.isEmpty else { return nil }
+    // Anybody may read the registry, so no node need have refused a replaced key yet.
+    _ = await identity.hasSigningKey(member.signingKey)
     return try index(
       under: member.wrappedIndexKey, generation: member.indexGeneration, for: identity)
   }

@@ -193,7 +193,7 @@ class Standby(unittest.TestCase):
         eventually(lambda: answers(standby))
 
         def runs_flows(desk):
-            return b"yilian_desk_runs_flows 1" in desk.done("/v1/metrics")
+            return b"\nyilian_desk_runs_flows 1" in desk.done("/v1/metrics")
 
         self.assertEqual((runs_flows(self.desk), runs_flows(standby)), (True, False))
         admin = self.desk.admin()

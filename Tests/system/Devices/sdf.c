@@ -43,18 +43,6 @@ typedef struct {
     char may_use[INDEXES];
 } Session;
 
-typedef struct {
-    BIGNUM *x, *y;
-    ASN1_OCTET_STRING *check, *masked;
-} Encoded;
-
-ASN1_SEQUENCE(Encoded) = {
-    ASN1_SIMPLE(Encoded, x, BIGNUM),
-    ASN1_SIMPLE(Encoded, y, BIGNUM),
-    ASN1_SIMPLE(Encoded, check, ASN1_OCTET_STRING),
-    ASN1_SIMPLE(Encoded, masked, ASN1_OCTET_STRING),
-} static_ASN1_SEQUENCE_END(Encoded)
-
 static int is_open;
 
 static int is_lost(void) { return access("lost", F_OK) == 0; }
@@ -163,6 +151,18 @@ int SDF_InternalSign_ECC(
 }
 
 #ifndef NO_DECRYPTION
+typedef struct {
+    BIGNUM *x, *y;
+    ASN1_OCTET_STRING *check, *masked;
+} Encoded;
+
+ASN1_SEQUENCE(Encoded) = {
+    ASN1_SIMPLE(Encoded, x, BIGNUM),
+    ASN1_SIMPLE(Encoded, y, BIGNUM),
+    ASN1_SIMPLE(Encoded, check, ASN1_OCTET_STRING),
+    ASN1_SIMPLE(Encoded, masked, ASN1_OCTET_STRING),
+} static_ASN1_SEQUENCE_END(Encoded)
+
 int SDF_InternalDecrypt_ECC(
     Session *session, uint32_t index,
 #ifndef FIVE_ARGUMENTS

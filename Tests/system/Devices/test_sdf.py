@@ -105,7 +105,7 @@ class Device(unittest.TestCase):
         for name in ("finance", "insurance", "insurer"):
             self.yilian(f"governance vote device yes --force --dir net --as {name}-governor")
         end = time.monotonic() + 90
-        while "registered" not in self.status():
+        while "another key" not in self.status():
             self.assertLess(time.monotonic(), end, self.status())
             time.sleep(0.2)
         self.yilian("network stop --dir net")

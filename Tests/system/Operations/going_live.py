@@ -14,6 +14,7 @@ from world import FIXTURES, World
 
 INVOICE, CLAIM_FEN, BATCH = "46060125:3361672518", 28_320, "430000:PC-1"
 ACCOUNT = "9900000000000009"
+LEADS = "\nyilian_desk_runs_flows 1"
 DESKS = {"hunan": "https://10.0.0.2:7600", "hunan-2": "https://10.0.0.3:7601"}
 
 
@@ -109,7 +110,7 @@ class Nation(World):
         entry = {"holder": body["payee"]["name"], "account": body["payee"]["account"]}
         self.ask("review-1", f"{self.claim}/namePayee", entry)
         self.review = self.ask("review-1", f"{self.claim}/review", {}, key="review-1")
-        assert "yilian_desk_runs_flows 1" in self.ask("review-1", "/v1/metrics")
+        assert LEADS in self.ask("review-1", "/v1/metrics")
 
     def power_fails(self, name):
         """The sessions go on at the standby. Its flows post the claim at the invoice's origin."""
@@ -125,7 +126,7 @@ class Nation(World):
         self.ask("review-2", f"{self.claim}/decide", {})
         say("it records a step")
         metrics = "/v1/metrics"
-        wait_for("the lease", lambda: "yilian_desk_runs_flows 1" in self.ask("review-1", metrics))
+        wait_for("the lease", lambda: LEADS in self.ask("review-1", metrics))
         say("it runs the flows")
         self.reaches("treasurer", self.claim, "APPROVED")
         say("the claim is posted at finance")
@@ -153,8 +154,8 @@ class Nation(World):
         self.reaches("treasurer", self.claim, "PAID")
         trail = self.on("finance", f"invoice trail {INVOICE} --as finance")
         shown = json.loads(self.on("finance", f"invoice show {INVOICE} --as finance --json"))
-        assert len(re.findall(" post ", trail)) == 1, trail
-        assert shown["postedFen"] == CLAIM_FEN, shown
+        assert len(re.findall("receive invoice.post ", trail)) == 1, trail
+        assert shown["postedYuan"] == f"{CLAIM_FEN // 100}.{CLAIM_FEN % 100:02}", shown
 
     def on(self, chain, command):
         return self.machines["national"].succeed(f"yilian {command} --dir /srv/nation/{chain}")
