@@ -8,7 +8,7 @@ package import Workflows
 /// Something that must hold for a bureau to do its work.
 package struct Condition: Sendable {
   package let isMet: Bool
-  /// What holds, or what is wrong and its remedy.
+  /// The condition that holds, or the fault and its remedy.
   package let words: Words
   /// Whether it is about a member's key, without which the member can do nothing.
   package var isOfKey: Bool = false

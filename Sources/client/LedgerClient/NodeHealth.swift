@@ -1,6 +1,6 @@
 internal import Synchronization
 
-/// What a process has learnt about its nodes, by their addresses. All its clients share it.
+/// The health of a process's nodes, by their addresses. All its clients share it.
 final class NodeHealth: Sendable {
   private struct State {
     /// Why a node is of no use. It is absent for the others.

@@ -118,7 +118,7 @@ extension RemoteLedger {
     return "no node is ready: " + unusable.map { "\($0.url): \($0.reason)" }.joined(separator: "; ")
   }
 
-  /// What needs attention while a node is of use.
+  /// Warnings about nodes that do not stop the work.
   package var nodeWarnings: [String] {
     let offset = clockOffsetSeconds
     let clock = "the clock differs by \(offset) s from its node's: check the time service (NTP)"

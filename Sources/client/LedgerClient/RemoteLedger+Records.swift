@@ -265,7 +265,8 @@ extension RemoteLedger {
         var signed = WireSignedQuery()
         signed.body = bytes.data
         do throws(CryptographyFault) {
-          signed.signature = try suite.sign(suite.hash(.query, bytes).bytes.span, with: key).bytes.data
+          signed.signature =
+            try suite.sign(suite.hash(.query, bytes).bytes.span, with: key).bytes.data
         } catch {
           failure = error
           return nil

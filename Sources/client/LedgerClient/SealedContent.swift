@@ -191,7 +191,9 @@ public struct SealedContent: Sendable {
     suite: any CryptoSuite
   ) -> [UInt8]? {
     let message = blinded(plaintext, asset: asset)
-    let blindings = sealer.sealingKeys.map { suite.authenticate(message.span, key: $0.secret).bytes }
+    let blindings = sealer.sealingKeys.map {
+      suite.authenticate(message.span, key: $0.secret).bytes
+    }
     return blindings.first { blinding in
       contents.contains {
         commitment(plaintext, schema: $0.schema, blinding: blinding, suite: suite).bytes

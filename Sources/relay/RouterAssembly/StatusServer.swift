@@ -38,7 +38,7 @@ struct StatusServer: Sendable {
     let chain: String
     let channels: [Channel]
     let gateways: [Gateway]
-    /// What keeps it from its work, and what would soon.
+    /// The conditions that stop its work, and those that soon would.
     let unmet: [String]
   }
 

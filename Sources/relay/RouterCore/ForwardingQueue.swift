@@ -66,7 +66,9 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
     while !range.isEmpty {
       let middle = range.lowerBound + range.count / 2
       guard entries[middle].position != position else { return middle }
-      range = entries[middle].position < position ? middle + 1..<range.upperBound : range.lowerBound..<middle
+      range =
+        entries[middle].position < position
+        ? middle + 1..<range.upperBound : range.lowerBound..<middle
     }
     return nil
   }

@@ -94,7 +94,7 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     text.wholeMatch(of: #/[A-Za-z0-9_-]{1,32}/#) != nil
   }
 
-  /// The operators that wait in a home, by name. A file that cannot be read lets nobody in, nor does a copy.
+  /// The operators that wait in a home, by name. An unreadable or copied file lets nobody in.
   public static func all(home: URL) -> [DeskOperator] {
     let folder = home.appending(path: "operators")
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []

@@ -1,6 +1,6 @@
 package import Foundation
 
-/// A member's key file `NAME.key`, with `NAME.next.key` and `NAME.former-1.key` and so on beside it.
+/// A member's key file `NAME.key`, with `NAME.next.key`, `NAME.former-1.key` and so on beside it.
 ///
 /// - Source: docs/operating/keys.md, "Rotate".
 package struct MemberKeyFiles: Hashable, Sendable {

@@ -49,7 +49,7 @@ struct Readiness {
     }
   }
 
-  /// What the running programs say of themselves.
+  /// The running programs' own reports.
   private func programs() async throws -> [Condition] {
     var all: [Condition] = []
     for node in try await NodeStatus.all(in: folder) {

@@ -60,7 +60,8 @@ extension FoundCommand {
         throw ValidationError("Give --from bureau.json, or --dir, --participants and --host.")
       }
       guard participants == nil, host == nil, nodes == 1, basePort == 7_100 else {
-        throw ValidationError("bureau.json describes the members, hosts and ports: name them there.")
+        throw ValidationError(
+          "bureau.json describes the members, hosts and ports: name them there.")
       }
     }
 
@@ -73,7 +74,8 @@ extension FoundCommand {
       let folder = NetworkFolder(dir)
       // It may be another founder's part.
       if FileManager.default.fileExists(atPath: out),
-        try Files.read(URL(filePath: out)) != (try? Files.read(folder.url.appending(path: "own.part")))
+        try Files.read(URL(filePath: out))
+          != (try? Files.read(folder.url.appending(path: "own.part")))
       {
         throw Failure.usage("\(out) already exists: choose another name or remove it")
       }

@@ -11,7 +11,7 @@ struct DeskCreation {
   let posts: [Participants.Member]
   /// The member with whose key its operators vote.
   var governor: String?
-  /// What all its posts have alike. Paths are as the desk's own home names them.
+  /// The settings that all its posts share. Paths are as the desk's own home names them.
   var shared: DeskConfiguration
   /// Whether the posts and keys lie in the home, as a service needs it, and not beside it.
   var isSelfContained: Bool = false

@@ -59,7 +59,7 @@ struct RouterStatus: Codable {
   var up: Bool
   var channels: [Channel]
   var gateways: [Gateway] = []
-  /// What keeps it from its work, and what would soon.
+  /// The conditions that stop its work, and those that soon would.
   var unmet: [String]?
   /// Why it does not answer.
   var why: String?

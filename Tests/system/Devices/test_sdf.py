@@ -115,7 +115,7 @@ class Device(unittest.TestCase):
         self.yilian("network start --dir net")
         self.assertIn("1 recorded", self.yilian(f"invoice import {INVOICE} --dir net --as finance"))
         code, number = INVOICE.stem.split("-")[2:4]
-        self.yilian(f"invoice show {code}:{number} --dir net --as finance --out opened.xml")
+        self.yilian(f"invoice show {code}:{number} --dir net --as finance --original opened.xml")
         self.assertEqual((self.folder / "opened.xml").read_bytes(), INVOICE.read_bytes())
 
     def status(self):

@@ -1638,6 +1638,15 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/restore/confirm. Confirms the staff list of a restored desk. The second manager
+   * unlocks the logins.
+   */
+  public JsonObject confirmStaff(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "restore/confirm", "", fields, Map.of(), null);
+  }
+
+  /**
    * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
    */
   public JsonObject debts()
@@ -2721,7 +2730,7 @@ public final class Routes {
   }
 
   /**
-   * GET /v1/metrics. Metrics of waiting work, in the text format of Prometheus.
+   * GET /v1/metrics. Metrics of all posts, in the text format of Prometheus.
    */
   public byte[] metrics()
       throws NotProven, Refused, Unanswered {

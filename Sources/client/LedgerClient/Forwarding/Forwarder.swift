@@ -112,7 +112,9 @@ public struct Forwarder: Sendable {
           continue
         }
         outcomes[place] = lackOfKey
-        if try await fates(of: [facts])[0] == nil { unsent.append((place, Dispatch(packet: facts))) }
+        if try await fates(of: [facts])[0] == nil {
+          unsent.append((place, Dispatch(packet: facts)))
+        }
       case .underWay, .UNRECOGNIZED: break
       }
     }

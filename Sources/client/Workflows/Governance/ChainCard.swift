@@ -7,7 +7,7 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-/// What other chains must know of a chain to link to it: all of it public.
+/// The facts that other chains need to link to a chain: all of them public.
 ///
 /// The signature shows only that the file is whole. Governors believe a card because they have
 /// compared its fingerprint with its maker by another way.

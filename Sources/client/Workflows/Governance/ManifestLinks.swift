@@ -9,7 +9,7 @@ internal import SwiftProtobuf
 package import Wire
 internal import Wording
 
-/// What is known of a chain that another one is to link to.
+/// The known facts of a chain that another one is to link to.
 struct LinkedChain {
   let id: Digest
   let ranges: Registers

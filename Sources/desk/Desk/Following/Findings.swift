@@ -7,7 +7,7 @@ internal import Synchronization
 internal import Wording
 internal import Workflows
 
-/// What a post has last found out about the conditions of its work.
+/// A post's latest findings about the conditions of its work.
 struct Findings {
   /// Those that are not met.
   var unmet: [Condition] = []

@@ -104,7 +104,8 @@ final class Attempts: Sendable {
     let request = try await blocking {
       Self.digest(JSON.list([.text(call.request.path), call.query]).encoded + call.body)
     }
-    let kept: Kept = try await state.read { try $0.value(.attempts, name) } ?? Kept(request: request)
+    let kept: Kept =
+      try await state.read { try $0.value(.attempts, name) } ?? Kept(request: request)
     guard kept.request == request else {
       throw Problem(
         "desk.idempotency_conflict", status: 422, field: "idempotency-key", value: key,

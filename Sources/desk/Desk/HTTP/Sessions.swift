@@ -55,7 +55,9 @@ struct Sessions {
     try? begin(for: user, token: token, atMs: now)
   }
 
-  func isProgram(_ token: String) -> Bool { users[DeskOperator.digest(of: token)]?.isProgram == true }
+  func isProgram(_ token: String) -> Bool {
+    users[DeskOperator.digest(of: token)]?.isProgram == true
+  }
 
   /// Lets a token stand for a person without the password, for the tour of a trial.
   mutating func lend(_ name: String, token: String, atMs now: UInt64) throws(Problem) {

@@ -2,7 +2,7 @@ package import Foundation
 package import NetworkLayout
 internal import Projection
 
-/// What the administrator of a desk's machine does with its operators, also while the desk runs.
+/// Changes of operators by the administrator of a desk's machine, also while the desk runs.
 /// A desk and its standby notice within a second. All calls block.
 package struct DeskAdministration {
   private let state: DeskState

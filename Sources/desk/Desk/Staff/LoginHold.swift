@@ -4,7 +4,7 @@ internal import Projection
 /// The lock on the logins of a restored desk. A copy cannot know which rights were withdrawn after
 /// it, so its logins wait until two managers have confirmed the list.
 struct LoginHold: Codable, Sendable {
-  /// What a locked manager may do: see the list, shorten it and confirm it.
+  /// The rights of a locked manager: see the list, shorten it and confirm it.
   private static let reviewing: Set<String> = [
     "logIn", "logOut", "describe", "network", "staff", "dismiss", "confirmStaff",
   ]
@@ -42,7 +42,7 @@ extension StateRows {
 
   func releaseOrders() throws { try withdraw(.restored, "orders") }
 
-  /// Locks the logins, and drops the changes of staff that waited: they may have been refused since.
+  /// Locks the logins, and drops waiting changes of staff: they may have been refused since.
   func holdAfterRestore() throws {
     try set(.restored, "orders", to: "yes")
     for change in try staffChanges() { try withdraw(.staffChanges, change.login) }

@@ -34,7 +34,7 @@ extension Desk {
 }
 
 extension StateRows {
-  /// What a manager confirms; `nil` if no login is locked.
+  /// The list that a manager confirms; `nil` if no login is locked.
   func restoredList() throws -> JSON? {
     guard let hold = try loginHold() else { return nil }
     let id = LoginHold.id(of: try operators())

@@ -6,7 +6,7 @@ internal import NetworkLayout
 internal import Projection
 
 extension DeskBackup {
-  /// What one file of a backup holds.
+  /// The content of one file of a backup.
   package struct Summary: Encodable {
     package var index: Index
     package var homeFiles: Int = 0

@@ -8,11 +8,12 @@ internal import Workflows
 
 /// All that only one member's desk knows: in `desk.db` of its home, or in PostgreSQL.
 ///
-/// With PostgreSQL the file is a copy that gets each change of this home. It refills a database that was dropped, and serves a home
-/// that has lost `postgresql`. State that may lack a later change counts as restored.
+/// With PostgreSQL the file is a copy that gets each change of this home. It refills a database
+/// that was dropped, and serves a home that has lost `postgresql`. State that may lack a later
+/// change counts as restored.
 /// - Source: docs/spec/32-projections.md, "The desk's own state".
 final class DeskState: Sendable {
-  /// What the file is, if it is not the state itself.
+  /// The file's role, if it is not the state itself.
   private enum Copy: String {
     case exact, stale
   }

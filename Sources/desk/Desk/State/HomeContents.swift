@@ -4,7 +4,7 @@ internal import LedgerModel
 internal import NetworkLayout
 internal import Workflows
 
-/// What a backup takes of a desk: the homes of all posts, and the files that these name beside them.
+/// The files of a desk's backup: the homes of all posts, and the files that these name beside them.
 /// Paths are relative to the desk's home, and stay within the folder around it.
 struct HomeContents {
   private static let fileBytesMax: Int = 16 << 20

@@ -13,7 +13,7 @@ extension StateKind {
   static let imports: StateKind = StateKind("imports")
   static let importRows: StateKind = StateKind("import-rows")
   static let stopMarks: StateKind = StateKind("stop-marks")
-  /// What a restore has left to be done.
+  /// The work that a restore has left to be done.
   static let restored: StateKind = StateKind("restored")
 
   // These describe one database and the desks that use it. No copy has them.

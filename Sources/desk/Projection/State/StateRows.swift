@@ -12,7 +12,7 @@ package struct StateRow: Codable, Hashable, Sendable {
   package var name: String
   /// Empty for a row that was withdrawn, and that no older copy may bring back.
   package var value: String
-  /// Of its last change, by the database's clock.
+  /// The time of its last change, by the database's clock.
   package var timeMs: Int64
 
   package init(_ kind: StateKind, _ name: String, _ value: String, timeMs: Int64) {

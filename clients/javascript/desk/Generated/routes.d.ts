@@ -534,6 +534,11 @@ export class Routes {
    */
   confirmAppointment(key: string, fields: { 'drop'?: boolean; 'id'?: string }): Promise<{ 'password'?: string; 'waits'?: boolean }>;
   /**
+   * POST /v1/restore/confirm. Confirms the staff list of a restored desk. The second manager
+   * unlocks the logins.
+   */
+  confirmStaff(fields: { 'id'?: string }): Promise<{ 'waits'?: boolean }>;
+  /**
    * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
    */
   debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'proposedFen'?: number }> }>;
@@ -646,7 +651,7 @@ export class Routes {
    * POST /v1/fund/{key}/orderFile. Orders a batch if it is approved, and gives the bank's file
    * until the bank answers.
    */
-  fundOrderFile(key: string, fields: { 'account'?: string; 'despiteSuspensions'?: boolean; 'format'?: 'icbc' | 'cmb' | 'text'; 'profile'?: Record<string, any>; 'reason'?: string; 'version'?: number }): Promise<{ 'count'?: number; 'file'?: string; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  fundOrderFile(key: string, fields: { 'account'?: string; 'despiteSuspensions'?: boolean; 'format'?: 'icbc' | 'cmb' | 'text'; 'profile'?: Record<string, any>; 'reason'?: string; 'version'?: number }): Promise<{ 'copy'?: number; 'count'?: number; 'file'?: string; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
    * POST /v1/fund/{key}/override. Calls `fund.override`, and answers with the proven receipt.
    */
@@ -878,7 +883,7 @@ export class Routes {
    */
   logOut(): Promise<Record<string, any>>;
   /**
-   * GET /v1/metrics. Metrics of waiting work, in the text format of Prometheus.
+   * GET /v1/metrics. Metrics of all posts, in the text format of Prometheus.
    */
   metrics(): Promise<Uint8Array>;
   /**
@@ -1271,7 +1276,7 @@ export class Routes {
    * GET /v1/staff. The operators with their posts, and the changes that wait for a second
    * manager.
    */
-  staff(): Promise<{ 'changes'?: Array<{ 'by'?: string; 'id'?: string; 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'operator'?: string; 'posts'?: Array<string>; 'staff'?: string; 'timeMs'?: number }>; 'operators'?: Array<{ 'left'?: boolean; 'loginMs'?: number; 'manager'?: boolean; 'name'?: string; 'operator'?: string; 'posts'?: Array<string>; 'program'?: boolean; 'staff'?: string }> }>;
+  staff(): Promise<{ 'changes'?: Array<{ 'by'?: string; 'id'?: string; 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'operator'?: string; 'posts'?: Array<string>; 'staff'?: string; 'timeMs'?: number }>; 'operators'?: Array<{ 'left'?: boolean; 'loginMs'?: number; 'manager'?: boolean; 'name'?: string; 'operator'?: string; 'posts'?: Array<string>; 'program'?: boolean; 'staff'?: string }>; 'restored'?: { 'confirmedBy'?: string; 'id'?: string } }>;
   /**
    * POST /v1/statement/{key}/addReader. Calls `statement.addReader`, and answers with the
    * proven receipt.
@@ -1378,7 +1383,7 @@ export class Routes {
   /**
    * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
    */
-  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'attribute' | 'compare' | 'reserveShare' | 'correctClaim' | 'linkBar' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
+  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'askBank' | 'attribute' | 'compare' | 'reserveShare' | 'correctClaim' | 'linkBar' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
   /**
    * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
    * records, proven.

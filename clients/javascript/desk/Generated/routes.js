@@ -456,6 +456,10 @@ export class Routes {
     return this.#caller.json('POST', 'staff/{key}/confirm', { key, fields });
   }
 
+  confirmStaff(fields) {
+    return this.#caller.json('POST', 'restore/confirm', { fields });
+  }
+
   debts() {
     return this.#caller.json('GET', 'debts', {  });
   }

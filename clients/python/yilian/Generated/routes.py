@@ -551,6 +551,11 @@ class Routes:
         second half, or drops it."""
         return self._caller.json("POST", "staff/{key}/confirm", key=key, fields=fields)
 
+    def confirm_staff(self, fields: dict) -> dict:
+        """POST /v1/restore/confirm. Confirms the staff list of a restored desk. The second manager
+        unlocks the logins."""
+        return self._caller.json("POST", "restore/confirm", fields=fields)
+
     def debts(self) -> dict:
         """GET /v1/debts. The money that was paid too much, and is not repaid, set off or written
         off."""
@@ -908,7 +913,7 @@ class Routes:
         return self._caller.json("DELETE", "sessions")
 
     def metrics(self) -> bytes:
-        """GET /v1/metrics. Metrics of waiting work, in the text format of Prometheus."""
+        """GET /v1/metrics. Metrics of all posts, in the text format of Prometheus."""
         return self._caller.file("GET", "metrics")
 
     def month_approve(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
