@@ -75,8 +75,8 @@ struct RestoreBackup: ParsableCommand {
     if source.json { return try show(summary) }
     tell(summary.words)
     tell(
-      "start the desk. Its logins are locked until two managers confirm the staff list, or you "
-        + "run 'yilian-desk operator confirm', unless its PostgreSQL has kept the state")
+      "start the desk. Its logins are locked: managers dismiss each person who has left since, and "
+        + "two of them confirm the staff list, or you run 'yilian-desk operator confirm'")
   }
 }
 

@@ -49,6 +49,10 @@ package struct BureauFile: Codable, Sendable {
       absolute(&hosts[place].key)
     }
     for path in [\Self.authority, \.backup, \.safe] { absolute(&self[keyPath: path]) }
+    if let backup, let safe, "\(safe)/".hasPrefix("\(backup)/") {
+      throw .malformed(
+        path: file.path, reason: "safe is '\(safe)': keep the key apart from the backups")
+    }
     guard var access = provider else { return }
     for path in ProviderAccess.paths { absolute(&access[keyPath: path]) }
     provider = access
@@ -83,9 +87,17 @@ package struct BureauFile: Codable, Sendable {
     return hosts.lazy.compactMap(obstacle).first
   }
 
+  private static func isHost(_ text: String) -> Bool {
+    guard text.wholeMatch(of: #/[0-9.]+/#) != nil else {
+      return text.wholeMatch(of: #/[A-Za-z0-9.-]{1,253}/#) != nil
+    }
+    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
+    return parts.count == 4 && parts.allSatisfy { UInt8($0) != nil }
+  }
+
   private func obstacle(_ host: Host) -> String? {
     let names = [host.address, host.name ?? host.address]
-    if let name = names.first(where: { $0.wholeMatch(of: #/[A-Za-z0-9.-]{1,253}/#) == nil }) {
+    if let name = names.first(where: { !Self.isHost($0) }) {
       return "hosts has '\(name)': give a host's name or IPv4 address, without a scheme or port"
     }
     guard (host.certificate == nil) == (host.key == nil) else {

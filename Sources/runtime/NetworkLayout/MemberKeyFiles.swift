@@ -12,15 +12,25 @@ package struct MemberKeyFiles: Hashable, Sendable {
   package var next: URL { sibling("next") }
 
   /// The oldest first.
-  package var formers: [URL] {
-    Array((1...).lazy.map { sibling("former-\($0)") }.prefix(while: Self.exists))
-  }
+  package var formers: [URL] { formerNumbers.map(former) }
 
   /// The files beside the current one that exist, the newest first.
   package var others: [URL] { [next].filter(Self.exists) + formers.reversed() }
 
   /// The name that the current file gets when the next one takes its place.
-  package var retired: URL { sibling("former-\(formers.count + 1)") }
+  package var retired: URL { former((formerNumbers.last ?? 0) + 1) }
+
+  /// A destroyed key leaves a gap.
+  private var formerNumbers: [Int] {
+    let folder = current.deletingLastPathComponent().path
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+    return names.filter { $0.contains(".former-") }.compactMap { name in
+      let number = name.firstMatch(of: #/\.former-([0-9]{1,9})\.key$/#).flatMap { Int($0.1) }
+      return number.flatMap { former($0).lastPathComponent == name ? $0 : nil }
+    }.sorted()
+  }
+
+  private func former(_ number: Int) -> URL { sibling("former-\(number)") }
 
   private func sibling(_ word: String) -> URL {
     let stem = current.pathExtension == "key" ? current.deletingPathExtension() : current

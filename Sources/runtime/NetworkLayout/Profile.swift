@@ -6,6 +6,18 @@ package enum Profile: String, Codable, Sendable {
   /// The bank that keeps such a bureau's fund.
   case bank
 
+  package init(from decoder: any Decoder) throws {
+    let name = try String(from: decoder)
+    guard let profile = Profile(rawValue: name) else { throw Unknown(name: name) }
+    self = profile
+  }
+
+  private struct Unknown: Error, CustomStringConvertible {
+    let name: String
+
+    var description: String { "profile is '\(name)': use province or bank" }
+  }
+
   /// The member of a province, and of the hub, who sends and receives for it.
   package static let speaker: String = "insurance"
 

@@ -22,7 +22,13 @@ struct BureauPart {
       folder.url.appending(path: "own.part"), folder.url.appending(path: "own.unfinished")
     )
     let files = FileManager.default
-    if files.fileExists(atPath: kept.path), try folder.bureau().encoded == bureau.encoded {
+    if files.fileExists(atPath: kept.path) {
+      guard try folder.bureau().encoded == bureau.encoded else {
+        throw Failure.usage(
+          "\(folder.url.path) was made from another bureau.json. Correct postgresql or provider "
+            + "in its copy there; for other fields move the folder's files away, and make a new part"
+        )
+      }
       return try ChainPart(file: kept.path)
     }
     try checkFiles()
@@ -56,7 +62,7 @@ struct BureauPart {
       _ = try Files.read(URL(filePath: path))
     }
     for case let path? in [bureau.backup, bureau.safe]
-    where !FileManager.default.fileExists(atPath: path) {
+    where (try? FileManager.default.contentsOfDirectory(atPath: path)) == nil {
       throw Failure.usage("the folder \(path) of bureau.json is missing: mount or create it")
     }
   }

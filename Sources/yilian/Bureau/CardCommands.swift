@@ -173,7 +173,16 @@ struct CardOptions: ParsableArguments {
 }
 
 extension ChainCard {
+  /// Only a card is replaced: the file may be another founder's part.
+  static func checkPlace(_ path: String) throws {
+    guard let bytes = try? Files.read(URL(filePath: path)),
+      (try? JSONDecoder().decode(ChainCard.self, from: Data(bytes))) == nil
+    else { return }
+    throw Failure.usage("\(path) already exists: choose another name or remove it")
+  }
+
   func publish(to path: String, by keys: KeyFile) throws {
+    try Self.checkPlace(path)
     try write(to: path, signedWith: keys.signing)
     Terminal.print("created \(path); it holds nothing secret")
     Terminal.print("fingerprint \(try fingerprint())")

@@ -69,6 +69,8 @@ struct Readiness {
     }
     for (home, desk, _) in homes.desks {
       all += Self.lines(await obstacles(of: desk, at: home), of: home)
+      // A bank has one node, and its work can wait for it.
+      guard try !folder.hasBureau || folder.bureau().profile != .bank else { continue }
       all.append(await twoNodes(desk.nodes, desk.nodeCertificates, of: home))
     }
     return all

@@ -146,6 +146,7 @@ extension FoundCommand {
 
     func run() async throws {
       do {
+        if let out { try ChainCard.checkPlace(out) }
         let parts = try parts.map { try ChainPart(file: $0) }
         let rules = try ChainPart.rules(parts, version: rulesVersion)
         let document = try ChainPart.genesis(parts, name: name, rules: rules)

@@ -21,7 +21,9 @@ extension NetworkFolder {
   /// The governors whose keys are here, as the chain has them now.
   func governors(on ledger: RemoteLedger) async throws -> [Governor] {
     var governors: [Governor] = []
-    for id in try readManifest().members {
+    // A governor's key may have been moved to a safer machine.
+    for id in try readManifest().members
+    where FileManager.default.fileExists(atPath: key(of: id).path) {
       let member = try await ledger.member(id)
       guard member.roles.contains(Governance.governor), !member.isSuspended else { continue }
       governors.append(

@@ -24,6 +24,26 @@ struct KeyCopies {
 
   var next: URL { own.next }
 
+  /// Gives the folder's newer keys to each home that still has a former one, as after a restore.
+  /// - Returns: Whether there was such a home.
+  func catchUp() throws -> Bool {
+    let late = try copies.compactMap { copy -> (ChainHomes.KeyUse, Int)? in
+      let held = try PublicIdentity(file: copy.key).sealing
+      // The folder's file gets its former name just before the next one takes its place.
+      guard try PublicIdentity(file: own.current).sealing != held else { return nil }
+      return own.formers.lastIndex { (try? PublicIdentity(file: $0))?.sealing == held }
+        .map { (copy, $0) }
+    }
+    for (copy, place) in late {
+      for newer in own.formers[(place + 1)...] + [own.current] {
+        try give(newer, to: copy)
+        try Self.promote(MemberKeyFiles(copy.key))
+      }
+      Terminal.print("\(copy.key.path) had a former key, and has the present one now")
+    }
+    return !late.isEmpty
+  }
+
   /// Makes the new key, unless one waits.
   func createNext(suite: SuiteID, device: String?) throws {
     guard !FileManager.default.fileExists(atPath: next.path) else { return }
@@ -62,12 +82,7 @@ struct KeyCopies {
     for copy in copies {
       let file = MemberKeyFiles(copy.key).next
       guard ![copy.key, file].contains(where: { Self.has(keys.identity, $0) }) else { continue }
-      let bytes =
-        try keys.signing.device == nil
-        ? keys.encoded(passphrase: SecretBytes(passphraseFile: copy.passphrase.path))
-        : Files.read(next)
-      try Files.replace(key: bytes, at: file)
-      Files.giveToFolderOwner(file)
+      try give(next, to: copy)
       Terminal.print("created \(file.path)")
     }
   }
@@ -77,13 +92,31 @@ struct KeyCopies {
     try keepEnvelopeKeys()
     for files in copies.map({ MemberKeyFiles($0.key) }) + [own]
     where FileManager.default.fileExists(atPath: files.next.path) {
-      let former = Self.former(of: files)
-      try Files.replace(key: Files.read(files.current), at: former)
-      Files.giveToFolderOwner(former)
-      guard rename(files.next.path, files.current.path) == 0 else {
-        throw LayoutFault.unwritable(
-          path: files.current.path, reason: String(cString: strerror(errno)))
-      }
+      try Self.promote(files)
+    }
+  }
+
+  /// Writes a key of the folder as a home's next one, and has the desks backed up with it.
+  private func give(_ key: URL, to copy: ChainHomes.KeyUse) throws {
+    let (keys, file) = (
+      try KeyFile(opening: key, passphrase: folder.passphrase), MemberKeyFiles(copy.key).next
+    )
+    let bytes =
+      try keys.signing.device == nil
+      ? keys.encoded(passphrase: SecretBytes(passphraseFile: copy.passphrase.path))
+      : Files.read(key)
+    try Files.replace(key: bytes, at: file)
+    Files.giveToFolderOwner(file)
+    for desk in homes.desks { RightsMark(home: desk.home).touch() }
+  }
+
+  private static func promote(_ files: MemberKeyFiles) throws {
+    let former = former(of: files)
+    try Files.replace(key: Files.read(files.current), at: former)
+    Files.giveToFolderOwner(former)
+    guard rename(files.next.path, files.current.path) == 0 else {
+      throw LayoutFault.unwritable(
+        path: files.current.path, reason: String(cString: strerror(errno)))
     }
   }
 

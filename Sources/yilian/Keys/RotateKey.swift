@@ -30,14 +30,23 @@ struct RotateKey: AsyncParsableCommand {
     try await withLedger(connection) { ledger in
       let registered = try await ledger.member(member).signingKey
       let files = try KeyCopies(of: member, in: own)
+      if try files.catchUp() {
+        return Terminal.print("no key was replaced: restart these programs")
+      }
       try files.createNext(suite: ledger.suite.id, device: device)
       try files.distribute()
       let new = try PublicIdentity(file: files.next)
       if new.signing.encoded != registered, try await !decide(files.next, ledger, connection) {
-        Terminal.print("repeat this command when the decision is in force")
-      } else {
-        try files.promote()
-        Terminal.print("\(member) has the key \(new.signing.encoded.hex)")
+        return Terminal.print("repeat this command when the decision is in force")
+      }
+      try files.promote()
+      Terminal.print("\(member) has the key \(new.signing.encoded.hex)")
+      guard replaceIndexKey else { return }
+      let decisions = JointDecision(on: ledger, json: false)
+      guard try await decisions.replacedIndexKey(with: new.signing.encoded, of: member) else {
+        throw Failure.refused(
+          "no decision of this command replaced the index key with it: repeat the command to "
+            + "replace both, or have a governor propose --replace-index-key")
       }
     }
   }
@@ -62,7 +71,7 @@ struct RotateKey: AsyncParsableCommand {
       }
       return keeper
     }
-    if let missing = decision.missing { Terminal.print(missing) }
+    if let missing = decision.missing(withSameCommand: false) { Terminal.print(missing) }
     return decision.inForce
   }
 }

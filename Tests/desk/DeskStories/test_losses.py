@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
@@ -144,6 +145,15 @@ class Restore(unittest.TestCase):
                 shutil.copytree(self.desk.home.rename(self.safe / "old"), self.desk.home)
                 self.world.start()
 
+    def test_an_older_home_that_is_copied_over_the_present_one_is_locked(self):
+        leaver = self.desk.program("leaver", "reader")
+        self.desk.kill()
+        shutil.copytree(self.desk.home, self.safe / "old")
+        operator(self.desk, "remove", "leaver")
+        shutil.copytree(self.safe / "old", self.desk.home, dirs_exist_ok=True)
+        self.world.start()
+        self.assertEqual(leaver.refusal("/v1/todos"), LOCKED)
+
 
 class Standby(unittest.TestCase):
     def setUp(self):
@@ -247,3 +257,46 @@ class NodesAndKeys(unittest.TestCase):
             self.assertTrue(self.desk.done(f"{record}/open", {"purpose": "核对"})["files"])
         (again,) = self.desk.done("/v1/invoice", INVOICES[0].read_bytes())["records"]
         self.assertNotEqual(again["outcome"], "refused", again)
+
+    def test_a_destroyed_former_key_hides_no_later_one(self):
+        self.world.yilian("key", "rotate", "finance")
+        record, keys = self.record(0), self.world.folder / "keys"
+        self.world.yilian("key", "rotate", "finance")
+        self.desk.kill()
+        (keys / "finance.former-1.key").unlink()
+        self.world.start()
+        self.assertTrue(self.desk.done(f"{record}/open", {"purpose": "核对"})["files"])
+
+    def test_a_home_with_a_former_key_gets_all_later_ones_without_a_decision(self):
+        own = self.desk.home / "own.key"
+        shutil.copy(self.world.folder / "keys/finance.key", own)
+        self.desk.configure(lambda settings: settings.update(key=own.name))
+        first = own.read_bytes()
+        self.desk.kill()
+        self.world.start()
+        self.world.yilian("key", "rotate", "finance")
+        record = self.record(0)
+        self.world.yilian("key", "rotate", "finance")
+        self.desk.kill()
+        for former in self.desk.home.glob("own.former-*.key"):
+            former.unlink()
+        own.write_bytes(first)
+        self.assertIn("no key was replaced", self.world.yilian("key", "rotate", "finance"))
+        self.world.start()
+        for sealed in (record, self.record(1)):
+            self.assertTrue(self.desk.done(f"{sealed}/open", {"purpose": "核对"})["files"])
+
+    def test_an_index_key_that_the_decision_has_left_is_named(self):
+        keys, folder = self.world.folder / "keys", ["--dir", self.world.folder]
+        away = [key for key in keys.glob("*-governor.key") if key.stem != "finance-governor"]
+        for key in away:
+            key.rename(key.with_suffix(".away"))
+        said = self.world.yilian("key", "rotate", "finance")
+        (proposal,) = re.findall(r"'yilian governance vote (\S+) yes --as GOVERNOR'", said)
+        for key in away:
+            key.with_suffix(".away").rename(key)
+        for key in away[:2]:
+            self.world.yilian("governance", "vote", proposal, "yes", "--as", key.stem)
+        eventually(lambda: "applied" in self.world.yilian("governance", "show", proposal))
+        said = refusal("yilian", "key", "rotate", "finance", "--replace-index-key", *folder)
+        self.assertIn("no decision of this command replaced the index key", said)

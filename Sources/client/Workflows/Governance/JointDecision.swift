@@ -23,7 +23,7 @@ package struct JointDecision {
   private static let patienceSeconds: UInt64 = 120
   private static let pause = Duration.milliseconds(100)
   /// Most proposals of one name that may be over before a new one is found no name.
-  private static let namesMax = 64
+  static let namesMax = 64
 
   let ledger: RemoteLedger
   /// Told each step.
@@ -191,10 +191,17 @@ package struct DecisionView: Encodable {
   }
 
   /// In one sentence; `nil` if nothing is missing.
-  package var missing: Words? {
+  package var missing: Words? { missing(withSameCommand: true) }
+
+  /// - Parameter withSameCommand: Whether the others can vote with the command that proposed.
+  package func missing(withSameCommand: Bool) -> Words? {
     guard !inForce else { return nil }
     let count: Words = "\(approving) of \(active) organisations in favour, \(needed) needed"
     guard status == .open else { return "\(proposal) is \(status.words): \(count)" }
+    guard withSameCommand else {
+      return "not decided: \(count); not voted: \(notVoted.joined(separator: ", ")). Each of them "
+        + "votes with 'yilian governance vote \(proposal) yes --as GOVERNOR'"
+    }
     return "not decided: \(count); not voted: \(notVoted.joined(separator: ", ")). Each of them "
       + "votes with this command as its own governor, or with 'yilian governance vote "
       + "\(proposal) yes'"

@@ -18,8 +18,7 @@ extension JointDecision {
     (members.newKeys, members.replaceIndexKey) = ([(member, file)], withIndexKey)
     let changes = try await members.changes(on: ledger, keeper: keeper)
     return try await settle(
-      "key-\(member.prefix(40))-\(key.suffix(4).hex)", changes, because: "a new key", hours: 168,
-      by: governors,
+      Self.name(of: key, member), changes, because: "a new key", hours: 168, by: governors,
       agrees: { proposed in
         // The index key is wrapped anew each time.
         guard proposed.count == changes.count, let keys = proposed.first?.replaceMemberKeys,
@@ -31,5 +30,21 @@ extension JointDecision {
         if withIndexKey { try await ledger.checkIndexKey(of: proposed, for: keeper()) }
         return true
       }, show: { _ in })
+  }
+
+  /// Whether ``replaceKey(of:by:withIndexKey:by:keeper:)`` replaced the index key with this key.
+  package func replacedIndexKey(with key: [UInt8], of member: String) async throws -> Bool {
+    let name = Self.name(of: key, member)
+    for number in 1...Self.namesMax {
+      let id = number == 1 ? name : "\(name)-\(number)"
+      guard let proposal = try await ledger.proposal(id).0 else { break }
+      let hasIndexKey = proposal.changes.contains { $0.replaceIndexKey.generation > 0 }
+      if hasIndexKey, [.approved, .applied].contains(proposal.status) { return true }
+    }
+    return false
+  }
+
+  private static func name(of key: [UInt8], _ member: String) -> String {
+    "key-\(member.prefix(40))-\(key.suffix(4).hex)"
   }
 }

@@ -67,7 +67,7 @@ extension Desk {
       return try BankProfile(given.encoded)
     }
     try await logins.state.write { try $0.set(.bankProfiles, call.key, to: profile?.text ?? "") }
-    logins.state.noteChangeOfRights()
+    try await DeskState.run { [state = logins.state] in state.noteChangeOfRights() }
     logger.notice(
       "bank profile changed", metadata: ["operator": "\(call.user.name)", "bank": "\(call.key)"])
     return try await bankProfiles()

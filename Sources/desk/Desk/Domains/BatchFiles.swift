@@ -134,6 +134,7 @@ extension Desk {
     }
     if given == nil, profile?.format != format { profile = nil }
     let copies = batch.status == .ordered ? try await session.copies(of: call.key) : nil
+    try await DeskState.run { [state] in try state.outdateCopies() }
     var file: [UInt8]?
     var answer = try await changeBatch(call) { [profile] session in
       try await session.order(

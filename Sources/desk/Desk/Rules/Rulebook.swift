@@ -157,7 +157,7 @@ extension Desk {
       }
     }
     try await DeskState.run { try self.rules.change(fields) }
-    logins.state.noteChangeOfRights()
+    try await DeskState.run { [state = logins.state] in state.noteChangeOfRights() }
     logger.notice(
       "rules changed",
       metadata: [

@@ -26,7 +26,8 @@ extension DeskBackup {
   package func restore(home: URL, key: PrivateKey, number: Int?) throws -> Summary {
     let configuration = home.appending(path: DeskConfiguration.fileName)
     guard !FileManager.default.fileExists(atPath: configuration.path) else {
-      throw LayoutFault.exists(path: configuration.path)
+      throw BackupStoreFault.refused(
+        reason: "\(home.path) has a desk: stop it and move its home away, or name another folder")
     }
     let summary = try check(key: key, number: number)
     let number = summary.index.files
@@ -72,8 +73,15 @@ extension DeskBackup {
     rows: (Rows) throws -> Void
   ) throws -> Summary {
     let index = try index(for: key.publicKey)
-    guard number ?? index.files > 0 else {
+    guard index.files > 0 else {
       throw BackupStoreFault.refused(reason: "\(files.location) has no file of a desk yet")
+    }
+    let kept = try files.sizes().keys.filter { $0.hasSuffix(".desk") }
+      .compactMap { Int($0.prefix { $0 != "." }) }.sorted()
+    guard kept.contains(number ?? index.files) else {
+      throw BackupStoreFault.refused(
+        reason: "\(files.location) has no file \(number ?? index.files): give --files one of "
+          + "\(kept.map(String.init).joined(separator: ", "))")
     }
     var reader = try FrameReader(files, Self.file(number ?? index.files, of: index), with: key)
     let damage = BackupStoreFault.damaged(file: reader.file, reason: "it does not hold a desk")

@@ -69,10 +69,10 @@ package struct DeskBackup {
       }
       // A change of rights during a run starts no further one.
       for _ in 0..<3 {
-        let mark = try? Files.read(DeskState.changeMark(in: home))
+        let mark = RightsMark(home: home).value
         (index.files, index.timeMs) = (index.files + 1, nowMs())
         try write(contents, as: index, to: key)
-        if mark == (try? Files.read(DeskState.changeMark(in: home))) { break }
+        if mark == RightsMark(home: home).value { break }
       }
       BackupMark(home: home).note(atMs: index.timeMs)
       return (index, contents.leftOut)

@@ -42,6 +42,7 @@ final class DeskState: Sendable {
     let mirror: StateStore.Mirror = (local, [.own, .sessions, .desks, .positions])
     store = try server.map { try StateStore($0.database, owner: $0.owner, mirror: mirror) } ?? local
     let copy = try Self.copy(in: local, of: home)
+    try Generation(home: home).advance(in: local)
     try ReleasedFiles(home: home).move { rows in
       try local.write { try $0.merge(rows) }
       // Also here, because a copy is not merged again.
@@ -97,11 +98,14 @@ final class DeskState: Sendable {
   }
 
   /// Has the backup's path unit start a backup, so that a restore gives no withdrawn right back.
+  /// Blocks.
   func noteChangeOfRights() {
-    try? Data(randomBytes(8).hex.utf8).write(to: Self.changeMark(in: home))
+    try? outdateCopies()
+    RightsMark(home: home).touch()
   }
 
-  static func changeMark(in home: URL) -> URL { home.appending(path: "rights-changed") }
+  /// Makes each copy of the home that exists now count as restored, wherever it is put. Blocks.
+  func outdateCopies() throws { try Generation(home: home).advance(in: local) }
 
   private static func file(in home: URL) throws -> StateStore {
     let path = home.appending(path: fileName).path
@@ -119,7 +123,8 @@ final class DeskState: Sendable {
     return "\(genesis.lineageID.hex):\(member)"
   }
 
-  /// A file that was copied or unpacked is stale too: it has another birth time and inode.
+  /// A file that was copied or unpacked is stale too: it has another birth time and inode, or an
+  /// earlier generation.
   private static func copy(in local: StateStore, of home: URL) throws -> Copy? {
     // Closing any other descriptor would drop SQLite's locks.
     let file = unsafe open(home.appending(path: fileName).path, openPathOnly | O_CLOEXEC)
@@ -127,9 +132,9 @@ final class DeskState: Sendable {
     let identity = "\(yilian_identity_of_file(file))"
     return try local.write { rows in
       let known = try rows.row(.own, "file")?.value
-      if known != identity {
-        try rows.set(.own, "file", to: identity)
-        if known != nil { try rows.set(.own, "copy", to: Copy.stale.rawValue) }
+      if known != identity { try rows.set(.own, "file", to: identity) }
+      if try known ?? identity != identity || Generation(home: home).isBehind(rows) {
+        try rows.set(.own, "copy", to: Copy.stale.rawValue)
       }
       return try rows.row(.own, "copy").flatMap { Copy(rawValue: $0.value) }
     }

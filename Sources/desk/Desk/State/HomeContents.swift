@@ -47,7 +47,7 @@ struct HomeContents {
   private static func isDerived(_ name: String) -> Bool {
     ["projection.sqlite", DeskState.fileName, "desk.log", "desk.pid", "."].contains {
       name.hasPrefix($0)
-    } || ["incoming", "backed-up", "rights-changed"].contains(name)
+    } || ["incoming", "backed-up", RightsMark.fileName].contains(name)
   }
 
   private mutating func collect(_ url: URL, in found: inout [String: URL]) throws {
