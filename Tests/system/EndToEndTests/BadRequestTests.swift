@@ -156,8 +156,20 @@ extension EndToEnd {
       let nowMs = UInt64(Date().timeIntervalSince1970 * 1_000)
       let size = try await network.connection.status().logSize
 
-      await expectSealed("query.out_of_time", 401, by: recorder.identity, timeMs: nowMs - 120_000)
-      await expectSealed("query.out_of_time", 401, by: recorder.identity, timeMs: .max)
+      for timeMs in [nowMs - 120_000, .max] {
+        var body = WireQueryBody()
+        (body.chainID, body.member) = (network.genesis.chainID.bytes.data, "finance")
+        body.timeMs = timeMs
+        let query = try network.signed(query: body.encoded, by: "finance")
+        let fault = await #expect(throws: ClientFault.self) {
+          try await network.connection.sealed(query)
+        }
+        #expect(fault?.refusal?.code == "query.out_of_time")
+        #expect(fault?.refusal?.status == 401)
+        #expect(fault?.refusal?.remedy.isEmpty == false)
+      }
+      // A client whose clock is off signs again with the node's time.
+      await expectSealed("query.unknown_use", 404, by: recorder.identity, timeMs: nowMs - 120_000)
       await expectSealed(
         "record.not_reader", 403, by: try network.identity("auditor"), timeMs: nowMs)
       let other = try network.keys(of: "auditor").signing
@@ -280,3 +292,18 @@ extension EndToEnd {
 }
 
 struct NotRefused: Error {}
+
+extension TestNetwork {
+  func signed(query body: [UInt8], by member: String) throws -> [UInt8] {
+    let (suite, key) = (ledger.suite, try keys(of: member).signing)
+    let digest = suite.hash(.query, body).bytes
+    let signature = try suite.sign(digest.span, with: key)
+    var query = WireSignedQuery()
+    (query.body, query.signature) = (body.data, signature.bytes.data)
+    return query.encoded
+  }
+}
+
+extension ClientFault {
+  var refusal: ProblemReport? { if case .refused(let report) = self { report } else { nil } }
+}

@@ -42,8 +42,16 @@ extension EndToEnd {
     private func refusals(_ network: TestNetwork) async throws {
       let asker = try network.identity("insurance")
       let now = UInt64(Date().timeIntervalSince1970 * 1_000)
+      var body = WirePacketsQueryBody()
+      (body.chainID, body.member) = (network.genesis.chainID.bytes.data, asker.member)
+      (body.timeMs, body.channel, body.sequences) = (now - 120_000, Self.channel, [1])
+      let query = try network.signed(query: body.encoded, by: asker.member)
+      let fault = await #expect(throws: ClientFault.self) {
+        try await network.connection.packets(query)
+      }
+      #expect(fault?.refusal?.code == "query.out_of_time")
       for (code, sequences, timeMs) in [
-        ("query.out_of_time", [1], now - 120_000), ("request.invalid", [], now),
+        ("request.invalid", [], now),
         ("request.invalid", [UInt64](repeating: 1, count: 1_025), now),
       ] as [(String, [UInt64], UInt64)] {
         do throws(LedgerClientFault) {
