@@ -15,7 +15,7 @@ struct StoppedClaims: Sendable {
     let groups: [String]
   }
 
-  /// Of one month.
+  /// The most stops of one month.
   private static let stopsMax: Int = 10_000
 
   let store: StateStore

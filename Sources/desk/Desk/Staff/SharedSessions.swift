@@ -5,7 +5,7 @@ internal import Synchronization
 // With PostgreSQL a session is a row too, so that a person stays logged in at a standby.
 extension Logins {
   private struct Shared: Codable {
-    /// Of the password.
+    /// The digest of the password.
     let digest: String
     let beganMs: Int64
   }
