@@ -26,8 +26,8 @@ struct BureauPart {
       guard try folder.bureau().encoded == bureau.encoded else {
         throw Failure.usage(
           "\(folder.url.path) was made from another bureau.json. Correct postgresql or provider "
-            + "in its copy there; for other fields move the folder's files away, and make a new part"
-        )
+            + "in its copy there; for other fields move the folder's files away, and make a new "
+            + "part")
       }
       return try ChainPart(file: kept.path)
     }
