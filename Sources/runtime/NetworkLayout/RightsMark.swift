@@ -1,6 +1,4 @@
-internal import Cryptography
 package import Foundation
-internal import LedgerModel
 
 /// A file in a desk's home that changes with its staff, rules and keys. A path unit then starts the
 /// desk's backup.
@@ -14,7 +12,7 @@ package struct RightsMark {
   package var value: [UInt8]? { try? Files.read(file) }
 
   package func touch() {
-    try? Data(randomBytes(8).hex.utf8).write(to: file)
+    try? Data(UUID().uuidString.utf8).write(to: file)
     Files.giveToFolderOwner(file)
   }
 }
