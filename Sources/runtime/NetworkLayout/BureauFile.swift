@@ -117,6 +117,8 @@ package struct BureauFile: Codable, Sendable {
 extension BureauFile {
   /// The names and ports of one node, router and desk.
   package struct Slot: Sendable {
+    package static let standbyName: String = "standby"
+
     package let number: Int
     package let host: Host
     /// Whether its homes are moved to the second machine.
@@ -153,7 +155,7 @@ extension BureauFile {
 
     /// The folder with its homes.
     package func folder(in own: NetworkFolder) -> NetworkFolder {
-      isStandby ? NetworkFolder(own.url.appending(path: "standby").path) : own
+      isStandby ? NetworkFolder(own.url.appending(path: Self.standbyName).path) : own
     }
   }
 }

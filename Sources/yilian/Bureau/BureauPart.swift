@@ -32,20 +32,29 @@ struct BureauPart {
       return try ChainPart(file: kept.path)
     }
     try checkFiles()
-    // Nobody has seen the keys of a run that was interrupted.
-    if files.fileExists(atPath: begun.path), !files.fileExists(atPath: kept.path) {
-      for name in try files.contentsOfDirectory(atPath: folder.url.path)
-      where !["lost+found", begun.lastPathComponent].contains(name) {
-        try files.removeItem(at: folder.url.appending(path: name))
-      }
-      try files.removeItem(at: begun)
-    }
+    if files.fileExists(atPath: begun.path) { try removeInterrupted(markedBy: begun) }
     try NetworkCreation.whole(folder.url) {
       try Files.write([], to: begun)
       try Files.encode(try createFiles(), to: kept)
       try files.removeItem(at: begun)
     }
     return try ChainPart(file: kept.path)
+  }
+
+  /// Nobody has seen the keys of a run that was interrupted. Other files are the operator's.
+  private func removeInterrupted(markedBy mark: URL) throws {
+    let files = FileManager.default
+    let made =
+      [folder.keys, folder.passphrase, folder.manifest].map(\.lastPathComponent)
+      + [BureauFile.fileName, Self.authorityName, BureauFile.Slot.standbyName]
+      + bureau.slots.flatMap { [$0.node, $0.routerHome] }
+    let names = try files.contentsOfDirectory(atPath: folder.url.path).sorted()
+      .filter { !["lost+found", mark.lastPathComponent].contains($0) }
+    if let other = names.first(where: { !made.contains($0) }) {
+      throw Failure.usage("\(folder.url.path) has \(other): move it away, and repeat this command")
+    }
+    for name in names { try files.removeItem(at: folder.url.appending(path: name)) }
+    try files.removeItem(at: mark)
   }
 
   private func checkFiles() throws {
