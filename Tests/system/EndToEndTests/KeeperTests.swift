@@ -19,14 +19,16 @@ extension EndToEnd {
         let issuer = try await Issuer(network)
         let text = try Samples.text("0010")
         let nobody = try InvoiceParser().parse(Array(Self.withoutPayer(text).utf8))
+        let logs = ["one", "two"].map { network.folder.url.appending(path: "\($0).log") }
+        var services = try logs.map { try Self.service(on: network, log: $0) }
+        // They share their position, so one that starts late would skip what the other has read.
+        for log in logs { try await Self.awaitLines(1, with: "started at position 0", in: log) }
         try await issuer.record(1...3)
         try await issuer.record(nobody, file: Array(Self.withoutPayer(text).utf8))
         try await issuer.record(Samples.invoice("0000"), file: Array("no invoice".utf8))
-        let logs = ["one", "two"].map { network.folder.url.appending(path: "\($0).log") }
-        var services = try logs.map { try Self.service(on: network, log: $0) }
 
         try await issuer.awaitSubjects(1...3)
-        for log in logs { try await Self.awaitLeft(2, in: log) }
+        for log in logs { try await Self.awaitLines(2, with: Self.isLeft, in: log) }
         #expect(try await issuer.subjects(of: InvoiceContract.asset(nobody)).subjects.isEmpty)
         await network.kill()
         try await network.start()
@@ -100,15 +102,19 @@ extension EndToEnd {
     }
 
     /// Records that a service leaves to people, as its log says.
-    private static func left(in log: URL) -> Int {
+    private static func left(in log: URL) -> Int { lines(with: isLeft, in: log) }
+
+    private static let isLeft = " is left: "
+
+    private static func lines(with words: String, in log: URL) -> Int {
       let text = String(decoding: (try? Files.read(log)) ?? [], as: UTF8.self)
-      return text.split(separator: "\n").count { $0.contains(" is left: ") }
+      return text.split(separator: "\n").count { $0.contains(words) }
     }
 
-    private static func awaitLeft(_ count: Int, in log: URL) async throws {
+    private static func awaitLines(_ count: Int, with words: String, in log: URL) async throws {
       let end = ContinuousClock.now + .seconds(60)
-      while left(in: log) < count {
-        try #require(ContinuousClock.now < end, "\(log.path) does not name \(count) records")
+      while lines(with: words, in: log) < count {
+        try #require(ContinuousClock.now < end, "\(log.path) lacks \(count) lines of '\(words)'")
         try await Task.sleep(for: .milliseconds(100))
       }
     }
