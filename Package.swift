@@ -780,6 +780,7 @@ let systemTests = area(
         "Cryptography", "YilianGateway", "GatewayKit", "GatewayConformance", "BureauServer",
         "RESTGateway", "TestLedger", "ForeignNodes", "ForeignChains", "FabricGateway",
         "FISCOGateway",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),

@@ -65,6 +65,7 @@ class Machine:
             mount -t overlay system -o lowerdir={root},upperdir=changes,workdir=work,volatile root
             : >root/etc/machine-id; echo {self.name} >root/etc/hostname
             rm -f root/etc/dpkg/dpkg.cfg.d/docker* root/etc/apt/apt.conf.d/docker*
+            rm -f root/var/lib/man-db/auto-update # Each install would index all manual pages.
             truncate -s 20G disk.img; mkfs.ext4 -q -m 0 -J size=16 -N 10000 disk.img
             mount -o loop,nobarrier disk.img disk""")
 

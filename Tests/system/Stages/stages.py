@@ -127,28 +127,33 @@ def with_programs(programs, packages):
         # It makes its own namespaces, in which it boots containers.
         Stage("operations", ["scripts/test-operations", packages], NETWORK, after="packaging"),
         suite("workbench", "workbench"),
+        # It mostly waits, so as the last stage it would leave the cores idle.
+        serial("connections", CONNECTING),
         # It runs three parts at once.
         released("released", "--skip", *RELEASED_NATIONS, takes={"slots": 2}),
         suite("monitoring", "monitoring"),
         suite("clients", "clients"),
         suite("buckets", "buckets"),
         suite("devices", "devices"),
-        serial("connections", CONNECTING),
         serial("deadlines", DEADLINES),
     ]
 
 
 def computing(programs, kind, newest_rules):
-    yield background("memory-nation", "YILIAN_SEEDS=1-20", *swift_tests(programs, FLOWS))
+    def in_memory(name, setting, tests):
+        """These allocate all the time, and start none of the programs."""
+        return background(name, "LD_PRELOAD=libjemalloc.so.2", setting, *tests)
+
+    yield in_memory("memory-nation", "YILIAN_SEEDS=1-20", swift_tests(programs, FLOWS))
     for version in range(1, newest_rules):
         # The histories would play version 2 in the place of version 1.
         repeated = [r"\.HistoryTests"] if version == 1 else []
         of_rules = swift_tests(programs, OF_RULES, skip=[DEADLINES, OF_ALL_RULES, *repeated])
-        yield background(f"rules-{version}", f"YILIAN_TEST_RULES={version}", *of_rules)
+        yield in_memory(f"rules-{version}", f"YILIAN_TEST_RULES={version}", of_rules)
     guarded = swift_tests(programs, OF_MONEY_AND_CONSENT)
-    yield background("safeguards", "YILIAN_TEST_SAFEGUARDS=all", *guarded)
+    yield in_memory("safeguards", "YILIAN_TEST_SAFEGUARDS=all", guarded)
     counts = ["Benchmarks/counts", programs, "--hold", kind]
     # An unoptimised build is too slow to fill ten million assets in.
     if kind != "debug":
-        yield Stage("large-counts", isolated(*counts, "--fill", 10_000_000), NETWORK)
-    yield Stage("counts", isolated(*counts), NETWORK)
+        yield background("large-counts", *counts, "--fill", 10_000_000)
+    yield background("counts", *counts)

@@ -18,7 +18,6 @@ final class MemoryDesk: Program {
     let followers: FlowContext
     let feed: FeedDriver
     let watch: LogWatch
-    var log: SharedLog?
   }
 
   private static let followed = Set(
@@ -37,6 +36,7 @@ final class MemoryDesk: Program {
   private let rules: Shared<Rules>
   private let errors = Shared<[String]>([])
   private lazy var life = newLife()
+  private var log: SharedLog?
 
   init(_ name: String, of member: Participants.Member, on chain: MemoryChain, _ time: SharedTime) {
     self.name = name
@@ -54,7 +54,7 @@ final class MemoryDesk: Program {
   var context: FlowContext { life.context }
   var todos: [Todo] { context.todos.all }
   /// Whether it has noticed a restore, after which its followers must begin again.
-  var hasEndedRun: Bool { life.log?.hasEnded ?? false }
+  var hasEndedRun: Bool { log?.hasEnded ?? false }
 
   /// The failures of followers since this was last asked.
   func takeFailures() -> [String] {
@@ -100,7 +100,7 @@ final class MemoryDesk: Program {
     let followers = context.followers.map { plant($0, home) }
     precondition(followers.allSatisfy { $0.namespaces.isSubset(of: Self.followed) })
     let log = SharedLog(watch, member: feed.member.log)
-    life.log = log
+    self.log = log
     context.todos.reviewAllSoon()
     workers = followers.map(Shared.init).map { follower in
       Worker("\(name) \(follower.value.name)", on: chain) { [errors] in
