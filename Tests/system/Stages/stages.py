@@ -108,7 +108,7 @@ def with_programs(programs, packages):
         return Stage(name, as_root(isolated("scripts/test-released", programs, *arguments)), takes)
 
     first, second = (f"{END_TO_END}EndToEnd/[{letters}]" for letters in ("A-F", "G-M"))
-    unit = swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, FLOWS])
+    unit = swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, FLOWS, OF_RULES])
     package = isolated("scripts/package", "--programs", programs, "--out", packages, "--fast")
     return [
         Stage("packaging", package, {"background": 1}),
@@ -150,6 +150,8 @@ def computing(programs, kind, newest_rules):
         repeated = [r"\.HistoryTests"] if version == 1 else []
         of_rules = swift_tests(programs, OF_RULES, skip=[DEADLINES, OF_ALL_RULES, *repeated])
         yield in_memory(f"rules-{version}", f"YILIAN_TEST_RULES={version}", of_rules)
+    of_newest = swift_tests(programs, OF_RULES, skip=[DEADLINES])
+    yield in_memory(f"rules-{newest_rules}", f"YILIAN_TEST_RULES={newest_rules}", of_newest)
     guarded = swift_tests(programs, OF_MONEY_AND_CONSENT)
     yield in_memory("safeguards", "YILIAN_TEST_SAFEGUARDS=all", guarded)
     counts = ["Benchmarks/counts", programs, "--hold", kind]

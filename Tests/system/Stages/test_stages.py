@@ -97,10 +97,12 @@ class Queue(unittest.TestCase):
         ]
 
     def test_each_swift_test_has_its_stages(self):
+        of_rules = ["rules-1", "rules-2", "rules-3"]
         for test, wanted in {
             "MerkleTests.TreeTests/a()": ["unit"],
-            "RelayTests.RelayTwinTests/a()": ["unit", "rules-1", "rules-2"],
-            "ExecutionTests.MoneySystemStories/a()": ["unit", "rules-1", "rules-2", "safeguards"],
+            "RelayTests.RelayTwinTests/a()": of_rules,
+            "ExecutionTests.FrozenRulesTests/a()": ["rules-3"],
+            "ExecutionTests.MoneySystemStories/a()": [*of_rules, "safeguards"],
             "WorkflowsTests.ThreadLaneTests/a()": ["deadlines"],
             "TransportTests.LinkTests/a()": ["connections"],
             "FlowsTests.FaultyNationTests/a()": ["memory-nation"],
@@ -130,4 +132,4 @@ class Queue(unittest.TestCase):
 
     def test_a_chosen_stage_brings_the_stage_that_it_needs(self):
         found = names(chosen(queue(), ["operations", "rules-*"]))
-        self.assertEqual(found, ["packaging", "operations", "rules-1"])
+        self.assertEqual(found, ["packaging", "operations", "rules-1", "rules-2"])
