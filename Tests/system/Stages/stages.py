@@ -120,10 +120,11 @@ def with_programs(programs, packages):
         # It takes all slots, so that no later stage runs beside a nation.
         suite("manual", "manual", takes={"slots": sys.maxsize}),
         Stage("unit", ["nice", "-n", 19, *isolated(*unit)], NETWORK),
+        # The longest of these starts first.
+        suite("desk", "desk"),
         serial("end-to-end-1", first),
         serial("end-to-end-2", second),
         serial("end-to-end-3", END_TO_END, skip=[first, second]),
-        suite("desk", "desk"),
         # It makes its own namespaces, in which it boots containers.
         Stage("operations", ["scripts/test-operations", packages], NETWORK, after="packaging"),
         suite("workbench", "workbench"),
