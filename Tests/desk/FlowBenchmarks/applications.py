@@ -16,7 +16,7 @@ sys.path[:0] = [
 
 import applicants  # noqa: E402
 from nation import Nation  # noqa: E402
-from world import eventually  # noqa: E402
+from waiting import tries  # noqa: E402
 
 DESKS = {name: ["insurance"] for name in ("beijing", "hainan", "national")}
 DESKS["finance"] = ["finance"]
@@ -33,7 +33,8 @@ def wait_until_assessed(desk, claim):
         status, body, _ = desk.ask(f"/v1/claim/{claim}")
         return status == 200 and body["value"]["status"] == "ASSESSED"
 
-    eventually(is_assessed)
+    # A growing pause would count as latency.
+    assert any(is_assessed() for _ in tries(90, longest_pause=0.1)), f"{claim} is not assessed"
 
 
 def main(one_by_one=20, at_once=100):

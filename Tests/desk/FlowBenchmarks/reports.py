@@ -16,7 +16,8 @@ import time
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.with_name("DeskStories")), str(HERE.parents[2] / "clients/python")]
 
-from world import FIXTURES, World, eventually, postgresql  # noqa: E402
+from waiting import eventually  # noqa: E402
+from world import FIXTURES, World, postgresql  # noqa: E402
 
 MONTH = 202510
 START_MS = int(datetime.datetime.fromisoformat("2025-10-01T00:00+08:00").timestamp()) * 1000

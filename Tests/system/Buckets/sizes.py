@@ -14,8 +14,9 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.with_name("Monitoring"))]
 os.environ["PATH"] += f":{HERE.parents[2]}/.build/seaweedfs/bin"
 
-from rig import Case, Program, attempt, eventually, yilian  # noqa: E402
+from rig import Case, Program, attempt, yilian  # noqa: E402
 from store import Store  # noqa: E402
+from waiting import eventually  # noqa: E402
 
 RUNS, RECORDS = 4, 16_384
 KEPT_BLOCKS = 100

@@ -9,7 +9,8 @@ import re
 import subprocess
 import threading
 
-from rig import base_port, eventually
+from rig import base_port
+from waiting import eventually
 
 KEY = {"accessKey": "yilian-test", "secretKey": "only/for+tests"}
 LISTENERS = ["s3", "master", "volume", "filer"]

@@ -10,8 +10,9 @@ import threading
 import urllib.parse
 from concurrent.futures import ThreadPoolExecutor
 
-from rig import INVOICE, INVOICE_NAME, PROGRAMS, Case, attempt, eventually, get, yilian
+from rig import INVOICE, INVOICE_NAME, PROGRAMS, Case, attempt, get, yilian
 from store import Store
+from waiting import eventually
 
 
 def away(request, forward):

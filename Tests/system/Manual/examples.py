@@ -6,11 +6,11 @@ Tests/system/Operations/manual.py, without the line that names machines.
 
 import os
 import tempfile
-import time
 from pathlib import Path
 
 import manual
 from shell import Shell
+from waiting import tries
 
 REPEAT_SECONDS = 60
 # The folders of the checkout that pages read.
@@ -26,18 +26,17 @@ def commands(page):
 
 def fault(shell, command):
     """Says how a command differs from the page, if it does."""
-    deadline = time.monotonic() + (REPEAT_SECONDS if command.is_repeated else 0)
-    while True:
+    for _ in tries(REPEAT_SECONDS if command.is_repeated else 0):
         status, output = shell.run(command.text)
         if status is not None and command.accepts(status, output):
             if "YILIAN_VERBOSE" in os.environ:
                 print(f"$ {command.text}\n{output}".rstrip(), flush=True)
             return None
-        if status is None or time.monotonic() >= deadline:
-            end = "it did not return" if status is None else f"exit code {status}"
-            shown = "".join(f"\nexpected: {line}" for line in command.shown)
-            return f"{command.place}: $ {command.text}\n{output}{end}{shown}"
-        time.sleep(0.2)
+        if status is None:
+            break
+    end = "it did not return" if status is None else f"exit code {status}"
+    shown = "".join(f"\nexpected: {line}" for line in command.shown)
+    return f"{command.place}: $ {command.text}\n{output}{end}{shown}"
 
 
 def faults(root, page, programs):

@@ -2,7 +2,8 @@
 import json
 import re
 
-from rig import ROOT, Case, eventually
+from rig import ROOT, Case
+from waiting import eventually
 
 DASHBOARD = json.loads((ROOT / "packaging/monitoring/dashboard.json").read_text("utf-8"))
 QUERIES = [target["expr"] for panel in DASHBOARD["panels"] for target in panel.get("targets", [])]

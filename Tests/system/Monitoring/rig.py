@@ -6,13 +6,13 @@ import re
 import signal
 import subprocess
 import tempfile
-import time
 import unittest
 import urllib.error
 import urllib.parse
 import urllib.request
 
 import ports
+from waiting import eventually
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PROGRAMS = pathlib.Path(os.environ["YILIAN_PROGRAMS"]).resolve()
@@ -47,15 +47,6 @@ def get(port, path):
         return refusal.code, refusal.read().decode()
     except OSError:
         return 0, ""
-
-
-def eventually(condition, state=lambda: ""):
-    """What a condition gives once it holds."""
-    end = time.monotonic() + 120
-    while not (value := condition()):
-        assert time.monotonic() < end, f"it never came true: {state()}"
-        time.sleep(0.1)
-    return value
 
 
 def base_port():

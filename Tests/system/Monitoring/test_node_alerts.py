@@ -1,6 +1,7 @@
 """A real Prometheus scrapes four real nodes while things go wrong."""
 from exported import Watched
-from rig import INVOICE, INVOICE_NAME, PROGRAMS, Prometheus, attempt, eventually, get, yilian
+from rig import INVOICE, INVOICE_NAME, PROGRAMS, Prometheus, attempt, get, yilian
+from waiting import eventually
 
 
 class Nodes(Watched):

@@ -3,7 +3,8 @@ import shutil
 import signal
 import time
 
-from rig import INVOICE, INVOICE_NAME, OPERATORS, PROGRAMS, Case, Program, Prometheus, eventually, run, yilian
+from rig import INVOICE, INVOICE_NAME, OPERATORS, PROGRAMS, Case, Program, Prometheus, run, yilian
+from waiting import eventually
 
 
 class Peers(Case):

@@ -4,7 +4,8 @@ import socket
 import ssl
 import time
 
-from rig import HTTP, PROGRAMS, Case, attempt, eventually, get, run, yilian
+from rig import HTTP, PROGRAMS, Case, attempt, get, run, yilian
+from waiting import eventually
 
 
 class Reload(Case):

@@ -4,7 +4,8 @@ import json
 import threading
 
 from exported import Watched
-from rig import INVOICE, INVOICE_NAME, ROOT, Program, Prometheus, eventually, yilian
+from rig import INVOICE, INVOICE_NAME, ROOT, Program, Prometheus, yilian
+from waiting import eventually
 
 
 class Collector(http.server.BaseHTTPRequestHandler):

@@ -6,10 +6,10 @@ import os
 import shutil
 import signal
 import subprocess
-import time
 from pathlib import Path
 
-PATIENCE = 120  # seconds: far more than anything needs on a loaded machine
+from waiting import eventually
+
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 
 
@@ -18,11 +18,7 @@ def sh(command):
 
 
 def wait_for(what, is_done):
-    end = time.monotonic() + PATIENCE
-    while not is_done():
-        if time.monotonic() > end:
-            raise AssertionError(f"waited in vain for {what}")
-        time.sleep(0.1)
+    eventually(is_done, lambda: f"waited for {what}")
 
 
 class Site:
