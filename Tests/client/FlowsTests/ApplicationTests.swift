@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Flows
 import Foundation
 import LedgerModel
 import NetworkLayout
@@ -24,6 +25,62 @@ import Testing
     self.stranger = stranger
   }
 
+  @Test("A claim of two invoices waits assessed for its reviewer, and no third one is fetched")
+  func assessed() async throws {
+    var (second, unasked) = (Visit(2), Visit(3))
+    (second.person, unasked.person) = (visit.person, visit.person)
+    for one in [visit, second, unasked] { try await nation.record(invoice: one.invoiceFile()) }
+    let name = try await nation.apply(
+      visit, with: ["invoices": [visit.invoice.key, second.invoice.key]])
+    let facts = try nation.claim(name).facts
+    #expect(facts.totalFen == 2 * Visit.totalFen)
+    #expect(facts.assessment.catalogue == "110000:YP")
+    #expect([facts.assessment.eligibleFen, facts.assessment.grantedFen] == [80_800, 60_640])
+    #expect(try await nation.progress(of: "beijing-1")?.grantedFen == 60_640)
+    for chain in ["national", "beijing"] { #expect(try !nation.holds(unasked.invoice, on: chain)) }
+
+    let bureau = Bureau(nation["beijing"])
+    try await bureau.review(name)
+    let payee = try nation.claim(name).payee
+    #expect([payee.enteredBy, payee.confirmedBy] == ["insurance", "review-1"])
+    try await bureau.step("refuse", Claims.asset(name), as: "review-2")
+    try await nation.settle()
+    #expect(try await nation.progress(of: "beijing-1")?.status == "refused")
+  }
+
+  @Test("A malformed application is declined, and its sender learns that")
+  func declined() async throws {
+    try await nation.send(Array("{}".utf8), asApplication: "beijing-1")
+    try await nation.settle()
+    #expect(nation.causes(of: "beijing-1") == ["application.malformed"])
+    let desk = nation.desk("beijing/insurance")
+    let job = try #require(desk.todos.first?.job)
+    try await desk.context.decide(.decline, on: job)
+    try await nation.settle()
+    #expect(try await nation.progress(of: "beijing-1")?.status == "declined")
+  }
+
+  @Test("Nothing is fetched without a check of this application")
+  func otherCheck() async throws {
+    try await nation.record(invoice: visit.invoiceFile())
+    let checked = try nation.checked(visit.application(in: "beijing"))
+    let payee = ["name": Visit.patientName, "account": "6217000010099999999"]
+    var diverted = try visit.application(in: "beijing", with: ["payee": payee])
+    diverted.check = checked.check
+    try await nation.send(diverted.sortedJSON(), asApplication: "beijing-1")
+    try await nation.settle()
+    #expect(nation.causes(of: "beijing-1") == ["application.no_check"])
+    let held = try #require(try await nation.progress(of: "beijing-1"))
+    #expect(held.status == "held" && held.cause?.code == "application.no_check")
+    #expect(try !nation.holds(visit.invoice, on: "national"))
+
+    let mended = try nation.checked(visit.application(in: "beijing"))
+    try await nation.send(mended.sortedJSON(), asApplication: "beijing-1")
+    try await nation.settle()
+    #expect(try nation.claim(held.claim).status == .assessed)
+    #expect(nation.causes(of: "beijing-1").isEmpty)
+  }
+
   @Test("A claim waits for the voucher that its invoice states")
   func voucher() async throws {
     let visit = Visit(1, isSettled: true)
@@ -45,6 +102,44 @@ import Testing
     try await nation.record(settlement: file.replacing(#/"bill_(code|no)": *"[0-9]+",/#, with: ""))
     let name = try await nation.apply(visit)
     #expect(try nation.claim(name).facts.settlements == ["460100:S1"])
+  }
+
+  @Test(
+    "A city's settlement is compared in either order, and a difference is a to-do until two accept",
+    arguments: [true, false], [true, false])
+  func citysPair(isInvoiceFirst: Bool, differs: Bool) async throws {
+    let (visit, name) = (Visit(1, isSettled: true), "460100:S1")
+    var file = try visit.settlementFile(insuredIn: "hainan", namesInvoice: false)
+      .replacing("\"460000\"", with: "\"460100\"")
+    if differs {
+      file = file.replacing("236.89", with: "216.89").replacing("314.26", with: "334.26").replacing(
+        "340.91", with: "360.91")
+    }
+    for isInvoice in [isInvoiceFirst, !isInvoiceFirst] {
+      if isInvoice {
+        try await nation.record(invoice: visit.invoiceFile())
+      } else {
+        try await nation.record(settlement: file)
+      }
+      try await nation.settle()
+    }
+    func remedies() -> [String] {
+      nation.desk("hainan/insurance").todos.filter { $0.job.rule == "compare" }
+        .compactMap(\.failure?.remedy)
+    }
+    let link = try nation["hainan"].value(InvoiceState.self, visit.invoice)?.link
+    #expect(link?.settlement == name)
+    #expect(link?.differing.isEmpty == !differs)
+    if differs {
+      #expect(remedies().map { $0.contains("统筹基金支付") } == [true])
+      let (settler, reviewer) = (nation["hainan"]["insurance"], nation["hainan"]["review-1"])
+      try await settler.submit(
+        settler.decide(.accept, settlement: name, invoice: nil, .of("insurance")))
+      try await reviewer.submit(
+        reviewer.confirm(.accept, settlement: name, invoice: nil, .of("review-1")))
+      try await nation.settle()
+    }
+    #expect(remedies().isEmpty)
   }
 
   @Test("A settlement that the invoice does not state is deducted")
@@ -96,6 +191,7 @@ import Testing
     if isReversed {
       try await nation.record(invoice: visit.redFile())
       try await nation.settle()
+      #expect(try nation["beijing"].value(InvoiceState.self, visit.invoice)?.status == .reversed)
     } else {
       try await nation.recordSettlement(of: visit)
     }

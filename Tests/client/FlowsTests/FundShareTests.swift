@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Flows
 import LedgerClient
 import LedgerModel
 import Testing
@@ -37,7 +38,17 @@ import Testing
       (assessing.typedFen, assessing.decision) = (fen, .of("insurance"))
       try await handler.submit(assessing.prepare(in: handler).plan)
     }
-    await #expect(throws: (any Error).self) { try await grant(Self.patientsFen + 1) }
+    let fault = await #expect(throws: LedgerClientFault.self) {
+      try await grant(Self.patientsFen + 1)
+    }
+    // The contract refuses it if the invoice's record has all funds, and otherwise the client does.
+    let recordedFen = try nation["hainan"].value(InvoiceState.self, visit.invoice)?.fundFen
+    let expected: [String] =
+      recordedFen == Visit.totalFen - Self.patientsFen
+      ? ["claim.sums_differ", "assessment.grantedFen", "4092, 4091 are unpaid"]
+      : ["claim.exceeds_unfunded", "grantedFen", "4092, 4091 are left"]
+    let refusal = Obstacle(fault: try #require(fault))
+    #expect([refusal.code, refusal.field, refusal.value] == expected)
     try await grant(Self.patientsFen)
   }
 
@@ -70,6 +81,40 @@ import Testing
       let left = try nation["finance"].value(InvoiceState.self, visit.invoice)?.remainingFen
       #expect(left == Self.patientsFen + (change == nil ? 0 : 30_000))
     }
+  }
+
+  @Test("A settlement that comes after the assessment stops the claim")
+  func lateSettlement() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(3))
+    try await nation.publish(in: ["beijing"])
+    let (visit, bureau) = (Visit(1), Bureau(nation["beijing"]))
+    try await nation.record(invoice: visit.invoiceFile())
+    let name = try await nation.apply(visit)
+    try await nation.recordSettlement(of: visit)
+    let (handler, reviewer) = (bureau.chain["insurance"], bureau.chain["review-1"])
+    let refusal = await code {
+      _ = try await reviewer.check(nation.claim(name), named: name, before: "review", by: nil)
+    }
+    #expect(refusal == "claim.year_changed")
+
+    // No calculation is compared with a typed amount, and the ledger stops that one.
+    try await bureau.step("return", Claims.asset(name), as: "review-1")
+    try await bureau.step("accept", Claims.asset(name), as: "insurance")
+    var assessing = AssessClaim(name)
+    (assessing.typedFen, assessing.decision) = (4_000, .of("insurance"))
+    try await handler.submit(assessing.prepare(in: handler).plan)
+    try await bureau.review(name)
+    try await bureau.decide(name)
+    try await nation.settle()
+    let desk = nation.desk("beijing/insurance")
+    let waiting = desk.todos.filter { $0.failure?.code == "claim.invoice_differs" }
+    let todo = try #require(waiting.first)
+    #expect(todo.failure?.value == visit.settlement.key)
+    let declined = await #expect(throws: Obstacle.self) {
+      try await desk.context.decide(.decline, on: todo.job)
+    }
+    #expect(declined?.code == "desk.claim_waits")
+    #expect(try nation.posted(visit).isEmpty)
   }
 
   @Test("Other funds that become known after an approval stop the claim while they count")

@@ -11,6 +11,7 @@ import Testing
     try await play.judgeEnd()
     #expect(play.findings.isEmpty, "\(play.story)")
     #expect(play.paidLines(of: matter).map(\.fen) == [35_400])
+    #expect(play.paidLines(of: matter).map(\.name) == [Visit.patientName])
     #expect(play.nation.desks.flatMap(\.todos).isEmpty)
   }
 

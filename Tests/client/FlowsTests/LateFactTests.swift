@@ -293,6 +293,18 @@ import Testing
       try await office.bureau.approve("460000:M9")
     }
     #expect(fault?.description.contains(recovery) == true)
+
+    let whole = try office.bureau.month(Int(period % 100), as: "review-2")
+    for insists in [false, true] {
+      let report = try await whole.decide(
+        .approve, .of("review-2"), despiteDifferences: insists, totalFen: nil)
+      let refusals = report.rows.compactMap(\.refusal).map { "\($0)" }.joined()
+      #expect(refusals.contains("\(recovery) has already asked") == !insists)
+      #expect(try office.bureau.claim("460000:M9")?.isGranted == insists)
+    }
+    // In August the new settlement's share is set off.
+    let dueFen: Int64 = period == 202_507 ? -Visit.shareFen : 0
+    #expect(try office.bureau.claim("460000:M9")?.grantedFen == dueFen)
   }
 
   private func reviewRecovery(of month: String, _ visit: Visit, in office: Office) async throws
@@ -425,6 +437,38 @@ import Testing
     try await office.record(Visit(2, isSettled: true))
     try await office.pay(month)
     #expect(office.paid(to: visit.hospitalAccount) == Visit.shareFen)
+  }
+
+  @Test(
+    "A settlement that ends after its month's approval is a to-do, and is not paid unseen",
+    arguments: ["refund", "revoke"])
+  func endedAfterApproval(step: String) async throws {
+    let (office, first) = (try await Office(), Visit(1, isSettled: true))
+    var second = Visit(2, isSettled: true)
+    second.hospital = "H46010000099"
+    for visit in [first, second] {
+      try await office.record(visit)
+      try await office.bureau.approveMonth(of: visit)
+    }
+    try await office.bureau.step(step, first.settlement, as: "insurance")
+    try await office.nation.settle()
+    let causes = office.nation.desk("hainan/insurance").todos.compactMap(\.failure)
+    #expect(causes.filter { $0.code == "claim.month_owed" }.map(\.value) == ["236.89"])
+
+    let terms = BatchTerms(
+      bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer"))
+    let rows = try await office.bureau.month(7, as: "treasurer").pay(batch: "460000:B1", terms).rows
+    #expect(rows.map(\.status) == ["approved", "paying"])
+    let refusals = rows.compactMap(\.refusal).map { "\($0)" }
+    #expect(refusals.map { $0.contains("236.89 yuan were revoked") } == [true])
+
+    try await office.bureau.step(step, second.settlement, as: "insurance")
+    try await office.nation.settle()
+    let shown = Shared<String>("")
+    var reviewer = office.chain["review-1"]
+    reviewer.notify = { shown.value += "\($0)" }
+    _ = try await reviewer.review(batch: "460000:B1", step: "review", .of("review-1"))
+    #expect(shown.value.contains("[settlements revoked or held back"))
   }
 
   @Test("A month and its negative claim leave the bank as their balance")

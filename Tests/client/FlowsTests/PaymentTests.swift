@@ -67,6 +67,71 @@ import Testing
     #expect(desk.todos.isEmpty)
   }
 
+  @Test("A second province is stopped, and goes on with another amount under its number")
+  func secondProvince() async throws {
+    let (taken, beijing, second) = (Visit(2), Bureau(nation["beijing"]), "460000:T1")
+    var free = Visit(3)
+    free.person = taken.person
+    for one in [taken, free] { try await nation.record(invoice: one.invoiceFile()) }
+    let first = try await nation.apply(taken)
+    func decideSecond() async throws {
+      try await hainan.step("review", Claims.asset(second), as: "review-1")
+      try await hainan.decide(second)
+      try await nation.settle()
+    }
+    try await assess(second, of: [free, taken], granting: 20_000)
+    try await beijing.review(first)
+    try await beijing.decide(first)
+    try await nation.settle()
+    try await decideSecond()
+    #expect(nation.causes(of: second, at: "hainan/insurance") == ["claim.in_claim"])
+    #expect(try Array(nation.posted(free).keys) == [second])
+    #expect(try nation.posted(taken) == [first: Visit.benefitFen])
+
+    try await hainan.step("return", Claims.asset(second), as: "review-1")
+    try await nation.settle()
+    #expect(try nation.posted(free).isEmpty)
+    #expect(nation.causes(of: second, at: "hainan/insurance").isEmpty)
+    try await assess(second, of: [free], granting: 7_000)
+    try await decideSecond()
+    #expect(try hainan.claim(second)?.status == .approved)
+    #expect(try nation.posted(free) == ["\(second)..2": 7_000])
+
+    try await hainan.withdraw(second)
+    try await nation.settle()
+    #expect(try nation.posted(free).isEmpty)
+  }
+
+  /// Hainan's handler submits a claim or updates it, and types its amount.
+  private func assess(_ name: String, of visits: [Visit], granting fen: Int64) async throws {
+    let (handler, totalFen) = (hainan.chain["insurance"], Visit.totalFen * Int64(visits.count))
+    let facts: [String: Any] = [
+      "business": "SCATTERED", "agency": "bureau", "insurance": "310", "date": 20_251_009,
+      "totalFen": totalFen, "askedFen": totalFen, "invoices": visits.map(\.invoice.key),
+    ]
+    let isKnown = try hainan.claim(name) != nil
+    try await hainan.importClaim(
+      ["name": name, "person": visits[0].person, "facts": facts], updates: isKnown)
+    try await hainan.step("accept", Claims.asset(name), as: "insurance")
+    var assessing = AssessClaim(name)
+    (assessing.typedFen, assessing.decision) = (fen, .of("insurance"))
+    try await handler.submit(assessing.prepare(in: handler).plan)
+  }
+
+  @Test("Where no flow does it, a handler posts a claim through the hub")
+  func postedByHand() async throws {
+    let (name, handler) = (try await nation.apply(visit), nation["beijing"]["insurance"])
+    await nation.desk("beijing/insurance").resume { $0.flows = [] }
+    let way = Crossing(over: "beijing-national", to: "insurance")
+    _ = try await handler.post(claim: name, over: way) { plan, _ in
+      try await handler.submit(plan)
+    }
+    try await nation.settle()
+    #expect(try nation.posted(visit) == [name: Visit.benefitFen])
+    let copy = try nation["beijing"].value(InvoiceState.self, visit.invoice)
+    #expect(copy?.postings.map(\.hasPassage) == [false])
+  }
+
   @Test("Each body of a feedback names its form, beside the fields that it always had")
   func feedback() async throws {
     try await hainan.review(claim)

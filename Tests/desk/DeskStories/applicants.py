@@ -5,13 +5,12 @@ import itertools
 import json
 import re
 
-from world import FIXTURES, eventually
+from waiting import eventually
+from world import FIXTURES
 
 CODE = "46060125"
 PROVINCES = {"beijing": "110000", "hainan": "460000"}
-# The figures of each invoice, by the catalogue and the policy that `publish` makes.
-TOTAL_FEN = 57_780
-ELIGIBLE_FEN = 40_400
+# The grant for each invoice, by the catalogue and the policy that `publish` makes.
 GRANTED_FEN = 28_320
 CATALOGUE = (FIXTURES / "applications/catalogue.csv").read_text("utf-8")
 BENEFIT = {"deductibleFen": 5_000, "tiers": [{"ratioBp": 8_000}]}
@@ -34,13 +33,6 @@ def invoice_file(payer, number, settlement=None):
     if settlement:
         return text.replace("4600202502543829035649", settlement).encode()
     return re.sub("<SettlementID>.*</OtherPayAmount>", "", text).encode()
-
-
-def settlement_file(payer, invoice, settlement, region):
-    (sample,) = (FIXTURES / "settlements").glob("0005-*")
-    text = sample.read_text("utf-8").replace("3361672518", invoice.split(":")[1])
-    text = text.replace("460106201101199865", payer).replace("110100", region)
-    return text.replace("4600202502543829035649", settlement).encode()
 
 
 def invoice_name():

@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import applicants
 from treatments import invoice, key, settlement
-from world import eventually
+from waiting import eventually
 
 HEARTBEAT_SECONDS = 10
 # One desk for each chain. Each further post has its own pages and its own projection.

@@ -7,7 +7,7 @@ import base64
 import http.client
 import json
 
-from world import eventually
+from waiting import eventually
 
 ACCOUNT = "9900000000000009"
 

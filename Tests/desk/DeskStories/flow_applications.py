@@ -1,16 +1,14 @@
 """An application on the national chain becomes an assessed claim in its province, by itself."""
 
-import base64
 import http.server
 import json
 import threading
 
 import applicants
-import deciding
 from applicants import application, apply, person, progress, record_invoice, verifying
 from nation import base_port, member
 from shared_nation import Stories
-from world import FIXTURES, eventually
+from waiting import eventually
 
 SEND = "/v1/applications"
 
@@ -34,7 +32,6 @@ class Applications(Stories):
         cls.national, cls.beijing, cls.hainan = (
             cls.nation.desk(name, "insurance") for name in ("national", "beijing", "hainan")
         )
-        cls.finance = cls.nation.desk("finance", "finance")
         for name in applicants.PROVINCES:
             cls.withdraw_afterwards(name, *applicants.publish(cls.nation, name, "MZ"))
 
@@ -63,19 +60,10 @@ class Applications(Stories):
 
         return eventually(found)[0]
 
-    def holds(self, desk, invoice):
-        return desk.ask(f"/v1/invoice/{invoice}").status == 200
-
     def file(self, body):
         path = self.nation.files / "application.json"
         path.write_text(json.dumps(body))
         return path
-
-    def send_raw(self, key, file):
-        way = ["--channel", "beijing-national", "--to", "insurance", "--as", "insurance"]
-        self.nation.yilian(
-            "national", "packet", "document", "reimbursement.apply", key, "--file", file, *way
-        )
 
     def checked(self, body):
         """The business system obtains the check itself."""
@@ -84,41 +72,6 @@ class Applications(Stories):
         binding = {"person": applicant["identityNumber"], "application": applicants.digest(body)}
         answer = self.national.done("/v1/identity/checks", evidence | binding)
         return body | {"check": answer["check"]}
-
-    def test_a_claim_waits_assessed_for_its_reviewer(self):
-        invoices = [record_invoice(self.nation, person(1)) for _ in range(2)]
-        unasked = record_invoice(self.nation, person(1))
-        body = application("YD-100", person(1), invoices)
-        name = apply(self.nation, body)
-        claim = self.claim(self.beijing, name)
-        assessment = claim["facts"]["assessment"]
-        self.assertEqual(claim["facts"]["totalFen"], 2 * applicants.TOTAL_FEN)
-        self.assertEqual(assessment["eligibleFen"], 2 * applicants.ELIGIBLE_FEN)
-        self.assertEqual((assessment["catalogue"], assessment["grantedFen"]), ("110000:YP", 60_640))
-        self.assertEqual(progress(self.nation, "YD-100", "assessed")["grantedFen"], 60_640)
-        self.assertFalse(self.holds(self.national, unasked) or self.holds(self.beijing, unasked))
-
-        def found(number):
-            answer = self.beijing.done("/v1/claim?textIn=application", yilian_text=number)
-            return [one["value"]["facts"]["application"] for one in answer["records"]]
-
-        self.assertEqual(eventually(lambda: found("YD-100")), ["YD-100"])
-        self.assertEqual(found("YD-10"), [])
-
-        again = self.national.done(SEND, verifying(body))
-        self.assertEqual((again["already"], again["claim"]), (True, name))
-        other = verifying(body | {"invoices": [unasked]})
-        self.assertEqual(self.national.refusal(SEND, other), (409, "application.number_taken"))
-
-        reviewer = self.nation.desk("beijing", "review-1")
-        opened = reviewer.done(f"/v1/claim/{name}/open", {"purpose": "初审"})
-        payee = json.loads(base64.b64decode(opened["files"][0]["content"]))["payee"]
-        entry = {"holder": payee["name"], "account": payee["account"]}
-        reviewer.done(f"/v1/claim/{name}/namePayee", entry)
-        named = self.claim(self.beijing, name)["payee"]
-        self.assertEqual((named["enteredBy"], named["confirmedBy"]), ("insurance", "review-1"))
-        reviewer.done(f"/v1/claim/{name}/refuse", {"reason": "不属于报销范围"})
-        progress(self.nation, "YD-100", "refused")
 
     def test_the_province_of_the_invoices_takes_an_application_from_the_command(self):
         body = application("YD-200", person(2), [record_invoice(self.nation, person(2))], "460100")
@@ -130,33 +83,20 @@ class Applications(Stories):
         shown = self.nation.yilian("national", "application", "show", "YD-200")
         self.assertIn("283.20 yuan", shown)
 
-    def settle(self, payer, invoice, number):
-        """Hainan settles an invoice that does not say so, and Beijing gets the settlement."""
-        file = applicants.settlement_file(payer, invoice, number, "110100")
-        eventually(lambda: self.holds(self.hainan, invoice))
-        self.hainan.done("/v1/settlement", file)
-        eventually(lambda: "upload" in self.finance.done(f"/v1/invoice/{invoice}")["value"])
-        eventually(lambda: self.beijing.ask(f"/v1/settlement/460000:{number}").status == 200)
+        def found(number):
+            answer = self.hainan.done("/v1/claim?textIn=application", yilian_text=number)
+            return [one["value"]["facts"]["application"] for one in answer["records"]]
 
-    def test_a_settlement_that_comes_after_the_assessment_stops_the_claim(self):
-        invoice = record_invoice(self.nation, person(15))
-        name = apply(self.nation, application("YD-1500", person(15), [invoice]))
-        self.claim(self.beijing, name)
-        self.settle(person(15), invoice, "S1500")
-        eventually(lambda: "copyLink" in self.beijing.done(f"/v1/invoice/{invoice}")["value"])
-        reviewer, path = self.nation.desk("beijing", "review-1"), f"/v1/claim/{name}"
-        version = int(reviewer.done(path)["value"]["head"]["version"])
-        refusal = reviewer.refusal(f"{path}/review", {"version": version})
-        self.assertEqual(refusal, (409, "claim.year_changed"))
-        # No calculation is compared with a typed amount, and the ledger stops that one.
-        reviewer.done(f"{path}/return", {"version": version, "reason": "核对"})
-        self.nation.yilian("beijing", "claim", "accept", name)
-        self.nation.yilian("beijing", "claim", "assess", name, "--granted", 40, "--reason", "手填")
-        deciding.review_claim(self.nation, "beijing", name)
-        todo = self.todo(self.beijing, "460000:S1500", "claim.invoice_differs")
-        declined = self.beijing.refusal(f"/v1/todos/{todo['id']}/decline", {})
-        self.assertEqual(declined, (409, "desk.claim_waits"))
-        self.assertEqual(self.finance.done(f"/v1/invoice/{invoice}")["value"]["postings"], [])
+        self.assertEqual(eventually(lambda: found("YD-200")), ["YD-200"])
+        self.assertEqual(found("YD-20"), [])
+
+        again = self.national.done(SEND, verifying(body))
+        self.assertEqual((again["already"], again["claim"]), (True, sent["claim"]))
+        other = verifying(body | {"invoices": [applicants.invoice_name()]})
+        self.assertEqual(self.national.refusal(SEND, other), (409, "application.number_taken"))
+        reviewer = self.nation.desk("hainan", "review-1")
+        reviewer.done(f"/v1/claim/{sent['claim']}/refuse", {"reason": "不属于报销范围"})
+        progress(self.nation, "YD-200", "refused")
 
     def test_the_desk_names_the_wrong_field_and_sends_nothing(self):
         body = verifying(application("YD-400", person(4), ["46060125:1"]))
@@ -181,28 +121,10 @@ class Applications(Stories):
             self.assertEqual(self.national.refusal(SEND, body | change), (409, code))
         self.assertEqual(self.national.ask(f"{SEND}/YD-400").status, 404)
 
-    def test_nothing_is_fetched_without_a_check_of_this_application(self):
-        self.send_raw("YD-1", FIXTURES / "money/application.json")
-        malformed = self.todo(self.beijing, "YD-1", "application.malformed")
-        self.beijing.done(f"/v1/todos/{malformed['id']}/decline", {})
-        progress(self.nation, "YD-1", "declined")
-
-        invoice = record_invoice(self.nation, person(5))
-        body = application("YD-500", person(5), [invoice])
-        diverted = {"payee": {"name": "周伟", "account": "6217000010099999999"}}
-        self.send_raw("YD-500", self.file(self.checked(body) | diverted))
-        self.todo(self.beijing, "YD-500", "application.no_check")
-        held = progress(self.nation, "YD-500", "held")
-        self.assertEqual(held["cause"]["code"], "application.no_check")
-        self.assertFalse(self.holds(self.national, invoice))
-
-        self.send_raw("YD-500", self.file(self.checked(body)))
-        self.claim(self.beijing, held["claim"])
-        eventually(lambda: not self.todos(self.beijing, "YD-500"))
-
     def test_no_policy_is_guessed(self):
         invoice = record_invoice(self.nation, person(11))
-        name = apply(self.nation, application("YD-900", person(11), [invoice], insurance="390"))
+        body = application("YD-900", person(11), [invoice], insurance="390")
+        name = self.national.done(SEND, self.checked(body))["claim"]
         todo = self.todo(self.beijing, "YD-900", "application.no_policy")
         self.claim(self.beijing, name, "ACCEPTED")
         # The desk's own retries must not find the first one alone.

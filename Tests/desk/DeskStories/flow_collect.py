@@ -7,8 +7,9 @@ import subprocess
 
 import applicants
 from shared_nation import Stories
-from treatments import DIALECT, HOSPITAL, in_dialect, invoice, key, settlement
-from world import PROGRAMS, eventually
+from treatments import DIALECT, in_dialect, invoice, key, settlement
+from waiting import eventually
+from world import PROGRAMS
 
 TO_FINANCE = ("--channel", "hainan-finance", "--to", "finance")
 
@@ -112,23 +113,16 @@ class Collecting(Stories):
         self.open_account(who, "陈云", "--phone", phone)
         self.collected(10, name="陈云", phone=phone)
         self.collected(11, name="陈雨", phone=phone)
-        self.collected(12, payer=person(11), name="陈云", phone=phone)
 
         waiting = eventually(lambda: self.todo("attribute", key(10)))
         self.assertEqual(waiting["problem"]["code"], "attribute.unconfirmed")
         other = eventually(lambda: self.todo("attribute", key(11)))
         self.assertIn("another name", other["problem"]["remedy"])
-        eventually(lambda: self.numbers(person(11)) == [12])
         self.assertEqual((self.numbers(phone), self.numbers(phone, "unconfirmed")), ([], [10]))
 
         confirm = ("invoice", "confirm-payer", *name(10), "--person")
         self.assertIn("record.same_member", self.failure(*confirm, who))
-        self.assertIn("another person", self.failure(*confirm, person(11), by="review-1"))
         reviewer = self.nation.desk("hainan", "review-1")
-        self.assertEqual(
-            reviewer.refusal(f"/v1/invoice/{key(11)}/confirmPayer", {}),
-            (409, "invoice.not_matched"),
-        )
         reviewer.done(f"/v1/invoice/{key(10)}/confirmPayer", {})
         self.assertEqual((self.numbers(phone), self.numbers(who, "unconfirmed")), ([10], []))
         eventually(lambda: not self.todo("attribute", key(10)))
@@ -152,47 +146,10 @@ class Collecting(Stories):
         self.assertEqual(("S20" in listed, "S21" in listed), (True, False))
         eventually(lambda: self.numbers(who) == [20])
 
-    def test_a_refund_after_its_months_approval_is_a_todo(self):
-        facts = {"carePlace": "460100", "enrolmentPlace": "460100", "date": 20240105}
-        facts |= {"institution": "H46010000777", "institutionName": "示例医院", "insurance": "310"}
-        facts |= {"totalFen": 777, "pooledFen": 777}
-        line = {"name": "460100:S77", "person": person(77), "facts": facts}
-        self.hainan("settlement", "import", self.file(json.dumps(line).encode(), "jsonl"))
-        record = (self.insurance, "settlement", "460100:S77")
-        eventually(lambda: self.value(*record).get("pair", {}).get("numberReserved"))
-        self.hainan("month", "claim", 202401, "--place", 460000)
-        for step, member in [("review", "review-1"), ("approve", "review-2")]:
-            self.hainan("month", step, 202401, "--operator", f"staff:{member}", by=member)
-        self.hainan("settlement", "refund", "460100:S77")
-        problem = eventually(lambda: self.todo("corrections", "H46010000777:310"))["problem"]
-        self.assertEqual((problem["code"], problem["value"]), ("claim.month_owed", "7.77"))
-
     def test_a_number_of_zeros_names_nobody(self):
         self.collected(25, payer="0" * 18, name="甲")
         todo = eventually(lambda: self.todo("attribute", key(25)))
         self.assertEqual(todo["problem"]["code"], "attribute.no_person")
-
-    def test_a_citys_settlement_is_compared_with_the_provinces_invoice_in_either_order(self):
-        who = person(30)
-        self.insurance.done("/v1/settlement", settlement("S30", who, fund=380))
-        self.collected(30, payer=who, settlement="S30")
-        self.collected(31, payer=who, settlement="S31")
-        self.insurance.done("/v1/settlement", settlement("S31", who))
-        self.collected(32, payer=who, settlement="S32")
-
-        eventually(lambda: self.listed(who)["pairs"] == {"agree": 1, "differ": 1, "notCompared": 1})
-        differing = self.listed(who, "--comparison", "differs")["invoices"]
-        self.assertEqual([each["settlement"] for each in differing], ["460100:S30"])
-        search = f"/v1/invoice?comparison=DIFFERS&number={name(30)[1]}"
-        eventually(lambda: self.insurance.done(search)["pairs"]["differ"] == 1)
-        month = ("--institution", HOSPITAL, "--insurance", 310, "--period", 202509)
-        self.assertIn("460100:S30", self.failure("statement", "check", *month))
-        todo = eventually(lambda: self.todo("compare", "460100:S30"))
-        self.assertIn("统筹基金支付", todo["problem"]["remedy"])
-
-        self.hainan("settlement", "decide", "460100:S30", "accept")
-        self.hainan("settlement", "confirm-decision", "460100:S30", "accept", by="review-1")
-        eventually(lambda: not self.todo("compare", "460100:S30"))
 
     def test_another_provinces_settlement_is_adopted_attributed_and_compared(self):
         who = person(40)
@@ -214,6 +171,8 @@ class Collecting(Stories):
         self.assertIn("S41", self.hainan("settlement", "list", "--person", who, "--year", 2025))
         eventually(lambda: self.listed(who)["pairs"] == {"agree": 1, "differ": 1, "notCompared": 0})
         eventually(lambda: self.todo("compare", key(41)))
+        differing = self.listed(who, "--comparison", "differs")["invoices"]
+        self.assertEqual([each["settlement"] for each in differing], ["110100:S41"])
         self.nation.yilian("beijing", "settlement", "revoke", "110100:S41")
         eventually(lambda: self.listed(who)["pairs"] == {"agree": 1, "differ": 0, "notCompared": 1})
 

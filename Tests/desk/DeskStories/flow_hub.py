@@ -10,7 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 from nation import chain, manifest, member
 from shared_nation import Stories
-from world import FIXTURES, PROGRAMS, eventually
+from waiting import eventually
+from world import FIXTURES, PROGRAMS
 
 PROVINCES = ("beijing", "tianjin")
 
@@ -90,9 +91,8 @@ class Hub(Stories):
             "insurance",
         )
 
-    def passed(self, prefix):
+    def passed(self, file):
         """Finance records a sample and shares it with the hub, which passes it on to both provinces."""
-        file = next(FIXTURES.glob(f"invoices/{prefix}-*"))
         invoice = file.stem.split("-")[2:]
         self.nation.yilian("finance", "invoice", "import", file, "--as", "finance")
         self.nation.yilian(
@@ -223,27 +223,17 @@ class Hub(Stories):
             self.nation.yilian("national", "register", "hub", "national-insurance"),
         )
 
-    def test_two_provinces_post_at_once_and_the_other_one_can_after_a_revocation(self):
-        invoice = self.passed("0011")
-        amount = self.post_at_once(invoice)
-        winner = self.assert_paid_once(invoice, amount)
-        (other,) = set(PROVINCES) - {winner}
-        eventually(lambda: self.show(other, invoice)["postedAtOriginYuan"] == amount)
-
-        self.act(winner, "unpost", invoice, "--posting", "V-1")
-        self.assertEqual(
-            eventually(
-                lambda: not self.show(winner, invoice)["postings"] and self.settled(invoice)
-            ),
-            [[], []],
-        )
-        self.act(other, "post", invoice, "--amount", amount, "--posting", "V-1")
-        self.assertEqual(self.assert_paid_once(invoice, amount), other)
-
     def test_postings_wait_at_the_hub_and_are_settled_once_after_its_router_and_node_were_killed(
         self,
     ):
-        invoice = self.passed("0005")
+        (red,) = FIXTURES.glob("invoices/0008-*")
+        blue = next(
+            file
+            for file in FIXTURES.glob("invoices/*-blue-*")
+            if file.stem.split("-")[3] in red.read_text("utf-8")
+        )
+        invoice = self.passed(blue)
+        self.check_copy_shows_its_path_and_opens(invoice, blue)
         self.nation.kill("routers/finance-router")
         amount = self.post_at_once(invoice)
         eventually(
@@ -263,50 +253,26 @@ class Hub(Stories):
         self.nation.kill("routers/national-router")
         self.nation.kill("national/node-0")
         self.nation.start()
-        self.assert_paid_once(invoice, amount)
-
-    def test_a_copy_shows_its_path_opens_and_follows_a_red_flush(self):
-        red = next(FIXTURES.glob("invoices/0008-*"))
-        blue = next(
-            file
-            for file in FIXTURES.glob("invoices/*-blue-*")
-            if file.stem.split("-")[3] in red.read_text("utf-8")
-        )
-        invoice = self.passed(blue.name[:4])
-        origin, hub = self.show("beijing", invoice)["path"]
-        self.assertEqual(origin, self.chain_id("finance"))
-        desk, record = self.nation.desk("beijing", "insurance"), "/v1/invoice/" + ":".join(invoice)
-        self.assertEqual(desk.done(record)["value"]["head"]["origin"]["through"], hub)
-        opened = desk.done(record + "/open", {"purpose": "异地报销"})
-        self.assertEqual(base64.b64decode(opened["files"][0]["content"]), blue.read_bytes())
+        winner = self.assert_paid_once(invoice, amount)
+        self.check_other_posts_after_a_revocation(invoice, amount, winner)
 
         self.nation.yilian("finance", "invoice", "import", red, "--as", "finance")
         for name in PROVINCES:
             eventually(lambda: self.show(name, invoice)["redFlushed"])
 
-    def test_a_claim_is_posted_through_the_hub(self):
-        invoice = self.passed("0002")
-        fen = round(float(self.show("beijing", invoice)["amountYuan"]) * 100)
-        claim = json.loads((FIXTURES / "money/claim.jsonl").read_text("utf-8"))
-        claim["files"] = [str(FIXTURES / "money/application.json")]
-        claim["facts"] |= {
-            "invoices": [":".join(invoice)],
-            "settlements": [],
-            "application": "",
-            "totalFen": fen,
-            "askedFen": 100,
-        }
-        file = self.nation.files / "claim.jsonl"
-        file.write_text(json.dumps(claim))
-        for step in (
-            ("import", file),
-            ("accept", claim["name"]),
-            ("assess", claim["name"], "--granted", "1.00"),
-            ("post", claim["name"], "--channel", "beijing-national", "--to", "insurance"),
-        ):
-            self.nation.yilian("beijing", "claim", *step, "--as", "insurance")
-        self.assertEqual(self.settled(invoice), [["1.00"], []])
-        self.assertEqual(
-            [posting["posting"] for posting in self.show("finance", invoice)["postings"]],
-            [claim["name"]],
-        )
+    def check_copy_shows_its_path_and_opens(self, invoice, file):
+        origin, hub = self.show("beijing", invoice)["path"]
+        self.assertEqual(origin, self.chain_id("finance"))
+        desk, record = self.nation.desk("beijing", "insurance"), "/v1/invoice/" + ":".join(invoice)
+        self.assertEqual(desk.done(record)["value"]["head"]["origin"]["through"], hub)
+        opened = desk.done(record + "/open", {"purpose": "异地报销"})
+        self.assertEqual(base64.b64decode(opened["files"][0]["content"]), file.read_bytes())
+
+    def check_other_posts_after_a_revocation(self, invoice, amount, winner):
+        (other,) = set(PROVINCES) - {winner}
+        eventually(lambda: self.show(other, invoice)["postedAtOriginYuan"] == amount)
+        self.act(winner, "unpost", invoice, "--posting", "V-1")
+        eventually(lambda: not self.show(winner, invoice)["postings"])
+        self.assertEqual(self.settled(invoice), [[], []])
+        self.act(other, "post", invoice, "--amount", amount, "--posting", "V-1")
+        self.assertEqual(self.assert_paid_once(invoice, amount), other)

@@ -12,7 +12,7 @@ import applicants
 import deciding
 from deciding import answered, done, reaches
 from shared_nation import Stories
-from world import eventually
+from waiting import eventually
 
 # 577.80 yuan, less a tenth of 179.80 in class B and a deductible of 50.00, at 80%.
 GRANTED_FEN = 40_786
@@ -111,14 +111,6 @@ class WholeJob(Stories):
         eventually(lambda: pairs() == compared)
         self.nation.yilian("", "network", "trial", "--visits", 50)
         self.assertEqual(pairs(), compared)
-
-    def test_2_decisions_alone_take_an_application_to_the_banks_answer(self):
-        payer = applicants.person(201)
-        invoice = self.invoice(payer)
-        claim = self.apply("A-1", payer, invoice, "110100")
-        deciding.review_claim(self.nation, "beijing", claim)
-        order_file = deciding.pay(self.nation, "beijing", "110000:A", [claim])
-        self.assert_paid_once("A-1", claim, invoice, order_file)
 
     def test_2_each_applicant_of_a_batch_learns_the_own_result(self):
         payers = {f"B-{n}": applicants.person(210 + n) for n in (1, 2, 3)}

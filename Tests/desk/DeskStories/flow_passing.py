@@ -4,7 +4,8 @@ import json
 import subprocess
 
 from shared_nation import Stories
-from world import FIXTURES, PROGRAMS, eventually
+from waiting import eventually
+from world import FIXTURES, PROGRAMS
 
 PERSON = "110101199003070011"
 SAMPLE = FIXTURES / "settlements/0009-4600202509065721519345.json"

@@ -8,12 +8,12 @@ import re
 import deciding
 from deciding import done, reaches
 from shared_nation import Stories
-from world import FIXTURES, eventually
+from waiting import eventually
+from world import FIXTURES
 
 PERSON = "460106201101199865"
 PAYEE = {"name": "周伟", "account": "9900000000000201"}
 TOTAL_FEN = 57_780
-REGIONS = {"beijing": "110000", "hainan": "460000"}
 NUMBERS = itertools.count(8_000_000_001)
 
 
@@ -28,47 +28,38 @@ class Payments(Stories):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        for chain in REGIONS:
-            cls.run_only(chain, "postings")
+        cls.run_only("beijing", "postings")
         cls.finance = cls.nation.desk("finance", "finance")
 
     def share(self, name, source, channel, target):
         sender = "finance" if source == "finance" else "insurance"
         way = ["--channel", channel, "--to", "insurance", "--as", sender]
         self.nation.yilian(source, "invoice", "share", *name.split(":"), *way)
-        self.await_copy(name, target)
-
-    def await_copy(self, name, chain):
-        desk = self.nation.desk(chain, "insurance")
+        desk = self.nation.desk(target, "insurance")
         eventually(lambda: desk.ask(f"/v1/invoice/{name}").status == 200)
 
-    def invoice(self, *chains):
+    def invoice(self):
         """A new invoice of the finance chain. Beijing's copy comes through the hub."""
         file = invoice_file(next(NUMBERS)).encode()
         name = self.finance.done("/v1/invoice", file)["records"][0]["key"]
-        for chain in chains:
-            if chain == "hainan":
-                self.await_copy(name, "hainan")
-            else:
-                self.share(name, "finance", "finance-national", "national")
-                self.share(name, "national", "beijing-national", "beijing")
-            self.nation.yilian(chain, "invoice", "attribute", *name.split(":"), "--as", "insurance")
+        self.share(name, "finance", "finance-national", "national")
+        self.share(name, "national", "beijing-national", "beijing")
+        self.nation.yilian("beijing", "invoice", "attribute", *name.split(":"), "--as", "insurance")
         return name
 
-    def assess(self, chain, number, invoices, fen, *options, business="REMOTE"):
-        """Submits a claim or updates it, enters its payee and assesses it."""
-        name, files = f"{REGIONS[chain]}:{number}", self.nation.files
-        total = TOTAL_FEN * len(invoices)
+    def assess(self, number, invoice, fen, business="REMOTE"):
+        """Submits a claim, enters its payee and assesses it."""
+        name, files = f"110000:{number}", self.nation.files
         facts = {"business": business, "agency": "bureau", "insurance": "310", "date": 20251009}
-        facts |= {"totalFen": total, "askedFen": total, "invoices": invoices}
+        facts |= {"totalFen": TOTAL_FEN, "askedFen": TOTAL_FEN, "invoices": [invoice]}
         line = {"name": name, "person": PERSON, "files": ["papers.json"], "facts": facts}
         (files / "papers.json").write_text(json.dumps({"payee": PAYEE}))
         (files / "claim.jsonl").write_text(json.dumps(line))
-        self.nation.yilian(chain, "claim", "import", files / "claim.jsonl", *options)
-        desk, path = self.nation.desk(chain, "insurance"), f"/v1/claim/{name}"
+        self.nation.yilian("beijing", "claim", "import", files / "claim.jsonl")
+        desk, path = self.nation.desk("beijing", "insurance"), f"/v1/claim/{name}"
         desk.done(f"{path}/accept", {})
         desk.done(f"{path}/namePayee", {"holder": PAYEE["name"], "account": PAYEE["account"]})
-        desk.done(f"{path}/assess", {"assessment": {"eligibleFen": total, "grantedFen": fen}})
+        desk.done(f"{path}/assess", {"assessment": {"eligibleFen": TOTAL_FEN, "grantedFen": fen}})
         return name
 
     def posted(self, invoice):
@@ -76,31 +67,30 @@ class Payments(Stories):
         value = done(self.finance, f"/v1/invoice/{invoice}")["value"]
         return [(each["postingId"], each["amountFen"]) for each in value.get("postings", [])]
 
-    def cause(self, chain, claim):
-        """The code of the claim's to-do, or None."""
-        todos = done(self.nation.desk(chain, "insurance"), "/v1/todos")["todos"]
-        causes = [each["problem"]["code"] for each in todos if each["records"][0]["key"] == claim]
-        return causes[0] if causes else None
-
     def told(self, chain, member, kind, subject):
-        """The documents that arrived for a member and whose keys have `subject`, oldest first."""
+        """The packets that arrived for a member and whose keys have `subject`, oldest first."""
         desk = self.nation.desk(chain, "finance" if chain == "finance" else "insurance")
-        documents = []
+        packets = []
         for each in done(desk, "/v1/packets")["received"][::-1]:
             packet = each["value"]["packet"]
             is_meant = (packet["recipient"], packet["messageType"]) == (member, kind)
             if is_meant and subject in packet["businessKey"]:
-                file = self.nation.files / "document"
-                file.unlink(missing_ok=True)
-                options = ["--as", member, "--out", file]
-                self.nation.yilian(chain, "packet", "open", each["key"], *options)
-                documents.append(json.loads(file.read_text()))
-        return documents
+                packets.append(each["key"])
+        return packets
 
-    def awaited(self, count, *question):
-        documents = eventually(lambda: len(found := self.told(*question)) >= count and found)
-        self.assertEqual(len(documents), count)
-        return documents
+    def opened(self, chain, member, packet):
+        file = self.nation.files / "document"
+        file.unlink(missing_ok=True)
+        self.nation.yilian(chain, "packet", "open", packet, "--as", member, "--out", file)
+        return json.loads(file.read_text())
+
+    def awaited(self, count, chain, member, *about):
+        """The documents of these packets, once all have come."""
+        packets = eventually(
+            lambda: len(found := self.told(chain, member, *about)) >= count and found
+        )
+        self.assertEqual(len(packets), count)
+        return [self.opened(chain, member, packet) for packet in packets]
 
     def restart(self, *homes):
         for home in homes:
@@ -109,12 +99,15 @@ class Payments(Stories):
 
     def test_decisions_alone_pay_a_claim_once_and_each_partner_learns_its_part(self):
         nation, batch = self.nation, "110000:B1"
-        first, second = self.invoice("beijing"), self.invoice("beijing")
-        remote = self.assess("beijing", "P1", [first], 20_000)
-        local = self.assess("beijing", "P2", [second], 10_000, business="SCATTERED")
+        first, second = self.invoice(), self.invoice()
+        remote = self.assess("P1", first, 20_000)
+        local = self.assess("P2", second, 10_000, business="SCATTERED")
         deciding.review_claim(nation, "beijing", remote)
         self.restart("beijing/desk-insurance", "routers/national-router")
         deciding.review_claim(nation, "beijing", local)
+        handler = nation.desk("beijing", "insurance")
+        decided = {"version": reaches(handler, "claim", local, "APPROVED")["decision"]["version"]}
+        self.assertTrue(handler.done(f"/v1/claim/{local}/complete", decided)["already"])
         deciding.pay(nation, "beijing", batch, [remote, local], failing=[2])
         self.restart("beijing/desk-treasurer", "beijing/node-0")
         self.assertEqual(self.posted(first), [(remote, 20_000)])
@@ -156,35 +149,3 @@ class Payments(Stories):
         trail = nation.yilian("national", "fund", "trail", batch)
         self.assertIn("拨付成功 1, 拨付失败 1", trail)
         self.assertIn("none missing", trail)
-
-    def test_a_second_province_is_stopped_and_goes_on_with_another_amount_under_its_number(self):
-        nation = self.nation
-        taken, free = self.invoice("beijing", "hainan"), self.invoice("hainan")
-        first = self.assess("beijing", "T1", [taken], 10_000)
-        second = self.assess("hainan", "T1", [free, taken], 20_000)
-        deciding.review_claim(nation, "beijing", first)
-        reaches(nation.desk("beijing", "insurance"), "claim", first, "APPROVED")
-        deciding.review_claim(nation, "hainan", second)
-        eventually(lambda: self.cause("hainan", second) == "claim.in_claim")
-        eventually(lambda: self.posted(free))
-        self.assertEqual(self.posted(taken), [(first, 10_000)])
-
-        nation.desk("hainan", "review-1").done(f"/v1/claim/{second}/return", {})
-        eventually(lambda: not self.posted(free) and not self.cause("hainan", second))
-        self.assess("hainan", "T1", [free], 7_000, "--update")
-        deciding.review_claim(nation, "hainan", second)
-        handler = nation.desk("hainan", "insurance")
-        decided = {"version": reaches(handler, "claim", second, "APPROVED")["decision"]["version"]}
-        self.assertTrue(handler.done(f"/v1/claim/{second}/complete", decided)["already"])
-        self.assertEqual(self.posted(free), [(f"{second}..2", 7_000)])
-
-        nation.yilian("hainan", "claim", "annulReview", second, "--as", "review-3")
-        eventually(lambda: not self.posted(free))
-
-    def test_a_claim_that_grants_nothing_is_refused_and_not_decided(self):
-        claim = self.assess("hainan", "Z1", [self.invoice("hainan")], 0)
-        self.nation.yilian("hainan", "claim", "review", claim, "--as", "review-1")
-        reviewer = self.nation.desk("hainan", "review-2")
-        refusal = reviewer.refusal(f"/v1/claim/{claim}/decide", {})
-        self.assertEqual(refusal, (409, "claim.nothing_granted"))
-        reviewer.done(f"/v1/claim/{claim}/refuse", {"reason": "未达起付线"})

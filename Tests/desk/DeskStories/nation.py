@@ -8,7 +8,8 @@ import subprocess
 import tempfile
 
 import ports
-from world import ROOT, Desk, eventually, run
+from waiting import eventually
+from world import ROOT, Desk, run
 
 
 def shipped():

@@ -1,14 +1,41 @@
 """A step of a batch at the desk does all that its command does to the ledger."""
 
 import base64
+import contextlib
+import http.client
+import http.server
 import json
+import subprocess
+import threading
 import unittest
 import urllib.parse
 
-from world import ROOT, World
+from waiting import eventually
+from world import PROGRAMS, ROOT, World, base_port
 
 PAYEE = {"holder": "A", "account": "9900000000000101"}
 TERMS = {"bank": "bank", "account": "9900000000000009", "date": 20251010}
+
+
+class OneTransaction(http.server.BaseHTTPRequestHandler):
+    """A proxy for the server's `node` that drops each transaction after the first."""
+
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers.get("content-length", 0)))
+        if self.path.split("?")[0] == "/v1/transactions":
+            self.server.submissions += 1
+            if self.server.submissions > 1:
+                return
+        node = http.client.HTTPConnection(urllib.parse.urlsplit(self.server.node).netloc)
+        with contextlib.closing(node):
+            node.request(self.command, self.path, body or None, dict(self.headers))
+            answer = node.getresponse()
+            self.send_response_only(answer.status)
+            self.send_header("content-type", answer.headers["content-type"])
+            self.end_headers()
+            self.wfile.write(answer.read())
+
+    do_GET = do_POST
 
 
 class Batches(unittest.TestCase):
@@ -29,7 +56,7 @@ class Batches(unittest.TestCase):
                 "person": f"X{n}",
                 "facts": facts | {"basis": f"filing/460000:F{n}"},
             }
-            for n in range(1, 9)
+            for n in range(3, 9)
         ]
         lines = "\n".join(map(json.dumps, claims))
         cls.world.yilian("claim", "import", cls.file("claims.jsonl", lines))
@@ -57,27 +84,43 @@ class Batches(unittest.TestCase):
         options = ["--bank", "bank", "--account", "9900000000000009", "--date", 20251010]
         return self.world.yilian("fund", "generate", f"460000:{batch}", table, *options)
 
-    def test_a_revoked_batch_frees_its_claims(self):
-        self.generate("B1", "C1")
-        self.assertFalse(self.desk.done("/v1/fund/460000:B1/revoke", {})["already"])
-        self.assertIn("1 for 100.00", self.generate("B2", "C1"))
+    def interrupt(self, *arguments):
+        """Kills the treasurer's command before its second transaction reaches the node."""
+        settings = json.loads((self.desk.home / "desk.json").read_text())
+        proxy = http.server.ThreadingHTTPServer(("127.0.0.1", base_port()), OneTransaction)
+        proxy.node, proxy.submissions = settings["nodes"][0], 0
+        threading.Thread(target=proxy.serve_forever, daemon=True).start()
+        self.addCleanup(proxy.server_close)
+        self.addCleanup(proxy.shutdown)
+        folder, url = self.world.folder, f"http://127.0.0.1:{proxy.server_port}"
+        options = ["--node", url, "--genesis", folder / "genesis.json"]
+        options += ["--key", folder / "keys/treasurer.key"]
+        options += ["--passphrase-file", folder / "passphrase"]
+        command = [PROGRAMS / "yilian", *arguments, *options]
+        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as program:
+            try:
+                eventually(lambda: proxy.submissions > 1 or program.poll() is not None)
+            finally:
+                program.kill()
+
+    def status(self, kind, number):
+        return self.desk.done(f"/v1/{kind}/460000:{number}")["value"]["status"]
 
     def test_repeating_a_revocation_frees_what_it_left(self):
         self.generate("B4", "C3")
-        self.world.yilian("fund", "step", "revoke", "460000:B4")
-        self.desk.ask("/v1/fund/460000:B4/revoke", {})
+        self.interrupt("fund", "step", "revoke", "460000:B4")
+        self.assertEqual(
+            (self.status("fund", "B4"), self.status("claim", "C3")), ("REVOKED", "PAYING")
+        )
+        # The ledger refuses the step itself, and the desk still does what follows it.
+        again = self.desk.ask("/v1/fund/460000:B4/revoke", {})
+        self.assertEqual(again.status, 409)
+        self.assertEqual(
+            (again.body["code"], again.body["value"]), ("record.wrong_status", "revoked")
+        )
         self.assertIn("1 for 100.00", self.generate("B5", "C3"))
-
-    def test_the_bank_can_answer_an_order(self):
-        self.generate("B3", "C2")
-        self.desk.done("/v1/fund/460000:B3/accept", {})
-        for number, step in enumerate(["review", "recheck", "approve"], 1):
-            self.world.yilian("fund", step, "460000:B3", "--as", f"review-{number}")
-        self.assertTrue(self.desk.done("/v1/fund/460000:B3/order?rehearse=true", {})["accepted"])
-        self.assertFalse(self.desk.done("/v1/fund/460000:B3/order", {})["already"])
-        head = "B3|20251010|9900000000000009|1|100.00"
-        answer = self.file("answer", f"{head}\n000001|9900000000000101|A|100.00||0000|\n")
-        self.assertIn("is answered", self.world.yilian("fund", "report", "460000:B3", answer))
+        self.assertFalse(self.desk.done("/v1/fund/460000:B5/revoke", {})["already"])
+        self.assertEqual(self.status("claim", "C3"), "APPROVED")
 
     def test_the_reviewer_sees_the_payees_and_the_bank_takes_only_their_order(self):
         self.generate("B6", "C4")
@@ -87,6 +130,8 @@ class Batches(unittest.TestCase):
         self.reviewer.done("/v1/fund/460000:B6/review", {})
         for step, member in {"recheck": "review-2", "approve": "review-3"}.items():
             self.world.yilian("fund", step, "460000:B6", "--as", member)
+        self.assertTrue(self.desk.done("/v1/fund/460000:B6/order?rehearse=true", {})["accepted"])
+        self.assertFalse(self.desk.done("/v1/fund/460000:B6/order", {})["already"])
         file = self.world.folder.with_name("order")
         options = ["--account", "9900000000000009", "--out", file]
         self.world.yilian("fund", "order", "460000:B6", *options)

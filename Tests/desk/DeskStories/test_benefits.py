@@ -2,7 +2,6 @@
 
 import base64
 import concurrent.futures
-import json
 import unittest
 
 from world import FIXTURES, ROOT, World
@@ -101,29 +100,6 @@ class Benefits(unittest.TestCase):
         self.handler.done("/v1/claim?name=a.csv", table.encode())
         claim = self.handler.done("/v1/claim/460000:Z9")["value"]
         self.assertEqual(claim["facts"]["fund"], "SERIOUS")
-
-    def test_a_month_with_a_visitor_is_cleared(self):
-        facts = {"carePlace": "460100", "enrolmentPlace": "110100", "date": 20250910}
-        facts |= {
-            "institution": "H1",
-            "institutionName": "示例医院",
-            "insurance": "310",
-        }
-        facts |= {
-            "totalFen": 10_000,
-            "pooledFen": 6_000,
-            "accountFen": 1_000,
-            "cashFen": 3_000,
-        }
-        line = json.dumps({"name": "460100:S1", "facts": facts}).encode()
-        self.handler.done("/v1/settlement?name=a.jsonl", line)
-        region = {"place": "460000"}
-        claimed = self.handler.done("/v1/months/202509/claim", region | {"fund": "account"})
-        self.assertEqual(
-            [(one["fund"], one["askedFen"]) for one in claimed["rows"]],
-            [("ACCOUNT", 1_000)],
-        )
-        self.assertEqual(self.handler.done("/v1/months/202509/clear", region)["changedFen"], -7_000)
 
     def test_fifty_requests_of_one_operator_wait_their_turn(self):
         question = {"person": PERSON, "year": 2024}

@@ -6,7 +6,8 @@ import tempfile
 import time
 import unittest
 
-from world import FIXTURES, ROOT, Desk, base_port, eventually, run
+from waiting import eventually
+from world import FIXTURES, ROOT, Desk, base_port, run
 
 CHANNEL = "hainan-government"
 

@@ -18,7 +18,8 @@ import unittest
 import zipfile
 
 from test_chains import CHANNEL, manifest
-from world import FIXTURES, PROGRAMS, ROOT, Desk, World, base_port, eventually, run
+from waiting import eventually
+from world import FIXTURES, PROGRAMS, ROOT, Desk, World, base_port, run
 
 DRIVERS = pathlib.Path(__file__).resolve().with_name("drivers")
 GENERATOR = ROOT / ".build/desk-venv/bin"

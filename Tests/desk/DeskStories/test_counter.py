@@ -6,7 +6,8 @@ import unittest
 import applicants
 import nation
 from applicants import GRANTED_FEN
-from world import Desk, eventually
+from waiting import eventually
+from world import Desk
 
 PAYEE = {"holder": "周伟", "account": "6217000010012345678"}
 

@@ -20,7 +20,8 @@ import unittest
 import urllib.parse
 import zipfile
 
-from world import FIXTURES, Desk, World, eventually, postgresql, run
+from waiting import eventually
+from world import FIXTURES, Desk, World, postgresql, run
 
 INVOICE = (FIXTURES / "invoices/0011-blue-46060225-7766385917.xml").read_bytes()
 PATIENT = re.search(rb">(\d{17}[\dX])</PayerPartyCode", INVOICE)[1].decode()

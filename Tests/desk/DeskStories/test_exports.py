@@ -10,7 +10,8 @@ import unittest
 
 import openpyxl
 
-from world import FIXTURES, PROGRAMS, ROOT, World, eventually
+from waiting import eventually
+from world import FIXTURES, PROGRAMS, ROOT, World
 
 SETTLEMENT = "4600202540855208204489"
 CHINESE = "format=xlsx&lang=zh&amounts=yuan"

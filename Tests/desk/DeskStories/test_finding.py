@@ -5,7 +5,8 @@ import json
 import unittest
 from urllib.parse import quote
 
-from world import FIXTURES, ROOT, World, eventually, postgresql
+from waiting import eventually
+from world import FIXTURES, ROOT, World, postgresql
 
 PERSON = "460107202101105065"
 PRINT = (FIXTURES / "inbox/8 unknown.pdf").read_bytes()

@@ -20,7 +20,8 @@ import unittest
 import unittest.mock
 import zlib
 
-from world import FIXTURES, PROGRAMS, World, eventually, postgresql, run
+from waiting import eventually
+from world import FIXTURES, PROGRAMS, World, postgresql, run
 
 INVOICE = (FIXTURES / "invoices/0011-blue-46060225-7766385917.xml").read_bytes()
 PLAIN = re.sub(rb"<Settlement(ID|Date)>[^<]*</Settlement(ID|Date)>", b"", INVOICE)

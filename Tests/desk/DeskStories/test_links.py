@@ -12,7 +12,8 @@ import unittest
 import urllib.error
 from unittest import mock
 
-from world import FIXTURES, HTTP, World, base_port, eventually
+from waiting import eventually
+from world import FIXTURES, HTTP, World, base_port
 
 INVOICES = sorted((FIXTURES / "invoices").glob("*-blue-*.xml"))
 

@@ -9,7 +9,8 @@ import signal
 import subprocess
 import unittest
 
-from world import FIXTURES, PROGRAMS, ROOT, Desk, World, eventually, postgresql, run
+from waiting import eventually
+from world import FIXTURES, PROGRAMS, ROOT, Desk, World, postgresql, run
 
 ACCOUNT, BATCH = "9900000000000009", "460000:PC-1"
 LOCKED = (403, "desk.restored")

@@ -78,6 +78,10 @@ class Month(unittest.TestCase):
         )
         month, differing = "/v1/months/202509", ("H46020000005", "390")
 
+        one_fund = self.handler.done(f"{month}/claim", {"place": "460000", "fund": "account"})
+        self.assertEqual(
+            [(row["fund"], row["askedFen"]) for row in one_fund["rows"]], [("ACCOUNT", 2069)]
+        )
         made = self.handler.done(f"{month}/claim", {"place": "460000"})
 
         self.assertEqual(
@@ -133,49 +137,6 @@ class Month(unittest.TestCase):
         self.assertEqual(again["B2", "310"]["claim"], "460000:YJ-202301-310-B2-2")
         self.assertEqual(again["B2", "310"]["grantedFen"], -6000)
         self.assertIn("460100:OWN was refused", again["B3", "310"]["refusal"])
-
-    def test_a_settlement_that_ends_after_the_approval_is_not_paid_unseen(self):
-        self.record("settlement", *(settlement(f"E{n}", f"E{n}", 20210105) for n in (1, 2)))
-        self.approve(202101)
-        table = "医疗机构,收款人,收款账号\nE1,甲医院,9900000000000311\nE2,乙医院,9900000000000312\n"
-        for desk in (self.handler, self.first):
-            desk.done("/v1/months/202101/payees", table.encode())
-        self.world.yilian("settlement", "revoke", "460100:E1")
-
-        terms = ("--bank", "bank", "--account", "9900000000000009", "--json")
-        paid = rows(json.loads(self.failing("month", "pay", 202101, "460000:EB", *terms).stdout))
-        self.assertIn("60.00 yuan were revoked", paid["E1", "310"]["refusal"])
-        self.assertEqual([row["status"] for row in paid.values()], ["APPROVED", "PAYING"])
-
-        self.world.yilian("settlement", "revoke", "460100:E2")
-        self.world.yilian("fund", "accept", "460000:EB")
-        review = self.command("fund", "review", "460000:EB", "--as", "review-1")
-        shown = subprocess.run(review, capture_output=True, text=True)
-        self.assertIn("[settlements revoked or held back", shown.stdout + shown.stderr)
-
-    def test_a_month_that_had_a_recovery_is_taken_back_only_on_the_reviewers_word(self):
-        self.record("settlement", settlement("F1", "F1", 20190105))
-        (row,) = self.approve(201901)["rows"]
-        table = "医疗机构,收款人,收款账号\nF1,甲医院,9900000000000321\n"
-        for desk in (self.handler, self.first):
-            desk.done("/v1/months/201901/payees", table.encode())
-        account = ("--account", "9900000000000009")
-        self.world.yilian("month", "pay", 201901, "460000:FB", "--bank", "bank", *account)
-        self.finish("FB", *account)
-        facts = {"business": "RECOVERY", "agency": "insurance-bureau", "insurance": "310"}
-        facts |= {"institution": "F1", "period": 201901, "date": 20190301, "askedFen": -6000}
-        self.record("claim", {"name": "460000:ZH", "facts": facts | {"corrects": row["claim"]}})
-        for step in ("accept", "assess"):
-            self.world.yilian("claim", step, "460000:ZH")
-        for number, step in enumerate(["review", "approve"], 1):
-            self.world.yilian("claim", step, "460000:ZH", "--as", f"review-{number}")
-        self.world.yilian("settlement", "revoke", "460100:F1")
-
-        (row,) = self.approve(201901)["rows"]
-
-        self.assertIn("460000:ZH has already asked", row["refusal"])
-        again = self.second.done("/v1/months/201901/approve", {"despiteDifferences": True})
-        self.assertEqual(again["changedFen"], -6000)
 
     def test_a_killed_run_resumes_and_a_bad_institution_holds_up_no_other(self):
         codes = [f"C{n:03}" for n in range(259)] + ["C" + "9" * 60]

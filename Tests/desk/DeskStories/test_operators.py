@@ -7,7 +7,8 @@ import re
 import threading
 import unittest
 
-from world import FIXTURES, Desk, World, eventually, run
+from waiting import eventually
+from world import FIXTURES, Desk, World, run
 
 
 class Operators(unittest.TestCase):

@@ -1,9 +1,11 @@
 """Invoices and their settlements on a chain that moves from version 1 of the rules to version 2."""
 
 import json
+import subprocess
 import unittest
 
-from world import FIXTURES, World, eventually
+from waiting import eventually
+from world import FIXTURES, PROGRAMS, World
 
 
 def keys(answer):
@@ -81,13 +83,27 @@ class Pairs(unittest.TestCase):
         self.assertEqual(keys(insurance.done("/v1/settlement?comparison=DIFFERS")), [name])
         self.assertEqual(finance.refusal("/v1/invoice?comparison=any"), (400, "request.invalid"))
         self.assertTrue(insurance.done(f"/v1/settlement/{name}/reserve", {})["already"])
+        found = finance.done("/v1/invoice?comparison=DIFFERS&number=7766385917")
+        self.assertEqual(found["pairs"]["differ"], 1)
+        month = ("--institution", stated["institution"], "--insurance", 390, "--period", 202509)
+        check = [
+            PROGRAMS / "yilian",
+            "statement",
+            "check",
+            *map(str, month),
+            "--dir",
+            self.world.folder,
+        ]
+        failed = subprocess.run(check, capture_output=True, text=True)
+        self.assertEqual(failed.returncode, 1)
+        self.assertIn(name, failed.stdout + failed.stderr)
 
+        self.world.yilian("settlement", "decide", name, "release", "--as", "insurance")
         insurance.done(f"/v1/settlement/{name}/decide", {"invoice": key, "verdict": "ACCEPT"})
         self.world.yilian(
             "settlement", "confirm-decision", name, "accept", "--as", "insurance-review"
         )
 
         self.assertEqual(keys(finance.done("/v1/invoice?comparison=AGREES")), [key])
-        month = ("--institution", stated["institution"], "--insurance", 390, "--period", 202509)
         checked = json.loads(self.world.yilian("statement", "check", *month, "--records", "--json"))
         self.assertEqual(checked["pairs"], {"agree": 1, "differ": 0, "notCompared": 0})

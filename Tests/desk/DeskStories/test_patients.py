@@ -10,7 +10,8 @@ import unittest
 from nation import Nation, base_port
 from providers import Provider, outcome_of, public_key
 from test_provider import GOVERNORS, SEED, manifest
-from world import FIXTURES, PROGRAMS, Answer, Desk, eventually
+from waiting import eventually
+from world import FIXTURES, PROGRAMS, Answer, Desk
 
 ZHOU = {"person": "460107202101105065", "name": "周伟", "phone": "13800000001"}
 OTHER = {"person": "460106201101199865", "name": "林芳", "phone": "13800000002"}

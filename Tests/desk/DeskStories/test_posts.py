@@ -3,7 +3,8 @@
 import json
 import unittest
 
-from world import Desk, World, eventually, run
+from waiting import eventually
+from world import Desk, World, run
 
 RULE = {"sort": "RULE", "title": "住院天数上限", "fromDate": 20260101}
 

@@ -7,7 +7,8 @@ import tempfile
 import unittest
 
 from test_chains import manifest
-from world import FIXTURES, ROOT, Desk, World, base_port, eventually, run
+from waiting import eventually
+from world import FIXTURES, ROOT, Desk, World, base_port, run
 
 INVOICE = "46060225:7766385917"
 SETTLEMENT = "460000:4600202502543829035649"

@@ -13,7 +13,8 @@ import yaml
 
 from nation import Nation
 from providers import Provider, outcome_of, public_key, signed_text
-from world import FIXTURES, HTTP, PROGRAMS, ROOT, eventually
+from waiting import eventually
+from world import FIXTURES, HTTP, PROGRAMS, ROOT
 
 PERSON = "460107202101105065"
 INVOICE = "46060225:7766385917"

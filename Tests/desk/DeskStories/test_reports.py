@@ -10,7 +10,8 @@ import urllib.parse
 
 import test_following
 from test_following import new_invoice
-from world import ROOT, World, eventually, postgresql
+from waiting import eventually
+from world import ROOT, World, postgresql
 
 HOSPITAL, OTHER = "海南省人民医院", "三亚中心医院"
 PATIENT = re.search(rb">(\d{17}[\dX])</PayerPartyCode", test_following.INVOICE)[1].decode()

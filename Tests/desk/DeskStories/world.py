@@ -10,12 +10,12 @@ import signal
 import sqlite3
 import subprocess
 import tempfile
-import time
 import urllib.error
 import urllib.request
 
 import examples
 import ports
+from waiting import eventually
 from yilian import Verifier
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -30,15 +30,6 @@ def run(program, *arguments):
     done = subprocess.run(command, capture_output=True, text=True, timeout=180)
     assert done.returncode == 0, f"{command}: {done.stderr}"
     return done.stdout.strip()
-
-
-def eventually(condition):
-    """What a condition gives once it holds."""
-    end = time.monotonic() + 90
-    while not (value := condition()):
-        assert time.monotonic() < end, "it never came true"
-        time.sleep(0.1)
-    return value
 
 
 def base_port():

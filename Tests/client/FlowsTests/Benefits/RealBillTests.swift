@@ -113,19 +113,36 @@ import Testing
   @Test(
     "A faulty policy table is refused by its cell, and changes nothing",
     arguments: [
-      "统筹,310,住院,,,,每次,0,,,70%", "统筹,390,,,,,每次,0,,,70%,500,80%,400,90%", "统筹,390,,,,,每次,,,,70%",
-      "统筹,390,急救,,,,每次,0,,,70%", "统筹,390,,,,,每次,0,,,120%", "大病,390,,,,,年度,0,,,50%",
-      "统筹,390.0,,,,,每次,0,,,70%",
-    ])
-  func faultyTable(row: String) async throws {
+      ("统筹,310,住院,,,,每次,0,,,70%", "table.hidden_row", "line 3"),
+      ("统筹,390,,,,,每次,0,,,70%,500,80%,400,90%", "table.unknown_value", "line 3, 起点3"),
+      ("统筹,390,,,,,每次,,,,70%", "document.value_missing", "line 3, 起付线"),
+      ("统筹,390,急救,,,,每次,0,,,70%", "table.unknown_value", "line 3, 医疗类别"),
+      ("统筹,390,,,,,每次,0,,,120%", "table.unknown_value", "line 3, 支付比例"),
+      ("统筹,390.0,,,,,每次,0,,,70%", "table.unknown_value", "line 3, 险种"),
+    ] as [(String, String, String)])
+  func faultyTable(row: String, code: String, cell: String) async throws {
+    let fault = try await refusal(ofRow: row) as? DocumentFault
+    #expect(fault?.code == code)
+    #expect(fault?.place == cell)
+  }
+
+  @Test("An insurance without a row for the pooled fund is refused by name, and changes nothing")
+  func noPooledRow() async throws {
+    let objection = try await refusal(ofRow: "大病,390,,,,,年度,0,,,50%") as? Objection
+    #expect(objection?.description.hasPrefix("table.no_pooled_row: insurance 390 ") == true)
+  }
+
+  /// Publishes a good row and this one, and expects the policy to stay as it was.
+  private func refusal(ofRow row: String) async throws -> (any Error)? {
     let province = try await Province()
     let ledger = province.handler.ledger
     let before = try await ledger.policyRows(of: "460000:DY")
-    await #expect(throws: (any Error).self) {
+    let error = await #expect(throws: (any Error).self) {
       try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,50%", row])
     }
     #expect(try await ledger.policyRows(of: "460000:DY") == before)
     #expect(before.map { $0[10] } == ["80%"])
+    return error
   }
 
   @Test(
