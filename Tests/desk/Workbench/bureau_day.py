@@ -1,6 +1,5 @@
-"""A bureau's day on the shipped network: one desk, several people, no command line."""
+"""A bureau's day on the README's nation: one desk, several people, no command line."""
 
-import json
 import os
 import re
 import signal
@@ -8,66 +7,66 @@ import signal
 from playwright.sync_api import expect
 
 import network
-import ports
+import trial
 from clerk import PHONE, WIDE, Story
 from network import FIXTURES
+from trial import HOME
+from waiting import eventually
 
-HOME = network.FOLDER / "bureau"
 BUREAU = HOME / "beijing"
 PATIENT = "460106201101199865"
-INVOICE = "46060125:3361672518"
+INVOICE = "46060125:3361672500"
 ACCOUNT, NEW_ACCOUNT = "6217000010012345678", "6217000010012340001"
-SCAN = "CZ-EI-46,1.0.0,46060125,3361672518,0,20250707,577.80"
+SCAN = "CZ-EI-46,1.0.0,46060125,3361672500,0,20250707,577.80"
+# By the trial's policy the claim gets 407.86 yuan, less the fund's 236.89 at the hospital.
 
 
-def address(member):
-    port = json.loads((BUREAU / f"desk-{member}/desk.json").read_text())["port"]
-    return f"http://127.0.0.1:{port}"
+def beijing(line):
+    return network.yilian(*line.split(), home=BUREAU)
 
 
-def free_base():
-    """For nodes and routers, desks, the patients' pages, and links."""
-    return ports.draw((0, 500, 750, 1000), 24)
+def sample(folder):
+    """A sample paper under new numbers, because the README records the samples themselves."""
+    (file,) = (FIXTURES / folder).glob("0005-*")
+    text = file.read_text("utf-8").replace("3361672518", INVOICE.split(":")[1])
+    copy = network.FOLDER / file.name
+    copy.write_text(text.replace("4600202502543829035649", "4600202502543829035600"), "utf-8")
+    return copy
 
 
-def start():
-    """A patient from Beijing was treated in Hainan. Beijing has a catalogue and a policy."""
-    manifest = FIXTURES.parents[1] / "network/nation.json"
-    network.yilian(
-        "network",
-        "create",
-        "--manifest",
-        manifest,
-        "--base-port",
-        str(free_base()),
-        home=HOME,
-    )
-    network.yilian("network", "start", home=HOME)
-    (invoice,), (settlement,) = (
-        (FIXTURES / name).glob("0005-*") for name in ("invoices", "settlements")
-    )
-    network.yilian("invoice", "import", invoice, "--as", "finance", home=HOME / "finance")
-    network.yilian("settlement", "import", settlement, home=HOME / "hainan")
-    for name, sort, file in [
-        ("YP", "catalogue", "catalogue.csv"),
-        ("DY", "policy", "policy.jsonl"),
-    ]:
-        options = ("--sort", sort, "--title", "门诊", "--from", "20250101")
-        network.yilian("publication", "publish", f"110000:{name}", *options, home=BUREAU)
-        network.yilian(
-            "publication", "items", f"110000:{name}", FIXTURES / "applications" / file, home=BUREAU
-        )
+def record_treatment():
+    """A patient who is enrolled in Beijing was treated in Hainan."""
+    network.yilian("invoice", "import", sample("invoices"), home=HOME / "finance")
+    network.yilian("settlement", "import", sample("settlements"), home=HOME / "hainan")
+    entry = f"enrolment E --person {PATIENT}"
+    beijing(f"account open --person {PATIENT} --place 110100 --insurance 310")
+    beijing(f"account set {entry} --place 110100 --scope 310 --from 20250101 --operator staff:H1")
+    beijing(f"account confirm {entry} --as review-1 --operator staff:R1")
+
+
+def empty_queues():
+    """The trial leaves one application for Beijing's reviewers."""
+    (file,) = HOME.glob("sample/*/applications/*")
+
+    def assessed():
+        shown = network.ask("insurance", f"/v1/applications/YD-{file.stem}", home=HOME / "national")
+        return shown["status"] == "assessed" and shown["claim"]
+
+    beijing(f"claim refuse {eventually(assessed)} --reason 示例 --as review-1 --operator staff:R1")
 
 
 class Bureau(Story):
     @classmethod
     def setUpClass(cls):
-        cls.addClassCleanup(network.yilian, "network", "stop", home=HOME)
-        start()
+        trial.start()
+        record_treatment()
+        empty_queues()
         super().setUpClass()
 
     def person(self, login, password, language="zh", width=WIDE, desk="insurance"):
-        return self.clerk(address(desk), language, width).logs_in("/", login, password)
+        return self.clerk(trial.address("beijing", desk), language, width).logs_in(
+            "/", login, password
+        )
 
     def first(self, login, file, **options):
         return self.person(login, (BUREAU / file).read_text().strip(), **options)
@@ -84,7 +83,7 @@ class Bureau(Story):
             clerk.page.locator("main:not([aria-busy]) h1").wait_for()
             return link.count() > 0
 
-        network.eventually(is_there)
+        eventually(is_there)
         if task in ("初审", "Review"):
             clerk.inspect("queue")
         link.first.click()
@@ -103,9 +102,9 @@ class Bureau(Story):
         self.fail_and_correct(bank, handler, reviewers[0], claim)
         self.order(treasurer, reviewers, NEW_ACCOUNT)
         self.answer(bank, "0000|", "成功 1 · 失败 0")
-        bank.sees("成功 1 笔，46.31 元")
+        bank.sees("成功 1 笔，170.97 元")
         handler.page.goto(claim)
-        handler.sees("46.31 元，银行已支付")
+        handler.sees("170.97 元，银行已支付")
         handler.inspect("claim-paid")
         self.lose_the_only_node(handler)
 
@@ -119,7 +118,7 @@ class Bureau(Story):
             clerk.page.reload()
             return "node-0" in clerk.page.locator("main.login").inner_text()
 
-        network.eventually(is_named)
+        eventually(is_named)
         clerk.sees("再启动节点")
         clerk.page.close()
         clerk.was_answered(503)
@@ -164,7 +163,7 @@ class Bureau(Story):
             clerk.presses("发送验证码")
             clerk.fills(code="123456")
             clerk.presses("核验")
-        clerk.sees("受理并送审 46.31 元", "统筹基金已在医院支付")
+        clerk.sees("受理并送审 170.97 元", "统筹基金已在医院支付")
 
     def take_in(self, handler):
         rival = self.first("admin", "desk-insurance/first-password")
@@ -181,18 +180,18 @@ class Bureau(Story):
             route.abort()
 
         handler.page.route("**/make", lose, times=1)
-        handler.presses("受理并送审 46.31 元")
+        handler.presses("受理并送审 170.97 元")
         handler.sees("不会重复办理")
         handler.errors[:] = [line for line in handler.errors if "ERR_FAILED" not in line]
         handler.front.get_by_role("button", name="受理并送审").dblclick()
-        handler.sees("46.31 元，等初审", "示例<b>员工")
+        handler.sees("170.97 元，等初审", "示例<b>员工")
         expect(handler.page.locator(".timeline li", has_text="核定")).to_have_count(1)
         handler.presses("受理回执")
         self.assertRegex(handler.shows_code(), r"^http://127\.0\.0\.1:\d+")
         handler.inspect("receipt")
         handler.closes()
 
-        rival.presses("受理并送审 46.31 元")
+        rival.presses("受理并送审 170.97 元")
         rival.sees("不能重复报销")
         rival.was_answered(409)
         rival.closes()
@@ -221,7 +220,7 @@ class Bureau(Story):
         first, stale = self.post("review-1"), self.post("review-3", language="en", width=PHONE)
         for one, task in [(first, "初审"), (stale, "Review")]:
             self.opens(one, task)
-            one.sees("46.31 元，等您初审|¥46.31; waits for your first review")
+            one.sees("170.97 元，等您初审|¥170.97; waits for your first review")
             expect(one.page.get_by_text("6217")).to_have_count(0)
             one.sees("医疗门诊收费票据")
             one.inspect("claim")
@@ -245,9 +244,9 @@ class Bureau(Story):
         last = self.post("review-2")
         self.opens(last, "终审")
         last.presses("终审通过")
-        last.sees("支付 46.31 元？")
+        last.sees("支付 170.97 元？")
         last.presses("确认")
-        last.sees("46.31 元，等拨付")
+        last.sees("170.97 元，等拨付")
         last.page.close()
 
     def order(self, treasurer, reviewers, account):
@@ -257,7 +256,7 @@ class Bureau(Story):
         if is_first:
             treasurer.fills(account="9900000000000009")
             treasurer.inspect("payable")
-        treasurer.presses("生成批次：1 笔，46.31 元")
+        treasurer.presses("生成批次：1 笔，170.97 元")
         treasurer.sees("等初审")
         for reviewer, task in zip(reviewers, ["初审", "Recheck", "复核"], strict=True):
             self.opens(reviewer, task)
@@ -270,7 +269,7 @@ class Bureau(Story):
             expect(reviewer.page.locator(".yours")).to_have_count(0)
         self.opens(treasurer, "下达")
         treasurer.presses("下达并下载银行文件")
-        treasurer.sees("付出 1 笔，46.31 元？", "9900000000000009")
+        treasurer.sees("付出 1 笔，170.97 元？", "9900000000000009")
         treasurer.inspect("order")
         self.file = treasurer.saves("确认").read_bytes().decode("gb18030")
         self.assertIn(account, self.file)
@@ -281,7 +280,7 @@ class Bureau(Story):
         answer = f"{head}\r\n{line}|{result}\r\n".encode("gb18030")
         self.opens(bank, "回盘")
         bank.sees("把回盘文件拖到这里")
-        bank.drops(re.sub(rb"4631|46\.31", b"99", answer), onto=".batch")
+        bank.drops(re.sub(rb"17097|170\.97", b"99", answer), onto=".batch")
         expect(bank.front.get_by_role("alert")).to_be_visible()
         bank.was_answered(422)
         bank.closes()

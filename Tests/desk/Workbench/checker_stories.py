@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 
 import network
 from clerk import PHONE, WIDE, Story
+from waiting import eventually
 
 HOME = network.FOLDER / "checker"
 INVOICE = "46060225:7766385917"
@@ -213,7 +214,7 @@ class Checker(Story):
             except OSError:
                 return False
 
-        network.eventually(is_admitted)
+        eventually(is_admitted)
         reading = {"purpose": "private purpose"}
         reading["use"] = json.loads(fetch(f"{path}/open", reading))["use"]
         self.assertTrue(json.loads(fetch(f"{path}/preview", reading))["pages"])

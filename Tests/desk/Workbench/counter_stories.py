@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 
 import network
 from clerk import PHONE, WIDE, Story
+from waiting import eventually
 
 HOME = network.FOLDER / "counter"
 CHAIN = HOME / "hainan"
@@ -109,9 +110,7 @@ def approve(claim, *payee):
         yilian("claim", "payee", claim, *payee, "--as", "review-1")
         yilian("claim", "review", claim, "--as", "review-1")
     yilian("claim", "decide", claim, "--as", "review-2")
-    network.eventually(
-        lambda: json.loads(ask(f"/v1/claim/{claim}"))["value"]["status"] == "APPROVED"
-    )
+    eventually(lambda: json.loads(ask(f"/v1/claim/{claim}"))["value"]["status"] == "APPROVED")
 
 
 class Counter(Story):

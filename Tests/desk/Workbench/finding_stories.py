@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 import network
 from clerk import PHONE, WIDE, Story
 from network import FIXTURES, PERSON
+from waiting import eventually
 
 HOME = network.FOLDER / "finding"
 INVOICES = sorted((FIXTURES / "invoices").iterdir())
@@ -117,7 +118,7 @@ class Finding(Story):
         clerk.sees("36 个文件：36 个结果不明。", "不会重复上链")
         clerk.was_answered(503)
 
-        network.eventually(lambda: len(ask("finance", "/v1/invoice")["records"]) == 40)
+        eventually(lambda: len(ask("finance", "/v1/invoice")["records"]) == 40)
         facts = [one["value"]["facts"] for one in ask("finance", "/v1/invoice")["records"]]
         people = [one for one in facts if "人民医院" in one["institutionName"]]
         clerk.finds("776638")
@@ -130,7 +131,7 @@ class Finding(Story):
         [event, *_] = ask("finance", "/v1/invoice/46060225:7766385917/trail")["events"]
         clerk.finds(event["transaction"].upper())
         clerk.page.wait_for_url(f"**/transaction/{event['transaction']}")
-        network.eventually(lambda: reported_height("finance") > 0)
+        eventually(lambda: reported_height("finance") > 0)
         clerk.finds("1")
         clerk.page.wait_for_url("**/block/1")
 
@@ -175,8 +176,8 @@ class Finding(Story):
         clerk.inspect("archive")
 
         words = {"Yilian-Text": "%E8%A1%A5%E7%9B%96"}
-        network.eventually(lambda: ask("insurance", "/v1/archive", **words)["records"])
-        network.eventually(lambda: ask("insurance", "/v1/changes?operation=update")["events"])
+        eventually(lambda: ask("insurance", "/v1/archive", **words)["records"])
+        eventually(lambda: ask("insurance", "/v1/changes?operation=update")["events"])
         for typed, key in [("yd-1", "YD-1"), ("X097-2026-D30-12", "X097-2026-D30-12")]:
             clerk.finds(typed)
             clerk.page.wait_for_url(f"**/archive/460000:{key}")

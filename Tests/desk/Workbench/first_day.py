@@ -6,7 +6,6 @@ With WORKBENCH_README=1 it replaces the README's pictures.
 import json
 import os
 import re
-import subprocess
 import sys
 import time
 from urllib.error import HTTPError
@@ -15,39 +14,9 @@ from urllib.request import ProxyHandler, Request, build_opener
 from playwright.sync_api import expect
 
 import network
-import ports
+import trial
 from clerk import PHONE, WIDE, Story
-
-ROOT = network.FIXTURES.parents[1]
-sys.path += [str(ROOT / "Tests/system" / folder) for folder in ("Manual", "Operations")]
-examples = __import__("examples")
-HOME = network.FOLDER / "nation"
-
-
-class Shell:
-    """Runs the README's lines in the stories' folder, with the trial on free ports."""
-
-    def __init__(self):
-        self.said = {}
-        for name in examples.INPUTS:
-            if not (network.FOLDER / name).exists():
-                (network.FOLDER / name).symlink_to(ROOT / name)
-
-    def run(self, line):
-        base = ports.draw((0, 500, 750, 1000), 24) if "network trial" in line else None
-        done = subprocess.run(
-            line + (f" --base-port {base}" if base else ""),
-            shell=True,
-            cwd=network.FOLDER,
-            env=os.environ
-            | {"PATH": f"{network.PROGRAMS}:{os.environ['PATH']}", "YILIAN_LANG": "en"},
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-            timeout=900,
-        )
-        self.said[line.split()[2]] = done.stdout
-        return done.returncode, done.stdout
+from trial import HOME, ROOT, address, examples, password
 
 
 def status(url, body=None, **headers):
@@ -60,15 +29,6 @@ def status(url, body=None, **headers):
         return answer.status, answer.read()
 
 
-def password(chain, member="insurance"):
-    return (HOME / chain / f"desk-{member}/first-password").read_text().strip()
-
-
-def address(chain, member="insurance"):
-    port = json.loads((HOME / chain / f"desk-{member}/desk.json").read_text())["port"]
-    return f"http://127.0.0.1:{port}"
-
-
 def picture(clerk, name):
     if os.environ.get("WORKBENCH_README"):
         clerk.page.screenshot(path=ROOT / f"docs/{name}.png")
@@ -76,10 +36,8 @@ def picture(clerk, name):
 
 class FirstDay(Story):
     def test_from_the_first_command_to_a_checked_certificate(self):
-        self.addCleanup(network.yilian, "network", "stop", home=HOME)
-        shell = Shell()
-        first, *middle, last = examples.commands(ROOT / "README.md")
-        self.assertIsNone(examples.fault(shell, first))
+        shell = trial.start()
+        _, *middle, last = examples.commands(ROOT / "README.md")
         lines = shell.said["trial"].splitlines()
         self.assertEqual(
             [line.split()[0] for line in lines], ["Ready,", "Open", "Patient", "Logins"]

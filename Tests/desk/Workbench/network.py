@@ -1,4 +1,4 @@
-"""The network of the stories: four nodes, three desks, and the sample records."""
+"""The network of the stories: one validator, three desks, and the sample records."""
 
 import functools
 import json
@@ -10,6 +10,7 @@ from pathlib import Path
 from urllib.request import ProxyHandler, Request, build_opener
 
 import ports
+from waiting import eventually
 
 PROGRAMS = Path(os.environ["WORKBENCH_PROGRAMS"])
 FOLDER = Path(os.environ["WORKBENCH_FOLDER"])
@@ -36,15 +37,18 @@ def free_base():
     return ports.draw((0, 500, 1000), 8)
 
 
+def start_with_invoices(home, nodes):
+    yilian("network", "create", "--nodes", str(nodes), "--suite", "sm",
+           "--base-port", str(free_base()), home=home)
+    file = desk_home("finance", home) / "desk.json"
+    file.write_text(json.dumps(json.loads(file.read_text()) | {"contacts": CONTACTS}))
+    yilian("network", "start", home=home)
+    yilian("invoice", "import", FIXTURES / "invoices", home=home)
+
+
 @functools.cache
 def start():
-    base = free_base()
-    nodes = os.environ.get("WORKBENCH_NODES", "4")
-    yilian("network", "create", "--nodes", nodes, "--suite", "sm", "--base-port", str(base))
-    file = desk_home("finance") / "desk.json"
-    file.write_text(json.dumps(json.loads(file.read_text()) | {"contacts": CONTACTS}))
-    yilian("network", "start")
-    yilian("invoice", "import", FIXTURES / "invoices")
+    start_with_invoices(HOME, nodes=1)
     yilian("settlement", "import", FIXTURES / "settlements")
     yilian("archive", "import", FIXTURES / "files/archive-package.xml",
            "--place", "460000", "--about", PERSON, "--checked")
@@ -52,19 +56,12 @@ def start():
     eventually(lambda: ask("insurance", "/v1/archive")["records"])
 
 
-def ask(member, path, body=None):
+def ask(member, path, body=None, home=HOME):
     """As a program of the member."""
-    token = (desk_home(member) / "first-token").read_text().strip()
-    request = Request(address(member) + path, body and json.dumps(body).encode(),
+    token = (desk_home(member, home) / "first-token").read_text().strip()
+    request = Request(address(member, home) + path, body and json.dumps(body).encode(),
                       {"Authorization": f"Bearer {token}"})
     return json.load(build_opener(ProxyHandler({})).open(request, timeout=60))
-
-
-def eventually(condition):
-    deadline = time.monotonic() + 120
-    while not condition():
-        assert time.monotonic() < deadline, "it never came true"
-        time.sleep(0.2)
 
 
 def consent(invoice):
@@ -111,14 +108,14 @@ def send_notice(chain, sender, recipient, purpose):
            "--file", FOLDER / "chains.json", "--business-key", purpose, home=CHAINS / chain)
 
 
-def desk_home(member):
-    return CHAINS / "hainan/desk-insurance" if member == "province" else HOME / f"desk-{member}"
+def desk_home(member, home=HOME):
+    return CHAINS / "hainan/desk-insurance" if member == "province" else home / f"desk-{member}"
 
 
-def address(member):
-    port = json.loads((desk_home(member) / "desk.json").read_text())["port"]
+def address(member, home=HOME):
+    port = json.loads((desk_home(member, home) / "desk.json").read_text())["port"]
     return f"http://127.0.0.1:{port}"
 
 
-def password(member):
-    return (desk_home(member) / "first-password").read_text().strip()
+def password(member, home=HOME):
+    return (desk_home(member, home) / "first-password").read_text().strip()

@@ -14,6 +14,7 @@ from playwright.sync_api import expect
 import network
 from clerk import PHONE, WIDE, Story
 from network import FIXTURES, PERSON
+from waiting import eventually
 
 ROOT = FIXTURES.parents[1]
 HOME = network.FOLDER / "patients"
@@ -161,7 +162,7 @@ class Patients(Story):
 
         # A site that the desk does not name shows no widget.
         site.goto(f"{self.stranger}/example.html?address={quote(scanned)}")
-        network.eventually(lambda: site.title() and "frame-ancestors" in str(phone.errors))
+        eventually(lambda: site.title() and "frame-ancestors" in str(phone.errors))
         phone.errors.clear()
         self.follow_a_claim_and_decline()
 
@@ -186,7 +187,7 @@ class Patients(Story):
         phone.presses("不同意")
         phone.sees("已告知对方您不同意")
         refused = "/v1/authorisation?status=REFUSED"
-        network.eventually(lambda: ask("insurance", refused)["records"])
+        eventually(lambda: ask("insurance", refused)["records"])
         phone.page.get_by_role("button", name="谁看过").click()
         phone.sees("已撤回", "7766385917", "申请过，您没有同意")
         phone.inspect("patient-readings")

@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 
 import network
 from clerk import PHONE, WIDE, Story
+from waiting import eventually
 
 HOME = network.FOLDER / "reports"
 DESK = HOME / "desk-insurance"
@@ -52,7 +53,7 @@ class Reports(Story):
         facts |= {"date": 20251009, "askedFen": 70000, "basis": "filing/460000:F1"}
         ask("/v1/claim?name=a.jsonl", {"name": "460000:C1", "person": "X1", "facts": facts})
         ask("/v1/claim/460000:C1/accept", {})
-        network.eventually(lambda: ask("/v1/reports/rows?figure=waiting&status=ACCEPTED")["rows"])
+        eventually(lambda: ask("/v1/reports/rows?figure=waiting&status=ACCEPTED")["rows"])
 
     def test_each_figure_of_the_month_opens_its_rows(self):
         clerk = self.manager("zh", WIDE)

@@ -14,6 +14,7 @@ import network
 import vectors
 from clerk import PHONE, WIDE, Story
 from network import FIXTURES, PERSON
+from waiting import eventually
 
 # The person's invoice. The fund paid 161.09 of 292.90.
 INVOICE = "46060225:7766385917"
@@ -74,7 +75,7 @@ class Stories(Story):
         insurer.does_not_see(payer)
         opening = insurer.page.locator("main dd", has_text="7766385917").get_by_role("button")
         # The invoice's own button finds the consent.
-        network.eventually(
+        eventually(
             lambda: number in str(network.ask("insurer", "/v1/authorisation?status=GRANTED")))
         insurer.finds(INVOICE)
         insurer.presses("打开原件|Open contents")
@@ -201,55 +202,6 @@ class Stories(Story):
         first.sees("报销过不止一次")
         first.inspect("doubts")
 
-    def test_tampered_answers_are_withheld(self):
-        clerk = self.clerk("insurance").logs_in()
-        with clerk.page.expect_response("**/trail") as response:
-            clerk.finds(OTHER_INVOICE)
-        other = response.value.json()
-        with clerk.page.expect_response("**/trail") as response:
-            clerk.finds(INVOICE)
-        true = response.value.json()
-        proof = b64decode(true["proof"])
-
-        def answer_with(answer):
-            clerk.page.route("**/trail", lambda route: route.fulfill(json=answer), times=1)
-            clerk.finds(INVOICE)
-
-        answer_with({**other, "proof": true["proof"]})
-        clerk.sees("292.90")
-        # Three fields 6 of 64 bytes in a row are the certificate's signatures.
-        signature = re.search(rb"(\x32\x40.{64}){3}", proof, re.DOTALL)[1]
-        name = true["value"]["facts"]["institutionName"].encode()
-        for fault, forged in [
-            ("wrongValue", proof.replace(name, b"x" * len(name), 1)),
-            ("notFinalised", proof.replace(signature, signature[:-1] + bytes([signature[-1] ^ 1]))),
-            ("otherAnswer", b64decode(other["proof"])),
-            ("malformed", b""),
-        ]:
-            answer_with({**true, "proof": b64encode(forged).decode()})
-            clerk.sees("the answer is withheld", fault)
-            clerk.does_not_see("292.90")
-        clerk.inspect("mismatch")
-
-        hits = {"records": [other], "proofs": [other["proof"]]}
-        clerk.page.route(re.compile("number="), lambda route: route.fulfill(json=hits))
-        clerk.finds("7766385917")
-        clerk.sees("found no records")
-
-        def leave_out_records(route):
-            answer = route.fetch().json()
-            route.fulfill(json={**answer, "records": [], "proofs": answer["proofs"][:1]})
-
-        clerk.page.route("**/lists/invoice.person/*", leave_out_records)
-        clerk.finds(PERSON)
-        clerk.sees("The desk left out 1 more")
-
-        # A true answer, replayed ten minutes later.
-        clerk.page.clock.set_system_time(time.time() + 600)
-        clerk.page.mouse.move(1, 1)  # Or those ten minutes would cover the screen.
-        answer_with(true)
-        expect(clerk.page.locator("main")).to_contain_text("may have changed. Pay nothing on it")
-
     def test_browser_gives_the_verdicts_of_the_vectors(self):
         page = self.clerk("finance").page
         page.goto("/")
@@ -314,7 +266,7 @@ class Stories(Story):
         clerk.presses("Open")
         self.assertEqual(clerk.saves("Layout PDF").read_bytes()[:5], b"%PDF-")
         clerk.closes()
-        network.eventually(lambda: "9296406989" in str(network.ask("finance", "/v1/changes")))
+        eventually(lambda: "9296406989" in str(network.ask("finance", "/v1/changes")))
         clerk.goes_to("Reading log")
         clerk.sees("9296406989", "核对", "admin")
         clerk.inspect("readings")
@@ -533,7 +485,7 @@ class Stories(Story):
         manager.goes_to("规则")
         manager.front.locator('[name="answerUses"]').check()
         manager.presses("保存")
-        network.eventually(lambda: network.ask("finance", "/v1/rules")["answerUses"])
+        eventually(lambda: network.ask("finance", "/v1/rules")["answerUses"])
 
     def test_packets_are_shown_delivered_returned_and_waiting(self):
         self.addCleanup(network.yilian, "network", "stop", home=network.CHAINS)
@@ -648,11 +600,75 @@ class Stories(Story):
         self.assertEqual(answer.status, 401)
         clerk.was_answered(401)
 
+
+class FourValidators(Story):
+    home = network.FOLDER / "validators"
+
+    @classmethod
+    def setUpClass(cls):
+        cls.addClassCleanup(network.yilian, "network", "stop", home=cls.home)
+        network.start_with_invoices(cls.home, nodes=4)
+        super().setUpClass()
+
+    def admin(self, member, page="/"):
+        clerk = self.clerk(network.address(member, self.home))
+        return clerk.logs_in(page, password=network.password(member, self.home))
+
+    def test_tampered_answers_are_withheld(self):
+        clerk = self.admin("insurance")
+        with clerk.page.expect_response("**/trail") as response:
+            clerk.finds(OTHER_INVOICE)
+        other = response.value.json()
+        with clerk.page.expect_response("**/trail") as response:
+            clerk.finds(INVOICE)
+        true = response.value.json()
+        proof = b64decode(true["proof"])
+
+        def answer_with(answer):
+            clerk.page.route("**/trail", lambda route: route.fulfill(json=answer), times=1)
+            clerk.finds(INVOICE)
+
+        answer_with({**other, "proof": true["proof"]})
+        clerk.sees("292.90")
+        # Three fields 6 of 64 bytes in a row are the certificate's signatures.
+        signature = re.search(rb"(\x32\x40.{64}){3}", proof, re.DOTALL)[1]
+        name = true["value"]["facts"]["institutionName"].encode()
+        for fault, forged in [
+            ("wrongValue", proof.replace(name, b"x" * len(name), 1)),
+            ("notFinalised", proof.replace(signature, signature[:-1] + bytes([signature[-1] ^ 1]))),
+            ("otherAnswer", b64decode(other["proof"])),
+            ("malformed", b""),
+        ]:
+            answer_with({**true, "proof": b64encode(forged).decode()})
+            clerk.sees("the answer is withheld", fault)
+            clerk.does_not_see("292.90")
+        clerk.inspect("mismatch")
+
+        hits = {"records": [other], "proofs": [other["proof"]]}
+        clerk.page.route(re.compile("number="), lambda route: route.fulfill(json=hits))
+        clerk.finds("7766385917")
+        clerk.sees("found no records")
+
+        def leave_out_records(route):
+            answer = route.fetch().json()
+            route.fulfill(json={**answer, "records": [], "proofs": answer["proofs"][:1]})
+
+        clerk.page.route("**/lists/invoice.person/*", leave_out_records)
+        clerk.finds(PERSON)
+        clerk.sees("The desk left out 1 more")
+
+        # A true answer, replayed ten minutes later.
+        clerk.page.clock.set_system_time(time.time() + 600)
+        clerk.page.mouse.move(1, 1)  # Or those ten minutes would cover the screen.
+        answer_with(true)
+        expect(clerk.page.locator("main")).to_contain_text("may have changed. Pay nothing on it")
+
     # Stories run in the order of their names, and a dead node would slow the others down.
     def test_validator_that_died_is_named(self):
-        clerk = self.clerk("finance").logs_in("/network")
-        os.kill(int((network.HOME / "node-3/node.pid").read_text()), signal.SIGKILL)
-        network.eventually(lambda: not network.ask("finance", "/v1/network")["nodes"][3]["status"])
+        clerk = self.admin("finance", "/network")
+        os.kill(int((self.home / "node-3/node.pid").read_text()), signal.SIGKILL)
+        eventually(
+            lambda: not network.ask("finance", "/v1/network", home=self.home)["nodes"][3]["status"])
         clerk.goes_to("Health")
         clerk.sees("one more failure would stop it", "Missing: node-3", "node-3does not answer")
         clerk.inspect("missing")
