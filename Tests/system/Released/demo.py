@@ -6,7 +6,7 @@ import shutil
 from pathlib import Path
 
 from archive import unpack
-from harness import NATION_RELEASE, RELEASE, ROOT, expect, program, run
+from harness import NATION_3_RELEASE, NATION_RELEASE, RELEASE, ROOT, expect, program, run
 
 
 def write_script(path, command):
@@ -31,10 +31,14 @@ def check():
     expect_end("checkout/scripts/demo", "proved: 44 invoices", PATH=path)
 
 
-def check_nation():
-    """`packaging/demo` of 36038563."""
-    unpack("demo-files", NATION_RELEASE)
-    expect_end(NATION_RELEASE / "demo", "proved: a month of invoices", YILIAN_FILES=os.getcwd())
+def check_nation(release=NATION_RELEASE):
+    """`packaging/demo` of 36038563, or of a later release."""
+    unpack("demo-files", release)
+    expect_end(release / "demo", "proved: a month of invoices", YILIAN_FILES=os.getcwd())
+
+
+def check_nation_3():
+    check_nation(NATION_3_RELEASE)
 
 
 def expect_end(script, last_words, **variables):

@@ -6,15 +6,17 @@ import os
 import shlex
 import subprocess
 import tempfile
-import time
 import urllib.error
 import urllib.request
 from pathlib import Path
+
+import waiting
 
 ROOT = Path(__file__).resolve().parents[3]
 RELEASES = ROOT / "Tests/Fixtures/releases"
 RELEASE = RELEASES / "c3bef3d"
 NATION_RELEASE = RELEASES / "36038563"
+NATION_3_RELEASE = RELEASES / "7b7eea7b"
 PROGRAMS = ["yilian", "yilian-node", "yilian-router", "yilian-desk"]
 PATIENCE = 60
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -84,10 +86,7 @@ def expect(what, holds, found=""):
 
 def eventually(condition, seconds=PATIENCE):
     """The first true value of the condition, or its last one."""
-    end = time.monotonic() + seconds
-    while not (found := condition()) and time.monotonic() < end:
-        time.sleep(0.2)
-    return found
+    return waiting.outcome(condition, seconds)
 
 
 def fetch(port, path, token="", body=None, headers=None):

@@ -1,4 +1,4 @@
-"""Starts the nation that 36038563 stored, and calls its desks. Paths are those of the archive."""
+"""Starts a nation that a release stored, and calls its desks. Paths are those of the archive."""
 
 import importlib
 import subprocess
@@ -10,7 +10,8 @@ from functools import cache
 from pathlib import Path
 
 from answers import without_proofs
-from harness import fetch, must, program, read_json, web, yilian
+from harness import fetch, must, output, program, read_json, web, yilian
+from waiting import tries
 
 PATIENCE = 180
 CHAINS = ["hainan", "beijing", "finance", "national"]
@@ -36,14 +37,16 @@ def on(chain, line):
     return must(f"{line} --dir nation/{chain}")
 
 
+def desk_command(line):
+    return output(program("yilian-desk"), *line.split())
+
+
 def until(what, look, is_reached=bool):
     """The first result of `look` that is as wanted. The part ends if none comes."""
-    end = time.monotonic() + PATIENCE
-    while not is_reached(found := look()):
-        if time.monotonic() > end:
-            raise RuntimeError(f"waited in vain until {what}: {str(found)[:400]}")
-        time.sleep(0.5)
-    return found
+    for _ in tries(PATIENCE):
+        if is_reached(found := look()):
+            return found
+    raise RuntimeError(f"waited in vain until {what}: {str(found)[:400]}")
 
 
 def each(work, things):
@@ -145,7 +148,7 @@ def done(who, path, body=None, headers=None):
 
 @remembered
 def client(who):
-    """The Python client of 36038563, which verifies the proofs."""
+    """The Python client of the release, which verifies the proofs."""
     sys.path.insert(0, str(Path("callers/python").resolve()))
     library = importlib.import_module("yilian")
     verifier = library.Verifier(Path(f"nation/{who.split('/')[0]}/genesis.json").read_bytes())

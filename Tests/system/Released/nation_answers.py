@@ -1,4 +1,4 @@
-"""Compares the answers of the stored nation with those that 36038563 gave."""
+"""Compares the answers of a stored nation with those that its release gave."""
 
 import base64
 import hashlib
@@ -7,7 +7,7 @@ import json
 import answers
 from answers import ANCHORS, differences, recorded, without_proofs
 from harness import failed
-from nation import HAINAN, age_in_days, application, call, each, page, patient
+from nation import HAINAN, age_in_days, application, call, each, page, patient, story
 
 # These may differ too: a desk's position in the log, the last login, how often a flow has opened a
 # record, and advice for people.
@@ -56,7 +56,7 @@ def comparable(query, old, new):
                 # Each login of the patient replaces them. The nodes were asked before.
                 hit["value"].update(check=None, signed=None)
             # Hainan's desk tries to post `double` again, and has no to-do for it meanwhile.
-            if HAINAN in query:
+            if HAINAN in query and "double" in story["claims"]:
                 answer["todos"] = [
                     todo for todo in answer.get("todos", []) if todo["rule"] != "postings"
                 ]

@@ -1,4 +1,4 @@
-"""The steps that a patient, reviewers, treasurers and the bank take in the stored nation."""
+"""The steps that a patient, reviewers, treasurers and the bank take in a stored nation."""
 
 import base64
 import json

@@ -30,6 +30,7 @@ import self_test
 import stored_chains
 import stored_desks
 import stored_nation
+import stored_nation_3
 import successors
 import version
 
@@ -38,7 +39,11 @@ PARTS = {
     "nation": stored_nation.check,
     "demo-nation": demo.check_nation,
     "rules-nation": stored_nation.check_newest_rules,
+    "demo-3": demo.check_nation_3,
+    "nation-3": stored_nation_3.check,
     "demo": demo.check,
+    "opened-nation": stored_nation.check_opened,
+    "opened-nation-3": stored_nation_3.check_opened,
     "rules-province": new_rules.province,
     "province": stored_chains.province,
     "chains": stored_chains.chains,
@@ -59,12 +64,18 @@ PARTS = {
     "self-test": self_test.check,
 }
 # The options that a part takes.
-OPTIONS = {"nation": ["days", "rules"], "rules-nation": ["days"]}
+OPTIONS = {
+    "nation": ["days", "rules"],
+    "nation-3": ["days", "rules"],
+    "rules-nation": ["days"],
+    "opened-nation": ["days"],
+    "opened-nation-3": ["days"],
+}
 PARTS_AT_ONCE = 3
 SECONDS_PER_PART = 900
 SECONDS_PER_NATION = 1800
 # A nation has 20 processes, and needs a core.
-NATIONS = ["nation", "demo-nation", "rules-nation"]
+NATIONS = ["nation", "demo-nation", "rules-nation", "demo-3", "nation-3"]
 free_cores = threading.Semaphore(len(os.sched_getaffinity(0)))
 
 
@@ -129,8 +140,8 @@ def main():
     parser.add_argument("parts", nargs="*", help=f"of {', '.join(PARTS)} (default: all)")
     parser.add_argument("--keep", action="store_true", help="keep each part's folder and logs")
     parser.add_argument("--skip", nargs="+", default=[], metavar="PART", help="leave these out")
-    parser.add_argument("--days", type=int, help="put the stored nation's clock so far ahead")
-    parser.add_argument("--rules", type=int, help="move the part 'nation' to these rules first")
+    parser.add_argument("--days", type=int, help="put a stored nation's clock so far ahead")
+    parser.add_argument("--rules", type=int, help="move 'nation' and 'nation-3' to these rules")
     parser.add_argument("--here", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_intermixed_args()
     programs = options.programs.resolve()

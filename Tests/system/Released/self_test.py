@@ -16,6 +16,7 @@ FIXTURES = [
     "Tests/Fixtures/releases/c3bef3d/desks.tar.xz",
     "Tests/Fixtures/releases/c3bef3d/interface.txt.xz",
     "Tests/Fixtures/releases/36038563/nation.tar.xz",
+    "Tests/Fixtures/releases/7b7eea7b/nation.tar.xz",
     "Tests/Fixtures/fuzz/arguments/golden-settlement-reserve",
     "Tests/Fixtures/ledgers/0.2.0-sm/data/000044.sst",
     "Tests/Fixtures/fuzz/arguments/golden-governance-vote",

@@ -54,17 +54,13 @@ console.log(trail.complete, trail.value.status, (await desk.routes.claimShow(cla
 """
 
 
+def check_opened(days=0):
+    open_nation(days)
+    stop()
+
+
 def check(days=0, rules=None):
-    if days:
-        set_clock_ahead(days)
-    unpack("nation", NATION_RELEASE)
-    story.update(read_json("story.json"))
-    claims.update(story["claims"])
-    threading.Thread(target=webhook.serve_signed, daemon=True).start()
-    print(f"the archive is {age_in_days():.0f} days old", flush=True)
-    compare("files")
-    ledgers()
-    desks()
+    open_nation(days)
     if rules:
         for chain in CHAINS:
             move(chain, rules)
@@ -81,10 +77,29 @@ def check_newest_rules(days=0):
         print(f"the programs know no rules newer than the stored version {STORED_RULES}")
 
 
+def open_nation(days):
+    unpack_nation(NATION_RELEASE, days)
+    claims.update(story["claims"])
+    compare("files")
+    ledgers()
+    desks()
+
+
+def unpack_nation(release, days):
+    if days:
+        set_clock_ahead(days)
+    unpack("nation", release)
+    story.update(read_json("story.json"))
+    threading.Thread(target=webhook.serve_signed, daemon=True).start()
+    print(f"the archive is {age_in_days():.0f} days old", flush=True)
+
+
 def set_clock_ahead(days):
     source, library = Path(__file__).with_name("clock-ahead.c"), Path("clock-ahead.so").resolve()
     compiler = shutil.which("cc") or "clang"
     output(compiler, "-shared", "-fPIC", f"-DAHEAD={days * 86400}", "-o", library, source)
+    # PostgreSQL loads it as another user.
+    library.parent.chmod(0o711)
     os.environ["LD_PRELOAD"] = str(library)
     time.time = lambda now=time.time: now() + days * 86400
 
@@ -139,22 +154,7 @@ def desks():
     start_desks()
     compare("desks")
     compare("opened")
-    expect("a dismissed person cannot log in", (found := log_in("beijing/LEFT"))[0] == 401, found)
-    expect("half a password is none", (found := log_in("beijing/WAITS"))[0] == 401, found)
-    expect(
-        "a reviewer is still no manager",
-        (found := call("beijing/A1", "/v1/rules", {"linkLate": False}))[0] == 403,
-        found,
-    )
-    status, found = call("beijing/manager", "/v1/staff/WAITS/confirm", {"id": story["change"]})
-    password = Path("logins/beijing/WAITS.password").read_text() + found.get("password", "")
-    # A later release may let a change of staff lapse.
-    is_lapsed = status == 409 and age_in_days() > 1
-    expect(
-        "the second manager confirms the change that waited",
-        is_lapsed or log_in("beijing/WAITS", password)[0] == 200,
-        found,
-    )
+    staff("beijing", story["change"])
     found = call(
         FINANCE,
         f"/v1/invoice/{application('refused')['invoices'][0]}/print",
@@ -165,6 +165,25 @@ def desks():
         "a repeated step gets its first answer",
         found.get("transaction") == story["print"],
         found.get("code", "another transaction"),
+    )
+
+
+def staff(chain, change):
+    expect("a dismissed person cannot log in", (found := log_in(f"{chain}/LEFT"))[0] == 401, found)
+    expect("half a password is none", (found := log_in(f"{chain}/WAITS"))[0] == 401, found)
+    expect(
+        "a reviewer is still no manager",
+        (found := call(f"{chain}/A1", "/v1/rules", {"linkLate": False}))[0] == 403,
+        found,
+    )
+    status, found = call(f"{chain}/manager", "/v1/staff/WAITS/confirm", {"id": change})
+    password = Path(f"logins/{chain}/WAITS.password").read_text() + found.get("password", "")
+    # A later release may let a change of staff lapse.
+    is_lapsed = status == 409 and age_in_days() > 1
+    expect(
+        "the second manager confirms the change that waited",
+        is_lapsed or log_in(f"{chain}/WAITS", password)[0] == 200,
+        found,
     )
 
 
@@ -186,7 +205,7 @@ def consents():
         expect("the request that waited opens it after the patient's yes", opens("requested"))
 
 
-def packets():
+def packets(at_least=8):
     must("network start --dir nation")
     waiting = [
         (packet, query[query.index("--as") :])
@@ -195,7 +214,7 @@ def packets():
         for packet in old["answer"]["sent"]
         if packet["state"] == "under way"
     ]
-    expect("packets were under way", len(waiting) >= 8, len(waiting))
+    expect("packets were under way", len(waiting) >= at_least, len(waiting))
     for packet, options in waiting:
         was_late = is_past(packet["timeout"])
         found = until(
@@ -237,6 +256,10 @@ def afterwards():
         "the double claim is still a to-do",
         eventually(lambda: claims["double"] in str(done(HAINAN, "/v1/todos")), PATIENCE),
     )
+    javascript_reads(claims["approved"])
+
+
+def javascript_reads(paid_claim):
     words = [
         "node",
         "--input-type=module",
@@ -244,7 +267,7 @@ def afterwards():
         JAVASCRIPT_CALLER,
         str(port_of(BEIJING)),
         token(BEIJING),
-        claims["approved"],
+        paid_claim,
     ]
     check_client("JavaScript", words, "true PAID PAID")
 

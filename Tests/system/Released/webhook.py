@@ -5,6 +5,9 @@ import hmac
 import json
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
+KEY = b"a webhook's key, only for a test"
+SIGNED_PORT = 22990
+
 events = []
 
 
@@ -28,12 +31,12 @@ class SignedHandler(Handler):
         signed = (
             f"{self.headers['webhook-id']}.{self.headers['webhook-timestamp']}.".encode() + body
         )
-        signature = hmac.digest(b"a webhook's key, only for a test", signed, "sha256")
+        signature = hmac.digest(KEY, signed, "sha256")
         return base64.b64encode(signature).decode() in self.headers.get("webhook-signature", "")
 
 
 def serve_signed():
-    HTTPServer(("127.0.0.1", 22990), SignedHandler).serve_forever()
+    HTTPServer(("127.0.0.1", SIGNED_PORT), SignedHandler).serve_forever()
 
 
 def serve():
