@@ -218,4 +218,19 @@ struct UnclearTableTests {
     "CAN110081080314", "97020000000000051", "91460000MA5T000001",
   ])
   func somebody(_ text: String) { #expect(IdentityNumber.flaw(of: text) == nil) }
+
+  @Test(
+    "Plain bytes are judged as the same text with a blank is",
+    arguments: [
+      "460106201101199865", "460106201101199000", "460106000000009865", "111111111111111111",
+    ])
+  func plainBytes(_ number: String) {
+    for place in number.indices {
+      for other in ["", "0", "1", "10", "X", "x", "O", "E", "*", "é"] {
+        var text = number
+        text.replaceSubrange(place...place, with: other)
+        #expect(IdentityNumber.flaw(of: text) == IdentityNumber.flaw(of: text + " "), "\(text)")
+      }
+    }
+  }
 }
