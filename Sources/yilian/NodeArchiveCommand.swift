@@ -8,6 +8,7 @@ internal import Workflows
 extension NodeCommand {
   struct Archive: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "archive",
       abstract: "Keeps the content of a node's old blocks in another folder.",
       discussion: """
         The node moves it there from its next start on, a little at a time, and still serves it. \

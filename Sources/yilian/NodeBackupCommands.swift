@@ -49,6 +49,7 @@ extension NodeCommand {
 
   struct Check: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "check",
       abstract: "Proves a backup from the genesis document, by executing all its blocks.")
 
     @OptionGroup var source: BackupSource
@@ -79,6 +80,7 @@ extension NodeCommand {
 
   struct Restore: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "restore",
       abstract: "Creates a node's data directory from a backup, and proves every block.",
       discussion: """
         The home must have no data. A restored validator does not vote until it cannot \
@@ -107,6 +109,7 @@ extension NodeCommand {
 
   struct Resume: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "resume",
       abstract: "Lets a restored validator vote after all nodes have lost their data.",
       discussion: """
         Use it only if no node has a newer block, on a quorum of the validators, as \

@@ -42,6 +42,7 @@ extension NodeCommand {
   /// The home holds copies of all that the node needs, so that it can be moved to its machine.
   struct Create: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "create",
       abstract: "Creates a node's home: configuration, genesis document, key.",
       discussion: """
         The network links a node only if its key is registered: propose it with 'yilian \

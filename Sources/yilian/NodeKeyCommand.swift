@@ -10,6 +10,7 @@ extension NodeCommand {
   /// The new key lies beside the old one; writing `node.json`, in one step, is what changes it.
   struct Key: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "key",
       abstract: "Gives a stopped node another key; the old one stays in its home.",
       discussion: """
         First make the key with 'yilian key create', and have it registered: 'yilian governance \

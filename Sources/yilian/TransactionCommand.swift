@@ -17,6 +17,7 @@ struct TransactionCommand: ParsableCommand {
 extension TransactionCommand {
   struct Show: LedgerCommand {
     static let configuration = CommandConfiguration(
+      commandName: "show",
       abstract:
         "Shows the outcome of a transaction, proven, or lists those whose outcome is not known.")
 
@@ -70,6 +71,7 @@ extension TransactionCommand {
 
   struct Resume: LedgerCommand {
     static let configuration = CommandConfiguration(
+      commandName: "resume",
       abstract: "Submits the same transaction again; it takes effect only once.")
 
     @Argument(help: "The transaction's id; without it, submits all that are kept.")

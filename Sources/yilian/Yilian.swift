@@ -18,7 +18,7 @@ struct Yilian: AsyncParsableCommand {
       YILIAN_LANG or the system's locale does.
       """,
     version: ProgramVersion.text,
-    subcommands: CommandGroups.all.flatMap(\.commands) + [ConnectingTopic.self])
+    subcommands: CommandGroups.all.flatMap { $0.commands }.map(\.value) + [ConnectingTopic.self])
 
   static func main() async {
     let (arguments, language) = commandLine()
@@ -32,9 +32,9 @@ struct Yilian: AsyncParsableCommand {
       Foundation.exit(2)
     }
     do {
-      try await runTraced(try parseAsRoot(path.arguments))
+      try await runTraced(try path.root.parseAsRoot(path.arguments))
     } catch {
-      switch exitCode(for: error) {
+      switch path.root.exitCode(for: error) {
       case .success:
         let isHelp = fullMessage(for: error).hasPrefix("OVERVIEW: ")
         Terminal.printLines(of: isHelp ? path.help(around: text(for: error)) : text(for: error))

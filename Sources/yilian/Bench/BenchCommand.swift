@@ -109,7 +109,14 @@ struct BenchCommand: LedgerCommand {
       ?? (ladder ? BenchLadder.usualUsers : [1, 4, 16, 64])
   }
 
+  static func warnOfQuickBuild() {
+    #if DEBUG
+      Terminal.error("this quick build is far slower than a release: measure with scripts/build")
+    #endif
+  }
+
   func run(on ledger: RemoteLedger) async throws {
+    Self.warnOfQuickBuild()
     if ladder { return try await climbLadder(on: ledger) }
     let identity = try connection.identity(default: "finance")
     let workload = try await BenchWorkload(

@@ -55,6 +55,7 @@ struct BenchPackets: AsyncParsableCommand {
   func run() async throws {
     do {
       let ends = [try await end(dir, member), try await end(other, otherMember ?? member)]
+      BenchCommand.warnOfQuickBuild()
       try await measure(ends)
       for end in ends { await end.ledger.connection.close() }
     } catch {

@@ -1,3 +1,4 @@
+internal import Console
 internal import Foundation
 internal import LedgerModel
 internal import Wire
@@ -68,6 +69,7 @@ struct BenchReport {
       ],
       ["hardware", Hardware.description],
       ["version", before.version],
+      ["load generator", ProgramVersion.text],
       ["records on the ledger before", "\(before.logSize) log entries"],
       ["bare signature checks", bareChecks],
     ]

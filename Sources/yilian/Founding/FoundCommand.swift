@@ -22,6 +22,7 @@ struct FoundCommand: ParsableCommand {
 extension FoundCommand {
   struct Part: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "part",
       abstract: "Creates the keys and nodes of one founder, and the public part for the others.")
 
     @Option(help: "A bureau.json, in the place of --participants, --nodes, --host and --base-port.")
@@ -125,6 +126,7 @@ extension FoundCommand {
 
   struct Merge: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "merge",
       abstract: "Merges the parts of all founders and shows the chain's id, the same for all.")
 
     @Argument(help: "The parts of all founders.")
@@ -186,6 +188,7 @@ extension FoundCommand {
 
   struct Join: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "join",
       abstract: "Prepares a folder that 'found part' created for a chain that runs already.",
       discussion: """
         The organisations of the chain decide on the new participant's part with 'yilian \

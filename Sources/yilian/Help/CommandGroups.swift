@@ -3,48 +3,63 @@ internal import Wording
 
 /// The commands of the first level, in the groups of `yilian --help`.
 enum CommandGroups {
-  typealias Group = (title: Words, commands: [any ParsableCommand.Type])
+  /// By their names: asking a command for its name would build all its subcommands.
+  typealias Commands = KeyValuePairs<String, any ParsableCommand.Type>
+  typealias Group = (title: Words, commands: Commands)
 
   static var all: [Group] {
     [
       group(
         "DAILY",
         of: [
-          InvoiceCommand.self, SettlementCommand.self, ApplicationCommand.self, ClaimCommand.self,
-          FundCommand.self, MonthCommand.self, VerifyCommand.self,
+          "invoice": InvoiceCommand.self, "settlement": SettlementCommand.self,
+          "application": ApplicationCommand.self, "claim": ClaimCommand.self,
+          "fund": FundCommand.self, "month": MonthCommand.self, "verify": VerifyCommand.self,
         ]),
       group(
         "RECORDS",
         of: [
-          AccountCommand.self, AuthorisationCommand.self, ArchiveCommand.self,
-          PublicationCommand.self, StatementCommand.self, PaymentCommand.self, BudgetCommand.self,
-          ReadCommand.self,
+          "account": AccountCommand.self, "authorisation": AuthorisationCommand.self,
+          "archive": ArchiveCommand.self,
+          "publication": PublicationCommand.self, "statement": StatementCommand.self,
+          "payment": PaymentCommand.self, "budget": BudgetCommand.self,
+          "read": ReadCommand.self,
         ]),
       group(
         "CHAINS",
         of: [
-          ChainCommand.self, ChannelCommand.self, PacketCommand.self, RouterCommand.self,
-          IdentityCommand.self, RegisterCommand.self,
+          "chain": ChainCommand.self, "channel": ChannelCommand.self, "packet": PacketCommand.self,
+          "router": RouterCommand.self,
+          "identity": IdentityCommand.self, "register": RegisterCommand.self,
         ]),
       group(
         "OPERATE",
         of: [
-          NetworkCommand.self, FoundCommand.self, NodeCommand.self, KeyCommand.self,
-          KeeperCommand.self, GovernanceCommand.self, TransactionCommand.self,
+          "network": NetworkCommand.self, "found": FoundCommand.self, "node": NodeCommand.self,
+          "key": KeyCommand.self,
+          "keeper": KeeperCommand.self, "governance": GovernanceCommand.self,
+          "transaction": TransactionCommand.self,
         ]),
       group(
         "INSPECT",
         of: [
-          AuditCommand.self, ComplianceCommand.self, ContractCommand.self, BenchCommand.self,
+          "audit": AuditCommand.self, "compliance": ComplianceCommand.self,
+          "contract": ContractCommand.self, "bench": BenchCommand.self,
         ]),
     ]
+  }
+
+  /// The root for a command line with this first word. The parser builds the tree below its root at
+  /// each start, so it gets the whole program only where no command is named, as for completion.
+  static func root(for word: String?) -> any ParsableCommand.Type {
+    all.flatMap { $0.commands }.first { $0.key == word }?.value.branch ?? Yilian.self
   }
 
   /// The help of the whole program, on one screen.
   static var overview: String {
     let head: Words = "OVERVIEW: Medical e-invoices on a ledger that proves every answer."
     let groups: [[Words]] = all.map { title, commands in
-      [title, "\(commands.map { $0._commandName }.joined(separator: " "))"]
+      [title, "\(commands.map { $0.key }.joined(separator: " "))"]
     }
     let start: [[Words]] = [["START", "\(CommandExamples.start)"]]
     let notes: [Words] = [
@@ -59,9 +74,22 @@ enum CommandGroups {
     return (["\(head)", ""] + table + [""] + notes.map(\.description)).joined(separator: "\n")
   }
 
-  private static func group(_ title: Words, of commands: [any ParsableCommand.Type]) -> Group {
+  private static func group(_ title: Words, of commands: Commands) -> Group {
     (title, commands)
   }
+}
+
+/// The program with only one command of the first level.
+private struct Branch<Command: ParsableCommand>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    var configuration = Yilian.configuration
+    configuration.subcommands = [Command.self]
+    return configuration
+  }
+}
+
+extension ParsableCommand {
+  fileprivate static var branch: any ParsableCommand.Type { Branch<Self>.self }
 }
 
 /// `yilian help connecting`: the options that the help of each command leaves out.

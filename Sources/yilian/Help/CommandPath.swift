@@ -8,14 +8,18 @@ protocol StepCommand: ParsableCommand {
 
 /// The commands that a command line begins with.
 struct CommandPath {
+  /// The command that parses the line.
+  let root: any ParsableCommand.Type
   /// The line for the parser.
   private(set) var arguments: [String]
   /// Set if a word is no command.
   private(set) var slip: Words?
-  private var command: any ParsableCommand.Type = Yilian.self
+  private var command: any ParsableCommand.Type
   private var names: [String] = []
 
   init(_ given: [String]) {
+    root = CommandGroups.root(for: given.first)
+    command = root
     arguments = given
     for (place, word) in given.enumerated() where word != "help" {
       let inner = command.configuration.subcommands

@@ -17,6 +17,7 @@ struct KeyCommand: ParsableCommand {
 extension KeyCommand {
   struct Create: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "create",
       abstract: "Creates a signing key and a sealing key in a file that a passphrase encrypts.")
 
     @Argument(help: "The node's or member's name.")
@@ -67,6 +68,7 @@ extension KeyCommand {
 
   struct Show: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "show",
       abstract: "Shows the public part of a key file; asks for no passphrase.")
 
     @Argument(help: "The key file.")
@@ -96,6 +98,7 @@ extension KeyCommand {
 
   struct Check: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "check",
       abstract: "Checks that a passphrase opens key files, and that their keys work.")
 
     @Argument(help: "The key files.")
@@ -118,6 +121,7 @@ extension KeyCommand {
 
   struct ChangePassphrase: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "change-passphrase",
       abstract: "Encrypts key files with another passphrase.",
       discussion: """
         All files are opened before the first is replaced. The keys stay the same: nodes keep \

@@ -7,6 +7,7 @@ internal import Workflows
 extension KeyCommand {
   struct List: LedgerCommand {
     static let configuration = CommandConfiguration(
+      commandName: "list",
       abstract: "Lists the keys that a chain has registered with their ages, proven.",
       discussion: "The exit code is 1 if a key that is not suspended is due for rotation.")
 

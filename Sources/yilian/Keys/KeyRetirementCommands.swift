@@ -9,6 +9,7 @@ internal import Wording
 extension KeyCommand {
   struct Archive: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "archive",
       abstract: "Destroys the signing key of a former key file, and keeps its sealing key.",
       discussion: "The file still opens content sealed to it: name it with --former-key.")
 
@@ -27,6 +28,7 @@ extension KeyCommand {
 
   struct Destroy: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "destroy",
       abstract: "Destroys both keys of a former key file, and removes the file.",
       discussion: "Content sealed only to this key can never be opened again.")
 

@@ -7,6 +7,7 @@ internal import Wording
 extension KeyCommand {
   struct Split: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "split",
       abstract: "Splits the keys of a file into shares for custodians.",
       discussion: """
         Enough shares give the keys back without the file and its passphrase. Fewer reveal nothing \
@@ -45,6 +46,7 @@ extension KeyCommand {
 
   struct Join: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "join",
       abstract: "Creates a key file from the shares of custodians.")
 
     @Argument(help: "The shares, as 'yilian key split' created them.")

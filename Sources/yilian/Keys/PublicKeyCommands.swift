@@ -8,6 +8,7 @@ internal import Workflows
 extension KeyCommand {
   struct Export: ParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
+      commandName: "export",
       abstract: "Writes the public keys of a key file as PEM; asks for no passphrase.")
 
     @Argument(help: "The key file.")
@@ -23,6 +24,7 @@ extension KeyCommand {
 
   struct Import: ParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
+      commandName: "import",
       abstract: "Joins two public keys in PEM, such as those of a device, under their owner's name."
     )
 

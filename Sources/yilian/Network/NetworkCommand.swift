@@ -17,6 +17,7 @@ struct NetworkCommand: ParsableCommand {
 extension NetworkCommand {
   struct Create: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "create",
       abstract: "Creates the folder of a new network: genesis document, nodes, members, keys.",
       discussion: """
         With --manifest, the folder holds several chains, each a network folder of its own, and \
@@ -116,6 +117,7 @@ extension NetworkCommand {
 
   struct Start: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "start",
       abstract: "Starts the nodes in the background; returns when the chain advances.",
       discussion: """
         A node that waits for others is named after half a minute, with the reason. If the folder \
@@ -149,7 +151,9 @@ extension NetworkCommand {
   }
 
   struct Stop: AsyncParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "Stops the nodes, and the routers.")
+    static let configuration = CommandConfiguration(
+      commandName: "stop",
+      abstract: "Stops the nodes, and the routers.")
 
     @OptionGroup var folder: FolderOption
 

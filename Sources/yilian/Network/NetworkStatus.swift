@@ -8,6 +8,7 @@ internal import Workflows
 extension NetworkCommand {
   struct Status: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "status",
       abstract: "Shows the status of each node: height, finality, memory, disk.")
 
     @Option(help: "The network's folder.")

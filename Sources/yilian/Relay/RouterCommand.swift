@@ -14,6 +14,7 @@ struct RouterCommand: ParsableCommand {
 extension RouterCommand {
   struct Run: ParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "run",
       abstract:
         "Runs the router of a home folder in the foreground, like the program yilian-router.")
 
@@ -25,6 +26,7 @@ extension RouterCommand {
 
   struct Status: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
+      commandName: "status",
       abstract: "Shows the channels of each router, and what they wait for.")
 
     @OptionGroup var named: RouterOptions

@@ -19,4 +19,14 @@ struct BenchReportTests {
     #expect(report.markdown.contains("| 1 | 20 | 0 | 10 | 5.00 | 5.00 | 5.00 | nan | nan | nan |"))
     #expect(report.markdown.contains("before compaction | nan bytes"))
   }
+
+  @Test("A report says whether a quick build made it")
+  func quickBuild() {
+    let report = BenchReport(record: .light, payload: 1, batchSize: 1, before: WireStatusResponse())
+    #if DEBUG
+      #expect(report.markdown.contains("), quick build |"))
+    #else
+      #expect(!report.markdown.contains("quick build"))
+    #endif
+  }
 }

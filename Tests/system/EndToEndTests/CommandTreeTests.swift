@@ -27,6 +27,23 @@ import Testing
     #expect(throws: (any Error).self) { try Twice._validate(parent: nil) }
   }
 
+  @Test("The parser gets only the command that the first word names, or else all")
+  func branches() {
+    func names(for word: String?) -> [String] {
+      CommandGroups.root(for: word).configuration.subcommands.map { $0._commandName }
+    }
+    let all = Yilian.configuration.subcommands.map { $0._commandName }
+    for name in all where name != "connecting" { #expect(names(for: name) == [name]) }
+    for word in [nil, "help", "--version", "clam"] { #expect(names(for: word) == all) }
+  }
+
+  /// The parser would search all conformances of the program to derive a name.
+  @Test("Every command states its name")
+  func named() {
+    let unnamed = Self.tree(of: Yilian.self).filter { $0.configuration.commandName == nil }
+    #expect(unnamed.map { $0._commandName } == [])
+  }
+
   private static func tree(of command: any ParsableCommand.Type) -> [any ParsableCommand.Type] {
     [command] + command.configuration.subcommands.flatMap(tree)
   }
