@@ -15,6 +15,9 @@ import Testing
     #expect(play.findings == [], "\(play.nation.history.prefix(play.matters.count + 1))")
   }
 
+  @Test("Seeds that have found a fault end well", arguments: [26, 63] as [UInt64])
+  func kept(seed: UInt64) async throws { try await faults(seed: seed) }
+
   @Test("A seed repeats its history")
   func repeated() async throws {
     let first = try await Play.played(Self.plot(Fault.allCases)).nation.history

@@ -12,7 +12,7 @@ import Workflows
 
 @testable import MemoryNation
 
-@Suite("Imports find persons")
+@Suite("Imports find persons", .enabled(if: TestRules.reach(2)))
 struct AttributionTests {
   private static let person = "460106199001011234"
   private static let phone = "13900000010"
@@ -36,6 +36,26 @@ struct AttributionTests {
 
     try await record(Self.invoice(3, reverses: 1), on: chain)
     #expect(try await listed(on: chain) == 2)
+  }
+
+  @Test("A phone matches neither another name nor another payer, and is confirmed for one person")
+  func noMatch() async throws {
+    let (chain, other) = (try MemoryChain(rules: TestRules.atLeast(2)), MemoryChain.patient)
+    try await open(on: chain, tagging: .phone, Self.phone)
+    try await record(
+      Self.invoice(1), Self.invoice(2, name: "陈雨"), Self.invoice(3, payer: other), on: chain)
+    #expect(try await listed(for: other, on: chain) == 1)
+    let reviewer = chain["review-1"]
+    func confirm(_ number: Int, for person: String) async throws {
+      let asset = InvoiceContract.asset(code: "46060126", number: "000000000\(number)")
+      try await reviewer.submit(reviewer.confirmPayer(of: asset, person: person))
+    }
+    let reason = try await objection { try await confirm(1, for: other) }
+    #expect(reason.contains("another person"))
+    for number in [2, 3] {
+      let code = try await refusal { try await confirm(number, for: Self.person) }
+      #expect(code == "invoice.not_matched")
+    }
   }
 
   @Test("A match lapses once the invoice is linked to somebody else")
@@ -94,8 +114,8 @@ struct AttributionTests {
     }
   }
 
-  private func listed(on chain: MemoryChain) async throws -> Int {
-    let tags = try await chain["insurance"].tags(of: .person(Self.person))
+  private func listed(for person: String = person, on chain: MemoryChain) async throws -> Int {
+    let tags = try await chain["insurance"].tags(of: .person(person))
     return try await chain.ledger.records(of: "invoice", in: 2025, concerning: tags).records.count
   }
 

@@ -47,13 +47,15 @@ import Testing
     #expect(try await generateTwin(of: 2, on: chain) == "none")
   }
 
-  @Test("Without the list of a bank's regions, the number is taken twice")
+  @Test(
+    "Without the list of a bank's regions, the number is taken twice",
+    .enabled(if: TestRules.isNewest))
   func unguarded() async throws {
     let chain = try await failed(rules: 3, book: BuiltinContracts.rules.without(.liveOrders))
     #expect(try await generateTwin(of: 1, on: chain) == "none")
   }
 
-  @Test("An answer counts only for the batch that it alone fits")
+  @Test("An answer counts only for the batch that it alone fits", .enabled(if: TestRules.reach(2)))
   func answer() async throws {
     let chain = try await failed(rules: TestRules.atLeast(2))
     try #require(try await generateTwin(of: 1, from: Self.otherPayer, on: chain) == "none")

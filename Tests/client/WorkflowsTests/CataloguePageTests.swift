@@ -10,7 +10,7 @@ import Wording
 @testable import MemoryNation
 @testable import Workflows
 
-@Suite("Pages of classes, limits and shares")
+@Suite("Pages of classes, limits and shares", .enabled(if: TestRules.reach(3)))
 struct CataloguePageTests {
   private static let name = "460000:ML"
   private let chain: MemoryChain

@@ -12,7 +12,8 @@ import Wording
 @testable import Workflows
 
 /// Only the bank frees money, and its word is always recorded.
-@Suite struct CorrectionTests {
+@Suite(.enabled(if: TestRules.isNewest))
+struct CorrectionTests {
   @Test(
     "A treasurer's correction frees a claim under version 1 only", arguments: TestRules.all)
   func alone(rules: UInt64) async throws {

@@ -77,7 +77,8 @@ private struct QueuedOrder {
 }
 
 /// A claim has at most one order that a bank may act on.
-@Suite struct LiveOrderTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct LiveOrderTests {
   @Test("A failure frees no claim while its order waits, and that order is paid")
   func earlyFailure() async throws {
     let order = try await QueuedOrder(rules: TestRules.atLeast(2))
@@ -105,7 +106,8 @@ private struct QueuedOrder {
   }
 
   @Test(
-    "The contract keeps the claim, or else the gateway keeps the order", arguments: [true, false])
+    "The contract keeps the claim, or else the gateway keeps the order",
+    .enabled(if: TestRules.reach(3)), arguments: [true, false])
   func ownClient(isGuarded: Bool) async throws {
     let book = isGuarded ? BuiltinContracts.rules : BuiltinContracts.rules.without(.liveOrders)
     let order = try await QueuedOrder(rules: TestRules.atLeast(3), book: book)
@@ -155,7 +157,7 @@ private struct QueuedOrder {
     #expect(try await order.gateway.facts(of: plain).outcome == .done)
   }
 
-  @Test("No order reaches a bank that has not compared")
+  @Test("No order reaches a bank that has not compared", .enabled(if: TestRules.reach(3)))
   func held() async throws {
     let order = try await QueuedOrder(rules: TestRules.atLeast(3))
     try await order.chain.comparison().begin()

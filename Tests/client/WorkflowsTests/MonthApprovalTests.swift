@@ -7,7 +7,8 @@ import Testing
 @testable import MemoryNation
 @testable import Workflows
 
-@Suite struct MonthApprovalTests {
+@Suite(.enabled(if: TestRules.isNewest))
+struct MonthApprovalTests {
   @Test("A month is approved only once its invoice's own chain knows the fund's share")
   func waitsForOrigin() async throws {
     // Version 3 leaves the settlement out of the claim: see `OriginReservationTests`.

@@ -44,7 +44,9 @@ import Workflows
     return fen
   }
 
-  @Test("A check names the pair that differs, and the settlement without one", arguments: versions)
+  @Test(
+    "A check names the pair that differs, and the settlement without one",
+    .enabled(if: TestRules.isNewest), arguments: versions)
   func differing(rules: UInt64) async throws {
     let chain = try MemoryChain(rules: rules)
     try await chain.recordInvoice()
@@ -63,7 +65,9 @@ import Workflows
     #expect(try await claimable(chain) == (rules == 1 ? 31_109 : 16_109))
   }
 
-  @Test("A check counts an agreeing pair, and names a second settlement", arguments: versions)
+  @Test(
+    "A check counts an agreeing pair, and names a second settlement",
+    .enabled(if: TestRules.isNewest), arguments: versions)
   func second(rules: UInt64) async throws {
     let chain = try MemoryChain(rules: rules)
     try await settle(on: chain)
@@ -76,7 +80,9 @@ import Workflows
     #expect(try await check(chain).pairs == ComparisonCounts(agree: 1, differ: 1))
   }
 
-  @Test("A pair that two members accept counts in its month, and the check says why")
+  @Test(
+    "A pair that two members accept counts in its month, and the check says why",
+    .enabled(if: TestRules.reach(2)))
   func accepted() async throws {
     let chain = try MemoryChain(rules: TestRules.atLeast(2))
     try await chain.recordInvoice()
@@ -96,7 +102,7 @@ import Workflows
     #expect(try await check(chain).differences.isEmpty)
   }
 
-  @Test("A monthly claim compares again what was held back")
+  @Test("A monthly claim compares again what was held back", .enabled(if: TestRules.reach(2)))
   func again() async throws {
     let chain = try MemoryChain(rules: TestRules.atLeast(2))
     try await settle("S0", invoice: MemoryChain.invoiceAsset.key, on: chain)

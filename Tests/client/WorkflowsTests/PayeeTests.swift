@@ -13,7 +13,8 @@ import Wording
 @testable import Workflows
 
 /// The claim says where its money goes.
-@Suite struct PayeeTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct PayeeTests {
   private let chain: MemoryChain
 
   init() async throws {

@@ -9,7 +9,8 @@ import Testing
 @testable import Workflows
 
 /// One person with two keys is not four eyes.
-@Suite struct PersonTests {
+@Suite(.enabled(if: TestRules.reach(3)))
+struct PersonTests {
   /// Work that a second person completes.
   enum Work: CaseIterable, Sendable {
     case pair, recordedPair, entry, move, rule, ruleItem, level, consent

@@ -14,7 +14,8 @@ import Workflows
 @testable import MemoryNation
 
 /// The persons that an update names.
-@Suite struct UpdatedPersonTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct UpdatedPersonTests {
   private static let asset = Archives.asset("460000:A1")
   private static let (first, second) = (MemoryChain.patient, "460106201101199865")
 
@@ -80,7 +81,8 @@ import Workflows
 }
 
 /// What clients do for their callers under the safeguards of consent.
-@Suite struct SafeguardedConsentTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct SafeguardedConsentTests {
   private static let number = String(repeating: "a", count: 32)
   private let person = AccountOwner.person(MemoryChain.patient)
 

@@ -12,7 +12,8 @@ import Wording
 
 /// Each settlement has 1,000 yuan: 500 of the pooled fund, 100 of another, 300 in cash, and 100
 /// that the hospital bears.
-@Suite final class ReconciliationTests {
+@Suite(.enabled(if: TestRules.isNewest))
+final class ReconciliationTests {
   private static let institution = "H46010000034"
   private let folder = FileManager.default.temporaryDirectory.appending(path: "\(UUID())")
 

@@ -15,7 +15,8 @@ import Wording
 @testable import Workflows
 
 /// What is paid is what was reviewed, on a chain of version 2 without safeguards.
-@Suite struct ReviewTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct ReviewTests {
   private static let name = "460000:B1"
   private let chain: MemoryChain
 

@@ -13,7 +13,8 @@ import Wire
 @testable import Workflows
 
 /// The parts of a provider's outcome that clients verify, because no contract can.
-@Suite struct SignedCheckTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct SignedCheckTests {
   private static let consent = String(repeating: "a", count: 32)
   private static let other = "460106201101199865"
   private let key: PrivateKey

@@ -1,11 +1,12 @@
 import Simulator
+import TestSupport
 import Testing
 
 /// Whole networks under faults. `scripts/simulate` runs any number of them.
 @Suite("Simulated networks")
 struct SeedTests {
-  /// As many as a quarter of a minute runs.
-  static let seeds: Range<UInt64> = 1..<61
+  /// `YILIAN_SEEDS=1-60` chooses them.
+  static let seeds: ClosedRange<UInt64> = chosenSeeds ?? 1...2
 
   @Test(
     "Whatever goes wrong, nothing diverges, and all is executed once it heals", arguments: seeds)

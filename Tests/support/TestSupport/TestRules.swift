@@ -22,6 +22,13 @@ package enum TestRules {
   /// The version for a test of something that the rules have from version `first` on.
   package static func atLeast(_ first: UInt64) -> UInt64 { max(first, version) }
 
+  /// The condition for a test that uses only `atLeast(first)`. A run under older rules would repeat
+  /// the run under `first`.
+  package static func reach(_ first: UInt64) -> Bool { version >= first }
+
+  /// The condition for a test that chooses its versions itself, so that it runs once.
+  package static var isNewest: Bool { current == newest }
+
   private static func choice(_ variable: String, among values: [String]) -> String? {
     guard let value = ProcessInfo.processInfo.environment[variable] else { return nil }
     guard values.contains(value) else {

@@ -31,7 +31,8 @@ extension MemoryChain {
 }
 
 /// A chain that went back in time pays nothing until it has compared.
-@Suite struct ComparisonTests {
+@Suite(.enabled(if: TestRules.reach(3)))
+struct ComparisonTests {
   private let rules = TestRules.atLeast(3)
 
   /// A chain that has lost the batch B1 of claim C1, and the bank's file of that batch.

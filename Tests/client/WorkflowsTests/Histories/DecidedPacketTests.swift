@@ -12,7 +12,8 @@ import Wire
 @testable import Workflows
 
 /// A packet that carries a decision leaves only from the record that holds it.
-@Suite struct DecidedPacketTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct DecidedPacketTests {
   private let network: Network
   private let batch: String
 

@@ -11,7 +11,8 @@ import Wire
 @testable import Workflows
 
 /// A claim on an invoice of the finance chain, from its last reviewer's decision on.
-@Suite struct DecisionTests {
+@Suite(.enabled(if: TestRules.reach(2)))
+struct DecisionTests {
   private let history: History
   private let name: String
   private let treatment = Treatment.all[3]

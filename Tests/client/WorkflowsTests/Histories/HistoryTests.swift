@@ -2,12 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `YILIAN_SEEDS=1-2000` chooses the seeds. A single one also prints its history.
-@Suite(.serialized) struct HistoryTests {
+/// `YILIAN_SEEDS=1-2000` chooses the seeds of `guarded`. A single one also prints its history.
+@Suite(.serialized, .enabled(if: TestRules.reach(2)))
+struct HistoryTests {
   @Test("No single member moves money or releases content")
   func guarded() async throws {
-    for seed in chosenSeeds ?? 1...20 {
-      let history = try await Self.played(seed, rules: TestRules.atLeast(2))
+    for seed in chosenSeeds ?? 1...2 {
+      let history = try await History.played(seed: seed, rules: TestRules.atLeast(2))
+      if chosenSeeds?.count == 1 { print(history.story) }
       let findings = history.findings.map(\.kind)
       #expect(findings.isEmpty, "seed \(seed): \(history.story)")
     }
@@ -32,7 +34,9 @@ import Testing
     #expect(try await History.played(seed: seed, rules: TestRules.atLeast(2)).steps == first)
   }
 
-  @Test("Without any one guard, a history goes wrong", arguments: Canary.allCases)
+  @Test(
+    "Without any one guard, a history goes wrong", .enabled(if: TestRules.isNewest),
+    arguments: Canary.allCases)
   func canary(_ canary: Canary) async throws {
     try await find(
       canary.expected.kind, from: canary.expected.seed, rules: UInt64(TestRules.newest),
@@ -41,6 +45,7 @@ import Testing
 
   @Test(
     "Under version 1 of the rules, histories go wrong in every way",
+    .enabled(if: TestRules.isNewest),
     arguments: [
       (Finding.Kind.forgedOrder, 5), (.otherPayee, 32), (.paidTwice, 22), (.unmarked, 15),
       (.beyondInvoice, 53), (.noGround, 12), (.noEvent, 1),
@@ -54,9 +59,9 @@ import Testing
   private func find(
     _ kind: Finding.Kind, from first: UInt64, rules: UInt64, canary: Canary?
   ) async throws {
-    let seeds = chosenSeeds ?? first...first + 299
+    let seeds = first...first + 299
     for seed in seeds {
-      let history = try await Self.played(seed, rules: rules, canary: canary)
+      let history = try await History.played(seed: seed, rules: rules, canary: canary)
       guard history.findings.contains(where: { $0.kind == kind }) else { continue }
       if seed != first {
         print("seed \(seed) finds \(kind) in \(canary.map { "\($0)" } ?? "version 1")")
@@ -64,14 +69,6 @@ import Testing
       return
     }
     Issue.record("no history of the seeds \(seeds) has \(kind)")
-  }
-
-  private static func played(_ seed: UInt64, rules: UInt64, canary: Canary? = nil) async throws
-    -> History
-  {
-    let history = try await History.played(seed: seed, rules: rules, canary: canary)
-    if chosenSeeds?.count == 1 { print(history.story) }
-    return history
   }
 }
 

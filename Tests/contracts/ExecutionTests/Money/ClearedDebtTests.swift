@@ -6,7 +6,8 @@ import Wire
 @testable import BuiltinContracts
 
 /// A hospital's January is approved with two settlements of 60 yuan, and one is refunded.
-@Suite struct ClearedDebtTests {
+@Suite(.enabled(if: TestRules.reach(3)))
+struct ClearedDebtTests {
   private var chain: TestChain
 
   init() throws {

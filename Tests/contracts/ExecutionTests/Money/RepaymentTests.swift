@@ -5,7 +5,8 @@ import Testing
 @testable import BuiltinContracts
 
 /// A claim of 100 fen was paid again, and then the bank found that its first payment was made.
-@Suite struct RepaymentTests {
+@Suite(.enabled(if: TestRules.reach(3)))
+struct RepaymentTests {
   private var chain: TestChain
 
   init() throws {
