@@ -1,6 +1,6 @@
 """Holds the manual to the programs and to the files that it names.
 
-usage: main.py PROGRAMS [PAGE…]
+usage: main.py PROGRAMS [PAGE | help | links]…
 """
 
 import sys
@@ -11,27 +11,11 @@ from pathlib import Path
 
 import command_line
 import examples
+import pages
 import references
+import translations
 
 ROOT = Path(__file__).resolve().parents[3]
-# Pages with a nation alternate with light ones. DeskStories runs the commands of desk.md, and
-# Workbench/first_day.py those of the README.
-PAGES = [
-    "docs/guides/systems.md",
-    "docs/guides/money.md",
-    "docs/guides/cross-chain.md",
-    "docs/guides/records.md",
-    "docs/guides/flows.md",
-    "docs/start.md",
-    "docs/guides/governance.md",
-    "docs/guides/identity.md",
-    "docs/guides/hub.md",
-    "docs/guides/audit.md",
-    "docs/guides/formats.md",
-    "docs/guides/tables.md",
-    "docs/guides/connector.md",
-    "docs/guides/fabric.md",
-]
 # A page often waits for blocks, so two can share the cores.
 PAGES_AT_ONCE = 2
 
@@ -45,21 +29,29 @@ def passes(title, check):
     return not faults
 
 
-def main(folder, *pages):
+def checks_of(name, programs):
+    if name == "help":
+        return {"the command line can be learnt": partial(command_line.faults, programs)}
+    if name == "links":
+        return {
+            "every link and named page exists": partial(references.broken, ROOT),
+            "docs/README.md links every page": partial(references.unlisted, ROOT),
+            "Chinese pages have tested commands": partial(translations.untested_commands, ROOT),
+        }
+    if not (ROOT / name).is_file():
+        sys.exit(f"there is no page '{name}': give its path in the checkout, 'help' or 'links'")
+    faults = partial(examples.faults, ROOT, ROOT / name, programs)
+    return {f"the commands of {name} do what it shows": faults}
+
+
+def main(folder, *names):
     programs = Path(folder).resolve()
     for name in ("yilian", "yilian-node", "yilian-router", "yilian-desk"):
         if not (programs / name).is_file():
             sys.exit(f"{folder} has no {name}: build it, or name the folder with the programs")
-    checks = {
-        f"the commands of {page} do what it shows": partial(
-            examples.faults, ROOT, ROOT / page, programs
-        )
-        for page in pages or PAGES
-    }
-    if not pages:
-        checks["the command line can be learnt"] = partial(command_line.faults, programs)
-        checks["every link and named page exists"] = partial(references.broken, ROOT)
-        checks["docs/README.md links every page"] = partial(references.unlisted, ROOT)
+    checks = {}
+    for name in names or [*pages.for_one_shell(ROOT), "help", "links"]:
+        checks |= checks_of(name, programs)
     with ThreadPoolExecutor(PAGES_AT_ONCE) as pool:
         results = list(pool.map(passes, checks, checks.values()))
     print(f"{results.count(True)} passed, {results.count(False)} failed")

@@ -8,9 +8,12 @@ from harness import PROGRAMS, ROOT, expect, output, program
 
 def check():
     printed = {name: output(program(name), "--version") for name in PROGRAMS}
+    # Programs that were copied elsewhere may be of either build.
+    endings = {"release": "", "debug": ", quick build"}
+    ending = endings.get(program("yilian").parent.name, "(, quick build)?")
     for name, text in printed.items():
         # scripts/package, and callers of the release, take the version from the line's start.
-        form = r"\d+\.\d+\.\d+ \(commit ([0-9a-f]{7,}|unknown)\)\n"
+        form = rf"\d+\.\d+\.\d+ \(commit ([0-9a-f]{{7,}}|unknown)\){ending}\n"
         expect(f"{name} names version and commit", re.fullmatch(form, text), text)
     versions = {text.split()[0] for text in printed.values()}
     expect("all programs have one version", len(versions) == 1, printed)

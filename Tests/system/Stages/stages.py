@@ -1,36 +1,40 @@
-"""The stages of scripts/test, and the share of the machine that each takes."""
+"""The stages of scripts/test in their three tiers, and the share of the machine that each takes."""
 
 import os
+import re
 import sys
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from pathlib import Path
 
+import selection
 from scheduler import Stage
+from selection import suites
 
 CORES = len(os.sched_getaffinity(0))
 # A test that starts programs mostly waits for blocks, so a core has room for two.
 LIMITS = {"slots": 2 * CORES, "background": CORES}
 NETWORK = {"slots": 1}
+NETWORKS = {"slots": 2}
 # The chains of a nation with their routers and desks: about 20 processes. They all work at once,
 # so on two cores only background stages run beside them.
 NATION = {"slots": 4}
+BACKGROUND = {"background": 1}
+ALONE = dict.fromkeys(LIMITS, sys.maxsize)
 SECONDS_PER_STAGE = 7200
+IN_MEMORY = ("memory-nation", "contracts", "unit")
 
-CONNECTING = r"^(Gateway|LedgerClient|NodeAPI|Projection|Transport)Tests\."
-END_TO_END = r"^EndToEndTests\."
-FLOWS = r"^FlowsTests\."
-OF_RULES = r"^(Execution|Relay|Workflows)Tests\."
-# These tests, or the programs that they run, would miss their deadlines in the background.
-DEADLINES = r"\.(Print|SeveralInvoices|HostileFile|ThreadLane|PeerConnection)Tests"
-SLOW = (
-    r"^SimulatorTests\.|\.(Mutation|Variation|Recognition|AlteredByte|Checkpoint|FaultyNation)Tests"
-    r"|\.(History|ArrivalOrder|BulkForm|PagedIndex|PlainXML|Migration|BaseTable|FrozenRules)Tests"
+NODE = ("Sources/foundation/", "Sources/ledger/", "Sources/node/")
+RULES = ("contracts/", "Sources/client/")
+RELAY = ("Sources/relay/",)
+DOCUMENTS = ("Sources/documents/",)
+DESK = ("Sources/desk/", "clients/")
+COMMANDS = ("Sources/yilian/", "Sources/runtime/", "packaging/")
+# No slow stage depends on these, unless it watches a part of them.
+UNWATCHED = (
+    *("docs/", "Benchmarks/", "Tests/Fuzz/", "Tests/desk/", "Tests/runtime/", "Tests/system/"),
+    *(".ci/generated", ".ci/lint-"),
 )
-# These choose their versions themselves, or have no chain.
-OF_ALL_RULES = r"\.(FrozenRules|BulkForm|Coding|Decoding)Tests"
-OF_MONEY_AND_CONSENT = (
-    r"^ExecutionTests\.(Consent|\w+SystemStories|Rival|Pair|MoneyHistory|Refusal|Privacy|Provider"
-    r"|RareMethod|Use|(Settlement|Decision|Account)Tests)"
-)
-RELEASED_NATIONS = ["nation", "rules-nation", "demo-nation"]
 
 
 def isolated(*command):
@@ -44,119 +48,229 @@ def as_root(command):
 
 def background(name, *command):
     """A stage that only computes. It gets the time that the others leave."""
-    return Stage(name, ["nice", "-n", 19, *isolated(*command)], {"background": 1})
+    return Stage(name, ["nice", "-n", 19, *command], BACKGROUND)
 
 
-def swift_tests(programs, only=None, skip=()):
-    """`swift test` locks the build folder, so that two could not run at once."""
-    return [
-        *(programs / "yilianPackageTests.xctest", "--testing-library", "swift-testing"),
-        *(["--filter", only] if only else []),
-        *(word for pattern in skip for word in ("--skip", pattern)),
-    ]
+def watching(paths, *some):
+    return [replace(stage, watches=(*stage.watches, *paths)) for stage in some]
 
 
-def source_checks(layers_after=None):
-    unittest = [sys.executable, "-B", "-m", "unittest", "discover", "--start-directory"]
-    return [
-        Stage("lint", ["scripts/lint"]),
-        Stage("layers", [".ci/layers"], after=layers_after),
-        Stage("layer-rules", [*unittest, "Tests/system/Layers"]),
-        Stage("stage-rules", [*unittest, "Tests/system/Stages"]),
-    ]
+def in_order(some):
+    """The largest first. So nations run apart from other networks, which would starve beside them:
+    the kernel gives each of a nation's processes as much time as all other stages get together.
+    """
+    return sorted(some, key=lambda stage: -stage.takes.get("slots", 0))
 
 
-def fast(programs):
-    unit = swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, SLOW])
-    return [
-        Stage("build", ["scripts/build-tests"]),
-        # SwiftPM locks .build both to build in it and to describe the package.
-        *source_checks(layers_after="build"),
-        Stage("unit", unit, after="build"),
-    ]
+def unittests(folder, *options):
+    return [sys.executable, "-B", "-m", "unittest", "discover", "-s", folder, *options]
+
+
+def newest_rules():
+    source = Path("Tests/support/TestSupport/TestRules.swift").read_text()
+    return int(re.search(r"let newest: UInt32 = (\d+)", source)[1])
 
 
 def preparation():
     """These may install packages, so they have the machine's network."""
-    build = Stage("build", ["scripts/build-tests", "--ci"])
-    return [build, Stage("tools", ["scripts/setup-tools"]), *source_checks()]
-
-
-def tests(programs, kind, newest_rules, packages):
-    """The queue. `kind` chooses the limits of the counts, and `packages` is a new folder."""
-    live_counts = as_root(isolated("Benchmarks/live-counts", programs, "--hold", kind))
     return [
-        # Alone, because other load changes how often threads sleep.
-        Stage("live-counts", live_counts, dict.fromkeys(LIMITS, sys.maxsize)),
-        *with_programs(programs, packages),
-        *computing(programs, kind, newest_rules),
+        Stage("build", ["scripts/build-quick", "--tests"], prepares=True),
+        Stage("tools", ["scripts/setup-tools", "desk", "workbench"], prepares=True),
     ]
 
 
-def with_programs(programs, packages):
-    """Nations first, and apart from the others: the kernel gives each of their processes as much
-    time as all other stages get together.
-    """
-
-    def suite(name, script, *arguments, takes=NETWORK):
-        return Stage(name, isolated(f"scripts/test-{script}", programs, *arguments), takes)
-
-    def serial(name, only, skip=()):
-        return Stage(name, isolated(*swift_tests(programs, only, skip), "--no-parallel"), NETWORK)
-
-    def released(name, *arguments, takes):
-        return Stage(name, as_root(isolated("scripts/test-released", programs, *arguments)), takes)
-
-    first, second = (f"{END_TO_END}EndToEnd/[{letters}]" for letters in ("A-F", "G-M"))
-    unit = swift_tests(programs, skip=[CONNECTING, END_TO_END, DEADLINES, FLOWS, OF_RULES])
-    package = isolated("scripts/package", "--programs", programs, "--out", packages, "--fast")
+def source_checks(layers_after=None):
     return [
-        Stage("packaging", package, {"background": 1}),
-        suite("flows", "flows", takes=NATION),
-        *(released(f"released-{part}", part, takes=NATION) for part in RELEASED_NATIONS),
-        suite("bureau", "workbench", "--pattern", "*_day.py", takes=NATION),
-        # The only test with the machine's network: pip fetches the Python client's dependencies.
-        Stage("packages", ["scripts/test-packages", packages], NATION, after="packaging"),
-        # It takes all slots, so that no later stage runs beside a nation.
-        suite("manual", "manual", takes={"slots": sys.maxsize}),
-        Stage("unit", ["nice", "-n", 19, *isolated(*unit)], NETWORK),
-        # The longest of these starts first.
-        suite("desk", "desk"),
-        serial("end-to-end-1", first),
-        serial("end-to-end-2", second),
-        serial("end-to-end-3", END_TO_END, skip=[first, second]),
+        Stage("lint", ["scripts/lint"]),
+        Stage("layers", [".ci/layers"], after=layers_after),
+        Stage("layer-rules", unittests("Tests/system/Layers")),
+        Stage("stage-rules", unittests("Tests/system/Stages")),
+    ]
+
+
+@dataclass
+class Tiers:
+    programs: Path
+    # Chooses the limits of Benchmarks/live-counts.
+    kind: str
+    # Gives a range of so many new seeds.
+    seeds: Callable
+
+    def fast(self):
+        tests = [Stage(name, self.swift(name), after="build") for name in IN_MEMORY]
+        build = Stage("build", ["scripts/build-tests"], prepares=True)
+        # SwiftPM locks .build both to build in it and to describe the package.
+        return [build, *source_checks(layers_after="build"), *tests]
+
+    def default(self):
+        guarded = self.swift_tests(selection.OF_SAFEGUARDS)
+        return [
+            self.suite("first-day", "workbench", "--pattern", "first_day.py", takes=NATION),
+            self.released("released", *selection.RELEASED["released"]),
+            self.desk("desk"),
+            self.with_sockets("connections"),
+            self.with_sockets("end-to-end"),
+            self.manual("manual", "help", "links", takes=NETWORK),
+            self.suite("clients", "clients"),
+            self.suite("devices", "devices"),
+            self.suite("alert-rules", "monitoring", "--pattern", "test_rules.py"),
+            *map(self.in_memory, [*IN_MEMORY, "seeds"]),
+            self.in_memory("safeguards", "YILIAN_TEST_SAFEGUARDS=all", tests=guarded),
+            background("tiers", *unittests("Tests/system/Stages", "--pattern", "check_tiers.py")),
+        ]
+
+    def slow(self):
+        return [*self.of_nodes(), *self.of_rules(), *self.of_desks(), *self.of_operators()]
+
+    def of_nodes(self):
+        own_tests = ("Tests/foundation/", "Tests/ledger/", "Tests/node/")
+        end_to_end = "Tests/system/EndToEndTests/"
+        counts = "Benchmarks/counts .build/release --hold release"
+        counts = f"scripts/build --product yilian-replay && {counts} && {counts} --fill 10000000"
+        yield from watching(
+            (*NODE, *own_tests),
+            self.in_memory("simulations"),
+            self.search("simulated-seeds", suites("Simulator", "Seed/run"), 60),
+        )
+        yield from watching(
+            (*NODE, *DOCUMENTS, *own_tests, "Tests/documents/", "Tests/relay/ForeignTests/"),
+            self.in_memory("mutations"),
+        )
+        yield from watching(
+            (*NODE, end_to_end),
+            # It compares wall times.
+            replace(self.with_sockets("overload"), takes=ALONE),
+            self.with_sockets("node-faults"),
+            self.with_sockets("node-life"),
+        )
+        yield from watching((*RELAY, end_to_end), self.with_sockets("routers"))
+        yield from watching((*COMMANDS, end_to_end), self.with_sockets("commands"))
+        yield from watching(
+            (*NODE, "contracts/", "Benchmarks/count"), background("counts", "sh", "-c", counts)
+        )
+        yield from watching(
+            (*NODE, *DOCUMENTS, "Benchmarks/live-counts", "Benchmarks/counting/"),
+            self.live_counts("live-counts", self.programs, self.kind),
+        )
+
+    def of_rules(self):
+        older = self.swift_tests(selection.OF_RULES, selection.OF_ALL_RULES)
+        money = self.swift_tests(suites("Execution", "MoneyHistory"))
+        seeds = f"YILIAN_SEEDS={self.seeds(20)}"
+        yield from watching(
+            (*RULES, *RELAY, "Tests/client/", "Tests/contracts/", "Tests/relay/"),
+            *(
+                self.in_memory(f"rules-{rules}", f"YILIAN_TEST_RULES={rules}", seeds, tests=older)
+                for rules in range(1, newest_rules())
+            ),
+            self.in_memory("histories"),
+            self.in_memory("guarded-money", "YILIAN_TEST_SAFEGUARDS=all", tests=money),
+            self.search("history-seeds", suites("Workflows", "History/guarded"), 20),
+            self.in_memory("nation-faults"),
+            self.search("nation-seeds", suites("Flows", "FaultyNation/faults"), 20),
+        )
+        _, *nations = selection.RELEASED.items()
+        taken = [part for parts in selection.RELEASED.values() for part in parts]
+        yield from watching(
+            (*NODE, *RULES, *DESK, "Tests/system/Released/", "Tests/Fixtures/releases/"),
+            *(self.released(name, *parts) for name, parts in nations),
+            self.released("released-chains", "--skip", *taken, takes=NETWORKS),
+        )
+
+    def of_desks(self):
+        stories = "Tests/desk/DeskStories/"
+        for name in selection.FLOWS:
+            chosen = selection.stories(name, selection.FLOWS, "flow_*.py")
+            stage = self.suite(name, "flows", *chosen, takes=NATION)
+            yield from watching(("Sources/client/", *RELAY, *DESK, stories), stage)
+        yield from watching((*DESK, stories), self.desk("desk-stories"), self.desk("desk-faults"))
+        yield from watching((*DESK, stories, "docs/guides/desk.md"), self.desk("desk-clients"))
+        yield from watching(
+            (*DESK, "Tests/desk/Workbench/"),
+            self.suite("bureau", "workbench", "--pattern", "*_day.py", takes=NATION),
+            self.suite("workbench", "workbench"),
+        )
+
+    def of_operators(self):
+        yield from watching(
+            (*COMMANDS, "Tests/system/Manual/"),
+            self.manual("manual-nations", takes=NATION),
+            self.manual("manual-guides", takes=NETWORKS),
+        )
+        # It has the machine's network: pip fetches the Python client's dependencies.
+        packages = Stage("packages", ["scripts/test-packages", self.programs], NATION)
+        yield from watching((*COMMANDS, *DESK, "Tests/system/Packages/"), packages)
         # It makes its own namespaces, in which it boots containers.
-        Stage("operations", ["scripts/test-operations", packages], NETWORK, after="packaging"),
-        suite("workbench", "workbench"),
-        # It mostly waits, so as the last stage it would leave the cores idle.
-        serial("connections", CONNECTING),
-        # It runs three parts at once.
-        released("released", "--skip", *RELEASED_NATIONS, takes={"slots": 2}),
-        suite("monitoring", "monitoring"),
-        suite("clients", "clients"),
-        suite("buckets", "buckets"),
-        suite("devices", "devices"),
-        serial("deadlines", DEADLINES),
-    ]
+        operations = Stage("operations", ["scripts/test-operations", self.programs], NETWORKS)
+        manuals = selection.pages.OF_MACHINES
+        yield from watching((*COMMANDS, *manuals, "Tests/system/Operations/"), operations)
+        rig = (*NODE, "Sources/runtime/", "Tests/system/Monitoring/")
+        yield from watching((*rig, "packaging/monitoring/"), self.suite("monitoring", "monitoring"))
+        buckets = self.suite("buckets", "buckets")
+        buckets.command[:0] = ["sh", "-c", 'scripts/setup-tools buckets && exec "$@"', "sh"]
+        yield from watching((*rig, "Tests/system/Buckets/"), buckets)
 
+    def release(self):
+        """These need builds of their own, or are larger forms of other stages' tests."""
+        programs = Path(".build/release").absolute()
+        optimised = [
+            self.live_counts("release-counts", programs, "release"),
+            Stage("release-demo", isolated("scripts/demo", "--verbose"), NATION),
+            Stage("release-packages", ["YILIAN_SLOW=1", "scripts/test-packages", programs], NATION),
+            Stage("upgrade-trial", ["scripts/upgrade-trial", "--new", programs], NATION),
+        ]
+        model = "swift test --scratch-path .build-model -c release -Xswiftc -enable-testing"
+        provinces = self.swift_tests(suites("Flows", "HubCost"))
+        return [
+            Stage("release-build", ["scripts/build"], ALONE),
+            *(replace(stage, after="release-build") for stage in optimised),
+            self.in_memory("all-provinces", "YILIAN_ALL_PROVINCES=1", tests=provinces),
+            background("model", "env", "YILIAN_MODEL=1", *model.split(), "--filter", "ModelTests"),
+            Stage("fuzz", ["scripts/fuzz"], ALONE),
+            Stage("benchmarks", ["--chdir=Benchmarks", "swift", "package", "benchmark"], ALONE),
+        ]
 
-def computing(programs, kind, newest_rules):
-    def in_memory(name, setting, tests):
-        """These allocate all the time, and start none of the programs."""
-        return background(name, "LD_PRELOAD=libjemalloc.so.2", setting, *tests)
+    def swift_tests(self, only, skip=()):
+        """`swift test` locks the build folder, so that two could not run at once."""
 
-    yield in_memory("memory-nation", "YILIAN_SEEDS=1-20", swift_tests(programs, FLOWS))
-    for version in range(1, newest_rules):
-        # The histories would play version 2 in the place of version 1.
-        repeated = [r"\.HistoryTests"] if version == 1 else []
-        of_rules = swift_tests(programs, OF_RULES, skip=[DEADLINES, OF_ALL_RULES, *repeated])
-        yield in_memory(f"rules-{version}", f"YILIAN_TEST_RULES={version}", of_rules)
-    of_newest = swift_tests(programs, OF_RULES, skip=[DEADLINES])
-    yield in_memory(f"rules-{newest_rules}", f"YILIAN_TEST_RULES={newest_rules}", of_newest)
-    guarded = swift_tests(programs, OF_MONEY_AND_CONSENT)
-    yield in_memory("safeguards", "YILIAN_TEST_SAFEGUARDS=all", guarded)
-    counts = ["Benchmarks/counts", programs, "--hold", kind]
-    # An unoptimised build is too slow to fill ten million assets in.
-    if kind != "debug":
-        yield background("large-counts", *counts, "--fill", 10_000_000)
-    yield background("counts", *counts)
+        def pattern(beginnings):
+            return f"^({'|'.join(map(re.escape, beginnings))})"
+
+        return [
+            *(self.programs / "yilianPackageTests.xctest", "--testing-library", "swift-testing"),
+            *("--no-parallel", "--filter", pattern(only)),
+            *(["--skip", pattern(skip)] if skip else []),
+        ]
+
+    def swift(self, name):
+        return self.swift_tests(*selection.swift_tests(name))
+
+    def in_memory(self, name, *settings, tests=None):
+        """These allocate all the time. But some tests of `unit` run programs under Valgrind."""
+        allocator = [] if name == "unit" else ["LD_PRELOAD=libjemalloc.so.2"]
+        return background(name, *isolated(*allocator, *settings, *(tests or self.swift(name))))
+
+    def search(self, name, test, count):
+        seeds = f"YILIAN_SEEDS={self.seeds(count)}"
+        return self.in_memory(name, seeds, tests=self.swift_tests(test))
+
+    def with_sockets(self, name):
+        return Stage(name, isolated(*self.swift(name)), NETWORK)
+
+    def suite(self, name, script, *arguments, takes=NETWORK):
+        return Stage(name, isolated(f"scripts/test-{script}", self.programs, *arguments), takes)
+
+    def desk(self, name):
+        return self.suite(name, "desk", *selection.stories(name, selection.DESK, "test_*.py"))
+
+    def manual(self, name, *checks, takes):
+        pages = selection.pages_of(name)
+        return watching(pages, self.suite(name, "manual", *pages, *checks, takes=takes))[0]
+
+    def released(self, name, *arguments, takes=NATION):
+        return Stage(name, as_root(self.suite(name, "released", *arguments).command), takes)
+
+    def live_counts(self, name, programs, kind):
+        """Alone, because other load changes how often threads sleep."""
+        command = isolated("Benchmarks/live-counts", programs, "--hold", kind)
+        return Stage(name, as_root(command), ALONE)

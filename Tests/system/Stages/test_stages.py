@@ -5,18 +5,20 @@ import re
 import tempfile
 import unittest
 from contextlib import redirect_stdout
-from itertools import pairwise
 from pathlib import Path
 
+import counting
 import stages
 from main import chosen
+from rotation import Rotation
 from scheduler import Scheduler, Stage, admitted
 
 LIMITS = {"slots": 5, "nations": 2, "background": 2}
 
 
-def queue(newest_rules=2):
-    return stages.tests(Path("programs"), "ci", newest_rules, Path("packages"))
+def queue():
+    tiers = stages.Tiers(Path("programs"), "ci", Rotation(1, {}).seeds)
+    return stages.in_order(tiers.default() + tiers.slow() + tiers.release())
 
 
 def names(some):
@@ -45,17 +47,21 @@ class Admission(unittest.TestCase):
     def test_a_stage_larger_than_the_machine_runs(self):
         self.assertEqual(self.starting([{"slots": 3}, {"slots": 1}], slots=2), [0])
 
-    def test_live_counts_run_alone(self):
-        first, *others = queue()
-        self.assertEqual(names(admitted([first, *others], [], LIMITS)), ["live-counts"])
-        self.assertEqual(names(admitted(others, [first], LIMITS)), [])
+    def test_the_stages_that_measure_run_alone(self):
+        for name in "live-counts", "overload":
+            (first,) = chosen(queue(), [name])
+            others = [stage for stage in queue() if stage != first]
+            self.assertEqual(names(admitted([first, *others], [], LIMITS)), [name])
+            self.assertEqual(names(admitted(others, [first], LIMITS)), [])
+            for other in others:
+                self.assertEqual(names(admitted([first], [other], LIMITS)), [])
 
 
 class Running(unittest.TestCase):
     def setUp(self):
         self.enterContext(redirect_stdout(io.StringIO()))
         self.file = Path(self.enterContext(tempfile.TemporaryDirectory()), "file")
-        self.scheduler = Scheduler(LIMITS)
+        self.scheduler = Scheduler(LIMITS, self.file.parent)
 
     def stage(self, name, script, **more):
         return Stage(name, ["timeout", 60, "sh", "-c", script, self.file], **more)
@@ -78,46 +84,44 @@ class Running(unittest.TestCase):
         self.assertFalse(self.file.exists())
         summary = "\n".join(self.scheduler.summary())
         self.assertEqual(re.findall(r"^✔ (\w+)", summary, re.M), ["passes"])
-        self.assertCountEqual(re.findall(r"^✘ (\w+)", summary, re.M), names(some[:-1]))
+        self.assertCountEqual(
+            re.findall(r"^✘ (\w+)", summary, re.M), ["fails", "killed", "missing"]
+        )
+        self.assertRegex(summary, r"- needs +skipped: fails did not pass")
         self.assertIn("fails: FAIL: why", summary)
         self.assertNotIn("noise", summary)
 
+    def test_a_stage_that_cannot_run_is_skipped_and_has_not_passed(self):
+        self.assertTrue(self.scheduler.run([self.stage("a", "echo SKIPPED: no weed; exit 77")]))
+        self.assertFalse(self.scheduler.results["a"].passed)
+        self.assertRegex(str(self.scheduler.results["a"]), r"- a +skipped: no weed$")
+        self.assertEqual(counting.text(self.scheduler.counts()), "0 passed, 0 failed, 1 skipped")
+
+    def test_a_stage_that_finds_no_test_fails(self):
+        self.assertFalse(self.scheduler.run([self.stage("a", "echo Ran 0 tests in 0.0s; echo OK")]))
+
+
+class Counting(unittest.TestCase):
+    def test_each_runner_is_understood(self):
+        swift = (
+            '➜ Test "A" skipped.\n✘ Test b() failed after 1 s\n✘ Test run with 9 tests failed after'
+        )
+        for output, ended_well, wanted in [
+            (swift, False, "7 passed, 1 failed, 1 skipped"),
+            (
+                "Ran 1 test in 1s\nRan 4 tests in 2s\nOK (skipped=2)",
+                True,
+                "3 passed, 0 failed, 2 skipped",
+            ),
+            ("FAIL: test_a (b.C.test_a)\nRan 4 tests in 2s", False, "3 passed, 1 failed"),
+            ("part: 3 checks\n12 passed, 2 failed", False, "12 passed, 2 failed"),
+            ("Ran 4 tests in 2s\nOK\nKilled", False, "4 passed, 1 failed"),
+            ("✔ lint: mypy", True, "1 passed, 0 failed"),
+        ]:
+            self.assertEqual(counting.text(counting.tests(output, ended_well)), wanted)
+
 
 class Queue(unittest.TestCase):
-    def running(self, test, some):
-        def matches(stage, option):
-            return [re.search(b, test) for a, b in pairwise(stage.command) if a == option]
-
-        return [
-            stage.name
-            for stage in some
-            if "swift-testing" in stage.command
-            and all(matches(stage, "--filter"))
-            and not any(matches(stage, "--skip"))
-        ]
-
-    def test_each_swift_test_has_its_stages(self):
-        of_rules = ["rules-1", "rules-2", "rules-3"]
-        for test, wanted in {
-            "MerkleTests.TreeTests/a()": ["unit"],
-            "RelayTests.RelayTwinTests/a()": of_rules,
-            "ExecutionTests.FrozenRulesTests/a()": ["rules-3"],
-            "ExecutionTests.MoneySystemStories/a()": [*of_rules, "safeguards"],
-            "WorkflowsTests.ThreadLaneTests/a()": ["deadlines"],
-            "TransportTests.LinkTests/a()": ["connections"],
-            "FlowsTests.FaultyNationTests/a()": ["memory-nation"],
-            "EndToEndTests.EndToEnd/Chaos/a()": ["end-to-end-1"],
-            "EndToEndTests.EndToEnd/Kills/a()": ["end-to-end-2"],
-            "EndToEndTests.EndToEnd/Routers/a()": ["end-to-end-3"],
-            "EndToEndTests.ChannelViewTests/a()": ["end-to-end-3"],
-        }.items():
-            self.assertEqual(self.running(test, queue(newest_rules=3)), wanted, test)
-
-    def test_the_fast_run_has_flows_without_faults(self):
-        fast = stages.fast(Path("programs"))
-        self.assertEqual(self.running("FlowsTests.NationTests/a()", fast), ["unit"])
-        self.assertEqual(self.running("FlowsTests.FaultyNationTests/a()", fast), [])
-
     def test_every_suite_has_a_stage(self):
         words = {str(word) for stage in queue() for word in stage.command}
         suites = {word for word in words if word.startswith("scripts/test-")}
@@ -125,11 +129,11 @@ class Queue(unittest.TestCase):
 
     def test_names_are_unique_and_a_stage_waits_only_for_an_earlier_one(self):
         earlier = [None]
-        for stage in stages.preparation() + queue():
+        for stage in stages.preparation() + stages.source_checks() + queue():
             self.assertNotIn(stage.name, earlier)
             self.assertIn(stage.after, earlier)
             earlier.append(stage.name)
 
     def test_a_chosen_stage_brings_the_stage_that_it_needs(self):
-        found = names(chosen(queue(), ["operations", "rules-*"]))
-        self.assertEqual(found, ["packaging", "operations", "rules-1", "rules-2"])
+        found = names(chosen(queue(), ["release-demo", "rules-[12]"]))
+        self.assertEqual(found, ["release-build", "release-demo", "rules-1", "rules-2"])

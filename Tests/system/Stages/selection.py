@@ -1,0 +1,149 @@
+"""Divides the tests among the stages.
+
+In each table, a test belongs to the first stage that has a beginning of its name. The empty
+beginning takes all that are left. So a new test in memory runs by default, and a new test that
+starts programs runs in a slow stage.
+"""
+
+import re
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "Manual"))
+import pages  # noqa: E402
+
+
+def suites(module, names):
+    """Each name is `Suite` or `Suite/test`, without the ending `Tests`."""
+    parts = (name.partition("/") for name in names.split())
+    return [f"{module}Tests.{suite}Tests/{test and test + '('}" for suite, _, test in parts]
+
+
+def modules(names):
+    return [f"{name}Tests." for name in names.split()]
+
+
+def end_to_end(names):
+    return [f"EndToEndTests.EndToEnd/{name}{'(' if '/' in name else '/'}" for name in names.split()]
+
+
+SWIFT = {
+    "seeds": [
+        *suites("Flows", "FaultyNation/faults"),
+        *suites("Workflows", "History/guarded"),
+        *suites("Simulator", "Seed/run"),
+    ],
+    "end-to-end": end_to_end("Commands Validators Backups/oneNode ForeignChainStories/story"),
+    "overload": end_to_end("Overload"),
+    "node-faults": end_to_end(
+        "BadDisks BadRequests BadStarts Chaos DamagedFiles Kills Lies LossyWires PeerWork SlowPhase"
+        " Strangers"
+    ),
+    "node-life": end_to_end(
+        "Archive Backups BlockCost Evidence Feed KeyRotation Listed LongHistories Membership"
+        " MixedVersions OldData Readiness Settings SharedRequests Snapshot UnknownRules"
+    ),
+    "routers": end_to_end(
+        "BankPlace ChainGateway Chains ForeignChainStories Forwarding Identities Ministry"
+        " PacketContents PacketOpenings Reimbursement Routers Shares SystemGateways"
+    ),
+    "commands": ["EndToEndTests.EndToEnd/"],
+    # These tests, or the programs that they run, would miss their deadlines in the background.
+    "connections": [
+        *modules("Gateway LedgerClient NodeAPI Projection Transport EndToEnd"),
+        *suites("Documents", "Print SeveralInvoices HostileFile"),
+        *suites("Workflows", "ThreadLane"),
+        *suites("Foreign", "PeerConnection"),
+    ],
+    "simulations": [
+        *modules("Simulator"),
+        *suites("Consensus", "Network EpochNetwork Twins Model"),
+        *suites("LedgerStore", "Checkpoint BaseTable"),
+    ],
+    "mutations": [
+        *suites("Documents", "Mutation WorkbookMutation Variation Recognition PlainXML"),
+        *suites("LightVerifier", "AlteredByte"),
+        *suites("Foreign", "AlteredByte"),
+    ],
+    "histories": [
+        *suites("Workflows", "History"),
+        *suites("Execution", "ArrivalOrder MoneyHistory Twin GovernanceTwin FrozenRules/planted"),
+        *suites("Relay", "HubHistory IdentityTwin RelayTwin Country RouterWorld"),
+    ],
+    "nation-faults": suites("Flows", "FaultyNation GuardedNation HubCost"),
+    "memory-nation": modules("Flows"),
+    "contracts": modules("Execution Relay Workflows"),
+    "unit": [""],
+}
+
+# The tests that run again under each older version of the rules, or with all safeguards.
+OF_RULES = SWIFT["contracts"]
+# These choose their versions themselves, or have no chain.
+OF_ALL_RULES = [
+    *suites("Execution", "FrozenRules BulkForm Coding Decoding"),
+    *suites("Workflows", "ThreadLane"),
+]
+OF_SAFEGUARDS = [
+    *suites("Execution", "Consent RivalMoney RivalSettlement Pair Refusal Privacy Provider"),
+    *suites("Execution", "RareMethod Use Settlement Decision Account"),
+    "ExecutionTests.MoneySystemStories/",
+    "ExecutionTests.ServiceSystemStories/",
+]
+
+# The classes of unittest, as `file.Class.`.
+DESK = {
+    "desk": [
+        *(f"test_desk.{name}." for name in ("Records", "Tour", "Intruders")),
+        "test_month.",
+        "test_losses.Standby.",
+    ],
+    "desk-faults": ["test_following.", "test_links.", "test_losses."],
+    "desk-clients": ["test_clients."],
+    "desk-stories": [""],
+}
+FLOWS = {"flow-costs": ["flow_costs."], "flows": [""]}
+
+PAGES = {
+    "manual": ["docs/start.md", "docs/guides/benefits.md"],
+    "manual-nations": ["docs/guides/hub.md", "docs/guides/flows.md"],
+    "manual-guides": [""],
+}
+
+# The parts of scripts/test-released. The stage `released-chains` runs all others.
+RELEASED = {
+    "released": [
+        *("opened-nation", "opened-nation-3", "province", "legacy-province", "desks"),
+        *("interface", "files", "format", "frozen", "version"),
+    ],
+    **{
+        f"released-{part}": [part]
+        for part in ("nation", "rules-nation", "demo-nation", "nation-3", "demo-3")
+    },
+}
+
+
+def stage_of(name, table):
+    return next(stage for stage, beginnings in table.items() if name.startswith(tuple(beginnings)))
+
+
+def swift_tests(stage):
+    """The beginnings of the stage's tests, and those among them that an earlier stage takes."""
+    own = SWIFT[stage]
+    earlier = (one for name in list(SWIFT)[: list(SWIFT).index(stage)] for one in SWIFT[name])
+    return own, [one for one in earlier if one.startswith(tuple(own))]
+
+
+def classes(files):
+    for file in sorted(files):
+        for name in re.findall(r"^class (\w+)", file.read_text("utf-8"), re.MULTILINE):
+            yield f"{file.stem}.{name}."
+
+
+def stories(stage, table, pattern):
+    """The options of unittest that choose the stage's classes among the desk's stories."""
+    found = classes(Path("Tests/desk/DeskStories").glob(pattern))
+    return [f"-k{name}*" for name in found if stage_of(name, table) == stage]
+
+
+def pages_of(stage):
+    return [page for page in pages.for_one_shell(Path()) if stage_of(page, PAGES) == stage]
