@@ -4,13 +4,20 @@ import TestLedger
 import TestSupport
 import Testing
 
+@testable import LedgerModel
+
 /// A released version of the rules gives the same bytes for ever.
 ///
-/// To freeze a version, run `ExecutionTests` and `RelayTests` under it with
-/// `YILIAN_RECORD_CHAINS=FOLDER`, with and without safeguards. Then run `freeze` with
-/// `YILIAN_FREEZE_CHAINS=FOLDER`, and add the version to `frozen`.
+/// docs/spec/19-frozen-formats.md says how to freeze one.
 struct FrozenRulesTests {
-  private static let frozen: [UInt64] = [2]
+  /// Codes that the stored chains of some versions cannot have.
+  private struct Absence: Decodable {
+    let versions: [UInt64]
+    let codes: [String]
+    let reason: String
+  }
+
+  private static let frozen: [UInt64] = [1, 2, 3]
   private static let recordings = ProcessInfo.processInfo.environment["YILIAN_FREEZE_CHAINS"]
 
   @Test("Stored chains replay to the same receipts and roots", arguments: frozen)
@@ -38,13 +45,32 @@ struct FrozenRulesTests {
     #expect(Set(methods).subtracting(receipts).sorted() == [])
   }
 
+  // The released file of version 2 lacks some codes, and does not list refused packets.
+  @Test("The stored chains have a refusal with every code", arguments: frozen.filter { $0 != 2 })
+  func everyRefusal(version: UInt64) throws {
+    let blocks = try FrozenBlock.chains(ofRules: version).joined().filter { $0.rules == version }
+    let declared: [Refusal.Code] =
+      Refusal.Code.ledger + Records.codes + BuiltinContracts.all.flatMap(\.codes)
+    var missing = Set(declared.map(\.name)).subtracting(blocks.flatMap(\.codes))
+    let file = Checkout.fixtures.appending(path: "ledgers/rules-absent-refusals.json")
+    let absences = try JSONDecoder().decode([Absence].self, from: Data(contentsOf: file))
+    for absence in absences where absence.versions.contains(version) {
+      let wrong = absence.codes.filter { !missing.contains($0) }
+      #expect(wrong == [], "stored or not declared, but excepted with: \(absence.reason)")
+      missing.subtract(absence.codes)
+    }
+    #expect(missing.sorted() == [])
+  }
+
   @Test(
     "The replay notices a change that is switched off",
     arguments: RuleChange.allCases.filter { frozen.contains($0.since) })
   func planted(change: RuleChange) throws {
     let book = LegacyInvoices.rules.without(change)
     let chains = try FrozenBlock.chains(ofRules: change.since)
-    let differs = try chains.contains { try FrozenBlock.replay($0, under: book) != $0 }
+    let name = "\(change)"
+    let examples = chains.filter { chain in chain.contains { $0.changes?.contains(name) == true } }
+    let differs = try (examples + chains).contains { try FrozenBlock.replay($0, under: book) != $0 }
     #expect(differs)
   }
 
@@ -53,5 +79,6 @@ struct FrozenRulesTests {
     var freezer = try ChainFreezer(recordings: #require(Self.recordings))
     try freezer.freeze(TestRules.version, of: LegacyInvoices.rules)
     try everyMethod(version: TestRules.version)
+    try everyRefusal(version: TestRules.version)
   }
 }

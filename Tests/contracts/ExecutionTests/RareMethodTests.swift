@@ -12,7 +12,7 @@ import Wire
 struct RareMethodTests {
   private var chain: TestChain
 
-  init() throws { chain = try .money(rules: TestRules.atLeast(2)) }
+  init() throws { chain = try .money() }
 
   /// The call is carried out, and refused when it comes again.
   private mutating func expectOnce(
@@ -73,6 +73,7 @@ struct RareMethodTests {
 
   @Test("A settlement, and an account that a record opened, get a further content once")
   mutating func attached() throws {
+    chain = try .money(rules: TestRules.atLeast(2))
     try chain.given("centre", chain.settle("1"))
     let open = chain.openAccount(0x11).arguments
     try chain.given("desk", Request(contract: "account", method: "openForRecord", arguments: open))
@@ -91,6 +92,7 @@ struct RareMethodTests {
 
   @Test("A handler lets an entry of an account leave the chain")
   mutating func sharedStanding() throws {
+    chain = try .money(rules: TestRules.atLeast(2))
     try chain.givenStanding(.black)
     var call = AccountShareStanding()
     (call.account, call.kind, call.number) = (TestChain.tag(0x11), .black, "1")
@@ -105,6 +107,7 @@ struct RareMethodTests {
 
   @Test("An invoice joins a person's list once a second member confirms the match")
   mutating func matchedPayer() throws {
+    chain = try .money(rules: TestRules.atLeast(2))
     try chain.given("hospital", chain.blue("1", owner: "relative") { $0.clearSubjects() })
     let name = TestChain.asset("1").key
     let match = RecordAttribute.with { ($0.record, $0.subjects) = (name, TestChain.subjects) }
@@ -117,6 +120,7 @@ struct RareMethodTests {
 
   @Test("An inherited invoice is posted only after its owner has stated the fund's share")
   mutating func supplied() throws {
+    chain = try .money(rules: TestRules.atLeast(2))
     chain.executor = BlockExecutor(suite: chain.suite, rules: LegacyInvoices.rules)
     try chain.given("hospital", chain.blue("1"))
     let facts = try chain.invoice("1").facts
@@ -144,8 +148,9 @@ struct RareMethodTests {
     try expectOnce("fund", chain.call("invoice", "reportPayment", report))
   }
 
-  @Test("A claim is refused, a publication updated, and an account annulled")
+  @Test("An updated claim is refused, a publication updated, and an account annulled")
   mutating func changed() throws {
+    try chain.given("handler", chain.claim("1", .special, 200))
     try chain.givenReviewed(chain.claim("1", .special, 100))
     try chain.given("second", chain.take("claim", "refuse", "1", reason: "no ground"))
     #expect(try chain.claimed("1").statusName == "refused")
@@ -160,6 +165,7 @@ struct RareMethodTests {
 
   @Test("An updated claim is decided and completed, and its approval is annulled")
   mutating func decided() throws {
+    chain = try .money(rules: TestRules.atLeast(2))
     try chain.given("handler", chain.claim("1", .special, 200))
     try chain.givenReviewed(chain.claim("1", .special, 100))
     try expectOnce("second", chain.take("claim", "decide", "1"))

@@ -23,6 +23,7 @@ package struct TestLedger {
   package let rules: RuleBook
   /// Gives each block its time. Without it, a block takes a second.
   package var nextTimeMs: (@Sendable () -> UInt64)?
+  private var recorder: ChainRecorder
   private let heard = HeardNotices()
   /// The notices that the ledger has reported since it was opened.
   package var notices: [IndexNotice] { heard.all.withLock { $0 } }
@@ -43,6 +44,7 @@ package struct TestLedger {
     self.world = world
     self.store = store
     results = [genesisState]
+    recorder = try ChainRecorder(world.genesis)
     office = [Array(0..<world.genesis.validators.committee.count)]
     ledger = try Ledger(
       store: store, genesis: world.genesis, genesisState: genesisState, suite: world.suite,
@@ -58,6 +60,7 @@ package struct TestLedger {
       world, store: store ?? self.store, bounds: bounds ?? self.bounds, rules: rules ?? self.rules)
     again.results = results
     again.office = office
+    again.recorder = recorder
     again.nextTimeMs = nextTimeMs
     return again
   }
@@ -98,10 +101,11 @@ package struct TestLedger {
   package mutating func enactDecisions() throws {
     let (epoch, next) = (UInt64(office.count) - 1, office[office.count - 1])
     let block = try block([Batch([], suite: world.suite).digest], electing: next)
+    let end = EpochEnd(epoch: epoch, executedHeight: height)
     let result = try BlockExecutor(suite: world.suite, rules: rules).execute(
       [], height: block.header.height, timeMs: block.header.timeMs,
-      logSize: ledger.executed.logSize, endingEpoch: EpochEnd(epoch: epoch, executedHeight: height),
-      state: ledger)
+      logSize: ledger.executed.logSize, endingEpoch: end, state: ledger)
+    try recorder.record([], timeMs: block.header.timeMs, endingEpoch: end, result)
     try commit(result, of: block, electing: next)
     transactions.append([])
   }
@@ -123,7 +127,9 @@ package struct TestLedger {
     let block = try block(
       [Batch(transactions, suite: world.suite).digest], electing: next, lateness: lateness,
       isCertified: isCertified)
-    try commit(try execute(transactions, as: block, electing: next), of: block, electing: next)
+    let result = try execute(transactions, as: block, electing: next)
+    try commit(result, of: block, electing: next)
+    try recorder.record(transactions, timeMs: block.header.timeMs, endingEpoch: nil, result)
     self.transactions.append(transactions)
     return block
   }

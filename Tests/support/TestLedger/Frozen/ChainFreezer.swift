@@ -1,8 +1,12 @@
 package import BuiltinContracts
 internal import Foundation
 
-/// Makes the fixture of a version from recorded chains: a short example of each feature.
+/// Makes the fixture of a version from recorded chains: a short example of each feature, and of
+/// each change that came with the version.
 package struct ChainFreezer {
+  /// About what a line has besides its input.
+  private static let lineBytes: Int = 200
+
   private var entries: [String: ChainRecorder.Entry] = [:]
   private var chosen: [String: FrozenBlock] = [:]
   /// Blocks that replay differently, because their test changed the state or the contracts.
@@ -32,6 +36,9 @@ package struct ChainFreezer {
         break
       }
     }
+    for change in RuleChange.allCases where change.since == version {
+      try chooseExample(of: change, book)
+    }
     let lines = try chosen.map { (path: path(to: $0.key), block: $0.value) }
       .sorted { $0.path.lexicographicallyPrecedes($1.path) }.map { try JSONLines.line($0.block) }
     try lines.reduce(into: Data(), +=)
@@ -43,20 +50,51 @@ package struct ChainFreezer {
   }
 
   private func addedBytes(upTo name: String) -> Int {
-    path(to: name).filter { chosen[$0] == nil }.flatMap { entries[$0]?.block.input ?? [] }
-      .reduce(0) { $0 + $1.count }
+    path(to: name).filter { chosen[$0] == nil }.compactMap { entries[$0]?.block.input }
+      .reduce(0) { $0 + Self.lineBytes + $1.map(\.count).reduce(0, +) }
+  }
+
+  /// Marks a block that has other results without the change; a chosen one, if there is one.
+  private mutating func chooseExample(of change: RuleChange, _ book: RuleBook) throws {
+    let planted = book.without(change)
+    for name in tips(among: Set(chosen.keys)) + tips(among: Set(entries.keys)) {
+      let path = path(to: name)
+      guard let blocks = replay(path, book) else { continue }
+      let others = try FrozenBlock.replay(blocks, under: planted)
+      guard let index = blocks.indices.first(where: { blocks[$0] != others[$0] }) else { continue }
+      chosen.merge(zip(path[...index], blocks)) { known, _ in known }
+      let marked = chosen[path[index]]?.changes ?? []
+      chosen[path[index]]?.changes = marked + ["\(change)"]
+      return
+    }
+  }
+
+  /// The last blocks of these chains, the shortest chain first.
+  private func tips(among names: Set<String>) -> [String] {
+    let tips = names.subtracting(names.compactMap { entries[$0]?.parent })
+    let heights: [(UInt64, String)] = tips.map { (entries[$0]?.block.height ?? 0, $0) }
+    return heights.sorted(by: <).map { $0.1 }
   }
 
   private mutating func choose(_ path: [String], _ book: RuleBook) -> Bool {
+    guard let blocks = replay(path, book) else { return false }
+    chosen.merge(zip(path, blocks)) { known, _ in known }
+    return true
+  }
+
+  /// The blocks with their roots; `nil` if their outcomes are not the recorded ones.
+  private mutating func replay(_ path: [String], _ book: RuleBook) -> [FrozenBlock]? {
+    let known = path.compactMap { chosen[$0] }
+    if known.count == path.count { return known }
     let recorded = path.compactMap { entries[$0]?.block }
     guard !path.contains(where: forged.contains),
       let replayed = try? FrozenBlock.replay(recorded, under: book)
-    else { return false }
-    if let other = path.indices.first(where: { recorded[$0].receipts != replayed[$0].receipts }) {
-      forged.insert(path[other])
-      return false
+    else { return nil }
+    for (name, (before, now)) in zip(path, zip(recorded, replayed))
+    where before.receipts != now.receipts || before.refusedPackets != now.refusedPackets {
+      forged.insert(name)
+      return nil
     }
-    chosen.merge(zip(path, replayed)) { known, _ in known }
-    return true
+    return replayed
   }
 }

@@ -14,13 +14,14 @@ package struct ChainRecorder: Sendable {
     let features: [String]
   }
 
-  private static let heightMax: UInt64 = 60
-  private static let blockBytesMax: Int = 24_000
+  private static let heightMax: UInt64 = 400
+  private static let blockBytesMax: Int = 64_000
   private static let target: String? = ProcessInfo.processInfo.environment["YILIAN_RECORD_CHAINS"]
 
-  /// `nil` once the chain is too large for a fixture.
+  /// `nil` once the chain is too large for a fixture, or a block of it was not recorded.
   private var folder: URL? = Self.target.map { URL(filePath: $0) }
   private var parent: String?
+  private var height: UInt64 = 0
   private var settings: ChainSettings
 
   package init(_ genesis: Genesis) throws {
@@ -31,20 +32,23 @@ package struct ChainRecorder: Sendable {
   package mutating func record(
     _ transactions: [Transaction], timeMs: UInt64, endingEpoch: EpochEnd?, _ result: BlockResult
   ) throws {
+    height += 1
+    if result.height != height { folder = nil }
     guard folder != nil else { return }
+    let packets = try FrozenBlock.refusedPackets(of: result)
     let block = FrozenBlock(
       height: result.height, timeMs: timeMs,
       input: transactions.map { Data($0.encoded(withAttachments: false)) },
       epoch: endingEpoch?.epoch, executedHeight: endingEpoch?.executedHeight,
-      rules: settings.rulesVersion, receipts: FrozenBlock.receipts(of: result))
+      rules: settings.rulesVersion, receipts: FrozenBlock.receipts(of: result),
+      refusedPackets: packets.isEmpty ? nil : packets)
     if block.height > Self.heightMax || block.input.map(\.count).reduce(0, +) > Self.blockBytesMax {
       folder = nil
     }
-    let words = block.receipts.map { $0.components(separatedBy: " ") }
-    // The method of an accepted call, and the code of a refused one.
-    var features = words.compactMap { $0.prefix(2).last }
+    let accepted = block.receipts.filter { !$0.contains(" ") }
+    var features = accepted + block.codes
     if !settings.safeguards.enabled.isEmpty {
-      features += words.filter { $0.count == 1 }.map { "\($0[0]) with safeguards" }
+      features += accepted.map { "\($0) with safeguards" }
     }
     for case .event(let bytes) in result.records {
       let event = try AssetEvent(decoding: bytes)

@@ -5,6 +5,7 @@ internal import Foundation
 internal import LedgerModel
 internal import LedgerStore
 internal import Storage
+internal import SwiftProtobuf
 internal import TestSupport
 
 /// A block with the results that every later program must compute for it.
@@ -23,8 +24,18 @@ package struct FrozenBlock: Codable, Hashable, Sendable {
   package var rules: UInt64 = 0
   /// `contract.method` for each call; a refusal's code and field follow after spaces.
   package var receipts: [String] = []
+  /// The type and code of each packet that its type refused. A replay computes it where it is set.
+  var refusedPackets: [String]?
+  /// The `RuleChange`s for which this block is the example: without one, it has other results.
+  package var changes: [String]?
   /// The roots of the index and of the log, which cover every value, event and receipt.
   package var roots: [String] = []
+
+  /// The codes with which calls and packets were refused.
+  package var codes: [String] {
+    let outcomes: [String] = receipts + (refusedPackets ?? [])
+    return outcomes.compactMap { $0.components(separatedBy: " ").dropFirst().first }
+  }
 
   static func file(ofRules version: UInt64) -> URL {
     Checkout.fixtures.appending(path: "ledgers/rules-\(version).jsonl")
@@ -62,6 +73,7 @@ package struct FrozenBlock: Codable, Hashable, Sendable {
             EpochEnd(epoch: $0, executedHeight: stored.executedHeight ?? 0)
           }, state: ledger)
         block.receipts = receipts(of: result)
+        if stored.refusedPackets != nil { block.refusedPackets = try refusedPackets(of: result) }
         // The roots do not depend on headers, so these stay in one epoch and need no certificates.
         result.nextEpoch = nil
         let header = BlockHeader(
@@ -82,6 +94,17 @@ package struct FrozenBlock: Codable, Hashable, Sendable {
       guard case .refused(let refused) = receipt.outcome else { return method }
       return "\(method) \(refused.code) \(refused.field)"
     }
+  }
+
+  static func refusedPackets(of result: BlockResult) throws -> [String] {
+    var refused: [String] = []
+    for update in result.updates where update.asset.namespace == "relay.received" {
+      let received = try RelayReceivedPacket(serializedBytes: update.after.value)
+      guard received.outcome.failure == .effect else { continue }
+      let code = String(decoding: received.outcome.result, as: UTF8.self)
+      refused.append("\(received.packet.messageType) \(code)")
+    }
+    return refused.sorted()
   }
 }
 
