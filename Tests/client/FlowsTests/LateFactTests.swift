@@ -458,7 +458,9 @@ import Testing
     let terms = BatchTerms(
       bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer"))
     let rows = try await office.bureau.month(7, as: "treasurer").pay(batch: "460000:B1", terms).rows
-    #expect(rows.map(\.status) == ["approved", "paying"])
+    // Nobody has claimed what the second patient's personal account paid.
+    #expect(rows.map(\.fund) == [nil, nil, "account"])
+    #expect(rows.map(\.status) == ["approved", "paying", nil])
     let refusals = rows.compactMap(\.refusal).map { "\($0)" }
     #expect(refusals.map { $0.contains("236.89 yuan were revoked") } == [true])
 

@@ -150,7 +150,7 @@ def main():
             parser.error(f"there is no part '{name}': use {', '.join(PARTS)}")
     for name in harness.PROGRAMS:
         if not (programs / name).is_file():
-            parser.error(f"{programs} has no {name}: run scripts/build-tests, or name its folder")
+            parser.error(f"{programs} has no {name}: run scripts/build-quick, or name its folder")
 
     parts = [name for name in options.parts or PARTS if name not in options.skip]
     if not parts:

@@ -48,6 +48,7 @@ SWIFT = {
         " PacketContents PacketOpenings Reimbursement Routers Shares SystemGateways"
     ),
     "commands": ["EndToEndTests.EndToEnd/"],
+    "large-files": suites("Documents", "HostileFile/largest Print/large Print/largeKinds"),
     # These tests, or the programs that they run, would miss their deadlines in the background.
     "connections": [
         *modules("Gateway LedgerClient NodeAPI Projection Transport EndToEnd"),
@@ -59,11 +60,13 @@ SWIFT = {
         *modules("Simulator"),
         *suites("Consensus", "Network EpochNetwork Twins Model"),
         *suites("LedgerStore", "Checkpoint BaseTable"),
+        *suites("Storage", "RocksDamage/lostEnd"),
     ],
     "mutations": [
         *suites("Documents", "Mutation WorkbookMutation Variation Recognition PlainXML"),
         *suites("LightVerifier", "AlteredByte"),
         *suites("Foreign", "AlteredByte"),
+        *suites("NodeCore", "Mutilation"),
     ],
     "histories": [
         *suites("Workflows", "History"),
@@ -71,6 +74,15 @@ SWIFT = {
         *suites("Relay", "HubHistory IdentityTwin RelayTwin Country RouterWorld"),
     ],
     "nation-faults": suites("Flows", "FaultyNation GuardedNation HubCost"),
+    # The dearest stories, most of which repeat under several versions or orders of events.
+    "nation-variants": suites(
+        "Flows",
+        "Correction/reissue Correction/typedDeductions Correction/reversedFamily Correction/order"
+        " LateFact/reissuedAndPaidAfterAll LateFact/reissuedWithSettlement LateFact/sameVisit"
+        " LateFact/equalInvoices LateFact/paidAfterAll LateFact/replacement LateFact/refund"
+        " LateFact/recoveredMonth LateFact/newNumber MonthFund/clearedDebt MonthFund/deposit"
+        " MonthFund/movedMoney PersonYear/cap Application/citysPair",
+    ),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
     "unit": [""],

@@ -108,8 +108,8 @@ class Tiers:
             self.suite("first-day", "workbench", "--pattern", "first_day.py", takes=NATION),
             self.released("released", *selection.RELEASED["released"]),
             self.desk("desk"),
-            self.with_sockets("connections"),
-            self.with_sockets("end-to-end"),
+            self.with_deadlines("connections"),
+            self.with_deadlines("end-to-end"),
             self.manual("manual", "help", "links", takes=NETWORK),
             self.suite("clients", "clients"),
             self.suite("devices", "devices"),
@@ -139,12 +139,13 @@ class Tiers:
         yield from watching(
             (*NODE, end_to_end),
             # It compares wall times.
-            replace(self.with_sockets("overload"), takes=ALONE),
-            self.with_sockets("node-faults"),
-            self.with_sockets("node-life"),
+            replace(self.with_deadlines("overload"), takes=ALONE),
+            self.with_deadlines("node-faults"),
+            self.with_deadlines("node-life"),
         )
-        yield from watching((*RELAY, end_to_end), self.with_sockets("routers"))
-        yield from watching((*COMMANDS, end_to_end), self.with_sockets("commands"))
+        yield from watching((*DOCUMENTS, "Tests/documents/"), self.with_deadlines("large-files"))
+        yield from watching((*RELAY, end_to_end), self.with_deadlines("routers"))
+        yield from watching((*COMMANDS, end_to_end), self.with_deadlines("commands"))
         yield from watching(
             (*NODE, "contracts/", "Benchmarks/count"), background("counts", "sh", "-c", counts)
         )
@@ -166,6 +167,7 @@ class Tiers:
             self.in_memory("histories"),
             self.in_memory("guarded-money", "YILIAN_TEST_SAFEGUARDS=all", tests=money),
             self.search("history-seeds", suites("Workflows", "History/guarded"), 20),
+            self.in_memory("nation-variants"),
             self.in_memory("nation-faults"),
             self.search("nation-seeds", suites("Flows", "FaultyNation/faults"), 20),
         )
@@ -254,7 +256,7 @@ class Tiers:
         seeds = f"YILIAN_SEEDS={self.seeds(count)}"
         return self.in_memory(name, seeds, tests=self.swift_tests(test))
 
-    def with_sockets(self, name):
+    def with_deadlines(self, name):
         return Stage(name, isolated(*self.swift(name)), NETWORK)
 
     def suite(self, name, script, *arguments, takes=NETWORK):
