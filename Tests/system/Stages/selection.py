@@ -66,7 +66,7 @@ SWIFT = {
         *suites("Documents", "Mutation WorkbookMutation Variation Recognition PlainXML"),
         *suites("LightVerifier", "AlteredByte"),
         *suites("Foreign", "AlteredByte"),
-        *suites("NodeCore", "Mutilation"),
+        *suites("NodeCore", "Mutilation/altered"),
     ],
     "histories": [
         *suites("Workflows", "History"),

@@ -143,7 +143,11 @@ class Tiers:
             self.with_deadlines("node-faults"),
             self.with_deadlines("node-life"),
         )
-        yield from watching((*DOCUMENTS, "Tests/documents/"), self.with_deadlines("large-files"))
+        yield from watching(
+            (*DOCUMENTS, "Tests/documents/"),
+            # Each file has a minute, which it would exceed beside a network.
+            replace(self.with_deadlines("large-files"), takes={"slots": sys.maxsize}),
+        )
         yield from watching((*RELAY, end_to_end), self.with_deadlines("routers"))
         yield from watching((*COMMANDS, end_to_end), self.with_deadlines("commands"))
         yield from watching(
