@@ -27,7 +27,7 @@ def values(words, *options):
 
 
 def files(pattern):
-    return rotation.git("ls-files", "-z", pattern).split("\0")[:-1]
+    return [name for name in rotation.files() if fnmatchcase(name, pattern)]
 
 
 def words_of(stage):
@@ -57,6 +57,11 @@ class Swift(unittest.TestCase):
         folders = {folder.name for folder in Path("Tests").glob("*/*Tests")}
         self.assertEqual(folders - {test.split(".")[0] for test in self.run_by(DEFAULT)}, set())
 
+    def test_no_file_of_tests_is_outside_the_test_program(self):
+        folders = {test.split(".")[0] for test in self.tests}
+        outside = [file for file in map(Path, files("*.swift")) if folders.isdisjoint(file.parts)]
+        self.assertEqual([file for file in outside if "@Test" in file.read_text("utf-8")], [])
+
     def test_every_listed_name_chooses_a_test(self):
         lists = [*selection.SWIFT.values(), selection.OF_ALL_RULES, selection.OF_SAFEGUARDS]
         stale = [one for one in sum(lists, []) if not any(t.startswith(one) for t in self.tests)]
@@ -84,13 +89,21 @@ class Others(unittest.TestCase):
         found = [
             (file, node.name)
             for file in map(Path, files("*.py"))
-            if re.search(r"^ +def test_", text := file.read_text("utf-8"), re.MULTILINE)
+            if re.search(r"^ +def test", text := file.read_text("utf-8"), re.MULTILINE)
             for node in ast.parse(text).body
             if isinstance(node, ast.ClassDef)
         ]
         self.assertIn((Path("Tests/desk/Workbench/first_day.py"), "FirstDay"), found)
         left = [one for one in found if not any(self.discovers(c, *one) for c in self.commands)]
         self.assertEqual(left, [])
+
+    def test_no_test_has_a_form_that_no_stage_discovers(self):
+        loose = [
+            file
+            for file in files("*.py")
+            if re.search(r"(?m)^def test_", Path(file).read_text("utf-8"))
+        ]
+        self.assertEqual(loose + files("*.test.*js"), [])
 
     def test_each_page_with_commands_has_a_stage(self):
         words = [word for command in self.commands for word in command if word.endswith(".md")]

@@ -2,6 +2,7 @@
 
 import argparse
 import os
+import re
 import subprocess
 import sys
 import textwrap
@@ -36,6 +37,10 @@ def read_options():
     slots = os.environ.get("YILIAN_TEST_SLOTS") or str(stages.LIMITS["slots"])
     if not slots.isdecimal():
         refuse(f"YILIAN_TEST_SLOTS is '{slots}': give a number")
+    if not re.fullmatch(r"\d+(-\d+)?", seeds := os.environ.get("YILIAN_SEEDS", "1")):
+        refuse(f"YILIAN_SEEDS is '{seeds}': give a number, or a range such as 1-20")
+    if not Path(".git").exists():
+        refuse("this folder is no git checkout: run the tests in a clone")
     options.limits = stages.LIMITS | {"slots": int(slots)}
     options.built = options.stage and os.environ.get("YILIAN_PROGRAMS")
     if options.built and not Path(options.built, "yilian").is_file():
@@ -49,13 +54,13 @@ def names(some):
 
 def chosen(queue, patterns):
     """The stages whose names match, and those that they need."""
-    for pattern in patterns:
-        if not any(fnmatchcase(name, pattern) for name in names(queue)):
-            refuse(f"there is no stage '{pattern}': use {', '.join(names(queue))}")
     wanted = set()
-    for stage in reversed(queue):
-        if stage.name in wanted or any(fnmatchcase(stage.name, one) for one in patterns):
-            wanted |= {stage.name, stage.after}
+    for pattern in patterns:
+        former = (new for old, new in stages.FORMER_NAMES.items() if fnmatchcase(old, pattern))
+        found = [stage for stage in queue if fnmatchcase(stage.name, pattern)]
+        if not (found := found or chosen(queue, sum(former, []))):
+            refuse(f"there is no stage '{pattern}': use {', '.join(names(queue))}")
+        wanted |= {*names(found), *(stage.after for stage in found)}
     return [stage for stage in queue if stage.name in wanted]
 
 
@@ -80,9 +85,10 @@ def advance(turns, digests):
     if rotation.git("status", "--porcelain"):
         refuse("the checkout has changes: advance on the commit that has passed CI")
     due = turns.choice(digests)
-    turns.advance(due, digests)
+    unknown = {name: turns.row(name).digest for name in stages.MAY_BE_SKIPPED}
+    turns.advance(due, digests | unknown)
     turns.write(digests)
-    listed("Noted as passed", due)
+    listed("Noted as passed", [name for name in due if name not in unknown])
     print(f"Round {turns.round} begins: commit {rotation.TABLE}.")
 
 

@@ -86,10 +86,14 @@ def commits_in_round():
     return int(git("rev-list", "--count", f"{first}..HEAD"))
 
 
-def file_hashes():
+def files():
+    """Those of the checkout, committed or not."""
     names = git("ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
-    files = filter(Path.is_file, map(Path, names))
-    return {str(file): hashlib.sha256(file.read_bytes()).hexdigest() for file in files}
+    return [name for name in names if Path(name).is_file()]
+
+
+def file_hashes():
+    return {name: hashlib.sha256(Path(name).read_bytes()).hexdigest() for name in files()}
 
 
 def digests(stages, hashes, ignored):

@@ -98,7 +98,7 @@ class Scheduler:
         except KeyboardInterrupt:
             # The terminal has interrupted the stages too. They clean up, and their output is shown.
             while self.running:
-                self.finish_one()
+                self.finish_one(is_interrupted=True)
             for stage in waiting:
                 self.skip(stage, "the run was interrupted")
             return False
@@ -114,7 +114,7 @@ class Scheduler:
             process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         self.running[process.pid] = stage, process, path, self.now()
 
-    def finish_one(self):
+    def finish_one(self, is_interrupted=False):
         pid, status, usage = os.wait4(-1, 0)
         if pid not in self.running:  # An orphan, if this is the first process of a container.
             return
@@ -123,9 +123,10 @@ class Scheduler:
         output = path.read_text(errors="replace")
         if process.returncode == SKIPPED:
             return self.skip(stage, output)
-        counts = Counter() if stage.prepares and not status else counting.tests(output, not status)
+        ended_well = status == 0 and not is_interrupted
+        counts = Counter() if stage.prepares and ended_well else counting.tests(output, ended_well)
         if counts["failed"]:
-            output += f"✘ exit code {process.returncode}, after {counts['passed']} passed tests\n"
+            output += "✘ no test passed\n" if ended_well else f"✘ exit code {process.returncode}\n"
         times = start, self.now() - start, usage.ru_utime + usage.ru_stime
         self.record(Result(stage.name, not counts["failed"], *times, output, counts))
 

@@ -35,11 +35,27 @@ UNWATCHED = (
     *("docs/", "Benchmarks/", "Tests/Fuzz/", "Tests/desk/", "Tests/runtime/", "Tests/system/"),
     *(".ci/generated", ".ci/lint-"),
 )
+# CI passes also if it skips these, so only a recorded run says that they passed.
+MAY_BE_SKIPPED = ["buckets"]
+# Names that release 7b7eea7b took, and the stages that have their tests.
+FORMER_NAMES = {
+    "deadlines": ["connections", "large-files"],
+    "large-counts": ["counts"],
+    "packaging": ["packages"],
+    "rules-3": ["contracts", "histories", "history-seeds"],
+    **{
+        f"end-to-end-{part}": ["end-to-end", "overload", "node-*", "routers", "commands"]
+        for part in (1, 2, 3)
+    },
+}
+
+
+def limited(*command):
+    return ["timeout", "--foreground", "--signal=KILL", SECONDS_PER_STAGE, *command]
 
 
 def isolated(*command):
-    limit = ["timeout", "--foreground", "--signal=KILL", SECONDS_PER_STAGE]
-    return [*limit, "Tests/system/Released/isolated", "env", *command]
+    return limited("Tests/system/Released/isolated", "env", *command)
 
 
 def as_root(command):
@@ -148,10 +164,13 @@ class Tiers:
             # Each file has a minute, which it would exceed beside a network.
             replace(self.with_deadlines("large-files"), takes={"slots": sys.maxsize}),
         )
-        yield from watching((*RELAY, end_to_end), self.with_deadlines("routers"))
-        yield from watching((*COMMANDS, end_to_end), self.with_deadlines("commands"))
+        yield from watching((*RELAY, *RULES, end_to_end), self.with_deadlines("routers"))
         yield from watching(
-            (*NODE, "contracts/", "Benchmarks/count"), background("counts", "sh", "-c", counts)
+            (*COMMANDS, *RULES, *DOCUMENTS, end_to_end), self.with_deadlines("commands")
+        )
+        yield from watching(
+            (*NODE, "contracts/", "Benchmarks/count"),
+            background("counts", *limited("sh", "-c", counts)),
         )
         yield from watching(
             (*NODE, *DOCUMENTS, "Benchmarks/live-counts", "Benchmarks/counting/"),
@@ -178,7 +197,7 @@ class Tiers:
         _, *nations = selection.RELEASED.items()
         taken = [part for parts in selection.RELEASED.values() for part in parts]
         yield from watching(
-            (*NODE, *RULES, *DESK, "Tests/system/Released/", "Tests/Fixtures/releases/"),
+            (*NODE, *RULES, *RELAY, *DESK, "Tests/system/Released/", "Tests/Fixtures/releases/"),
             *(self.released(name, *parts) for name, parts in nations),
             self.released("released-chains", "--skip", *taken, takes=NETWORKS),
         )
@@ -188,7 +207,7 @@ class Tiers:
         for name in selection.FLOWS:
             chosen = selection.stories(name, selection.FLOWS, "flow_*.py")
             stage = self.suite(name, "flows", *chosen, takes=NATION)
-            yield from watching(("Sources/client/", *RELAY, *DESK, stories), stage)
+            yield from watching((*RULES, *RELAY, *DESK, stories), stage)
         yield from watching((*DESK, stories), self.desk("desk-stories"), self.desk("desk-faults"))
         yield from watching((*DESK, stories, "docs/guides/desk.md"), self.desk("desk-clients"))
         yield from watching(
@@ -219,10 +238,12 @@ class Tiers:
     def release(self):
         """These need builds of their own, or are larger forms of other stages' tests."""
         programs = Path(".build/release").absolute()
+        demo = isolated(f"YILIAN_PROGRAMS={programs}", "YILIAN_FILES=.", "packaging/demo")
+        packages = "scripts/package && scripts/test-packages .build/packages"
         optimised = [
             self.live_counts("release-counts", programs, "release"),
-            Stage("release-demo", isolated("scripts/demo", "--verbose"), NATION),
-            Stage("release-packages", ["YILIAN_SLOW=1", "scripts/test-packages", programs], NATION),
+            Stage("release-demo", [*demo, "--verbose"], NATION),
+            Stage("release-packages", ["YILIAN_SLOW=1", "sh", "-c", packages], NATION),
             Stage("upgrade-trial", ["scripts/upgrade-trial", "--new", programs], NATION),
         ]
         model = "swift test --scratch-path .build-model -c release -Xswiftc -enable-testing"

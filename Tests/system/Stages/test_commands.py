@@ -52,15 +52,20 @@ class Commands(unittest.TestCase):
         return done.stdout
 
     def test_a_mistake_is_refused_before_the_build(self):
+        mistakes = [
+            "--al",
+            "flows",
+            "--ci --al",
+            "--stage lint flws",
+            "--record",
+            "-c",
+            "-c relase",
+        ]
+        mistakes += ["--filter A -c debug --verbos", "--filter --all", "--filter="]
         for line in [
-            *(
-                "test --al",
-                "test flows",
-                "test --ci --al",
-                "test --stage lint flws",
-                "test --record",
-            ),
-            *("test --filter A -c debug --verbos", "demo --workbnech", "build-quick --test"),
+            *(f"test {one}" for one in mistakes),
+            "demo --workbnech",
+            "build-quick --test",
         ]:
             self.assertIn(line.split()[-1], self.shell(f"scripts/{line}", status=2))
         self.assertFalse((self.root / "builds").exists())
@@ -98,6 +103,13 @@ class Commands(unittest.TestCase):
         self.shell("scripts/test --advance")
         self.assertIn("has changes", self.shell("scripts/test --advance", status=2))
         self.assertEqual(Rotation.read(self.root / TABLE).round, Rotation.read().round + 1)
+
+    def test_a_stage_that_ci_may_have_skipped_stays_due(self):
+        Rotation(1, {}).write([], self.root / TABLE)
+        self.shell("git -c user.name=a -c user.email=a@b commit -am a && scripts/test --advance")
+        turns = Rotation.read(self.root / TABLE)
+        self.assertEqual((turns.row("buckets").round, turns.row("buckets").digest), (2, ""))
+        self.assertNotEqual(turns.row("bureau").digest, "")
 
     def test_ci_refuses_a_round_that_was_never_ended(self):
         commit = "git -c user.name=a -c user.email=a@b commit --allow-empty -m a"

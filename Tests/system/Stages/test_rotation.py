@@ -84,6 +84,6 @@ class Watching(unittest.TestCase):
             self.assertEqual(self.due(file), set(), file)
 
     def test_every_watched_path_exists(self):
-        files = rotation.git("ls-files", "--cached", "--others", "--exclude-standard").splitlines()
+        files = rotation.files()
         for path in {path for stage in SLOW for path in stage.watches}:
             self.assertTrue(any(file.startswith(path) for file in files), path)

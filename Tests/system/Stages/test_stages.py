@@ -137,3 +137,8 @@ class Queue(unittest.TestCase):
     def test_a_chosen_stage_brings_the_stage_that_it_needs(self):
         found = names(chosen(queue(), ["release-demo", "rules-[12]"]))
         self.assertEqual(found, ["release-build", "release-demo", "rules-1", "rules-2"])
+
+    def test_the_names_of_a_release_still_choose_stages(self):
+        self.assertIn("routers", names(chosen(queue(), ["end-to-end-*"])))
+        for name in stages.FORMER_NAMES:
+            self.assertTrue(chosen(queue(), [name]))
