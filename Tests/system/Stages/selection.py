@@ -34,7 +34,7 @@ SWIFT = {
         *suites("Simulator", "Seed/run"),
     ],
     "end-to-end": end_to_end("Commands Validators Backups/oneNode ForeignChainStories/story"),
-    "overload": end_to_end("Overload"),
+    "overload": end_to_end("Overload PeerWork/flood"),
     "node-faults": end_to_end(
         "BadDisks BadRequests BadStarts Chaos DamagedFiles Kills Lies LossyWires PeerWork SlowPhase"
         " Strangers"

@@ -154,7 +154,7 @@ class Tiers:
         )
         yield from watching(
             (*NODE, end_to_end),
-            # It compares wall times.
+            # Its tests compare wall times, and need a flood of a certain rate.
             replace(self.with_deadlines("overload"), takes=ALONE),
             self.with_deadlines("node-faults"),
             self.with_deadlines("node-life"),
