@@ -37,23 +37,23 @@ def free_base():
     return ports.draw((0, 500, 1000), 8)
 
 
-def start_with_invoices(home, nodes):
+def start_with_samples(home, nodes):
     yilian("network", "create", "--nodes", str(nodes), "--suite", "sm",
            "--base-port", str(free_base()), home=home)
     file = desk_home("finance", home) / "desk.json"
     file.write_text(json.dumps(json.loads(file.read_text()) | {"contacts": CONTACTS}))
     yilian("network", "start", home=home)
     yilian("invoice", "import", FIXTURES / "invoices", home=home)
+    yilian("settlement", "import", FIXTURES / "settlements", home=home)
+    yilian("archive", "import", FIXTURES / "files/archive-package.xml",
+           "--place", "460000", "--about", PERSON, "--checked", home=home)
+    # Lists come from the desk's projection, which follows the ledger.
+    eventually(lambda: ask("insurance", "/v1/archive", home=home)["records"])
 
 
 @functools.cache
 def start():
-    start_with_invoices(HOME, nodes=1)
-    yilian("settlement", "import", FIXTURES / "settlements")
-    yilian("archive", "import", FIXTURES / "files/archive-package.xml",
-           "--place", "460000", "--about", PERSON, "--checked")
-    # Lists come from the desk's projection, which follows the ledger.
-    eventually(lambda: ask("insurance", "/v1/archive")["records"])
+    start_with_samples(HOME, nodes=1)
 
 
 def ask(member, path, body=None, home=HOME):

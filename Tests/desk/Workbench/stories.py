@@ -607,7 +607,7 @@ class FourValidators(Story):
     @classmethod
     def setUpClass(cls):
         cls.addClassCleanup(network.yilian, "network", "stop", home=cls.home)
-        network.start_with_invoices(cls.home, nodes=4)
+        network.start_with_samples(cls.home, nodes=4)
         super().setUpClass()
 
     def admin(self, member, page="/"):
