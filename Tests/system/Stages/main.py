@@ -76,8 +76,10 @@ def show_plan(tiers, turns, digests):
     print(f"Slow, in round {turns.round}:")
     for name in digests:
         state = "changed; waits for a later round" if name in changed else ""
-        state = f"runs in CI: {due[name]}" if name in due else state
-        print(f"  {name:22} {turns.row(name).seconds:5} s of CPU   {state}".rstrip())
+        state = f"due in CI: {due[name]}" if name in due else state
+        row = turns.row(name)
+        cost = f"{row.seconds:5} s of CPU" if row.round else "never recorded"
+        print(f"  {name:22} {cost}   {state}".rstrip())
     listed("Only with --all", names(tiers.release()))
 
 
