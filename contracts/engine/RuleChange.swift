@@ -33,6 +33,18 @@ package enum RuleChange: CaseIterable, Sendable {
   case benefits
   /// A foreign chain is sent only the end of a lock or posting that the sender's unit began.
   case ownEnds
+  /// The origin has one entry for a bill, with every share and posting, for files and papers alike.
+  case billEntries
+  /// A claim keeps the handler's reason for a bill that cannot be told apart from another.
+  case treatmentReasons
+  /// A month between provinces has a hospital's checks, and a month names what it leaves out.
+  case oneMonth
+  /// A debt follows the bank's latest word, so a bounced repayment restores it.
+  case latestWord
+  /// An update cannot turn an application into another kind of claim.
+  case keptApplications
+  /// Under the safeguard `authors`, a change to a publication waits for a second person's approval.
+  case approvedPublications
 
   /// The first version that has the change.
   package var since: UInt64 {
@@ -41,6 +53,9 @@ package enum RuleChange: CaseIterable, Sendable {
     case .allFunds, .originReservations, .lateFacts, .debts, .liveOrders, .successorChecks,
       .persons, .groundConditions, .benefits, .ownEnds:
       3
+    case .billEntries, .treatmentReasons, .oneMonth, .latestWord, .keptApplications,
+      .approvedPublications:
+      4
     }
   }
 

@@ -24,18 +24,20 @@ struct Readiness {
     homes = try ChainHomes(folder)
   }
 
-  func conditions() async throws -> [Condition] {
+  func check() async throws -> (conditions: [Condition], gaps: [SafeguardGap]) {
     var all = try UnitAccess(folder, nodes, homes).conditions() + backups()
     all += try await programs()
     let ledger = try await folder.ledger()
+    var gaps: [SafeguardGap] = []
     do {
+      gaps = SafeguardGap.all(in: try await ledger.standing().settings)
       all += try await members(on: ledger)
       all += try await channels(on: ledger)
     } catch {
       all.append(Condition(false, "", else: "the chain cannot be asked: \(Failure(error).reason)"))
     }
     await ledger.connection.close()
-    return all
+    return (all, gaps)
   }
 
   private func backups() -> [Condition] {

@@ -65,7 +65,7 @@ extension NetworkCommand {
         """)
     var rulesVersion: UInt64?
 
-    @Flag(help: "Turns on all safeguards, on every new chain.")
+    @Flag(help: "Turns on all safeguards on every new chain; authors needs --rules-version 4.")
     var allSafeguards: Bool = false
 
     func validate() throws {

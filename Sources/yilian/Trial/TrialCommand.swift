@@ -29,7 +29,10 @@ struct TrialCommand: AsyncParsableCommand {
   @Option(help: "The month's visits to hospitals: 25 to 5000.")
   var visits: Int = 200
 
-  @Flag(help: "Turns on all safeguards, on every new chain.")
+  @Option(help: "The version of the rules of each new chain. (default: the newest)")
+  var rulesVersion: UInt64?
+
+  @Flag(help: "Turns on all safeguards on every new chain; authors needs --rules-version 4.")
   var allSafeguards: Bool = false
 
   var dir: String { folder.dir }
@@ -50,7 +53,8 @@ struct TrialCommand: AsyncParsableCommand {
           "There is no \(manifest): run this in the source folder, or give --manifest.")
       }
       Terminal.progress("creating the chains and linking them")
-      let create = allSafeguards ? "network create --all-safeguards" : "network create"
+      let version = rulesVersion.map { "--rules-version \($0)" } ?? ""
+      let create = "network create \(version) \(allSafeguards ? "--all-safeguards" : "")"
       try await Terminal.quietly {
         try await perform(create, "--manifest", manifest, "--base-port", "\(basePort)")
       }

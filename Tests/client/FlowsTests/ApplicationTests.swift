@@ -9,7 +9,7 @@ import Testing
 @testable import Workflows
 
 /// An application on the national chain becomes an assessed claim in its province, by itself.
-@Suite struct ApplicationTests {
+@Suite(.judged) struct ApplicationTests {
   private let nation: Nation
   private let visit = Visit(1)
   /// Another person who names the visit's invoice.

@@ -8,7 +8,7 @@ import Testing
 @testable import Workflows
 
 /// A returned claim is corrected under its number, and a claim that no catalogue divides is typed.
-@Suite struct CounterCorrectionTests {
+@Suite(.judged) struct CounterCorrectionTests {
   private static let name = "460000:C1"
 
   private let first = Visit(1)

@@ -5,7 +5,7 @@ import Testing
 
 /// `YILIAN_SEEDS=1-200` chooses the seeds of `faults`. A single one, or one that fails,
 /// prints its history.
-@Suite(.serialized) struct FaultyNationTests {
+@Suite(.serialized, .judged) struct FaultyNationTests {
   @Test(
     "Under faults nothing is paid wrongly, and afterwards all work ends",
     arguments: chosenSeeds ?? 1...2)

@@ -7,7 +7,7 @@ import Workflows
 @testable import Flows
 @testable import MemoryNation
 
-@Suite struct FollowerTests {
+@Suite(.judged) struct FollowerTests {
   @Test("Followers keep the names under which releases stored their places")
   func names() async throws {
     let names = Set(try await Nation().desks.flatMap(\.context.followers).map(\.name))

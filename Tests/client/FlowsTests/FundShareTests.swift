@@ -8,7 +8,7 @@ import Testing
 @testable import Workflows
 
 /// What any fund paid at the hospital is not reimbursed again.
-@Suite struct FundShareTests {
+@Suite(.judged) struct FundShareTests {
   private static let patientsFen: Int64 = 4_091
 
   @Test(

@@ -11,7 +11,7 @@ import Wire
 @testable import Workflows
 
 /// An invoice passes the hub only for its payer's application.
-@Suite struct GroundTests {
+@Suite(.judged) struct GroundTests {
   private let visit = Visit(1)
   private let other = Visit(2)
   private let refused = "message.no_application"

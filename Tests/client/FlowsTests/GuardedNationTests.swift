@@ -5,15 +5,15 @@ import Testing
 @testable import MemoryNation
 
 /// The nation's banks get files by hand. `LiveOrderTests` switches off the guard of queued orders.
-@Suite(.serialized) struct GuardedNationTests {
+@Suite(.serialized, .judged) struct GuardedNationTests {
   @Test(
     "A history goes wrong without its guard, and ends well with it",
     arguments: [
       (.allFunds, .overpaid), (.originReservations, .overpaid), (.lateFacts, .factRefused),
       (.debts, .noDebt), (.persons, .overpaid), (.groundConditions, .noGround),
       (.successorChecks, .overpaid),
-    ] as [(RuleChange, Play.Finding.Kind)])
-  func switchedOff(_ change: RuleChange, finds kind: Play.Finding.Kind) async throws {
+    ] as [(RuleChange, Finding.Kind)])
+  func switchedOff(_ change: RuleChange, finds kind: Finding.Kind) async throws {
     let unguarded = try await Play.played(Self.plot(for: change), without: change)
     #expect(unguarded.findings.map(\.kind).contains(kind), "\(unguarded.story)")
     let guarded = try await Play.played(Self.plot(for: change))

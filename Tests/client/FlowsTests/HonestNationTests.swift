@@ -2,7 +2,7 @@ import Testing
 
 @testable import MemoryNation
 
-@Suite struct HonestNationTests {
+@Suite(.judged) struct HonestNationTests {
   @Test("An application reaches the bank's answer, and people only decide")
   func wholeWay() async throws {
     let matter = Matter(Visit(1))

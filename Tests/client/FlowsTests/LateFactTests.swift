@@ -8,7 +8,7 @@ import Testing
 @testable import Workflows
 
 /// Red invoices, refunds and the bank's later word, judged by the bank's lines.
-@Suite struct LateFactTests {
+@Suite(.judged) struct LateFactTests {
   private let visit = Visit(1)
 
   @Test("A red invoice after the approval is recorded, and stops the claim's payment")

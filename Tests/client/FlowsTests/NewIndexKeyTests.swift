@@ -10,7 +10,7 @@ import Testing
 @testable import Workflows
 
 /// The records of one treatment find each other although the index key was replaced between them.
-@Suite struct NewIndexKeyTests {
+@Suite(.judged) struct NewIndexKeyTests {
   private let visit = Visit(1)
 
   @Test("A reissued invoice inherits the first one's postings", arguments: 0..<3)

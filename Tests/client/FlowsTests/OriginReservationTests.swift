@@ -9,7 +9,7 @@ import Testing
 @testable import Workflows
 
 /// No share is paid that the invoice's origin has not reserved.
-@Suite struct OriginReservationTests {
+@Suite(.judged) struct OriginReservationTests {
   private let visit = Visit(1)
 
   private func nation(_ older: [String: UInt64] = [:], without change: RuleChange? = nil)

@@ -8,7 +8,7 @@ import Testing
 @testable import Workflows
 
 /// Filings and documents pass the hub, and queries are answered, with nobody typing.
-@Suite struct PassingFlowTests {
+@Suite(.judged) struct PassingFlowTests {
   private let nation: Nation
   private let toHub = Crossing(over: "beijing-national", to: "insurance")
 

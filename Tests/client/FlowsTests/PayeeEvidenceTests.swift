@@ -10,7 +10,7 @@ import Testing
 @testable import Workflows
 
 /// The second person checks a payee against evidence that the handler cannot write.
-@Suite struct PayeeEvidenceTests {
+@Suite(.judged) struct PayeeEvidenceTests {
   private static let stranger = ["name": Visit.patientName, "account": "9900000000000666"]
   private static let relative = ["name": "周敏", "account": "9900000000000777"]
   private static let atCounter = "460000:C1"

@@ -9,7 +9,7 @@ import Testing
 @testable import Workflows
 
 /// People decide on claims and batches; desks post, approve and tell the other chains.
-@Suite struct PaymentTests {
+@Suite(.judged) struct PaymentTests {
   private let nation: Nation
   private let hainan: Bureau
   private let visit = Visit(1)

@@ -6,7 +6,7 @@ import Testing
 @testable import Workflows
 
 /// Finance learns what a province does with its invoices.
-@Suite struct SyncTests {
+@Suite(.judged) struct SyncTests {
   @Test("Grants reach finance although their packets expired behind a full window")
   func expiredWhileWaiting() async throws {
     let nation = try await Nation { $0.channels[0].window = 2 }

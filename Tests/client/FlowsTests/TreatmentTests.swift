@@ -10,7 +10,7 @@ import Wording
 @testable import Workflows
 
 /// A treatment stays within its bill although its records do not name each other.
-@Suite struct TreatmentTests {
+@Suite(.judged) struct TreatmentTests {
   private let visit = Visit(1)
   private let rest = Visit.totalFen - Visit.shareFen
   private let refused = "invoice.same_treatment"

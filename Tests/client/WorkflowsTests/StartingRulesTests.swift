@@ -38,6 +38,28 @@ struct StartingRulesTests {
     #expect(plain.note(chain: "c")?.description.contains("off on c: payees, custodians") == true)
   }
 
+  @Test("Without a version, all safeguards are the eight of version 3, and the ninth is named")
+  func releasedMeaning() throws {
+    let rules = try StartingRules(version: nil, participants: [.province], allSafeguards: true)
+    #expect(try rules.settings().safeguards.enabled == Safeguard.all(in: 3))
+    #expect(rules.note(chain: "c")?.description.contains("off on c: authors.") == true)
+    let gaps = SafeguardGap.all(in: try rules.settings())
+    #expect(gaps.map(\.safeguard) == [.authors])
+    #expect(gaps.first?.words.description.contains("Turn it on with") == true)
+  }
+
+  @Test("A safeguard that is off names the version that it needs", arguments: TestRules.all)
+  func gaps(version: UInt64) throws {
+    let rules = try StartingRules(version: version, participants: [.province])
+    let gaps = SafeguardGap.all(in: try rules.settings())
+    #expect(gaps.map(\.safeguard) == Safeguard.allCases)
+    for gap in gaps {
+      let (words, since) = (gap.words.description, gap.safeguard.since)
+      #expect(words.contains("--set \(gap.safeguard.rawValue)=on"))
+      #expect(words.contains("Move to version \(since)") == (version < since))
+    }
+  }
+
   @Test("Version 1 writes no settings, and says that the safeguards are left out")
   func first() throws {
     #expect(try !genesis(province(), version: 1).hasSettings)

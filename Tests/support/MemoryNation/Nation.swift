@@ -40,6 +40,8 @@ final class Nation {
   var history: [String] = []
   /// Runs after each turn.
   var judge: () throws -> Void = {}
+  /// The wrong results that a test shows on purpose. The judge must find these, and no others.
+  var expectedFindings: Set<Finding.Kind> = []
   private var carriers: [Worker] = []
   private let lifted: [Safeguard]
 

@@ -120,9 +120,10 @@ def province():
     check_clients(secret("billing.token"))
 
 
-def check_safeguards(names=SAFEGUARDS):
+def check_safeguards(names=SAFEGUARDS, off=()):
     found = settings("province")
-    expect("all safeguards are on", found["safeguards"] == dict.fromkeys(names, True), found)
+    chosen = dict.fromkeys(names, True) | dict.fromkeys(off, False)
+    expect("the chosen safeguards are on", found["safeguards"] == chosen, found)
     custodian = {"organisation": "finance-bureau", "levels": 1, "registrars": ["insurance-bureau"]}
     expect("the custodian is named", found["custodians"] == [custodian], found)
 
@@ -145,7 +146,7 @@ def chains():
 
     national = "--dir chains/national"
     report = must(f"compliance report {national} --json")
-    known = SAFEGUARDS + LATER_SAFEGUARDS
+    known = [*SAFEGUARDS, *LATER_SAFEGUARDS, "authors"]
     found = (report["rulesVersion"], report["safeguardsOff"])
     expect("the third chain still has version 1", found == (1, known), found)
     done = yilian(f"governance propose early --set payees=on {national} --as governor")
@@ -162,7 +163,7 @@ def new():
     expect("version 1 writes no settings", "settings" not in read_json("first/genesis.json"))
     must(f"{create} --dir province --desks finance --base-port 20100 --all-safeguards")
     start("province")
-    check_safeguards(SAFEGUARDS + LATER_SAFEGUARDS)
+    check_safeguards(SAFEGUARDS + LATER_SAFEGUARDS, off=["authors"])
     must("invoice import in/invoices --dir province")
     token = secret("desk-finance/first-token")
     eventually(lambda: web(FINANCE_DESK, "/v1/invoice?status=REVERSED", token)[1].get("records"))

@@ -41,6 +41,7 @@ PARTS = {
     "rules-nation": stored_nation.check_newest_rules,
     "demo-3": demo.check_nation_3,
     "nation-3": stored_nation_3.check,
+    "rules-nation-3": stored_nation_3.check_newest_rules,
     "demo": demo.check,
     "opened-nation": stored_nation.check_opened,
     "opened-nation-3": stored_nation_3.check_opened,
@@ -68,6 +69,7 @@ OPTIONS = {
     "nation": ["days", "rules"],
     "nation-3": ["days", "rules"],
     "rules-nation": ["days"],
+    "rules-nation-3": ["days"],
     "opened-nation": ["days"],
     "opened-nation-3": ["days"],
 }
@@ -75,7 +77,7 @@ PARTS_AT_ONCE = 3
 SECONDS_PER_PART = 900
 SECONDS_PER_NATION = 1800
 # A nation has 20 processes, and needs a core.
-NATIONS = ["nation", "demo-nation", "rules-nation", "demo-3", "nation-3"]
+NATIONS = ["nation", "demo-nation", "rules-nation", "demo-3", "nation-3", "rules-nation-3"]
 free_cores = threading.Semaphore(len(os.sched_getaffinity(0)))
 
 

@@ -12,7 +12,7 @@ import postgresql
 import webhook
 from answers import recorded
 from archive import renewal
-from harness import NATION_3_RELEASE, eventually, expect
+from harness import NATION_3_RELEASE, eventually, expect, newest_rules
 from nation import (
     BEIJING,
     CHAINS,
@@ -94,6 +94,10 @@ def check(days=0, rules=STORED_RULES):
         for step in papers, corrections, open_debts, payments, incoming, repeats, once, afterwards:
             step()
         replay()
+
+
+def check_newest_rules(days=0):
+    check(days, newest_rules())
 
 
 @contextmanager

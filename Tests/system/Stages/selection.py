@@ -129,7 +129,7 @@ RELEASED = {
     ],
     **{
         f"released-{part}": [part]
-        for part in ("nation", "rules-nation", "demo-nation", "nation-3", "demo-3")
+        for part in ("nation", "rules-nation", "demo-nation", "nation-3", "rules-nation-3", "demo-3")
     },
 }
 

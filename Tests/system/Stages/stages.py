@@ -42,7 +42,6 @@ FORMER_NAMES = {
     "deadlines": ["connections", "large-files"],
     "large-counts": ["counts"],
     "packaging": ["packages"],
-    "rules-3": ["contracts", "histories", "history-seeds"],
     **{
         f"end-to-end-{part}": ["end-to-end", "overload", "node-*", "routers", "commands"]
         for part in (1, 2, 3)

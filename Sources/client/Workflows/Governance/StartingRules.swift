@@ -16,14 +16,15 @@ package struct StartingRules {
   /// - Parameters:
   ///   - version: The newest without this.
   ///   - participants: Of each founder. A safeguard is on if any of them names it.
-  ///   - allSafeguards: Turns on all that the version has.
+  ///   - allSafeguards: Turns on all that the named version has. Without one it means those of
+  ///     version 3, so that a script keeps working when a later version adds a safeguard.
   package init(version: UInt64?, participants: [Participants], allSafeguards: Bool = false) throws {
     let newest = BuiltinContracts.rules.newest
     self.version = version ?? newest
     guard 1...newest ~= self.version else {
       throw Objection.usage("the version of the rules is \(self.version): use 1 to \(newest)")
     }
-    let all = allSafeguards ? Safeguard.all(in: max(2, self.version)).map(\.rawValue) : []
+    let all = allSafeguards ? Safeguard.all(in: max(2, version ?? 3)).map(\.rawValue) : []
     safeguards = participants.flatMap { $0.safeguards ?? [] } + all
     custodians = participants.flatMap { $0.custodians ?? [] }.map(\.wire)
     isTrial = !participants.isEmpty && participants.allSatisfy { $0.trial == true }
@@ -43,8 +44,8 @@ package struct StartingRules {
     let off = Safeguard.all(in: version).map(\.rawValue).filter { !safeguards.contains($0) }
     guard !off.isEmpty else { return nil }
     return "note: safeguards that are off on \(chain): \(off.joined(separator: ", ")). Name them "
-      + "in a participants file, give --all-safeguards to 'network create', or "
-      + "turn them on by a decision"
+      + "in a participants file, give --all-safeguards --rules-version \(version) to "
+      + "'network create', or turn them on by a decision"
   }
 
   /// Version 1 writes nothing, so that programs that know no other version read the document.

@@ -20,12 +20,15 @@ public enum Safeguard: String, CaseIterable, Sendable {
   case staff
   /// A claim on invoices needs an enrolment that the ledger knows.
   case enrolments
+  /// A figure that decides money needs a second person: a policy, a catalogue, a payee, an entry.
+  case authors
 
   /// The first version of the rules that has it.
   package var since: UInt64 {
     switch self {
     case .payees, .custodians, .registrars, .grounds, .listing: 2
     case .patients, .staff, .enrolments: 3
+    case .authors: 4
     }
   }
 

@@ -8,7 +8,7 @@ import Testing
 @testable import Workflows
 
 /// After a payment only the difference moves.
-@Suite struct CorrectionTests {
+@Suite(.judged) struct CorrectionTests {
   @Test("A corrected policy makes up or takes back the difference, once", arguments: [85, 70])
   func policy(percent: Int64) async throws {
     let province = try await Province()

@@ -8,7 +8,7 @@ import Testing
 @testable import Workflows
 
 /// The accounts' entries decide whether a claim is due, and by which row.
-@Suite struct EntryTests {
+@Suite(.judged) struct EntryTests {
   @Test(
     "Entitlement counts as of the day of care, also for a typed amount",
     arguments: [

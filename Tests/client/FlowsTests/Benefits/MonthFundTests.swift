@@ -8,7 +8,7 @@ import Testing
 @testable import MemoryNation
 @testable import Workflows
 
-@Suite struct MonthFundTests {
+@Suite(.judged) struct MonthFundTests {
   let province: Province
   var bills: [Bill] = []
 

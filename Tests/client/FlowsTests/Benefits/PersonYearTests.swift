@@ -8,7 +8,7 @@ import Testing
 @testable import MemoryNation
 @testable import Workflows
 
-@Suite struct PersonYearTests {
+@Suite(.judged) struct PersonYearTests {
   private static let capped = ["统筹,310,,,,,每次,0,,100000,80%"]
 
   @Test(

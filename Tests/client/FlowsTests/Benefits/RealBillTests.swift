@@ -7,7 +7,7 @@ import Testing
 @testable import MemoryNation
 @testable import Workflows
 
-@Suite struct RealBillTests {
+@Suite(.judged) struct RealBillTests {
   @Test("Returned items and four decimals make the invoice's total")
   func lines() async throws {
     let province = try await Province(["统筹,310,,,,,每次,0,,,100%"])

@@ -8,7 +8,7 @@ import Testing
 @testable import Workflows
 
 /// Kinds of rules that cities have. The figures are second-hand, and no city's policy.
-@Suite struct WorkedCaseTests {
+@Suite(.judged) struct WorkedCaseTests {
   struct Stay: Sendable {
     let day: UInt32
     let fen: Int64
