@@ -1,0 +1,142 @@
+import BuiltinContracts
+import Flows
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// A debt follows the bank's latest word, and a word without effect stops its treatment.
+@Suite(.judged) struct BankWordTests {
+  private static let recovery = "460000:Z1"
+
+  private let visit = Visit(1)
+
+  @Test("A bounced repayment restores the debt and the origin's posting, each time once")
+  func restored() async throws {
+    let office = try await repaid(rules: 4)
+    for status in [.bounced, .bounced, .paid, .bounced] as [FundPaymentState.Status] {
+      try await say(status, of: Self.recovery, in: office)
+      let owed = status == .paid ? [] : [Visit.benefitFen]
+      #expect(try await office.debts() == owed)
+      #expect(try Array(office.nation.posted(visit).values) == owed)
+      #expect(words(in: office).isEmpty)
+    }
+    try await office.bureau.withdraw(Self.recovery)
+    #expect(try await office.bureau.claim(office.approve(visit.reissued))?.grantedFen == 0)
+    #expect(try await office.debts().isEmpty)
+  }
+
+  @Test(
+    "A reissue that was approved before the bounce is not ordered", arguments: [3, 4] as [UInt64])
+  func approvedBefore(rules: UInt64) async throws {
+    let office = try await repaid(rules: rules)
+    let second = try await office.approve(visit.reissued)
+    try await say(.bounced, of: Self.recovery, in: office)
+    #expect(await code { try await office.pay(second) } == "fund.not_approved")
+    #expect(office.paid(to: visit.account) == Visit.benefitFen)
+  }
+
+  @Test("After the reissue was paid, the bounce makes the first payment a debt")
+  func paidBefore() async throws {
+    let office = try await repaid(rules: 4)
+    try await office.pay(office.approve(visit.reissued))
+    try await say(.bounced, of: Self.recovery, in: office)
+    #expect(try await office.debts() == [Visit.benefitFen] && office.todos == ["claim.owed"])
+  }
+
+  @Test("Under version 3 the bounce is a to-do, and stops the reissue until it is evened out")
+  func olderRules() async throws {
+    let office = try await repaid(rules: 3)
+    try await say(.bounced, of: Self.recovery, in: office)
+    #expect(words(in: office) == ["-283.20"])
+    try await office.record(visit.reissued)
+    let second = try await office.nation.apply(visit.reissued, in: "hainan")
+    #expect(await code { try await office.approve(second) } == "claim.bank_word")
+  }
+
+  @Test("A word that version 3 stored takes effect when the bank repeats it after the move")
+  func moved() async throws {
+    let office = try await repaid(rules: 3)
+    try await say(.bounced, of: Self.recovery, in: office)
+    try office.nation.move("hainan", toRules: 4)
+    #expect(try await office.debts().isEmpty && words(in: office) == ["-283.20"])
+    try await say(.bounced, of: Self.recovery, in: office)
+    #expect(try await office.debts() == [Visit.benefitFen] && words(in: office).isEmpty)
+  }
+
+  @Test("A payment that bounces after its set-off is owed to the patient")
+  func afterSetOff() async throws {
+    let office = try await owing(rules: 4)
+    try await office.pay(office.approve(visit.reissued))
+    try await say(.bounced, of: office.claim, in: office)
+    #expect(words(in: office) == ["283.20"])
+  }
+
+  @Test("A repayment that arrives after its RECOVERY has ended is owed to the patient")
+  func repaidAfterAll() async throws {
+    let office = try await repaid(10_000, rules: 4)
+    try await say(.bounced, of: Self.recovery, in: office)
+    try await office.bureau.withdraw(Self.recovery)
+    try await say(.paid, of: Self.recovery, in: office)
+    #expect(words(in: office) == ["100.00"])
+  }
+
+  @Test("A hospital's bounced repayment stops its month", arguments: [3, 4] as [UInt64])
+  func hospital(rules: UInt64) async throws {
+    let (office, visit) = (try await Office(rules: rules), Visit(1, isSettled: true))
+    try await office.record(visit)
+    let month = try await office.bureau.approveMonth(of: visit)
+    try await office.pay(month)
+    let facts: [String: Any] = [
+      "business": "RECOVERY", "agency": "bureau", "insurance": "310", "date": 20_251_109,
+      "institution": visit.hospital, "period": 202_507, "askedFen": -Visit.shareFen,
+      "corrects": month,
+    ]
+    try await office.bureau.importClaim(["name": Self.recovery, "facts": facts], updates: false)
+    try await office.bureau.assessAsAsked(Self.recovery)
+    try await office.bureau.reviewMonth(Self.recovery, of: visit)
+    try await office.bureau.approve(Self.recovery)
+    try await office.bureau.pay([Self.recovery], in: office.nation)
+    try await say(.bounced, of: Self.recovery, in: office)
+    #expect(try await office.debts() == (rules == 4 ? [Visit.shareFen] : []))
+    #expect(words(in: office) == (rules == 4 ? [] : ["-236.89"]))
+    try await office.record(Visit(2, isSettled: true))
+    let refusal = await code { try await office.pay(office.bureau.approveMonth(of: visit)) }
+    #expect(refusal == (rules == 4 ? "fund.not_approved" : "claim.bank_word"))
+  }
+
+  /// The first claim is paid, and its invoice reversed.
+  private func owing(rules: UInt64) async throws -> Office {
+    let office = try await Office(approving: visit, rules: rules)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    return office
+  }
+
+  private func repaid(_ fen: Int64 = Visit.benefitFen, rules: UInt64) async throws -> Office {
+    let office = try await owing(rules: rules)
+    try await office.bureau.recover(fen, of: office.claim, from: visit.person, as: Self.recovery)
+    try await office.collect(Self.recovery, from: visit)
+    try await office.nation.settle()
+    return office
+  }
+
+  /// The bank corrects the result of a claim's newest payment.
+  private func say(_ status: FundPaymentState.Status, of claim: String, in office: Office)
+    async throws
+  {
+    let (bank, name) = (office.chain["bank"], try office.bureau.claim(claim)?.payment ?? "")
+    let payment = try #require(try office.chain.value(FundPaymentState.self, Payments.asset(name)))
+    try await bank.submit(
+      bank.correct((name, status, "E-1", ""), in: payment.facts.batch, .of("bank")))
+    try await office.nation.settle()
+  }
+
+  /// The amounts that the to-dos about the bank's words name.
+  private func words(in office: Office) -> [String] {
+    office.nation.desk("hainan/insurance").todos.compactMap(\.failure)
+      .filter { $0.code == "claim.bank_word" }.map(\.value)
+  }
+}

@@ -1,0 +1,229 @@
+import BuiltinContracts
+import Documents
+import LedgerClient
+import LedgerModel
+import Synchronization
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// Bills that nothing tells apart stop a claim, until its handler gives a reason.
+@Suite(.judged) struct LikeBillTests {
+  private static let creditCode = "12990100100000016E"
+  private static let reason = "上午和下午各一次"
+  private let province: Province
+  private var bureau: Bureau { province.bureau }
+
+  init() async throws { province = try await Province() }
+
+  @Test("An e-invoice follows its paid paper, under another code and rounded")
+  func paperFirst() async throws {
+    let name = try await bureau.submit(paper(90, fen: 57_800))
+    try await assess(name)
+    try await province.approve(name)
+    let bill = try await province.bill(57_780) { $0.hospital = Self.creditCode }
+    #expect(await code { try await assess(bureau.submit(bill)) } == "claim.like_paper")
+  }
+
+  @Test("A paper meets a settlement under another code, or another key", arguments: [true, false])
+  func paperBesideSettlement(hasNewKey: Bool) async throws {
+    let settled = Bill(1, of: province.person, fen: 57_780) {
+      ($0.funds, $0.day) = (["310100": 20_000], 20_250_820)
+      if !hasNewKey { $0.hospital = "H46010000099" }
+    }
+    try await province.nation.recordSettlement(of: settled)
+    if hasNewKey { try await replaceIndexKey() }
+    let name = try await bureau.submit(paper(90, fen: 57_780))
+    #expect(await code { try await assess(name) } == "claim.like_paper")
+  }
+
+  @Test("A duplicate of a claimed or settled e-invoice is stopped", arguments: [true, false])
+  func duplicate(isSettled: Bool) async throws {
+    let first = try await province.bill(57_780) { if isSettled { $0.funds = ["310100": 20_000] } }
+    if !isSettled { try await province.grant(first) }
+    let second = try await province.bill(57_780) {
+      $0.visit = first.number
+      if !isSettled { $0.hospital = Self.creditCode }
+    }
+    #expect(await code { try await assess(bureau.submit(second)) } == "claim.like_invoice")
+  }
+
+  @Test("A reissue under another code sets the first invoice's debt off")
+  func reissuedUnderOtherCode() async throws {
+    let first = try await province.bill(100_000)
+    let paid = try await province.pay(first)
+    try await province.nation.record(invoice: first.redFile)
+    let second = try await province.bill(100_000) {
+      ($0.visit, $0.hospital) = (first.number, Self.creditCode)
+    }
+    #expect(try await assess(bureau.submit(second)).setOffs.map(\.claim) == [paid])
+  }
+
+  @Test("A make-up takes a further invoice, which reviewers read, and no duplicate")
+  func makeUp() async throws {
+    let first = try await province.bill(100_000)
+    let name = try await province.pay(first)
+    let further = try await province.bill(30_000) { $0.visit = first.number }
+    #expect(try await province.settleDifference(of: name, invoice: further.key) == 24_000)
+    #expect(try readers(of: further).contains("review-1"))
+    let again = try await province.bill(30_050) { $0.visit = first.number }
+    let refusal = await code { _ = try await province.correct(name, invoice: again.key) }
+    #expect(refusal == "claim.like_invoice")
+    #expect(bureau.chain.names(in: Claims.name).count == 2)
+  }
+
+  @Test("With a reason the amount is calculated, and both reviewers see the reason")
+  func reasoned() async throws {
+    try await province.grant(province.bill(100_000))
+    let name = try await bureau.submit(paper(90, fen: 100_000))
+    let result = try await assess(name, because: Self.reason)
+    #expect(result.assessment.grantedFen == 80_000 && !result.calculation.typed)
+    try await bureau.namePayee(of: name)
+    for (step, member) in [("review", "review-1"), ("decide", "review-2")] {
+      #expect(try await take(step, name, as: member).contains { $0.contains(Self.reason) })
+    }
+  }
+
+  @Test("A reason covers no rival that comes later")
+  func laterRival() async throws {
+    try await province.bill(100_000)
+    let name = try await bureau.submit(paper(90, fen: 100_000))
+    try await assess(name, because: Self.reason, typing: 80_000)
+    try await bureau.namePayee(of: name)
+    try await province.bill(100_000)
+    try #require(await code { try await take("review", name) } == "claim.like_paper")
+    try await assess(name, because: Self.reason, typing: 80_000)
+    try await take("review", name)
+  }
+
+  @Test("Thirteen equal e-invoices of thirteen days need no reason, in any order")
+  func dialysis() async throws {
+    var names: [String] = []
+    for day in UInt32(1)...13 {
+      let bill = try await province.bill(40_000) { ($0.care, $0.day) = ("门诊", 20_250_900 + day) }
+      let name = try await bureau.submit(bill)
+      try await bureau.assess(name)
+      names.append(name)
+    }
+    for name in names.reversed() { try await province.approve(name) }
+    #expect(try names.map { try province.state($0).grantedFen }.sum == 13 * 32_000)
+  }
+
+  @Test("Only a submitted assessment lets reviewers read, and only the compared files")
+  func reading() async throws {
+    let (like, unlike) = (try await province.bill(100_000), try await province.bill(5_000))
+    let own = try await paper(90, fen: 100_000)
+    var work = AssessClaim(try await bureau.submit(own))
+    work.typedFen = 80_000
+    work.decision = Decision(reason: Self.reason, by: Bureau.staff("insurance"))
+    let plan = try await work.prepare(in: province.handler).plan
+    #expect(try [own, like].allSatisfy { try !readers(of: $0).contains("review-2") })
+    try await province.handler.submit(plan)
+    #expect(try readers(of: like) == ["review-1", "review-2", "review-3"])
+    #expect(try readers(of: own).contains("review-2") && readers(of: unlike).isEmpty)
+  }
+
+  @Test("A review without the compared files does not pass", arguments: [100_000, 70_000])
+  func closedFiles(fen: Int) async throws {
+    try await province.grant(province.bill(100_000))
+    let name = try await bureau.submit(province.bill(Int64(fen)))
+    var work = AssessClaim(name)
+    (work.typedFen, work.decision) = (50_000, .of("insurance"))
+    var plan = try await work.prepare(in: province.handler).plan
+    plan.calls.removeAll { $0.method == "addReader" }
+    try await province.handler.submit(plan)
+    try await bureau.namePayee(of: name)
+    try #require(await code { try await take("review", name) } == "claim.not_compared")
+    try await assess(name)
+    try await take("review", name)
+  }
+
+  @Test("An invoice that states its settlement keeps its key", arguments: [true, false])
+  func statedSettlement(isSettledFirst: Bool) async throws {
+    let bill = Bill(1, of: province.person, fen: 100_000) { $0.funds = ["310100": 20_000] }
+    if isSettledFirst { try await province.nation.recordSettlement(of: bill) }
+    if !isSettledFirst { try await province.nation.record(bill, settles: false) }
+    try await replaceIndexKey()
+    if !isSettledFirst { try await province.nation.recordSettlement(of: bill) }
+    if isSettledFirst { try await province.nation.record(bill, settles: false) }
+    #expect(try await province.grant(bill).fen == 60_000)
+  }
+
+  @Test("An invoice takes the key of the settlement that named it, and so does 'attribute'")
+  func namedInvoice() async throws {
+    let (visit, handler) = (Visit(1), province.handler)
+    try await province.nation.settle(visit)
+    try await replaceIndexKey()
+    try await province.nation.record(invoice: visit.invoiceFile())
+    try await province.nation.settle()
+    let values = try await handler.visible([visit.invoice, visit.settlement]).values
+    #expect(values.map { $0.subjects?.subjects.first?.tag.first } == [0, 0])
+    let plan = try await handler.attribute(visit.settlement, to: .person(visit.person))
+    let call = RecordAttribute(stored: plan.calls[0].arguments)
+    #expect(call?.subjects.subjects.first?.tag.first == 0)
+  }
+
+  @Test("A stay's further invoice is made up after a change of key")
+  func furtherUnderNewKey() async throws {
+    let first = try await province.bill(100_000)
+    let name = try await province.pay(first)
+    try await replaceIndexKey()
+    let further = try await province.bill(30_000) { $0.visit = first.number }
+    #expect(try await province.settleDifference(of: name, invoice: further.key) == 24_000)
+  }
+
+  @Test("A paper's code has 8, 10 or 12 characters")
+  func codeLength() throws {
+    let table = String(decoding: Bill(1, of: province.person, fen: 100).paperTable, as: UTF8.self)
+    let accepted = (5...13).filter { length in
+      let text = table.replacing("46060125", with: "0460025001119".prefix(length))
+      return (try? PaperInvoice.all(in: Array(text.utf8), today: province.handler.today)) != nil
+    }
+    #expect(accepted == [8, 10, 12])
+  }
+
+  private func paper(_ number: Int, fen: Int64) async throws -> Bill {
+    let bill = Bill(number, of: province.person, fen: fen)
+    let papers = try PaperInvoice.all(in: bill.paperTable, today: province.handler.today)
+    for member in ["insurance", "review-1"] {
+      _ = try await bureau.chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
+    }
+    return bill
+  }
+
+  @discardableResult
+  private func assess(_ name: String, because reason: String? = nil, typing fen: Int64? = nil)
+    async throws -> AssessedClaim
+  {
+    try await bureau.assess(name) {
+      ($0.costs, $0.typedFen) = (.whole, fen)
+      $0.decision = Decision(reason: reason, by: Bureau.staff("insurance"))
+    }
+  }
+
+  /// - Returns: The notes that the reviewer sees.
+  @discardableResult
+  private func take(_ step: String, _ name: String, as member: String = "review-1") async throws
+    -> [String]
+  {
+    let notes = Mutex<[String]>([])
+    var session = bureau.chain[member]
+    session.notify = { words in notes.withLock { $0.append("\(words)") } }
+    try await session.check(
+      province.state(name), named: name, before: step, by: Bureau.staff(member))
+    try await bureau.step(step, Claims.asset(name), as: member)
+    return notes.withLock { $0 }
+  }
+
+  private func readers(of bill: Bill) throws -> Set<String> {
+    let invoice = try bureau.chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))
+    return Set(invoice?.head.readers.map(\.member) ?? [])
+  }
+
+  private func replaceIndexKey() async throws {
+    let keeper = province.handler
+    try await bureau.chain.decide([keeper.ledger.newIndexKey(after: [], by: keeper.identity)])
+    try await province.nation.settle()
+  }
+}
