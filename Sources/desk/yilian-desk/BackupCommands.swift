@@ -12,7 +12,7 @@ internal import Workflows
 struct BackUp: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "backup",
-    abstract: "Adds a desk's home and state, with all posts, to an encrypted backup.",
+    abstract: "Adds a desk's home and state, with all positions, to an encrypted backup.",
     discussion: """
       The desk may be running. Only the public part of the backup key is used, so keep its \
       passphrase on another machine.

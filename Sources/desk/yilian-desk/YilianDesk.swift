@@ -117,7 +117,7 @@ struct Operator: ParsableCommand {
     static let configuration = CommandConfiguration(
       abstract: "Adds or replaces a desk user, and prints the new password or token.")
 
-    @Argument(help: "A staff number or a post, not a person's name.")
+    @Argument(help: "A staff number or position, not a person's name.")
     var name: String
     @OptionGroup var home: Home
     @Option(help: "With commas: reader, clerk, opener, keeper, manager, and roles of the chain.")
@@ -130,7 +130,7 @@ struct Operator: ParsableCommand {
         (default: the one it has)
         """)
     var staff: String?
-    @Option(help: "A member whose post the user holds at a desk with posts. Repeat it for others.")
+    @Option(help: "A staff position (member) that the user holds. Repeat it for others.")
     var post: [String] = []
 
     func run() throws {
@@ -150,7 +150,7 @@ struct Operator: ParsableCommand {
     static let configuration = CommandConfiguration(
       abstract: "Removes a desk user, and ends that user's sessions.")
 
-    @Argument(help: "A staff number or a post, not a person's name.")
+    @Argument(help: "A staff number or position, not a person's name.")
     var name: String
     @OptionGroup var home: Home
 
@@ -159,9 +159,9 @@ struct Operator: ParsableCommand {
 
   struct Confirm: ParsableCommand {
     static let configuration = CommandConfiguration(
-      abstract: "Unlocks the logins of a restored desk, in the place of two managers.",
+      abstract: "Unlocks the logins of a restored desk, instead of two managers.",
       discussion: """
-        First remove, or add again, each desk user whose roles, posts, password or token have \
+        First remove, or add again, each desk user whose roles, positions, password or token have \
         changed since the backup.
         """)
 
@@ -177,7 +177,7 @@ struct Operator: ParsableCommand {
 
   struct List: ParsableCommand {
     static let configuration = CommandConfiguration(
-      abstract: "Lists the operators with their roles.")
+      abstract: "Lists the desk users with their roles.")
 
     @OptionGroup var home: Home
 

@@ -10,8 +10,8 @@ internal import Workflows
 struct WriteCard: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "card",
-    abstract: "Writes the public card with which other chains link to this one.",
-    discussion: "Tell them its fingerprint by another way than the card, for example by telephone.")
+    abstract: "Writes the connection profile with which other chains link to this one.",
+    discussion: "Tell them its fingerprint separately from the file, for example by telephone.")
 
   @OptionGroup var folder: FolderOption
   @Option(help: "The file to write.")
@@ -55,7 +55,7 @@ struct WriteCard: AsyncParsableCommand {
 struct JoinNation: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "join",
-    abstract: "Writes a bureau's routers and desks, and links its chain to the nation.",
+    abstract: "Writes a bureau's routers and desks, and links its chain to the hub.",
     discussion: """
       It proposes and votes, and names the votes that are missing. The governor of each other \
       organisation of the chain runs it too. Completed steps are skipped.
@@ -153,9 +153,9 @@ struct AdmitProvince: LedgerCommand {
 
 /// A card, and the fingerprint that its maker has told.
 struct CardOptions: ParsableArguments {
-  @Argument(help: "The other chain's card.")
+  @Argument(help: "The other chain's connection profile (card).")
   var file: String
-  @Option(help: "The card's fingerprint, as its maker has told it by another way.")
+  @Option(help: "The profile's fingerprint, as its sender told you separately.")
   var id: String
 
   func card() throws -> ChainCard { try ChainCard.read(file, fingerprint: id) }

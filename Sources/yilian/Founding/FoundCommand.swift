@@ -25,7 +25,7 @@ extension FoundCommand {
       commandName: "part",
       abstract: "Creates the keys and nodes of one founder, and the public part for the others.")
 
-    @Option(help: "A bureau.json, in the place of --participants, --nodes, --host and --base-port.")
+    @Option(help: "A bureau.json, instead of --participants, --nodes, --host and --base-port.")
     var from: String?
     @Option(
       help: """
@@ -136,7 +136,7 @@ extension FoundCommand {
     var name: String
 
     @OptionGroup var folder: FolderOption
-    @Option(help: "The card to write, with which other chains admit this one.")
+    @Option(help: "The connection profile to write, for other chains.")
     var out: String?
 
     @Option(

@@ -15,7 +15,7 @@ struct BecomeHub: LedgerCommand {
     discussion: """
       A hub passes on the records that its channels' sharing rules name, and carries postings to \
       an invoice's origin. Each of its neighbours decides with 'yilian register follow' for which \
-      chains it takes the hub's word.
+      chains it trusts the hub.
       """)
 
   @Argument(help: "The organisation of this chain that runs the hub.")

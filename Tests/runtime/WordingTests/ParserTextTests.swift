@@ -33,7 +33,7 @@ import Wording
     #expect(help.contains("\n  --minutes <minutes>     锁定的分钟数，按区块时间计算（默认：60）\n"), "\(help)")
     // A name that fills its column, and a text in the table of its area.
     #expect(help.contains("\n  --link-port <link-port> 接受其他节点连接的端口（默认：1）\n"), "\(help)")
-    #expect(help.contains("\n  --purpose <purpose>     打开密封内容的用途"), "\(help)")
+    #expect(help.contains("\n  --purpose <purpose>     打开加密内容的用途"), "\(help)")
     #expect(try text(["--help"], .english).hasPrefix("OVERVIEW: Locks"))
   }
 

@@ -89,7 +89,7 @@ function forClerks({ code, field, value, remedy }) {
         t('请管理员给您分配工号。', 'Ask a manager to assign you one.')];
     case 'desk.same_person': case 'claim.same_staff': case 'record.same_staff':
       return [t('您经手过这一件。', 'You handled this already.'),
-        t('请另一位同事办理这一步，换岗位也不行。', 'A colleague must take this step, whatever your posts.')];
+        t('请另一位同事办理这一步，换岗位也不行。', 'A colleague must take this step, whatever your positions.')];
     case 'record.newer_version':
       return [t('有人刚改过。', 'Somebody changed it just now.'),
         t('请看新内容再办。', 'Read it again first.')];
@@ -159,7 +159,7 @@ function forClerks({ code, field, value, remedy }) {
         t('请审核岗退回，由受理岗重新核定。', 'A reviewer returns it, and a handler assesses it again.')];
     case 'claim.listed':
       return [t('此人或此机构在黑名单上，不能办理。', 'The person or institution is on the blacklist.'),
-        t('依据在其账户页。', 'Their account has the ground.')];
+        t('依据在其账户页。', 'Their account has the reason.')];
     case 'record.no_subject': case 'attribute.no_person':
       return [t('这条记录还没有归属人。', 'The record belongs to nobody yet.'),
         t('请先补归属。', 'Attribute it first.')];

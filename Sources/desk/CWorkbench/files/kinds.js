@@ -28,7 +28,7 @@ const entry = (object, name) => (Object.keys(object ?? {}).includes(name) ? obje
 /** A member by its organisation and its post's title, or its only role. Its id is the tooltip. */
 export function member(id) {
   const of = entry(desk.members, id);
-  if (!of) return id === 'governance' ? t('共同决定', 'A joint decision') : recorded(id);
+  if (!of) return id === 'governance' ? t('共同决定', 'A governance decision') : recorded(id);
   const roles = entry(desk.memberRoles, id);
   const post = recorded(entry(desk.titles, id))
     || (roles.length === 1 && entry(glossary, roles[0]) && word(roles[0]));

@@ -112,7 +112,7 @@ export function stepButtons(record) {
   const title = t('其他办理', 'Other steps');
   const more = () => dialog(title,
     h('div.actions', rest.filter((step) => step.permitted).map(offer)),
-    others.length > 0 && [note(t('由别的岗位办理：', 'Other posts take these:')), pairs(others)]);
+    others.length > 0 && [note(t('由别的岗位办理：', 'Other positions take these:')), pairs(others)]);
   return [daily.map(offer), rest.length > 0 && button(title, more)];
 }
 

@@ -39,7 +39,7 @@ struct CorrectClaim: SessionCommand {
 
   @Argument(help: "The paid claim, as PLACE:NUMBER.")
   var name: String?
-  @Option(help: "In the place of a claim: list the claims of this year of care that differ.")
+  @Option(help: "Instead of a claim: list the claims of this year of care that differ.")
   var year: Int?
   @Option(help: "An invoice, as CODE:NUMBER, that replaces a reversed one or adds to its visit.")
   var invoice: String?

@@ -10,7 +10,7 @@ internal import Workflows
 struct PublicationCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "publication",
-    abstract: "Publishes and looks up policies, catalogues, codes and rules (公布件).",
+    abstract: "Publishes and looks up policies, catalogues, codes and rules (目录与政策).",
     subcommands: [Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self]
       + [SetThreshold.self, SetBenefit.self, PublishShares.self, PrintStyle.self, WritePolicy.self]
       + Publications.commands,

@@ -123,7 +123,7 @@ export const limitsSection = () => section(t('证明不说明什么', 'What is n
       'That the facts are true. A proof says who recorded what, and when.'),
     t('不证明之后没有变化：记录可能已被报销、更正或作废。',
       'That nothing changed since. The record may have been paid, corrected or annulled.'),
-    t('不证明经办的是哪一个人，只证明单位和岗位。', 'Which person acted. The chain proves units and posts.'),
+    t('不证明经办的是哪一个人，只证明单位和岗位。', 'Which person acted. The chain proves organisations and positions.'),
     t('不证明纸件或 PDF 页面上的文字，请以本页显示的为准。',
       'The words on a sheet or on the pages of a PDF file. Only this page counts.'),
   ].map((text) => h('li', text))));

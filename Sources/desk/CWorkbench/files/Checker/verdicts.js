@@ -76,7 +76,7 @@ export async function ofOriginal({ records, blindings }, bytes, name) {
       named(name), nameOf(record), t(' 的原件。', '.'));
   }
   return verdict('bad', t('文件不是这条记录的原件。不要采信。', "The file is not this record's original."),
-    named(name), t('它被改过、另存过，或属于另一条记录。', 'It was altered, saved anew, or is of another record.'));
+    named(name), t('它被改过、另存过，或属于另一条记录。', 'It was altered, saved again, or is of another record.'));
 }
 
 /** @param {string} scanned */

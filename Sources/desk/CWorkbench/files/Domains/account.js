@@ -152,7 +152,7 @@ const latestCheck = ({ value: { check, signed } }) => check?.timeMs > 0 && secti
 
 function standings({ value }) {
   const said = (one, name) => shown(fieldOf(STANDING, name), one[name]);
-  return section(t('身份与待遇', 'Standings'), null,
+  return section(t('身份与待遇', 'Status entries'), null,
     value.standings.length === 0 ? note(t('没有登记。', 'None is recorded.'))
       : pairs([...value.standings, ...value.changes].map((one) => [[said(one, 'kind'), ' ', one.number], [
         value.changes.includes(one) ? t('修改待复核', 'Change proposed') : said(one, 'status'),

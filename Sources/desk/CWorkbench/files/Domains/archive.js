@@ -99,7 +99,7 @@ function scanDialog(kind, { files = [], record, entry = {}, kept = [] }) {
   const controls = [
     chosen, field('title', t('题名', 'Title'), entry.title, required),
     ...record ? [] : [field('code', t('档号', 'Number (档号)'), '', required),
-      field('place', t('区划代码', 'Place'), region(), { required: true, attributes: PLACE })],
+      field('place', t('区划代码', 'Region code'), region(), { required: true, attributes: PLACE })],
     field('institution', t('立档单位', 'Institution'), facts.institution, required),
     field('date', t('日期', 'Date'), facts.date, { required: true, unit: 'day' }),
     field('years', t('保管年限（永久不填）', 'Years to keep (empty: for ever)'), facts.years,
@@ -195,7 +195,7 @@ function updateDialog(record) {
     isMatter && mayOpen(record)
       && [button(t('在原内容上修改', 'Edit what it has'), edit, { look: 'main' }),
       t('带出题名和文件。这会记入查阅记录。', 'Brings its title and files along. That is logged as a reading.')],
-    isMatter && [button(t('重新填写', 'Enter it anew'), () => scanDialog(kind, { record })),
+    isMatter && [button(t('重新填写', 'Enter it again'), () => scanDialog(kind, { record })),
       t('题名和扫描件都换成新的。', 'Title and scans are all replaced.')],
     [button(t('用数据文件更新', 'Update from a file'), byFile),
       t('档案系统导出的封装包或数据文件，按其中的档号更新。',
@@ -236,7 +236,7 @@ export const archive = {
   keepsFolders: true,
   importOptions: { noChannel: 'true' },
   importControls: (/** @type {Record<string, string>} */ { place = region(), channel }) => [
-    field('place', t('区划代码', 'Place'), place, { required: true, attributes: PLACE }),
+    field('place', t('区划代码', 'Region code'), place, { required: true, attributes: PLACE }),
     personField('person'), channelField(channel),
   ],
   /** @type {(kind: any, files: File[]) => true | undefined} */

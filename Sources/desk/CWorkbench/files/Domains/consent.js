@@ -39,8 +39,8 @@ export const terms = ({ value: { facts, used, grantedMs, provider, standIn } }) 
 
 export async function consentPage(kind, { key, forward }) {
   const record = await read(kind, key);
-  const handBack = button(t('交还经办人', 'Back to the operator'), () =>
-    dialog(t('交还经办人', 'Back to the operator'),
+  const handBack = button(t('交还经办人', 'Back to the clerk'), () =>
+    dialog(t('交还经办人', 'Back to the clerk'),
       form([passwordControl()], t('继续', 'Go on'), async ({ password }) => {
         await checkClerk(password);
         await leave(addressOf(record));
@@ -74,7 +74,7 @@ function agree(record) {
   const title = t('我已核验，确是本人', 'I checked that this is the person');
   const controls = [identityControl(), asked('means'), asked('provider'),
     control({ name: 'checked', type: 'bool', required: true, title }), passwordControl()];
-  dialog(t('由经办人核验身份', 'The operator checks the identity'),
+  dialog(t('由经办人核验身份', 'The clerk checks the identity'),
     form(controls, t('登记同意', 'Register consent'), async (values, say) => {
       const { person, means, provider, password } = values;
       await checkClerk(password);

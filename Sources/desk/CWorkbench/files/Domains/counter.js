@@ -35,7 +35,7 @@ export async function checkClerk(password) {
     await fetch('/v1/sessions', { ...options, method: 'POST', body }).catch(() => null);
   if (!response?.ok) {
     throw new Problem({ remedy: response?.status === 401
-      ? t('口令不对。请由经办人输入。', 'The password is wrong. The operator enters it.')
+      ? t('口令不对。请由经办人输入。', 'The password is wrong. The clerk enters it.')
       : t('现在不能核对口令。请稍后再试。', 'The password cannot be checked now. Try again later.') });
   }
   const headers = { Authorization: `Bearer ${(await response.json()).token}` };

@@ -104,5 +104,5 @@ export function payeeSection(record, { payee, payers = [], withoutPatient, relat
     !payee && note(!known.confirmedBy && (known.late || payers.length > 0)
       ? t('这个账户不出自经过核验的申请。第二人照本人的材料原件录入。',
         "No checked application gives this account. The second person types it from the patient's papers.")
-      : t('户名和账号已密封，批次审核时显示。', "Holder and account are sealed; the batch's review shows them.")));
+      : t('户名和账号已加密，批次审核时显示。', "Holder and account are sealed; the batch's review shows them.")));
 }

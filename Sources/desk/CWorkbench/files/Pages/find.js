@@ -172,7 +172,7 @@ function unsearched(found, text) {
     slow && [slow, t('没有查完。请写完整的编号，或到列表里按月份筛选。',
       'The search did not finish. Type the whole number, or filter the list by month.')],
     text.length < BEGINNING_MIN && [t('编号的开头', 'Beginnings of numbers'),
-      t(`至少要写 ${BEGINNING_MIN} 位。`, `They need at least ${BEGINNING_MIN} signs.`)],
+      t(`至少要写 ${BEGINNING_MIN} 位。`, `They need at least ${BEGINNING_MIN} characters.`)],
     off && [t('姓名和原件内容', 'Names of persons, and contents'), h('p',
       t(`全文检索没有开：${off}。`, `Full text is off for: ${off}. `),
       hasRole('manager') ? link('/rules', t('到“规则”里打开', 'Turn it on in Rules'))

@@ -9,7 +9,7 @@ import { t } from '../words.js';
 const outside = (path, text) => h('p', h('a', { href: location.origin + path }, text));
 
 export const helpPage = () => h('div.prose',
-  heading({ title: t('先证明，再显示。', 'Proven before it is drawn.') }),
+  heading({ title: t('先证明，再显示。', 'Proven before it is shown.') }),
   section(t('标记', 'Badges'), null, pairs([
     [badge('original'), t('文件与登记时的原件逐字节相同。本浏览器按已证明的记录核对过。',
       'The file is byte for byte the one that was recorded. '

@@ -177,7 +177,7 @@ function saveRefusals(rows) {
     const { reason, code, place } = reasonOf(row);
     return [row.file, row.key, reason, code, place];
   });
-  const head = t(['文件', '记录', '原因', '代码', '位置'], ['File', 'Record', 'Reason', 'Code', 'Place']);
+  const head = t(['文件', '记录', '原因', '代码', '位置'], ['File', 'Record', 'Reason', 'Code', 'Location']);
   const text = [head, ...lines].map((line) => `${line.map(cell).join(',')}\r\n`).join('');
   download(t('未上链清单.csv', 'not-recorded.csv'), `\ufeff${text}`);
 }

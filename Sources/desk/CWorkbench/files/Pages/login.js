@@ -8,7 +8,7 @@ import { t } from '../words.js';
 /** The address stays, so a link from a colleague opens after the login. */
 export function showLogin(enter) {
   const controls = [
-    textControl('operator', t('工号', 'Operator'), location.pathname === '/trial' ? 'admin' : '',
+    textControl('operator', t('工号', 'Login'), location.pathname === '/trial' ? 'admin' : '',
       { autocomplete: 'username', autocapitalize: 'none' }),
     textControl('password', t('密码', 'Password'), '',
       { type: 'password', autocomplete: 'current-password' }),

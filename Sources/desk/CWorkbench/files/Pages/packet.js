@@ -107,7 +107,7 @@ function resealing({ body }) {
     router: reader.text(5), from: reader.text(6), opened: reader.bytes(7), to: reader.text(8),
     sealed: [reader.bytes(9), reader.bytes(10)], timeMs: Number(reader.uint64(11)),
   }));
-  return step(time(timeMs), 'proven', t('路由重新加密', 'A router sealed it anew'),
+  return step(time(timeMs), 'proven', t('路由重新加密', 'A router re-encrypted it'),
     h('code', `${router} · ${from} → ${to}`),
     t('路由已签名；时间按它的时钟。', 'Signed by the router; the time is by its clock.'));
 }

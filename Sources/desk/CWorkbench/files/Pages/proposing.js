@@ -13,7 +13,7 @@ export const safeguards = () => ({
   payees: t('只向经两人确认的收款人付款', 'only payees that two members confirmed are paid'),
   custodians: t('保管单位自定审批级数', 'custodians set their levels of approval'),
   registrars: t('只接受指定登记单位登记的授权', 'only consents of named registrars count'),
-  grounds: t('记录跨链须有依据或授权', 'records leave only on a ground or a consent'),
+  grounds: t('记录跨链须有依据或授权', 'records leave only under a sharing rule or a consent'),
   listing: t('可查单条不等于可列出全部', 'the right to look up is no right to list'),
   patients: t('申请和授权须由患者本人核验', 'applications and consents need the patient’s own act'),
   staff: t('双人环节须记录工号', 'steps of two people need staff numbers'),

@@ -90,7 +90,7 @@ function controls() {
     toggle('linkLate', t('票据与后到的结算核对。外地的结算总是由人决定。',
       'Compares invoices with settlements. What another place settled always waits for a clerk.')),
     choice('adopt', t('收录他链转来的记录', 'Adopt from other chains'),
-      t('用本链的密钥重新密封。', "Seals them under this chain's keys."), kinds('adoptable')),
+      t('用本链的密钥重新加密。', "Seals them under this chain's keys."), kinds('adoptable')),
     choice('index', word('index'),
       t('工作台把每条记录打开一次（记入查阅记录），文字不加密存放，供查阅岗搜索。取消即删除。',
         'The desk opens each record once, which is logged, and keeps its text unsealed for '

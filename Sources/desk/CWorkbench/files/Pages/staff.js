@@ -56,7 +56,7 @@ function personDialog(person) {
       const held = all.filter((_, index) => ticks[index].read());
       return held.length > 0 ? held : undefined;
     },
-    element: h('fieldset.ticks', h('legend', t('岗位', 'Posts')),
+    element: h('fieldset.ticks', h('legend', t('岗位', 'Positions')),
       ticks.map(({ element }) => h('bdi', element))),
   };
   const controls = [
@@ -64,7 +64,7 @@ function personDialog(person) {
       { pattern: String.raw`[A-Za-z0-9_\-]{1,32}` }),
     textControl('name', t('姓名', 'Name'), person?.name, {}), posts,
     tick('manager', word('manager'), person?.manager),
-    person && tick('newPassword', t('重置密码', 'Draw a new password')),
+    person && tick('newPassword', t('重置密码', 'Generate a new password')),
   ].filter(Boolean);
   /** @param {any} values */
   async function save({ login = person?.operator, ...values }) {
@@ -124,10 +124,10 @@ export async function staffPage() {
     }),
     restored && restoredSection(restored),
     changes.length > 0 && section(t('等另一位管理员复核', 'For a second manager'), null, table(
-      [t('姓名', 'Name'), t('岗位', 'Posts'), t('提出人', 'Proposed by'), t('办理', 'Decision')],
+      [t('姓名', 'Name'), t('岗位', 'Positions'), t('提出人', 'Proposed by'), t('办理', 'Decision')],
       changes.map(changeRow))),
-    section(t('人员与岗位', 'People and posts'), badge('reported'), table(
-      [t('姓名', 'Name'), t('工号', 'Login'), t('岗位', 'Posts'), t('最近登录', 'Last login'),
+    section(t('人员与岗位', 'People and positions'), badge('reported'), table(
+      [t('姓名', 'Name'), t('工号', 'Login'), t('岗位', 'Positions'), t('最近登录', 'Last login'),
         word('status'), t('办理', 'Change')],
       people.map((one) => [
         recorded(one.name) || '–', recorded(one.operator), !one.left && postsOf(one),

@@ -44,7 +44,7 @@ export const codeField = () => field('code', t('短信验证码', 'Code from the
 
 /** @param {string} phoneEnd @param {boolean} isStandIn */
 export const sentNote = (phoneEnd, isStandIn) => note(isStandIn
-  ? t('模拟核验不发短信，验证码是 123456。', 'The stand-in sends no SMS: the code is 123456.')
+  ? t('模拟核验不发短信，验证码是 123456。', 'The mock provider sends no SMS: the code is 123456.')
   : t(`验证码已发到尾号 ${phoneEnd} 的手机。不要告诉任何人。`,
     `A code was sent to the phone ending in ${phoneEnd}. Tell it to nobody.`));
 
