@@ -16,6 +16,7 @@ import Testing
   func switchedOff(_ change: RuleChange, finds kind: Finding.Kind) async throws {
     let unguarded = try await Play.played(Self.plot(for: change), without: change)
     #expect(unguarded.findings.map(\.kind).contains(kind), "\(unguarded.story)")
+    unguarded.nation.expectedFindings = Set(unguarded.findings.map(\.kind))
     let guarded = try await Play.played(Self.plot(for: change))
     #expect(guarded.findings == [], "\(guarded.story)")
   }

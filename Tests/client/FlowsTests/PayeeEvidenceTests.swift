@@ -76,6 +76,7 @@ import Testing
   @Test("An institution's month is marked if its last one went to another account")
   func otherMonth() async throws {
     let office = try await Office()
+    office.nation.expectedFindings = [.otherPayee]
     var found: [[BatchReview.Mark]] = []
     for month in 7...9 {
       var visit = Visit(month, isSettled: true)

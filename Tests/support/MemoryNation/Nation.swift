@@ -38,8 +38,7 @@ final class Nation {
   var random: SeededGenerator
   /// The actor, method and outcome of each call, with the faults between them.
   var history: [String] = []
-  /// Runs after each turn.
-  var judge: () throws -> Void = {}
+  let judge: Judge
   /// The wrong results that a test shows on purpose. The judge must find these, and no others.
   var expectedFindings: Set<Finding.Kind> = []
   private var carriers: [Worker] = []
@@ -56,6 +55,7 @@ final class Nation {
     lifting: [Safeguard] = [], needsEnrolments: Bool = false,
     changing change: (inout ChainsManifest) throws -> Void = { _ in }
   ) async throws {
+    guard let judged = Judged.founded else { throw Judged.Missing() }
     var manifest = try Self.shipped.get()
     try change(&manifest)
     random = SeededGenerator(seed: seed)
@@ -72,6 +72,8 @@ final class Nation {
         suite: SuiteID(name: chain.suite) ?? .intl, time: time)
       return try book.map(founded.copy) ?? founded
     }
+    judge = Judge(of: chains)
+    judged.nations.append(self)
     try await link(by: manifest)
     for chain in manifest.chains {
       for member in chain.participants?.members ?? [] where member.flows != nil {
@@ -90,6 +92,18 @@ final class Nation {
   /// The same version of the rules for all chains.
   static func everywhere(_ version: UInt64) -> [String: UInt64] {
     Dictionary(uniqueKeysWithValues: chainNames.map { ($0, version) })
+  }
+
+  /// The cause with which a client or a ledger refuses some work. Any other error is thrown.
+  static func refusal(of work: () async throws -> Void) async throws -> String? {
+    do {
+      try await work()
+      return nil
+    } catch LedgerClientFault.refused(let code, _, _, _) {
+      return code
+    } catch let objection as Objection {
+      return "\(objection)"
+    }
   }
 
   /// A chain moves to a later version by joint decision, and then turns on its safeguards.
@@ -131,7 +145,7 @@ final class Nation {
     where worker.notBeforeMs <= time.nowMs && random.chance(70) {
       try await worker.takeTurn()
       for chain in chains { history += chain.takeOutcomes().map { "\(worker.name): \($0)" } }
-      try judge()
+      try judge.seeHandouts()
       // A program that begins again has new workers.
       if await revive() { break }
     }

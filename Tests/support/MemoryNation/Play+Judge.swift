@@ -8,28 +8,15 @@ import LedgerStore
 @testable import Workflows
 
 extension Play {
-  func judgeTurn() throws {
-    for chain in nation.chains {
-      for handout in chain.takeHandouts() {
-        let words = "\(handout.member) of \(chain.name) got \(handout.asset)"
-        if try !chain.hasEvent(for: handout) { note(.noEvent, words) }
-        if !hasGround(handout, on: chain.name) { note(.noGround, words) }
-      }
-    }
-    for bureau in bureaus {
-      let seen = judgedLines.updateValue(bureau.lines.count, forKey: bureau.chain.name) ?? 0
-      for line in bureau.lines.dropFirst(seen) { try judge(line, of: bureau) }
-    }
-  }
-
   /// Once all is at rest.
   func judgeEnd() async throws {
+    try await nation.judgeEnd()
     for matter in matters {
       let name = "visit \(matter.visit.number)"
       for request in matter.requests where !request.isForged {
         try await judge(request, of: matter)
       }
-      try await judgeBalance(of: matter)
+      try judgeBalance(of: matter)
       if matter.hasConsent, !matter.wasRead { note(.unfinished, "\(name) was not read") }
       let recovered = try claims(of: matter).reduce(0) { $0 + $1.recovery.approvedFen }
       if recovered != (matter.isRecovered ? Self.recoveredFen : 0) {
@@ -71,7 +58,7 @@ extension Play {
   }
 
   /// Hainan collects its hospitals' invoices. Elsewhere only the patient's application is a ground.
-  private func hasGround(_ handout: MemoryChain.Handout, on chain: String) -> Bool {
+  func hasGround(_ handout: MemoryChain.Handout, on chain: String) -> Bool {
     guard handout.asset.namespace == InvoiceContract.name, chain != "finance" else { return true }
     guard chain != "hainan" else {
       return handout.member != "bank"
@@ -132,8 +119,7 @@ extension Play {
   }
 
   func note(_ kind: Finding.Kind, _ words: String) {
-    let finding = Finding(kind: kind, words: words)
-    if !findings.contains(finding) { findings.append(finding) }
+    nation.judge.note(kind, words)
   }
 }
 

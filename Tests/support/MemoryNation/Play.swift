@@ -1,10 +1,11 @@
 import BuiltinContracts
 import Flows
 import LedgerClient
+import LedgerModel
 import NetworkLayout
 import TestSupport
 
-/// People pursue their matters in a nation, and a judge looks on after each turn.
+/// People pursue their matters in a nation. Its judge also hears whether their work ends.
 final class Play {
   /// The policy pays all above its deductible, so that benefit and pooled share exceed the bill.
   static let benefitFen: Int64 = 35_400
@@ -12,9 +13,6 @@ final class Play {
   let nation: Nation
   let matters: [Matter]
   let bureaus: [Bureau]
-  var findings: [Finding] = []
-  /// The number of each bank's lines that the judge has seen.
-  var judgedLines: [String: Int] = [:]
   /// The cause that a person was shown at the last try of a task, and the time of the next.
   var refusals: [String: (cause: String, timeMs: UInt64)] = [:]
   /// The state to which a province will go back.
@@ -35,8 +33,18 @@ final class Play {
       if matter.isMisreported { bureau(matter.home).mistakenAccounts.insert(matter.visit.account) }
     }
     nation.people = people()
-    nation.judge = { [unowned self] in try judgeTurn() }
+    nation.judge.hasGround = { [unowned self] in hasGround($0, on: $1) }
+    for matter in matters {
+      nation.judge.papers.benefits[matter.visit.person] = 0...matter.mostFen
+      if matter.cheat == .twoKeys {
+        nation.judge.papers.unfounded.insert(matter.visit.settlement.key)
+      }
+    }
   }
+
+  deinit { (nation.people, nation.judge.hasGround) = ([], nil) }
+
+  var findings: [Finding] { nation.judge.findings }
 
   /// Plays the plot that a seed draws, to its end.
   static func played(seed: UInt64) async throws -> Play {

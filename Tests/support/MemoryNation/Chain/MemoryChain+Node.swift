@@ -61,6 +61,7 @@ extension MemoryChain {
     var names: [String: [String]] = [:]
     var handouts: [Handout] = []
     var outcomes: [String] = []
+    var bankWords: [String: [FundPaymentState.Status]] = [:]
     var revision = 0
     /// The log as far as it was asked for; `nil` for a receipt.
     var log: [AssetEvent?] = []
@@ -105,9 +106,22 @@ extension MemoryChain.State {
       attachments = attachments.dropFirst(own.count)
       let outcome = [receipt].refusal?.code ?? (receipt.isDone ? "done" : "rolled back")
       outcomes.append("\(actor) \(call.contract).\(call.method) \(outcome)")
-      if receipt.isDone { calls.append(PreparedCall(call: call, attachments: own)) }
+      guard receipt.isDone else { continue }
+      calls.append(PreparedCall(call: call, attachments: own))
+      for word in try words(in: call, of: transaction.member) {
+        bankWords[word.payment, default: []].append(word.status)
+      }
     }
     return receipts
+  }
+
+  /// A treasurer hands in the bank's report, but only proposes a correction.
+  private func words(in call: Transaction.Call, of member: String) throws -> [FundResult] {
+    switch (call.contract, call.method, member) {
+    case ("fund", "report", _): try FundReport(serializedBytes: call.arguments).results
+    case ("fund", "correct", "bank"): [try FundCorrect(serializedBytes: call.arguments).result]
+    default: []
+    }
   }
 
   /// A record as histories name it. A claim gets a number, because its key differs from run to run.

@@ -199,6 +199,9 @@ extension MemoryChain {
   /// The calls that were carried out, the oldest first.
   var calls: [PreparedCall] { node.state.withLock(\.calls) }
 
+  /// All that the bank has said of each payment, whatever the contract made of it.
+  var bankWords: [String: [FundPaymentState.Status]] { node.state.withLock(\.bankWords) }
+
   /// The keys of a namespace's assets, the oldest first.
   func names(in namespace: String) -> [String] {
     node.state.withLock { $0.names[namespace] ?? [] }

@@ -5,6 +5,8 @@ struct Finding: Equatable, CustomStringConvertible {
     case overpaid
     /// Too much was paid, and no ledger shows it as owed.
     case noDebt
+    /// Money is asked back that was never paid.
+    case takenBack
     case otherPayee
     /// A ledger refused an invoice, a refund or the bank's later word.
     case factRefused

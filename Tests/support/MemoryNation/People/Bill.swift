@@ -9,6 +9,9 @@ import LedgerModel
 struct Bill {
   typealias Line = (code: String, quantity: String, yuan: String)
 
+  /// Of any patient.
+  static let account = "9900000000000201"
+
   var number: Int
   var person: String
   var totalFen: Int64

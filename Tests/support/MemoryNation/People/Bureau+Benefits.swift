@@ -102,7 +102,7 @@ extension Bureau {
 
   /// Two members enter the patient's account.
   func namePayee(of name: String) async throws {
-    let entry = try PayeeEntry(claim: name, name: Visit.patientName, account: "9900000000000201")
+    let entry = try PayeeEntry(claim: name, name: Visit.patientName, account: Bill.account)
     for member in ["insurance", "review-1"] {
       try await chain[member].submit(
         chain[member].namePayee(entry, .of(member), replaces: false).plan)
@@ -117,19 +117,14 @@ extension Bureau {
     try await step("review", Claims.asset(name), as: "review-1")
   }
 
-  /// Takes approved claims to the bank's answer. Money that comes in is in no file.
+  /// Takes approved claims to the bank's answer.
   func pay(_ claims: [String], in nation: Nation) async throws {
     let name = try await pick(claims)
     try await nation.settle()
     while let batch = try chain.value(FundState.self, Funds.asset(name)),
       let step = nextStep(with: name, batch)
     {
-      if batch.status == .ordered, batch.facts.totalFen <= 0 {
-        try await chain["bank"].report(
-          .one(("\(name)-1", .paid, "", "")), to: name, needsNumber: true)
-      } else {
-        try await step()
-      }
+      try await step()
       try await nation.settle()
     }
   }
@@ -156,7 +151,7 @@ extension Bureau {
   {
     let codes = Set(try await month(number, as: "insurance").report().rows.map(\.institution))
       .sorted()
-    let rows = codes.map { "\($0),\(Visit.hospitalName),9900000\($0.filter(\.isNumber))\n" }
+    let rows = codes.map { "\($0),\(Visit.hospitalName),\(Visit.account(ofInstitution: $0))\n" }
     for member in ["insurance", "review-1"] {
       _ = try await month(number, as: member).namePayees(
         from: Array(("医疗机构,收款人,收款账号\n" + rows.joined()).utf8), .of(member), replaces: false)

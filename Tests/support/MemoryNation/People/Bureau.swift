@@ -137,6 +137,8 @@ final class Bureau {
     case .reviewed: { try await self.review(name, "recheck", as: "review-2") }
     case .rechecked: { try await self.review(name, "approve", as: "review-3") }
     case .approved: { try await self.order(name) }
+    // Money that comes in is in no file.
+    case .ordered where batch.waiting.fen <= 0: { try await self.collect(name) }
     case .ordered: { try await self.answer(name) }
     default: nil
     }
@@ -169,10 +171,13 @@ final class Bureau {
   }
 
   /// The handler hands in a line of `claim import`.
-  func importClaim(_ fields: [String: Any], updates: Bool) async throws {
-    let (handler, line) = (chain["insurance"], try JSONSerialization.data(withJSONObject: fields))
+  func importClaim(_ fields: [String: Any], updates: Bool, as member: String = "insurance")
+    async throws
+  {
+    let (handler, line) = (chain[member], try JSONSerialization.data(withJSONObject: fields))
     let submitter = try await RecordSubmitter<Claims>(
-      handler.ledger, as: handler.identity, owner: nil, person: Self.staff("insurance"),
+      handler.ledger, as: handler.identity, owner: member == "insurance" ? nil : "insurance",
+      person: Self.staff(member),
       updates: updates)
     let record = try RecordLine<Claims>(Array(line)).record { _ in [] }
     if case let refused?? = try await submitter.submit([record]).first {
@@ -204,6 +209,11 @@ final class Bureau {
     ) { file, _ in orders[batch] = file }
   }
 
+  private func collect(_ batch: String) async throws {
+    try await chain["bank"].reportAllPaid(batch: batch)
+    chain.backUp()
+  }
+
   /// The bank takes the order and pays in one turn, and reports in the next.
   private func answer(_ batch: String) async throws {
     let bank = chain["bank"]
@@ -213,6 +223,7 @@ final class Bureau {
     if orders[batch] == nil, !lostOrders.isEmpty {
       // A batch that takes the place of a lost one has no file.
       try await bank.compare(orders: lostOrders)
+      chain.judge?.restated.insert("\(batch)-1")
       return try await bank.report(
         .one(("\(batch)-1", .paid, "", "")), to: batch, needsNumber: true)
     }
@@ -234,6 +245,7 @@ final class Bureau {
         isPaid: pays && closedAccounts.remove(payment.account ?? "") == nil)
     }
     lines += new
+    try chain.judge?.see(new, of: batch, on: chain)
     let sum = Fen(rawValue: new.reduce(0) { $0 + $1.fen })
     let head =
       "\(order.number ?? "")|\(chain["bank"].today.number)|\(Self.fundAccount)|\(new.count)|\(sum)\n"

@@ -27,9 +27,16 @@ extension Nation {
   func publishPolicy(
     _ number: String, for insurance: String, in province: String, percent: Int = 80
   ) async throws {
-    let benefit = #"{"deductibleFen": 5000, "tiers": [{"ratioBp": \#(100 * percent)}]}"#
-    let line = #"{"code": "\#(insurance)", "term": {"fromDate": 20250101, "benefit": \#(benefit)}}"#
-    try await publish(.policy, number, in: province, line)
+    try await publish(.policy, number, in: province, Self.policy(for: insurance, percent: percent))
+  }
+
+  /// The item of a policy with one ratio.
+  static func policy(for insurance: String = "310", percent: Int, deductibleFen: Int = 5_000)
+    -> String
+  {
+    let benefit =
+      #"{"deductibleFen": \#(deductibleFen), "tiers": [{"ratioBp": \#(100 * percent)}]}"#
+    return #"{"code": "\#(insurance)", "term": {"fromDate": 20250101, "benefit": \#(benefit)}}"#
   }
 
   /// Records an invoice at finance.
@@ -44,6 +51,7 @@ extension Nation {
       try await recorder.record(list.files) { faults += $0.compactMap(\.fault) }
     }
     if let fault = faults.first { throw LedgerClientFault.foreseen(fault.code, fault.place, "") }
+    judge.papers.add(invoice: text)
   }
 
   func record(
@@ -58,6 +66,10 @@ extension Nation {
       let outcome = try await records.run(list, reading: reading)
       guard outcome.recorded == 1 else { throw Objection("\("\(outcome.refused)")") }
     }
+    try judge.see(
+      StoryPapers.Settlement(
+        text, named: self[province].names(in: Settlements.name).last ?? "", on: province,
+        hospital: reading.institution, home: reading.enrolmentPlace))
   }
 
   /// The application with a provider's check of its applicant.
@@ -69,6 +81,10 @@ extension Nation {
       application.applicant.identityNumber, terms, atMs: time.nowMs, means: means,
       showing: means == "sms" ? payee : nil)
     application.check = ApplicationCheck(outcome: check.outcome, salt: check.request.salt)
+    if means == "sms" {
+      judge.papers.accounts[application.applicant.identityNumber, default: []].insert(
+        application.payee.account)
+    }
     return application
   }
 
@@ -123,9 +139,30 @@ extension Nation {
     from first: UInt32 = 20_250_101
   ) async throws {
     let (publisher, name) = (self[province]["insurance"], self[province].recordName(number))
-    guard let day = CalendarDate(number: first) else { return }
-    let facts = PublicationFacts(sort, title: number, document: "", from: day.number, until: 0)
+    let facts = PublicationFacts(sort, title: number, document: "", from: first, until: 0)
     try await publisher.submit(publisher.publish(name, facts, documents: []))
+    try await importItems(items, into: number, in: province, from: first)
+    try await approveChanges(of: number, in: province)
+  }
+
+  /// A second publisher approves what has changed, if the chain asks for that.
+  func approveChanges(of number: String, in province: String) async throws {
+    let chain = self[province]
+    guard try await chain.ledger.settings().safeguards.contains(.authors) else { return }
+    do {
+      try await Bureau(chain).step(
+        "approve", Publications.asset(chain.recordName(number)), as: "review-1")
+    } catch let fault as LedgerClientFault where fault.refusalCode == "record.wrong_status" {
+      // Nothing has changed.
+    }
+  }
+
+  /// One publisher changes the items of a publication.
+  func importItems(
+    _ items: String, into number: String, in province: String, from first: UInt32 = 20_250_101
+  ) async throws {
+    let (publisher, name) = (self[province]["insurance"], self[province].recordName(number))
+    guard let day = CalendarDate(number: first) else { return }
     var entries = CatalogueImport(
       into: name, from: day, classBPercent: 0, on: publisher.ledger, by: publisher.identity)
     try await withFile(items, items.hasPrefix("{") ? "jsonl" : "csv") {

@@ -34,15 +34,9 @@ extension Play {
   func attempt(_ task: String, _ work: () async throws -> Void) async throws -> Bool {
     let last = refusals[task]
     guard nation.time.nowMs >= last?.timeMs ?? 0 else { return false }
-    let cause: String
-    do {
-      try await work()
+    guard let cause = try await Nation.refusal(of: work) else {
       refusals[task] = nil
       return true
-    } catch LedgerClientFault.refused(let code, _, _, _) {
-      cause = code
-    } catch let objection as Objection {
-      cause = "\(objection)"
     }
     refusals[task] = (cause, nation.time.nowMs + (last == nil ? Self.patienceMs : 3_600_000))
     nation.history.append("a person is refused: \(cause)")

@@ -21,6 +21,8 @@ struct Visit {
   static let regions = ["beijing": "110100", "hainan": "460100"]
   static let patientName = "周伟"
   static let hospitalName = "海口市人民医院"
+  /// A patient's account goes on with three digits of the identity number.
+  static let accountStart = "6217000010012345"
 
   let number: Int
   /// Whether the invoice states a settlement.
@@ -45,10 +47,15 @@ struct Visit {
   var invoice: AssetID { InvoiceContract.asset(code: "46060125", number: invoiceNumber) }
   var redInvoice: AssetID { InvoiceContract.asset(code: "46060125", number: redNumber) }
   var settlement: AssetID { settlement(in: "hainan") }
-  var account: String { "6217000010012345\(100 + number)" }
+  var account: String { Self.accountStart + "\(100 + number)" }
   /// The institution's code.
   var hospital = "H46010000034"
-  var hospitalAccount: String { "99000\(hospital.dropFirst())" }
+  var hospitalAccount: String { Self.account(ofInstitution: hospital) }
+  /// The `CODE:NUMBER` of a paper for the same bill.
+  var paperKey: String { "46010125:\(5_000_000_000 + 1_000 * issue + number)" }
+
+  /// Of a hospital or a province.
+  static func account(ofInstitution code: String) -> String { "9900000" + code.filter(\.isNumber) }
 
   /// The same treatment with an invoice of a new number.
   var reissued: Visit {
@@ -105,6 +112,26 @@ struct Visit {
       .replacing(pattern: "2025-07-07", with: day)
       .replacing(pattern: #""payinfo":\s*\["#, with: "$0" + funds.joined())
     return namesInvoice ? text : text.replacing(pattern: #""bill_(code|no)":\s*"\d+","#, with: "")
+  }
+
+  /// A settlement's file with the paper's number in the place of the e-invoice's.
+  func namingPaper(_ file: String) -> String {
+    file.replacing(pattern: "46060125", with: String(paperKey.prefix(8)))
+      .replacing(pattern: invoiceNumber, with: String(paperKey.suffix(10)))
+  }
+
+  /// The bill with its fee lines as two handlers type it. It states no funds.
+  func typedTable(_ key: String) throws -> [UInt8] {
+    let headings = "票据代码,票据号码,开票日期,就诊日期,医疗类别,医疗机构,医疗机构名称,身份证号,姓名,金额,基金支付,项目编码,项目名称,数量,项目金额"
+    let head = [
+      key.replacing(pattern: ":", with: ","), "2025-07-07", "2025-07-07", "门诊", hospital,
+      Self.hospitalName, person, Self.patientName, "577.80", "0",
+    ]
+    let rows = try invoiceFile().components(separatedBy: "<AuxItem>").dropFirst().map { item in
+      let cells = ["Code", "Name", "Quantity", "Amount"].compactMap { item.element("AuxItem\($0)") }
+      return (head + cells).joined(separator: ",")
+    }
+    return Array(([headings] + rows).joined(separator: "\n").utf8)
   }
 
   func applicationNumber(in province: String) -> String { "\(province)-\(1_000 * issue + number)" }
