@@ -43,6 +43,21 @@ struct CallOptions: ParsableArguments {
     var code: String?
     var field: String?
     var value: String?
+    var warnings: [StepWarning]?
+    var skipped: [String]?
+  }
+
+  /// Makes a plan in a session that writes nothing during a dry run.
+  func plan(in session: Session, _ make: (Session) async throws -> Plan) async throws -> Plan {
+    guard rehearse else { return try await make(session) }
+    do { return try await make(session.rehearsing()) } catch {
+      if json, case LedgerClientFault.refused(let code, let field, let value, _) = error {
+        try Terminal.json(Rehearsed(accepted: false, code: code, field: field, value: value))
+      } else if json, let objection = error as? Objection, objection.kind == .refused {
+        try Terminal.json(Rehearsed(accepted: false, code: objection.cause))
+      }
+      throw error
+    }
   }
 
   /// Runs a command that consists of one workflow.
@@ -60,9 +75,17 @@ struct CallOptions: ParsableArguments {
       try Terminal.json(
         Rehearsed(
           accepted: refused == nil, code: refused?.code, field: refused?.field,
-          value: refused?.value))
+          value: refused?.value, warnings: plan.warnings.isEmpty ? nil : plan.warnings,
+          skipped: plan.skipped.isEmpty ? nil : plan.skipped))
     }
     if let refused { throw LedgerClientFault(refused) }
-    if !json { Terminal.print("the contract would accept it; nothing was submitted") }
+    guard !json else { return }
+    if session.dryRun == .recordsReadings {
+      Terminal.print("the contract would accept it; nothing was submitted but any reading of files")
+    } else {
+      Terminal.print("the contract would accept it; nothing was submitted")
+    }
+    guard !plan.skipped.isEmpty else { return }
+    Terminal.print("only the real step opens files to check: \(plan.skipped.joined(separator: ", "))")
   }
 }

@@ -9,10 +9,17 @@ package struct Objection: Error, CustomStringConvertible {
 
   package let reason: Words
   package let kind: Kind
+  /// The reason as a code for programs, such as `fund.payee_suspended`.
+  package let cause: String?
 
-  package init(_ reason: Words, kind: Kind = .refused) {
+  /// - Parameter cause: The code for a reason that does not begin with one.
+  package init(_ reason: Words, kind: Kind = .refused, cause: String? = nil) {
     self.reason = reason
     self.kind = kind
+    let start = "\(reason)".prefixMatch(of: /([a-z]+\.[a-z_]+)[:：]/).map { String($0.1) }
+    // A reason may also begin with a file's name.
+    let isCode = start.map { $0.contains("_") || BuiltinContracts.code($0) != nil } ?? false
+    self.cause = isCode ? start : cause
   }
 
   package static func usage(_ reason: Words) -> Objection { Objection(reason, kind: .usage) }

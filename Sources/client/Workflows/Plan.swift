@@ -3,6 +3,7 @@ internal import LedgerClient
 package import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
+package import Wording
 
 /// Calls that take effect together or not at all. A workflow makes the plan; its caller submits or
 /// rehearses it.
@@ -15,6 +16,11 @@ package struct Plan: Sendable {
   var repetition: (code: String, value: String)?
   /// Makes the plan anew after `claim.year_moved`.
   var renew: (@Sendable () async throws -> Plan)?
+  /// The member's records that its reviewers may read. Signing the plan gives them that right.
+  var forReviewers: [AssetID] = []
+  package internal(set) var warnings: [StepWarning] = []
+  /// The causes that a dry run has not checked in full.
+  package internal(set) var skipped: [String] = []
 
   init(_ prepared: PreparedCall) {
     calls = [prepared.call]
@@ -33,8 +39,17 @@ package struct Plan: Sendable {
     var plan = first
     plan.calls += second.calls
     plan.attachments += second.attachments
+    plan.forReviewers += second.forReviewers
     return plan
   }
+}
+
+/// A finding that does not stop a step.
+package struct StepWarning: Encodable, Sendable {
+  package let cause: String
+  package let text: Words
+  /// Whether the step passes only despite differences.
+  package let overridden: Bool
 }
 
 extension MethodHandle {

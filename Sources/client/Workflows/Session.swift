@@ -10,13 +10,15 @@ package import Wording
 /// A member who acts on a chain. Every workflow runs in a session, and knows nothing else of the
 /// program around it.
 package struct Session: Sendable {
-  private static let renewalsMax: Int = 3
+  package static let renewalsMax: Int = 3
 
   package var ledger: RemoteLedger
   package let identity: Identity
   package let clock: ProgramClock
   /// Receives notes for a person who watches: they are no part of a result.
   package var notify: @Sendable (Words) -> Void = { _ in }
+  /// `nil` unless `rehearsing` made the session.
+  package internal(set) var dryRun: DryRun?
 
   package init(_ ledger: RemoteLedger, as identity: Identity, clock: ProgramClock) {
     self.ledger = ledger
@@ -99,6 +101,7 @@ package struct Session: Sendable {
 
   /// Signs a plan, for a caller who keeps the transaction before submitting it.
   package func sign(_ plan: Plan) async throws -> Transaction {
+    try await ledger.letReviewersRead(plan.forReviewers, by: identity)
     let height = min(try await ledger.recentHeight(), .max / 2)
     return try ledger.sign(
       plan.calls, attachments: plan.attachments, allOrNothing: plan.isJoint,

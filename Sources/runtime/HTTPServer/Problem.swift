@@ -12,6 +12,8 @@ public struct Problem: Error, Hashable, Sendable {
   public let remedy: String
   /// Seconds after which to try again, for 429 and 503.
   public let retryAfter: Int?
+  /// A more exact code, where `code` stands for many causes.
+  package var cause: String?
 
   public init(
     _ code: String, status: Int, field: String, value: String, remedy: String,

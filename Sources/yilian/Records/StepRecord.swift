@@ -78,11 +78,9 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
           "on the ledger already, proven at height \(header.executed.height): "
             + "\(name.record) is \(status)")
       }
-      var plan = session.step(step, with: name.asset, record.head, decision.value)
-      if !options.rehearse {
-        plan =
-          try await Kind.plan(step, with: name.record, record, decision.value, in: session)
-          ?? plan
+      let plan = try await options.plan(in: session) {
+        try await Kind.plan(step, with: name.record, record, decision.value, in: $0)
+          ?? $0.step(step, with: name.asset, record.head, decision.value)
       }
       try await options.run(plan, in: session, done: "\(name.record) is \(status)")
       try await finish(in: session)

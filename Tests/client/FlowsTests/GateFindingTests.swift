@@ -44,7 +44,7 @@ import Wording
     try await province.handler.ledger.letReviewersRead(
       [InvoiceRelease.asset(bill.key)], by: province.handler.identity)
     try await bureau.pass(name)
-    let (reviewer, count) = (bureau.chain["review-2"], bureau.chain.calls.count)
+    let (reviewer, count) = (bureau.chain["review-2"].rehearsing(), bureau.chain.calls.count)
     #expect(try await reviewer.rehearse(reviewer.decide(claim: name, .of("review-2"))) == nil)
     #expect(bureau.chain.calls.dropFirst(count).map(\.call.method) == [])
   }
@@ -56,10 +56,11 @@ import Wording
     try await province.bureau.assess(name)
     try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,60%"])
     #expect(await code { try await province.bureau.pass(name) } == "claim.year_changed")
-    let reviewer = province.bureau.chain["review-1"]
-    let plan = try reviewer.step(
-      "review", with: Claims.asset(name), province.state(name).head, .of("review-1"))
-    #expect(try await reviewer.rehearse(plan)?.code == "claim.year_changed")
+    let reviewer = province.bureau.chain["review-1"].rehearsing()
+    let refusal = await code {
+      try await reviewer.check(province.state(name), named: name, before: "review", by: nil)
+    }
+    #expect(refusal == "claim.year_changed")
   }
 
   @Test("A month that differs is refused by its claim as by the month")
@@ -113,7 +114,7 @@ import Wording
     let invoice = try #require(try nation["hainan"].value(InvoiceState.self, visit.invoice))
     let counted = try await nation["hainan"]["insurance"].countingFunds([invoice], settledBy: [])
     #expect(counted.map(\.fundFen) == [Visit.shareFen + 30_000])
-    #expect(counted.map(\.upload) == [invoice.upload])
+    #expect(counted.map(\.invoice) == [invoice])
   }
 
   @Test("An objection keeps its code, and names its cause in a field")

@@ -27,9 +27,9 @@ extension FlowContext {
     Settlements.name: [
       "put", "adopt", "attribute", "supply", "receive", "revoke", "refund", "annul",
     ],
-    Claims.name: [
-      "approve", "complete", "annulReview", "annul", "assess", "refuse", "withdraw", "debt",
-    ],
+    Claims.name: ClaimStep.approvals.union([
+      "annulReview", "annul", "assess", "refuse", "withdraw", "debt",
+    ]),
     Accounts.name: [
       "setStanding", "confirmStanding", "endStanding", "moveEnrolment", "adoptFiling",
     ],

@@ -7,7 +7,7 @@ internal import Workflows
 
 /// The reason why work cannot go on, as a to-do shows it.
 package struct Obstacle: Error, Codable, Hashable, Sendable {
-  private enum CodingKeys: CodingKey { case status, code, field, value, remedy }
+  private enum CodingKeys: CodingKey { case status, code, field, value, remedy, cause }
 
   /// The HTTP status with which a desk reports it.
   package let status: Int
@@ -15,6 +15,8 @@ package struct Obstacle: Error, Codable, Hashable, Sendable {
   package let field: String
   package let value: String
   package let remedy: String
+  /// The code behind `desk.objection`, if the objection has one.
+  package private(set) var cause: String?
   /// Seconds after which it may have passed by itself. Such an obstacle makes no to-do.
   package private(set) var retryAfter: Int?
   /// Records whose change wakes the job. They are not stored: each start tries the job again.
@@ -42,6 +44,7 @@ package struct Obstacle: Error, Codable, Hashable, Sendable {
       awaited = wait.records
     case let objection as Objection:
       self.init("desk.objection", status: 422, field: "body", value: "", remedy: "\(objection)")
+      cause = objection.cause
     case let fault as DocumentFault:
       let file = FileFault(fault)
       self.init(

@@ -105,7 +105,7 @@ package struct Counter: Sendable {
       if let other = try await session.claims(naming: key).first(where: { $0 != name }) {
         throw LedgerClientFault.foreseen("claim.in_claim", key, other)
       }
-      guard invoice.postableFen + invoice.postedFen(for: name) > 0 else {
+      guard InvoiceRoom(invoice).fen(for: [name]) > 0 else {
         throw LedgerClientFault.foreseen("invoice.posted_in_full", key, "0")
       }
     }
@@ -175,8 +175,9 @@ package struct Counter: Sendable {
   }
 
   /// Confirms the payee that the reviewer read in the papers, and takes the first review.
+  @discardableResult
   package func review(confirming payee: PayeeEntry?, reason: String?, basedOn version: UInt32?)
-    async throws
+    async throws -> [StepWarning]
   {
     var claim = try await current(version)
     guard claim.status == .assessed else {
@@ -191,9 +192,10 @@ package struct Counter: Sendable {
       if claim.payee.confirmedBy.isEmpty { try await session.submit(plan) }
       claim = try await current(nil)
     }
-    _ = try await session.check(claim, named: name, before: "review", by: intake.person)
     let decision = Decision(reason: reason, by: intake.person, basedOn: claim.head.version)
-    try await session.submit(session.step("review", with: Claims.asset(name), claim.head, decision))
+    let plan = try await ClaimGate.plan(.review, with: claim, named: name, decision, in: session)
+    try await session.submit(plan)
+    return plan.warnings
   }
 
   static var noProxy: LedgerClientFault {
@@ -209,7 +211,7 @@ package struct Counter: Sendable {
     let tooHigh = LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
     if grant.reason != nil, papers.work != nil {
       let invoices = try await ledger.invoices(of: .with { $0.facts = papers.facts })
-      let roomFen = invoices.map { $0.postableFen + $0.postedFen(for: name) }.sum
+      let roomFen = invoices.map { InvoiceRoom($0).fen(for: [name]) }.sum
       guard 0...max(0, min(roomFen, papers.facts.askedFen)) ~= grant.fen else { throw tooHigh }
     }
     if assessment == nil, var work = papers.work, let reason = grant.reason {

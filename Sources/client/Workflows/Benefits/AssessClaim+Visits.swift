@@ -43,9 +43,7 @@ extension AssessClaim {
     let own = Array(papers.counted.prefix(facts.invoices.count))
     if let typedFen { try type(typedFen, on: own, into: &result) }
     let fen = result.calculation.bills.map(\.granted.fen).sum
-    if stored == nil, !own.isEmpty {
-      try own.check(granted: fen, recorded: papers.bills.prefix(own.count).map(\.invoice))
-    }
+    if stored == nil, !own.isEmpty { try own.check(granted: fen) }
     let billed = papers.bills.prefix(own.count).map { ($0.invoice, $0.stored) }
     result.papers = billed.map(\.0).filter(\.hasTyped).map(\.asset)
     if stored == nil, let like = setting.replacements.likePaper(of: billed) {
@@ -321,7 +319,7 @@ extension AssessClaim {
 
   private func setRooms(of papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting) {
     let family = setting.root.map { setting.books.year.family(of: $0).map(\.name) } ?? []
-    for (place, invoice) in papers.counted.enumerated() {
+    for (place, room) in papers.counted.enumerated() {
       let bill = papers.bills[place].stored
       guard stored == nil else {
         let line = setting.root == nil ? nil : setting.books.year.line(of: bill.invoice)
@@ -330,8 +328,7 @@ extension AssessClaim {
         papers.bills[place].roomFen = own?.limited == true ? held : nil
         continue
       }
-      let posted = Set(family + [claim]).map(invoice.postedFen(for:)).sum
-      papers.bills[place].roomFen = min(invoice.postableFen + posted, [invoice].unfundedFen)
+      papers.bills[place].roomFen = room.fen(for: Set(family + [claim]))
     }
   }
 
@@ -347,13 +344,13 @@ extension AssessClaim {
   }
 
   /// A typed amount counts as pooled, on the claim's own invoices.
-  private func type(_ fen: Int64, on invoices: [InvoiceState], into result: inout AssessedClaim)
+  private func type(_ fen: Int64, on own: [InvoiceRoom], into result: inout AssessedClaim)
     throws
   {
-    let rooms = invoices.map { $0.postableFen + $0.postedFen(for: claim) }
+    let rooms = own.map { $0.fen(for: [claim]) }
     let parts = fen.apportioned(by: rooms) ?? fen.apportioned(by: rooms.map { _ in 1 }) ?? []
     let bills = result.calculation.bills
-    result.calculation.bills = zip(invoices, parts).compactMap { invoice, part in
+    result.calculation.bills = zip(own.map(\.invoice), parts).compactMap { invoice, part in
       var bill = bills.first { $0.invoice == invoice.asset.key }
       bill?.granted = ClaimAmounts([part])
       bill?.limited = false

@@ -15,8 +15,8 @@ struct BilledInvoices: Sendable {
 
   var bills: [VisitGrants.Bill] = []
   var notes: [LedgerClientFault] = []
-  /// The invoices with the shares of all funds that this member can learn of.
-  private(set) var counted: [InvoiceState] = []
+  /// The invoices' rooms, with the shares of all funds that this member can learn of.
+  private(set) var counted: [InvoiceRoom] = []
   /// The basic insurances that the papers state.
   private(set) var insurances: [String] = []
   private var files: [String: (invoice: Invoice, visit: InvoiceVisit)] = [:]
@@ -68,7 +68,7 @@ struct BilledInvoices: Sendable {
         }
         // A link has the settlement's own word on the other funds.
         if isNeeded || !bills[place].invoice.hasLink {
-          counted[place] = counted[place].counting(fundsOf: file.0)
+          counted[place].count(fundsOf: file.0)
         }
       }
     }
@@ -118,10 +118,10 @@ struct BilledInvoices: Sendable {
 
   /// An invoice on which other funds paid, if neither a settlement nor its file says which.
   var withUnknownFunds: String? {
-    zip(bills, counted).first { bill, invoice in
+    zip(bills, counted).first { bill, room in
       let stated =
         bill.stored.stated.fen + (files[bill.stored.invoice]?.invoice.namedOutsideFen ?? 0)
-      return bill.settlement == nil && files[bill.stored.invoice] != nil && invoice.fundFen > stated
+      return bill.settlement == nil && files[bill.stored.invoice] != nil && room.fundFen > stated
     }?.0.stored.invoice
   }
 

@@ -285,7 +285,7 @@ extension Session {
       progress: { progress("\($0) of \($1) entries of the log") },
       each: { event in
         guard event.asset.key.hasPrefix("\(agency):"),
-          ["approve", "complete"].contains(event.operation),
+          ClaimStep.approvals.contains(event.operation),
           let name = RecordListed(stored: event.details)?.record, seen.insert(name).inserted
         else { return }
         names.append(name)

@@ -131,7 +131,7 @@ struct PatientBooks: Sendable {
       for event in trail.events {
         let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
         let asset = AssetID(namespace: lists[index].kind, key: name)
-        if found[asset] == nil || ["approve", "complete"].contains(event.operation) {
+        if found[asset] == nil || ClaimStep.approvals.contains(event.operation) {
           found[asset] = event
         }
       }

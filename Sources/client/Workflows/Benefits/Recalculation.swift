@@ -20,41 +20,51 @@ extension AssessClaim {
   }
 }
 
+/// The result of calculating a claim again.
+struct Recalculation {
+  /// The first call of an approval, if the amount depends on the patient's year.
+  var year: Plan?
+  var notes: [LedgerClientFault] = []
+}
+
+extension ClaimState {
+  /// Whether its amount follows from invoices: its own, or those of the claim that it corrects.
+  var hasVisits: Bool { !facts.invoices.isEmpty || yearly }
+}
+
 extension Session {
-  /// - Parameters:
-  ///   - person: Opens the invoices that the member may read, as this person; `nil` opens none.
-  ///   - doubt: Refuses a calculated amount, and is only shown beside a typed one.
-  /// - Returns: The first call of an approval, if the amount depends on the patient's year.
-  func recalculate(
-    _ claim: ClaimState, named name: String, opensAs person: String??,
-    doubt: LedgerClientFault? = nil
-  ) async throws -> Plan? {
-    let facts = claim.facts
-    guard !facts.invoices.isEmpty || claim.yearly,
-      let value = try await ledger.value(of: Claims.asset(name)).fact
-    else { return nil }
+  /// Refuses a claim whose calculation gives another amount today.
+  /// - Parameter opens: Also opens the invoices that the member may read.
+  func recalculate(_ claim: ClaimState, named name: String, opens: Bool, by person: String?)
+    async throws -> Recalculation
+  {
+    guard claim.hasVisits, let value = try await ledger.value(of: Claims.asset(name)).fact else {
+      return Recalculation()
+    }
     guard value.closed != nil else {
       // Without the index key nobody can tell who the patient is.
-      let needsEnrolment = try await ledger.standing().settings.safeguards.contains(.enrolments)
-      if claim.yearly || needsEnrolment { try await keeper() }
-      return nil
+      let safeguards = try await ledger.standing().settings.safeguards
+      if claim.yearly || safeguards.contains(.enrolments) || safeguards.contains(.authors) {
+        try await keeper()
+      }
+      return Recalculation()
     }
     let stored = value.calculation
     guard !stored.bills.isEmpty else {
-      show([doubt].compactMap(\.self))
-      try await checkUncalculated(claim, named: name, tags: value.patientTags, opensAs: person)
-      return nil
+      return try await Recalculation(
+        notes: checkUncalculated(claim, named: name, tags: value.patientTags, opens, by: person))
     }
     var work = AssessClaim(repeating: stored, of: name)
     if stored.typed || work.policies.isEmpty { work.typedFen = claim.coveredFen }
-    if let doubt { if work.typedFen == nil { throw doubt } else { show([doubt]) } }
-    if let person { try await letOpen(&work, claim, stored, by: person) }
-    let result = try await calculateAgain(work, facts)
-    if person != nil { show(result.notes) }
-    guard work.typedFen == nil else { return nil }
+    if opens { try await letOpen(&work, claim, stored, by: person) }
+    let result = try await calculateAgain(work, claim.facts)
+    var found = Recalculation(notes: result.notes)
+    guard work.typedFen == nil else { return found }
     try result.check(against: claim, stored)
-    guard claim.yearly || result.isYearly else { return nil }
-    return ClaimMethods.checkYear { $0.lists = result.lists }
+    if claim.yearly || result.isYearly {
+      found.year = ClaimMethods.checkYear { $0.lists = result.lists }
+    }
+    return found
   }
 
   /// The steps of a claim by today's ledger, at its place in the patient's year.
@@ -142,22 +152,23 @@ extension Session {
       by: person ?? identity.member)
   }
 
-  /// A claim of earlier rules, or one whose assessment a program gave as it is.
+  /// Checks a claim of earlier rules, or one whose assessment a program gave as it is.
+  /// - Returns: The notes for reviewers.
   private func checkUncalculated(
-    _ claim: ClaimState, named name: String, tags: [Digest], opensAs person: String??
-  ) async throws {
+    _ claim: ClaimState, named name: String, tags: [Digest], _ opens: Bool, by person: String?
+  ) async throws -> [LedgerClientFault] {
     let parts = claim.facts.assessment
     var work = AssessClaim(name)
     work.costs = .figures(
       overLimitFen: parts.overLimitFen, classBFen: parts.classBFen, uncoveredFen: parts.uncoveredFen
     )
-    (work.stored, work.decision) = (ClaimCalculation(), Decision(by: person ?? nil))
+    (work.stored, work.decision) = (ClaimCalculation(), Decision(by: person))
     let policies = try await policies(inReasonOf: name)
     let isCapped = try await Policies(policies, on: ledger).isYearly
     let standings = try await ledger.standings(of: tags).standings
     let invoices = try await ledger.invoices(of: claim)
     let mayOpen = invoices.allSatisfy { !$0.head.contents(readableBy: identity.member).isEmpty }
-    work.opens = person != nil && (isCapped || !standings.isEmpty)
+    work.opens = opens && (isCapped || !standings.isEmpty)
     (work.policies, work.typedFen) = (isCapped ? policies : [], claim.coveredFen)
     let result: AssessedClaim
     do { result = try await calculateAgain(work, claim.facts) } catch let fault as LedgerClientFault
@@ -165,11 +176,12 @@ extension Session {
       // Without the files, the day of issue stands in for the day of care.
       let causes = [BenefitCause.notEnrolled.name, BenefitCause.suspended.name]
       guard !(work.opens && mayOpen), causes.contains(fault.refusalCode ?? "") else { throw fault }
-      return show([fault])
+      return [fault]
     }
-    if person != nil { show(result.notes.filter { $0.refusalCode != BenefitCause.typed.name }) }
     let isCut = result.visits.flatMap(\.steps).contains { $0.dueFen < $0.bandedFen }
-    guard isCut, result.calculatedFen < claim.coveredFen else { return }
+    guard isCut, result.calculatedFen < claim.coveredFen else {
+      return result.notes.filter { $0.refusalCode != BenefitCause.typed.name }
+    }
     var lower = result
     lower.assessment.grantedFen = result.calculatedFen
     throw lower.change(of: claim)

@@ -62,25 +62,16 @@ extension Session {
   /// the same transaction.
   package func approve(claim name: String, _ decision: Decision) async throws -> Plan {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
-    show(claim, named: name, decision)
-    let year = try await check(claim, named: name, before: "approve", by: decision.person)
-    let isTaken = claim.status == .approved || claim.status == .paid && claim.payment.isEmpty
-    var plan = ClaimMethods.approve { decision.fill(&$0, name, claim.head, isTaken: isTaken) }
-    if claim.status == .reviewed, try await member().roles.contains(InvoiceContract.reimburser) {
-      for share in try await unposted(claim, named: name).reversed()
-      where !share.invoice.head.hasOrigin {
-        plan = try await post(share, of: name, over: nil) + plan
-      }
+    var plan = try await ClaimGate.plan(
+      .approve, with: claim, named: name, decision, isRepeatable: true, in: self)
+    guard claim.status == .reviewed, try await member().roles.contains(InvoiceContract.reimburser)
+    else { return plan }
+    for share in try await unposted(claim, named: name) where !share.invoice.head.hasOrigin {
+      let posting = try await post(share, of: name, over: nil)
+      plan.calls.insert(contentsOf: posting.calls, at: plan.calls.count - 1)
     }
-    return plan.after(year) { try await approve(claim: name, decision) }
-  }
-
-  /// Completes the approval of a decided claim, if it still has the right amount.
-  func complete(_ claim: ClaimState, named name: String, _ decision: Decision) async throws -> Plan
-  {
-    let year = try await recalculate(claim, named: name, opensAs: nil)
-    return ClaimMethods.complete { decision.fill(&$0, name, claim.head) }
-      .after(year) { try await complete(claim, named: name, decision) }
+    plan.renew = { try await approve(claim: name, decision) }
+    return plan
   }
 
   /// Decides that a reviewed claim is approved once it is posted (终审决定). Repeating it after
@@ -88,12 +79,7 @@ extension Session {
   package func decide(claim name: String, _ decision: Decision) async throws -> Plan {
     _ = try await standingOfSecondRules()
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
-    show(claim, named: name, decision)
-    _ = try await check(claim, named: name, before: "decide", by: decision.person)
-    return ClaimMethods.decide {
-      decision.fill(&$0, name, claim.head)
-      if claim.isGranted { $0.version = decision.basedOn ?? claim.decision.version }
-    }
+    return try await ClaimGate.plan(.decide, with: claim, named: name, decision, in: self)
   }
 
   func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws -> Plan {
@@ -124,15 +110,7 @@ extension Session {
 
 extension Plan {
   /// The refusal after which a plan is renewed.
-  static let staleCode: String = ClaimContract.yearMoved.name
-
-  /// The plan after the check of a patient's year, if there is one.
-  func after(_ year: Plan?, renew: @escaping @Sendable () async throws -> Plan) -> Plan {
-    guard let year else { return self }
-    var plan = year + self
-    plan.renew = renew
-    return plan
-  }
+  package static let staleCode: String = ClaimContract.yearMoved.name
 }
 
 extension RemoteLedger {
@@ -155,43 +133,40 @@ extension Session {
 }
 
 extension ClaimState {
-  /// The same for invoices that were read before.
-  func shares(named name: String, among invoices: [InvoiceState]) throws -> [ClaimShare] {
+  /// Divides the grant that is not posted yet within the invoices' rooms.
+  func shares(named name: String, within rooms: [InvoiceRoom]) throws -> [ClaimShare] {
     let needed = postedInvoices
-    let invoices = invoices.filter { needed.contains($0.asset.key) }
-    guard !invoices.isEmpty else { return [] }
-    let open = invoices.filter { $0.postedFen(for: name) == 0 }
+    let rooms = rooms.filter { needed.contains($0.invoice.asset.key) }
+    guard !rooms.isEmpty else { return [] }
+    let invoices = rooms.map(\.invoice)
+    let open = rooms.filter { $0.invoice.postedFen(for: name) == 0 }
     let assessed = Dictionary(zip(facts.invoices, sharesFen)) { first, _ in first }
     // Postings by hand may divide the grant in another way than the assessment.
     let isAsAssessed = invoices.allSatisfy { invoice in
       assessed[invoice.asset.key].map { [0, $0].contains(invoice.postedFen(for: name)) } ?? false
     }
-    let due =
-      isAsAssessed ? open.map { ClaimShare(invoice: $0, fen: assessed[$0.asset.key] ?? 0) } : []
+    let due = isAsAssessed ? open.map { assessed[$0.invoice.asset.key] ?? 0 } : []
     let posted = invoices.reduce(0) { $0 + $1.postedFen(for: name) }
     var (left, room) = (coveredFen - posted, open.reduce(0) { $0 + $1.postableFen })
     guard Int64(open.count) <= left, left <= room, open.allSatisfy({ $0.postableFen > 0 }),
-      due.allSatisfy({ $0.fen <= $0.invoice.postableFen })
+      zip(due, open).allSatisfy({ $0 <= $1.postableFen })
     else {
       throw Objection(
         "claim.not_posted: \(Fen(rawValue: coveredFen)) yuan are granted, "
           + "\(Fen(rawValue: posted)) posted and \(Fen(rawValue: room)) left, and each invoice "
           + "needs a share: assess the claim again, or revoke a posting with 'invoice unpost'")
     }
-    guard !isAsAssessed else { return due }
-    return open.enumerated().map { place, invoice in
+    guard !isAsAssessed else { return zip(open.map(\.invoice), due).map(ClaimShare.init) }
+    return open.enumerated().map { place, own in
       // Rounding up leaves the others no more than they have room for; each keeps at least a fen.
-      let part = (Int128(left) * Int128(invoice.postableFen) + Int128(room) - 1) / Int128(room)
+      let part = (Int128(left) * Int128(own.postableFen) + Int128(room) - 1) / Int128(room)
       let fen = min(Int64(part), left - Int64(open.count - place - 1))
-      (left, room) = (left - fen, room - invoice.postableFen)
-      return ClaimShare(invoice: invoice, fen: fen)
+      (left, room) = (left - fen, room - own.postableFen)
+      return ClaimShare(invoice: own.invoice, fen: fen)
     }
   }
 }
 
 extension InvoiceState {
   var asset: AssetID { facts.asset }
-
-  /// The amount that can still be posted, as far as this chain knows of postings elsewhere.
-  var postableFen: Int64 { max(0, remainingFen - max(0, postedAtOriginFen - postedFen)) }
 }

@@ -54,68 +54,73 @@ extension Session {
     refused: (_ claim: String, ReceiptOutcome) -> Void
   ) async throws -> Int {
     var refusals = 0
-    let keepsRegions = try await ledger.standing().settings.has(.benefits)
-    for names in names.chunks(of: Self.claimsAtOnce) {
-      let claims = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
-      if ["review", "approve", "decide"].contains(step) {
-        let fen = Fen(rawValue: claims.reduce(0) { $0 + ($1?.grantedFen ?? 0) })
-        notify("\(names.count) claims are granted \(fen) yuan")
-      }
-      var ready: [(name: String, claim: ClaimState?)] = []
-      var alone = 0
-      for (named, reason) in zip(
-        zip(names, claims), try await objections(to: step, with: Array(zip(names, claims))))
-      {
-        var reason = reason
-        do {
-          let claim = named.1 ?? ClaimState()
-          var year = try await checkVisits(
-            of: claim, named: named.0, before: step, by: decision.person)
-          if step == "complete", claim.isDecided {
-            year = try await recalculate(claim, named: named.0, opensAs: nil)
-          }
-          // Two claims of one patient change each other's amount, so each is approved alone.
-          if let year, reason == nil, ["approve", "complete"].contains(step) {
-            try await submit(
-              year + self.step(step, with: Claims.asset(named.0), claim.head, decision))
-            alone += 1
-            continue
-          }
-        } catch let fault as LedgerClientFault where fault.refusalCode != nil {
-          reason = "\(fault)"
-        }
-        if let reason { notify("\(named.0) is left: \(reason)") } else { ready.append(named) }
-      }
-      refusals += names.count - ready.count - alone
-      guard !ready.isEmpty else { continue }
-      let months = ready.compactMap(\.claim?.facts).filter { $0.business == .month }
-      let debts = try await checkDebts(
-        of: step == "assess" ? months.map(\.debtor) : [], before: months.map(\.period).max())
-      var calls: [Transaction.Call] = []
-      for (name, known) in ready {
-        let claim = known ?? ClaimState()
-        let isTaken = claim.statusName == Claims.contract.method(step)?.newStatus
-        guard step == "assess" else {
-          calls +=
-            self.step(step, with: Claims.asset(name), claim.head, decision, isTaken: isTaken).calls
-          continue
-        }
-        var call = ClaimAssess()
-        decision.fill(&call, name, claim.head, isTaken: isTaken)
-        let fen = try await ledger.dueFen(of: claim.facts, named: name)
-        call.grant(fen, of: claim.facts, owing: debts[claim.facts.debtor])
-        if known != nil, keepsRegions {
-          call.regions = try await regions(of: claim.assessed(by: call), named: name) ?? []
-        }
-        calls += ClaimMethods.assess { $0 = call }.calls
-      }
-      let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
-      for (name, outcome) in zip(ready.map(\.name), outcomes) where !outcome.done {
+    func submit(_ steps: Named<Plan>) async throws {
+      guard !steps.isEmpty else { return }
+      let receipts = try await ledger.submit(steps.flatMap(\.value.calls), by: identity)
+      for (step, outcome) in zip(steps, receipts.map(ReceiptOutcome.init)) where !outcome.done {
         refusals += 1
-        refused(name, outcome)
+        refused(step.name, outcome)
       }
     }
+    for names in names.chunks(of: Self.claimsAtOnce) {
+      let states = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
+      let claims: Named<ClaimState> = zip(names, states).map { ($0, $1 ?? ClaimState()) }
+      guard let gated = ClaimStep(rawValue: step) else {
+        try await submit(plans(step, with: claims, decision))
+        continue
+      }
+      let fen = Fen(rawValue: claims.map(\.value.grantedFen).sum)
+      if gated != .complete { notify("\(names.count) claims are granted \(fen) yuan") }
+      var gate = try await ClaimGate(gated, decision, claims: claims, in: self)
+      var ready: Named<Plan> = []
+      for (name, claim) in claims {
+        // A clearing's check must see the recoveries that stand before it in the file.
+        if claim.facts.business == .clearing {
+          try await submit(ready)
+          ready = []
+        }
+        let verdict = try await gate.verdict(on: claim, named: name, isRepeatable: true)
+        for warning in verdict.warnings { notify("warning: \(warning.text) (\(name))") }
+        do {
+          let plan = try verdict.plan.get()
+          // Two claims of one patient change each other's amount, so each is approved alone.
+          if plan.isJoint { try await self.submit(plan) } else { ready.append((name, plan)) }
+        } catch  where error.stopsCalculation {
+          notify("\(name) is left: \(error)")
+          refusals += 1
+        }
+      }
+      try await submit(ready)
+    }
     return refusals
+  }
+
+  /// The calls of a step that needs no gate.
+  private func plans(_ step: String, with claims: Named<ClaimState>, _ decision: Decision)
+    async throws -> Named<Plan>
+  {
+    let status = Claims.contract.method(step)?.newStatus
+    guard step == "assess" else {
+      return claims.map { name, claim in
+        let (asset, isTaken) = (Claims.asset(name), claim.statusName == status)
+        return (name, self.step(step, with: asset, claim.head, decision, isTaken: isTaken))
+      }
+    }
+    let keepsRegions = try await ledger.standing().settings.has(.benefits)
+    let months = claims.map(\.value.facts).filter { $0.business == .month }
+    let debts = try await checkDebts(of: months.map(\.debtor), before: months.map(\.period).max())
+    var plans: Named<Plan> = []
+    for (name, claim) in claims {
+      var call = ClaimAssess()
+      decision.fill(&call, name, claim.head, isTaken: claim.statusName == status)
+      let fen = try await ledger.dueFen(of: claim.facts, named: name)
+      call.grant(fen, of: claim.facts, owing: debts[claim.facts.debtor])
+      if claim.hasHead, keepsRegions {
+        call.regions = try await regions(of: claim.assessed(by: call), named: name) ?? []
+      }
+      plans.append((name, ClaimMethods.assess { $0 = call }))
+    }
+    return plans
   }
 
   /// Tells finance the postings and the payment of a claim (入账反馈).

@@ -101,7 +101,7 @@ package struct DecidedClaim: Sendable {
       guard posting.place.status == .refused || posting.transfer == .overpaid else { return [] }
       throw Self.stopped("claim.not_posted", invoice.asset.key)
     }
-    return [try await session.complete(claim, named: name, Decision())]
+    return [try await ClaimGate.plan(.complete, with: claim, named: name, Decision(), in: session)]
   }
 
   /// The claim whose posting a packet makes or revokes; `nil` for other packets.
@@ -161,7 +161,9 @@ package struct DecidedClaim: Sendable {
       shares = try await session.shares(of: claim, named: name, among: invoices)
     } catch is Objection {
       let counted = try await session.countingFunds(open, settledBy: claim.facts.settlements)
-      let left = counted.map { "\($0.asset.key) has \(Fen(rawValue: $0.postableFen)) yuan left" }
+      let left = counted.map {
+        "\($0.invoice.asset.key) has \(Fen(rawValue: $0.postableFen)) yuan left"
+      }
       throw Self.stopped("invoice.exceeds_remaining", left.joined(separator: ", "))
     }
     var plans: [Plan] = []

@@ -7,25 +7,25 @@ internal import Wording
 
 // An invoice's value need not show all that funds paid at the hospital: earlier rules record only
 // the pooled share, a copy has no upload, and a settlement may name no invoice. So a claim is
-// calculated with values into which the client has put what else this chain knows.
+// calculated with rooms that also count the settlements and files of this chain.
 
 extension Session {
-  /// The invoices with the shares of all settlements that paid a part of them.
+  /// The invoices' rooms, with the shares of all settlements that paid a part of them.
   /// - Parameters:
   ///   - names: The settlements that a claim names.
   ///   - purpose: Opens the settlements whose facts leave the funds' sum open. Without it, and for
   ///     a member who may not read them, the largest possible sum counts.
   func countingFunds(
     _ invoices: [InvoiceState], settledBy names: [String], openingFor purpose: String? = nil
-  ) async throws -> [InvoiceState] {
+  ) async throws -> [InvoiceRoom] {
     let paying = try await settlements(paying: invoices, among: names)
     return await countingFunds(invoices, paidBy: paying, openingFor: purpose)
   }
 
-  /// The same for the settlements that were found for each invoice.
+  /// The rooms by the settlements that were found for each invoice.
   func countingFunds(
     _ invoices: [InvoiceState], paidBy paying: [Named<SettlementState>], openingFor purpose: String?
-  ) async -> [InvoiceState] {
+  ) async -> [InvoiceRoom] {
     var listed = paying.flatMap(\.self).map { ListedSettlement(Settlements.asset($0), $1) }
     if let purpose {
       await readFunds(of: &listed, for: purpose) {
@@ -33,17 +33,12 @@ extension Session {
       }
     }
     return zip(invoices, paying).map { invoice, own in
-      listed.filter { own.map(\.name).contains($0.asset.key) }.reduce(invoice) {
-        let state = $1.state
-        let fen = state.pair.needsOrigin ? state.fundsFen : $1.fund.upperBound
-        var counted = $0.counting(fen, pooledFen: state.facts.pooledFen)
-        // Z15. The settlement's own chain may have posted its share at the origin.
-        let unstated = fen - max(0, invoice.facts.settled.pooledFen)
-        if state.head.hasOrigin, invoice.postedAtOriginFen - invoice.postedFen == unstated {
-          counted.postedShare.fen += unstated
-        }
-        return counted
+      var room = InvoiceRoom(invoice)
+      for settlement in listed where own.map(\.name).contains(settlement.asset.key) {
+        let state = settlement.state
+        room.count(state, fen: state.pair.needsOrigin ? state.fundsFen : settlement.fund.upperBound)
       }
+      return room
     }
   }
 
@@ -99,9 +94,10 @@ extension Session {
 
   /// Takes the other funds from the files that the member can read, where the ledger may lack them.
   /// - Parameter open: Gives the use under which they are read.
-  func countFundsInFiles(
-    of invoices: inout [InvoiceState], open: ([AssetID]) async throws -> AssetID
+  private func countFundsInFiles(
+    of rooms: inout [InvoiceRoom], open: ([AssetID]) async throws -> AssetID
   ) async throws {
+    let invoices = rooms.map(\.invoice)
     let places = invoices.indices.filter { place in
       let invoice = invoices[place]
       return invoice.facts.hasSettled && invoice.otherFundsFen == 0 && !invoice.hasLink
@@ -113,7 +109,7 @@ extension Session {
       let asset = invoices[place].asset
       do {
         let file = try await invoice(asset, under: use, readBy: InvoiceParser())
-        invoices[place] = invoices[place].counting(fundsOf: file)
+        rooms[place].count(fundsOf: file)
       } catch {
         if case .node? = error as? LedgerClientFault { throw error }
         notify("warning: \(asset) could not be read: check what other funds paid of it")
@@ -125,41 +121,30 @@ extension Session {
   func checkFunds(of claim: ClaimState, named name: String, by person: String?) async throws {
     let assets = claim.facts.invoices.map { AssetID(namespace: InvoiceContract.name, key: $0) }
     let recorded = try await visible(assets).values.map { try ledger.invoiceState($0.value) }
-    guard recorded.count == assets.count else { return }
+    guard !assets.isEmpty, recorded.count == assets.count else { return }
     let (names, purpose) = (claim.facts.settlements, "claim/\(name)")
-    var invoices = try await countingFunds(recorded, settledBy: names)
-    if claim.coveredFen > invoices.unfundedFen {
-      invoices = try await countingFunds(recorded, settledBy: names, openingFor: purpose)
+    var rooms = try await countingFunds(recorded, settledBy: names)
+    if claim.coveredFen > rooms.unfundedFen {
+      rooms = try await countingFunds(recorded, settledBy: names, openingFor: purpose)
     }
     if names.isEmpty {
-      try await countFundsInFiles(of: &invoices) { try await open($0, for: purpose, by: person) }
+      try await countFundsInFiles(of: &rooms) { try await open($0, for: purpose, by: person) }
     }
-    try invoices.check(granted: claim.coveredFen, recorded: recorded)
+    try rooms.check(granted: claim.coveredFen)
   }
 
   /// Divides what is granted and not posted among a claim's invoices, within what funds left.
   func shares(of claim: ClaimState, named name: String, among invoices: [InvoiceState])
     async throws -> [ClaimShare]
   {
-    guard try !claim.shares(named: name, among: invoices).isEmpty else { return [] }
+    guard try !claim.shares(named: name, within: invoices.map(InvoiceRoom.init)).isEmpty else {
+      return []
+    }
     let names = claim.facts.settlements
     let most = try await countingFunds(invoices, settledBy: names)
-    if let shares = try? claim.shares(named: name, among: most) { return shares }
+    if let shares = try? claim.shares(named: name, within: most) { return shares }
     let exact = try await countingFunds(invoices, settledBy: names, openingFor: "claim/\(name)")
-    return try claim.shares(named: name, among: exact)
-  }
-}
-
-extension [InvoiceState] {
-  /// The amount that no fund paid at the hospital.
-  var unfundedFen: Int64 { reduce(0) { $0 + Swift.max(0, $1.facts.amountFen - $1.fundFen) } }
-
-  /// Refuses an amount above that, unless the contract refuses it by the recorded values.
-  func check(granted fen: Int64, recorded: [InvoiceState]) throws {
-    guard fen > unfundedFen, fen <= recorded.unfundedFen else { return }
-    throw LedgerClientFault.refused(
-      code: "claim.exceeds_unfunded", field: "grantedFen", value: "\(fen), \(unfundedFen) are left",
-      remedy: "funds paid the rest at the hospital: assess the claim for at most what they left")
+    return try claim.shares(named: name, within: exact)
   }
 }
 
@@ -167,18 +152,6 @@ extension InvoiceState {
   /// Its link to another chain's settlement, if that has a larger share than the contract counts.
   var uncountedLink: InvoiceLink? {
     !copyLink.ended && copyLink.pooledFen > pooledFen ? copyLink : nil
-  }
-
-  /// The value as if a share of all funds were uploaded for it, unless it has a larger one.
-  fileprivate func counting(_ fen: Int64, pooledFen pooled: Int64 = 0) -> InvoiceState {
-    var invoice = self
-    invoice.upload.pooledFen = max(pooledFen, pooled)
-    invoice.upload.otherFundsFen = max(fundFen, fen, pooled) - invoice.upload.pooledFen
-    return invoice
-  }
-
-  func counting(fundsOf file: Invoice) -> InvoiceState {
-    counting(max(0, facts.settled.pooledFen) + file.otherFundsFen)
   }
 
   /// Whether a link joins them or one names the other, whatever their institutions' codes.

@@ -264,20 +264,14 @@ extension Session {
     return found
   }
 
-  /// Refuses a reviewer's step with a claim that would pay a treatment again, or a wrong amount.
-  /// - Returns: The first call of an approval, if the amount depends on the patient's year.
-  func checkVisits(
-    of claim: ClaimState, named name: String, before step: String, by person: String?
-  ) async throws -> Plan? {
-    guard claim.status == ClaimState.Status(before: step) else { return nil }
-    var likePaper: LedgerClientFault?
-    if !claim.facts.invoices.isEmpty {
-      if step == "review" { try await checkFunds(of: claim, named: name, by: person) }
-      let found = try await replacements(by: claim.facts, named: name, by: person)
-      try checkSetOffs(of: claim, found.debts)
-      likePaper = found.likePaper(of: found.assessed)
-    }
-    return try await recalculate(claim, named: name, opensAs: .some(person), doubt: likePaper)
+  /// Refuses a reviewer's step with a claim that would pay a treatment again.
+  func checkTreatments(of claim: ClaimState, named name: String, by person: String?) async throws {
+    let found = try await replacements(by: claim.facts, named: name, by: person)
+    try checkSetOffs(of: claim, found.debts)
+    guard let doubt = found.likePaper(of: found.assessed) else { return }
+    let stored = try await ledger.value(of: Claims.asset(name)).fact?.calculation
+    if let stored, !stored.typed, !stored.policies.isEmpty { throw doubt }
+    show([doubt])
   }
 
   private func checkSetOffs(of claim: ClaimState, _ debts: [ClaimSetOff]) throws {
@@ -323,14 +317,6 @@ extension InvoiceState {
   /// Whether it may be the other invoice issued again, and no further one of the same visit.
   fileprivate func mayReplace(_ other: InvoiceState) -> Bool {
     !other.counts || facts.amountFen == other.facts.amountFen
-  }
-}
-
-extension ClaimState.Status {
-  /// The status in which a reviewer lets a claim go on by a step; `nil` for other steps.
-  init?(before step: String) {
-    guard ["review", "approve", "decide"].contains(step) else { return nil }
-    self = step == "review" ? .assessed : .reviewed
   }
 }
 

@@ -36,18 +36,13 @@ package enum Claims: RecordDomain {
     in session: Session
   ) async throws -> Plan? {
     guard let claim = record as? ClaimState else { return nil }
-    if step == "accept" { try await share([name], on: session.ledger, by: session.identity) }
-    if step == "decide" { return try await session.decide(claim: name, decision) }
-    if step == "complete", claim.isDecided {
-      return try await session.complete(claim, named: name, decision)
+    guard let gated = ClaimStep(rawValue: step) else {
+      var plan = session.step(step, with: asset(name), claim.head, decision)
+      if step == "accept" { plan.forReviewers = [asset(name)] }
+      return plan
     }
-    let year = try await session.check(claim, named: name, before: step, by: decision.person)
-    if ["review", "approve"].contains(step) { session.show(claim, named: name, decision) }
-    guard step == "approve", year != nil else { return nil }
-    return session.step(step, with: asset(name), claim.head, decision).after(year) {
-      try await plan(step, with: name, claim, decision, in: session)
-        ?? session.step(step, with: asset(name), claim.head, decision)
-    }
+    if gated == .decide { _ = try await session.standingOfSecondRules() }
+    return try await ClaimGate.plan(gated, with: claim, named: name, decision, in: session)
   }
 
   package static func share(
@@ -70,6 +65,14 @@ package enum Funds: RecordDomain {
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan? {
+    guard session.dryRun == nil else {
+      var plan = session.step(step, with: asset(name), record.head, decision)
+      // These checks open the payee table.
+      if ["review", "recheck", "approve", "order"].contains(step) {
+        plan.skipped = ["fund.other_table", "fund.other_payee"]
+      }
+      return plan
+    }
     switch step {
     case "accept": try await share([name], on: session.ledger, by: session.identity)
     case "review", "recheck", "approve":

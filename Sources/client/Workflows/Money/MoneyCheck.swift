@@ -199,7 +199,7 @@ extension MoneyCheck {
     var newest: (claim: String, height: UInt64, timeMs: UInt64)?
     for claim in claims {
       let events = try await books.events(of: Claims.asset(claim), since: 0)
-      let approval = events.last { $0.operation == "approve" }
+      let approval = events.last { ClaimStep.approvals.contains($0.operation) }
       let (height, time) = (approval?.height ?? 0, approval?.timeMs ?? 0)
       if (height, time) >= (newest?.height ?? 0, newest?.timeMs ?? 0) {
         newest = (claim, height, time)

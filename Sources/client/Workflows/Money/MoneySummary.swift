@@ -131,7 +131,7 @@ extension InvoiceState {
   package var reimbursedFen: Int64 { max(postedFen, postedAtOriginFen) }
 
   /// The amount that can still be reimbursed; nothing of an invoice that has ended.
-  package var openFen: Int64 { hasEnded ? 0 : postableFen }
+  package var openFen: Int64 { hasEnded ? 0 : InvoiceRoom(self).postableFen }
 
   fileprivate var hasEnded: Bool { !counts || isRed || use.annulled || !use.redNumber.isEmpty }
 }

@@ -211,13 +211,6 @@ extension Session {
       return "claim.month_owed: visitors' settlements of \(period) have changed, and a year's "
         + "clearing moves none of their money: claim that month again first"
     }
-    for (name, claim) in claims where claim.facts.business == .recovery {
-      let fen = claim.grantedFen - RegionSums(claim.regions).visitors(of: province).total
-      guard fen != 0 else { continue }
-      notify(
-        "warning: the clearing gives back the \(Fen(rawValue: -fen)) yuan of \(name), unless its "
-          + "statement takes them off")
-    }
     return nil
   }
 

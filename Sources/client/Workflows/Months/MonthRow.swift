@@ -40,6 +40,8 @@ package struct MonthRow: Sendable {
   package internal(set) var isChanged: Bool = false
   /// Why the command left its claim as it was, or made none.
   package internal(set) var refusal: Words?
+  /// The gate's warnings about the step with its claim.
+  var warnings: [StepWarning] = []
 
   /// Those of `unknownAtOrigin` that are in the claim, and the first of them.
   private var unreserved: (count: Int, first: String)?
@@ -197,7 +199,7 @@ extension MonthRow: Encodable {
   private enum Key: String, CodingKey {
     case institution, insurance, settlements, pooledFen, heldFen, unclaimedFen, claim, status
     case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
-    case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed
+    case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed, warnings
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -232,6 +234,7 @@ extension MonthRow: Encodable {
     try fields.encode(isFurther ? [] : findings, forKey: .findings)
     try fields.encode(isChanged, forKey: .changed)
     try fields.encodeIfPresent(refusal, forKey: .refusal)
+    if !warnings.isEmpty { try fields.encode(warnings, forKey: .warnings) }
   }
 }
 

@@ -61,6 +61,8 @@ extension WholeMonth {
         if let (claim, plan) = try step(rows[place]) { steps.append((place, claim, plan)) }
       } catch let objection as Objection {
         rows[place].refusal = objection.reason
+      } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+        rows[place].refusal = fault.text
       }
     }
     guard !steps.isEmpty else { return }

@@ -180,7 +180,7 @@ package struct WholeMonth: Sendable {
   private func paired(_ parties: [Party], _ settings: ChainSettings, comparingAgain: Bool)
     async throws -> (months: [[InstitutionMonth]], rows: [MonthRow], moved: [Int])
   {
-    let reserves = try await ledger.hasReservations()
+    let reserves = settings.rulesVersion > 1
     let wanted = parties.map { $0.month.months(under: settings) }
     let months = try await ledger.months(wanted.flatMap(\.self)).chunks(
       of: wanted.first?.count ?? 1

@@ -12,6 +12,8 @@ package struct Decision: Sendable {
   let reason: String
   let person: String?
   let basedOn: UInt32?
+  /// Whether the last reviewer accepts the differences that may be overridden (CL24).
+  package var despiteDifferences: Bool = false
 
   /// - Parameters:
   ///   - person: A staff number or a desk.

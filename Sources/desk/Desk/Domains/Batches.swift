@@ -46,6 +46,12 @@ extension Step {
   /// The same for a claim.
   var ofClaim: Step {
     var step = running(Claims.self)
+    if let gated = ClaimStep(rawValue: method.name) {
+      step.furtherAnswer["warnings"] = Desk.warningsField
+      if ClaimStep.lastReviews.contains(gated) {
+        step.fields.append(("despiteDifferences", .boolean))
+      }
+    }
     guard method.name == "namePayee" else { return step }
     step.fields.removeAll { !["version", "reason"].contains($0.name) }
     step.fields += [
@@ -61,15 +67,15 @@ extension Step {
     return step
   }
 
-  /// A plain step with the workflows that its kind has before and after it. A rehearsal has none.
+  /// A plain step with the workflows that its kind has before and after it.
   private func running(_ kind: (some RecordDomain).Type) -> Step {
     guard method.arguments == RecordStep.self else { return self }
     var step = self
+    step.furtherAnswer = ["skipped": .array(.string)]
     step.workflow = { [name = method.name] desk, call, asset in
-      guard try !call.flag("rehearse"), let record = try await desk.ledger.record(asset).record
-      else { return nil }
-      return try await kind.plan(
-        name, with: asset.key, record, call.decision(), in: desk.session(for: call))
+      guard let record = try await desk.ledger.record(asset).record else { return nil }
+      let session = try call.flag("rehearse") ? desk.session.rehearsing() : desk.session(for: call)
+      return try await kind.plan(name, with: asset.key, record, call.decision(), in: session)
     }
     step.finish = { [name = method.name] desk, call in
       try await kind.finish(name, with: call.key, call.decision(), in: desk.session(for: call))

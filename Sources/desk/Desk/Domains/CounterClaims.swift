@@ -61,15 +61,19 @@ extension Desk {
         "holder": .string, "account": .string, "relation": Call.relation, "version": .whole,
         "reason": .string,
       ]),
-      answer: changeFields, once: .answer
+      answer: .shape(["receipts": .array(.shape(receiptFields)), "warnings": warningsField]),
+      once: .answer
     ) { desk, call in
       let payee = try (call.fields["account"] ?? call.fields["holder"]).map { _ in
         try call.payee()
       }
-      return try await desk.changeClaim(call) {
-        try await $0.review(
-          confirming: payee, reason: call.fields.word("reason"), basedOn: call.version())
+      let (warnings, receipts) = try await desk.readers.use(by: call.user) {
+        try await desk.recording(call) {
+          try await desk.counter(call, on: $0).review(
+            confirming: payee, reason: call.fields.word("reason"), basedOn: call.version())
+        }
       }
+      return WebResponse(["receipts": .list(receipts), "warnings": try JSON(encoding: warnings)])
     },
     Route(
       method: "POST", path: "/v1/claim/{key}/post", name: "claimPost",

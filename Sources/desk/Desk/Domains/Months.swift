@@ -93,7 +93,7 @@ extension Desk {
     "askedFen": .whole, "grantedFen": .whole, "approved": .array(.string), "stale": .boolean,
     "pairs": pairCounts, "unknownAtOrigin": .whole, "findings": .array(monthFinding),
     "changed": .boolean, "refusal": .string, "fund": .string, "dueFen": .whole,
-    "undividedFen": .whole,
+    "undividedFen": .whole, "warnings": warningsField,
     "careRegion": .string, "homeRegion": .string, "otherSideFen": .whole, "listed": .array(.string),
   ])
   private static let monthAnswer: JSON = .shape([

@@ -89,14 +89,17 @@ extension Problem {
     self.init(
       obstacle.code, status: obstacle.status, field: obstacle.field, value: obstacle.value,
       remedy: obstacle.remedy, retryAfter: obstacle.retryAfter)
+    cause = obstacle.cause
   }
 
   /// In the caller's language.
   var json: JSON {
-    [
+    var json: JSON = [
       "status": .number(status), "code": .text(code), "field": .text(field), "value": .text(value),
       "remedy": .text(Words(remedy: remedy, of: code).description),
     ]
+    json["cause"] = cause.map { .text($0) }
+    return json
   }
 }
 

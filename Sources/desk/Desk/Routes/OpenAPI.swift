@@ -40,6 +40,7 @@ enum OpenAPI {
       }) + [
       "Problem": .shape([
         "status": .whole, "code": .string, "field": .string, "value": .string, "remedy": .string,
+        "cause": .string,
       ])
     ]
 

@@ -19,6 +19,8 @@ struct Step: Sendable {
   /// What the caller gives, each with its JSON Schema.
   var fields: [(name: String, schema: JSON)]
   var roles: [[String]]
+  /// The fields that its workflow adds to the answer.
+  var furtherAnswer: JSON = [:]
   /// The step's workflow. Without a plan from it, the method is called as the request says.
   var workflow: @Sendable (Desk, Call, AssetID) async throws -> Plan? = { _, _, _ in nil }
   /// The rest of the workflow. It also runs after a refusal, so that repeating a step resumes it.
@@ -50,7 +52,7 @@ struct Step: Sendable {
       name: kind.name + method.name.capitalised,
       summary: "Calls `\(kind.name).\(method.name)`, and answers with the proven receipt.",
       roles: roles, parameters: ["rehearse": .boolean], body: .fields(JSON(fields)),
-      answer: .shape(Desk.receiptFields + ["already": .boolean, "accepted": .boolean]),
+      answer: .shape(Desk.receiptFields + ["already": .boolean, "accepted": .boolean] + furtherAnswer),
       once: .answer
     ) { desk, call in
       do {
@@ -63,32 +65,43 @@ struct Step: Sendable {
   }
 
   private func rehearse(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
-    let refused = try await desk.session.rehearse(plan(call, kind, desk))
+    let plan = try await plan(call, kind, desk)
+    let refused = try await desk.session.rehearse(plan)
     if let refused, !refused.isDoneAlready { throw LedgerClientFault(refused) }
-    return WebResponse(["accepted": true, "already": .flag(refused != nil)])
+    return try WebResponse(["accepted": true, "already": .flag(refused != nil)] + plan.notes())
   }
 
-  private func take(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
-    let transaction = try await transaction(call, kind, desk)
+  private func take(_ call: Call, _ kind: Kind, _ desk: Desk, renewals: Int = 0) async throws
+    -> WebResponse
+  {
+    let (transaction, notes) = try await transaction(call, kind, desk, isRenewed: renewals > 0)
     if posts(kind) { desk.noteClerk(of: transaction, by: call) }
-    let response = try await desk.answer(call, submitting: transaction) { refusal in
+    var isStale = false
+    let response = try await desk.answer(call, submitting: transaction, adding: notes) { refusal in
+      isStale = refusal.refusalCode == Plan.staleCode
       await desk.noteStopped(refusal, step: self, of: kind, by: call)
+    }
+    if isStale, renewals < Workflows.Session.renewalsMax {
+      return try await take(call, kind, desk, renewals: renewals + 1)
     }
     try await finish(desk, call)
     return response
   }
 
   /// That of an earlier attempt, or a new one, which is kept for later ones.
-  private func transaction(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> Transaction {
-    if let kept = call.attempt?.kept.transaction {
-      return try Transaction(
-        decoding: Array(kept), suite: desk.ledger.suite, attachmentsIncluded: false)
+  private func transaction(_ call: Call, _ kind: Kind, _ desk: Desk, isRenewed: Bool) async throws
+    -> (Transaction, notes: JSON)
+  {
+    if let kept = call.attempt?.kept.transaction, !isRenewed {
+      let suite = desk.ledger.suite
+      return (try Transaction(decoding: Array(kept), suite: suite, attachmentsIncluded: false), [:])
     }
-    let transaction = try await desk.session.sign(plan(call, kind, desk))
+    let plan = try await plan(call, kind, desk)
+    let transaction = try await desk.session(for: call).sign(plan)
     var attempt = call.attempt
     attempt?.kept.transaction = Data(transaction.encoded())
     try await attempt?.save()
-    return transaction
+    return (transaction, try plan.notes())
   }
 
   private func plan(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> Plan {
@@ -109,6 +122,16 @@ struct Step: Sendable {
   }
 }
 
+extension Plan {
+  /// The fields `warnings` and `skipped` of an answer, unless they are empty.
+  fileprivate func notes() throws -> JSON {
+    var notes: JSON = [:]
+    if !warnings.isEmpty { notes["warnings"] = try JSON(encoding: warnings) }
+    if !skipped.isEmpty { notes["skipped"] = .texts(skipped) }
+    return notes
+  }
+}
+
 extension JSON {
   /// The fields that a message has.
   func only(_ type: any Message.Type, except: String = "") -> JSON {
@@ -125,26 +148,30 @@ extension Call {
 
   func decision() throws -> Decision {
     let step = try read(RecordStep.self)
-    return Decision(
+    var decision = Decision(
       reason: step.reason, by: user.person, basedOn: fields["version"].map { _ in step.version })
+    decision.despiteDifferences = try fields.truth("despiteDifferences")
+    return decision
   }
 }
 
 extension Desk {
   static let receiptFields: JSON = ["transaction": .string, "height": .whole, "proof": .file]
+  static let warningsField: JSON = .array(
+    .shape(["cause": .string, "text": .string, "overridden": .boolean]))
 
   /// Submits a transaction, and answers with its proven receipt.
   /// - Parameter noting: Is told of a refusal, which is answered and not thrown.
   func answer(
     _ call: Call, submitting transaction: Transaction, as asker: Identity? = nil,
-    noting: (LedgerClientFault) async -> Void = { _ in }
+    adding notes: JSON = [:], noting: (LedgerClientFault) async -> Void = { _ in }
   ) async throws -> WebResponse {
     let ledger =
       asker.map { who in self.ledger.asked(by: Asker(nowMs: nowMs) { who }) } ?? self.ledger
     log(transaction, by: call)
     let refused = try await ledger.submit(transaction).refusal
     let receipt = try await receipt(of: transaction.id, on: ledger)
-    guard let refused else { return WebResponse(receipt + ["already": false]) }
+    guard let refused else { return WebResponse(receipt + ["already": false] + notes) }
     await noting(LedgerClientFault(refused))
     return refused.isDoneAlready && !transaction.isAllOrNothing
       ? WebResponse(receipt + ["already": true])

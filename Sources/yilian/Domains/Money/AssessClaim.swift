@@ -86,6 +86,7 @@ struct AssessClaimCommand: AsyncParsableCommand {
     claim.items = try item.map(Self.line)
     claim.decision = decision.value
     try await connection.act(as: Claims.recorder) { session in
+      let session = options.rehearse ? session.rehearsing(.recordsReadings) : session
       let (plan, result) = try await claim.prepare(in: session)
       let assessment = result.assessment
       for line in OutlineText.lines(try Outline(assessment, .people), indent: 0) where !options.json

@@ -3,6 +3,18 @@ internal import BuiltinContracts
 internal import Wording
 internal import Workflows
 
+/// The last reviewer's override of the gate.
+struct DifferencesOption: ParsableArguments {
+  @Flag(help: "Approve an institution's or a province's claim despite the differences shown.")
+  var despiteDifferences: Bool = false
+
+  func added(to decision: Decision) -> Decision {
+    var decision = decision
+    decision.despiteDifferences = despiteDifferences
+    return decision
+  }
+}
+
 struct DecideClaim: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "decide",
@@ -16,12 +28,15 @@ struct DecideClaim: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Claims>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var decision: StepOptions
+  @OptionGroup var differences: DifferencesOption
   @OptionGroup var options: CallOptions
 
   func run() async throws {
     let done: Words = "\(name.record) is decided: its approval follows the postings"
-    try await options.run(connection, as: Claims.recorder, done: done) {
-      try await $0.decide(claim: name.record, decision.value)
+    try await options.run(connection, as: Claims.recorder, done: done) { session in
+      try await options.plan(in: session) {
+        try await $0.decide(claim: name.record, differences.added(to: decision.value))
+      }
     }
   }
 }

@@ -38,6 +38,7 @@ struct NamePayee: AsyncParsableCommand {
     var entry = try PayeeEntry(claim: claim.record, name: name, account: account)
     entry.relation = try relation.map { try choice($0, "--relation", of: PayeeRelation.allCases) }
     try await connection.act(as: Claims.recorder) { session in
+      let session = options.rehearse ? session.rehearsing(.recordsReadings) : session
       let (plan, isConfirmed) = try await session.namePayee(
         entry, decision.value, replaces: replace)
       let done: Words =

@@ -38,12 +38,15 @@ struct ApproveClaim: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Claims>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var decision: StepOptions
+  @OptionGroup var differences: DifferencesOption
   @OptionGroup var options: CallOptions
 
   func run() async throws {
     let done: Words = "\(name.record) is \(ClaimState.inWords("approved"))"
-    try await options.run(connection, as: Claims.recorder, done: done) {
-      try await $0.approve(claim: name.record, decision.value)
+    try await options.run(connection, as: Claims.recorder, done: done) { session in
+      try await options.plan(in: session) {
+        try await $0.approve(claim: name.record, differences.added(to: decision.value))
+      }
     }
   }
 }

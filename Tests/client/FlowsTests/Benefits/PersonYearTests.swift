@@ -93,7 +93,8 @@ import Testing
     let name = try await province.bureau.submit(province.bill(1_000_000))
     try await province.bureau.assess(name)
     let year = try await province.handler.recalculate(
-      province.state(name), named: name, opensAs: nil)
+      province.state(name), named: name, opens: false, by: nil
+    ).year
     let check = try #require(year)
     try await province.bill(500_000) { $0.funds = ["310100": 400_000] }
     #expect(await code { try await province.handler.submit(check) } == "claim.year_moved")

@@ -163,7 +163,9 @@ extension History {
         step("insurance", "assesses") { [self] session in
           var assessment = AssessClaim(name)
           if let invoice {
-            let left = invoice.postableFen + (claim.hasDecision ? invoice.postedFen(for: name) : 0)
+            let left =
+              InvoiceRoom(invoice).postableFen
+              + (claim.hasDecision ? invoice.postedFen(for: name) : 0)
             guard left > 1 else { throw Objection("nothing is left") }
             assessment.typedFen = left / (random.chance(60) ? 1 : 2)
           }

@@ -54,7 +54,6 @@ struct TalliedValues: Sendable {
     "paying": "PAYING", "paid": nil, "refuse": nil, "withdraw": nil, "annulReview": nil,
     "annul": nil,
   ]
-  static let approvals: Set<String> = ["approve", "complete"]
   private static let annulments: Set<String> = ["annulReview", "annul"]
 
   /// Each by its key.
@@ -130,7 +129,7 @@ struct TalliedValues: Sendable {
     }
     if Self.annulments.contains(event.operation) {
       entries.removeAll { [Measure.claim, Measure.claimPart].contains($0.measure) }
-    } else if Self.approvals.contains(event.operation) {
+    } else if ClaimStep.approvals.contains(event.operation) {
       var granted = now
       (granted.measure, granted.groups) = (Measure.claim, groups(of: claim))
       entries.append(granted)

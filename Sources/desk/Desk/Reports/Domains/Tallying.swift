@@ -74,7 +74,7 @@ extension Desk {
   private func talliedValues(for events: LogEvents) async throws -> TalliedValues {
     var values = TalliedValues()
     try await read(events.assets, into: &values)
-    let approved = events.filter { TalliedValues.approvals.contains($0.event.operation) }
+    let approved = events.filter { ClaimStep.approvals.contains($0.event.operation) }
     let named = approved.flatMap { values.claims[$0.event.asset.key]?.facts.records ?? [] }
     try await read(Array(Set(named).subtracting(events.assets)), into: &values)
     let own = events.map(\.event).filter {

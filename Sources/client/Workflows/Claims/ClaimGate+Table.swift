@@ -1,0 +1,166 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wording
+
+extension ClaimGate {
+  /// The checks in the order in which they apply. docs/spec/35-claims.md lists the same rows.
+  ///
+  /// A check submits nothing but the record of a reading. It makes no request for an ordinary
+  /// monthly claim: `MonthRow` has those facts.
+  static let table: [Row] = [
+    // Patients' claims.
+    Row("claim.exceeds_unfunded", "Z12", at: [.review], .refuses, files: .needed) {
+      try await $0.session.checkFunds(of: $0.claim, named: $0.name, by: $0.person)
+      return []
+    },
+    Row("claim.same_visit", "CL18", at: ClaimStep.reviews, .refuses, files: .needed) {
+      guard !$0.claim.facts.invoices.isEmpty else { return [] }
+      try await $0.session.checkTreatments(of: $0.claim, named: $0.name, by: $0.person)
+      return []
+    },
+    Row("claim.year_changed", "CL21", at: ClaimStep.allCases, .refuses, files: .used) {
+      let opens = $0.step != .complete && $0.session.dryRun == nil
+      $0.recalculation = try await $0.session.recalculate(
+        $0.claim, named: $0.name, opens: opens, by: $0.person)
+      return []
+    },
+    Row(
+      "claim.unconfirmed_entry", "CL24", at: ClaimStep.allCases, .refuses,
+      when: { $0.has(.authors) }, check: { $0.recalculation.notes.filter(\.isUnconfirmedEntry) }),
+    // The calculation's other notes keep their own codes.
+    Row("claim.undivided", "CL20", at: ClaimStep.reviews, .warns) {
+      $0.recalculation.notes.filter { !$0.isUnconfirmedEntry }
+    },
+
+    // Institutions' corrections and clearings.
+    Row("claim.cleared", "CL9", at: ClaimStep.reviews, .refuses) {
+      [try await $0.session.objection(toPeriodOf: $0.claim.facts)]
+    },
+    Row("claim.month_owed", "CL19", at: ClaimStep.reviews, .refuses) {
+      [try await $0.recoveredMonth()]
+    },
+    Row("claim.other_regions", "CL20", at: ClaimStep.reviews, .refuses) {
+      guard $0.ownMonth?.hasOtherRegions ?? true else { return [] }
+      return [try await $0.session.objection(toRegionsOf: $0.claim, named: $0.name)]
+    },
+    Row(
+      "claim.recovery_undone", "CL9", at: ClaimStep.reviews, .overridable,
+      when: { $0.step != .review && $0.has(.authors) }, check: { try await $0.undoneRecoveries() }),
+
+    // Months.
+    Row(
+      "claim.month_unread", "CL8", at: ClaimStep.reviews, .refuses, when: { $0.has(.authors) },
+      check: { [try await $0.unreadMonth()] }),
+    // The contract refuses the approval of a single stale claim, with a code of its own.
+    Row(
+      "claim.month_changed", "CL8", at: ClaimStep.reviews, .refuses, when: { $0.isWholeMonth },
+      check: { [$0.ownMonth.flatMap { $0.isStale ? $0.staleness.reason : nil }] }),
+    // A whole month's rows show these findings themselves.
+    Row("claim.settlement_noted", "Z5", at: ClaimStep.reviews, .warns) {
+      guard let month = $0.month, !$0.isWholeMonth else { return [] }
+      return month.findings.filter { $0.verdict != .notCompared }.map(\.warning)
+    },
+    Row(
+      "claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses, when: { $0.checksShares },
+      check: { [$0.month?.unknownShares] }),
+    Row("claim.debt_unclaimed", "CL19", at: ClaimStep.lastReviews, .refuses) {
+      [$0.month?.unclaimedDebt]
+    },
+    Row("claim.recovery_repeated", "CL19", at: ClaimStep.lastReviews, .overridable) {
+      [$0.month?.repeatedRecovery]
+    },
+    Row("claim.other_sum", "CL23", at: ClaimStep.lastReviews, .overridable) {
+      [$0.month?.otherSum]
+    },
+    Row(
+      "claim.settlements_differ", "Z8", at: ClaimStep.lastReviews, .overridable,
+      when: { $0.isWholeMonth || $0.has(.authors) }, check: { [$0.month?.differingPairs] }),
+
+    // The needs of a batch.
+    Row("fund.unconfirmed", "CL11", at: ClaimStep.reviews, .warns) {
+      try await $0.needsOfBatch()
+    },
+  ]
+}
+
+extension ClaimGate.Terms {
+  /// No contract checks a month's shares. So under the safeguard `staff` both reviewers do.
+  fileprivate var checksShares: Bool { step != .review || has(.staff) }
+}
+
+extension ClaimGate.Candidate {
+  /// The claim's month, unless another open claim has that month's figures.
+  fileprivate var ownMonth: MonthRow? { month?.open?.name == name ? month : nil }
+
+  /// Only monthly claims take a month's debt back, so a RECOVERY would repeat them. A RECOVERY with
+  /// a basis of its own asks other money back.
+  fileprivate func recoveredMonth() async throws -> Words? {
+    let facts = claim.facts
+    guard facts.business == .recovery, !facts.institution.isEmpty, facts.basis.isEmpty,
+      let value = try await session.visible([Claims.asset(facts.corrects)]).values.first,
+      let month = ClaimState(stored: value.value)?.facts, month.business == .month,
+      try await session.ledger.wasOverclaimed(month)
+    else { return nil }
+    return
+      "claim.month_owed: monthly claims take back the ended settlements of \(facts.corrects): "
+      + "refuse this RECOVERY, or give it a basis if it is for other money"
+  }
+
+  /// A clearing grants the year's sum less all other claims, and so gives recovered money back.
+  fileprivate mutating func undoneRecoveries() async throws -> [Words] {
+    let (facts, province) = (claim.facts, name.placeOfRecord.province)
+    guard facts.business == .clearing, try await terms().settings.has(.benefits) else { return [] }
+    if try await terms().has(.authors) { try await session.keeper() }
+    guard try await !session.member().wrappedIndexKey.isEmpty else { return [] }
+    let year = try await session.ledger.grantedClaims(
+      of: facts.debtor, inYears: [facts.period / 100])
+    return year.compactMap { name, claim -> Words? in
+      let fen = claim.grantedFen - RegionSums(claim.regions).visitors(of: province).total
+      guard claim.facts.business == .recovery, fen != 0 else { return nil }
+      return "the clearing gives back the \(Fen(rawValue: -fen)) yuan of \(name), unless its "
+        + "statement takes them off: check the statement, then approve despite differences"
+    }
+  }
+
+  /// - Throws: If the chain reserves shares, and the member lacks the index key to check them.
+  fileprivate mutating func unreadMonth() async throws -> Words? {
+    guard claim.facts.isMonthly, month == nil else { return nil }
+    if try await terms().checksShares, try await session.ledger.hasReservations() {
+      try await session.keeper()
+    }
+    return "the month's settlements are not compared: this member may not read them"
+  }
+
+  fileprivate mutating func needsOfBatch() async throws -> [Words?] {
+    let lacksPayee = claim.grantedFen > 0 && claim.payee.confirmedBy.isEmpty
+    let lacksBasis =
+      claim.grantedFen > 0 && claim.facts.restsOnName && claim.basisConfirmedBy.isEmpty
+    guard lacksPayee || lacksBasis, try await terms().has(.payees) else { return [] }
+    let payee: Words =
+      claim.hasPayee
+      ? "no batch takes the claim until a second member confirms its payee with 'claim payee'"
+      : "no batch takes the claim without a payee: two members enter it with 'claim payee'"
+    let basis: Words = "no batch takes the claim until a second handler runs 'claim confirm-basis'"
+    return [lacksPayee ? payee : nil, lacksBasis ? basis : nil]
+  }
+}
+
+extension MonthRow {
+  fileprivate var differingPairs: Words? {
+    guard pairs.differ > 0 else { return nil }
+    return
+      "\(pairs.differ) settlements differ from their invoices: settle that, or approve despite "
+      + "differences"
+  }
+}
+
+extension MonthRow.Finding {
+  fileprivate var warning: Words { "settlement \(settlement): \(reason)" }
+}
+
+extension LedgerClientFault {
+  fileprivate var isUnconfirmedEntry: Bool { refusalCode == BenefitCause.unconfirmedEntry.name }
+}
