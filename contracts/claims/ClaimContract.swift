@@ -73,7 +73,7 @@ public enum ClaimContract {
         "approve", by: reviewer, [.reviewed], to: .approved, needsAnother: true,
         besides: heldAssets, effect: approve
       ).worked(on: claims, .reviews).approvingWithoutHeld.settingOff(RecordStep.self)
-        .payingNothing,
+        .payingNothing.reachingProvinces,
       claims.step(
         "return", by: reviewer, open, to: .submitted,
         effect: { _, claim, _ in claim.head.clearHands() }
@@ -83,11 +83,13 @@ public enum ClaimContract {
       claims.step(
         "annulReview", by: reviewer, open + [.approved], to: .withdrawn, needsAnother: true,
         besides: heldAssets, effect: end
-      ).settingOff(RecordStep.self),
-      claims.annul(besides: heldAssets, effect: annul).settingOff(RecordAnnul.self), claims.adopt,
+      ).settingOff(RecordStep.self).reachingProvinces,
+      claims.annul(besides: heldAssets, effect: annul).settingOff(RecordAnnul.self)
+        .reachingProvinces, claims.adopt,
     ] + common + [
-      namePayee, confirmBasis, decide.settingOff(RecordStep.self),
-      complete.settingOff(RecordStep.self), checkDebt, writeOff, checkYear,
+      namePayee, confirmBasis, decide.settingOff(RecordStep.self).reachingProvinces,
+      complete.settingOff(RecordStep.self).reachingProvinces, checkDebt.namingLeftOut,
+      writeOff, checkYear,
     ],
     codes: [
       listed, suspended, sumsDiffer, noBasis, notPosted, invoiceDiffers, otherPerson, inClaim,

@@ -34,10 +34,7 @@ extension ClaimContract {
     },
     perform: { (call, scope) throws(Refusal) in
       if call.record.isEmpty {
-        try call.period.checkMonth("period")
-        try call.fund.check("fund")
-        try scope.checkRegister(Standing.agency, call.institution, field: "institution")
-        try scope.noteDebt(of: call.month)
+        try scope.checkMonth(call)
       } else {
         let (asset, claim) = try scope.record(
           call.record, of: claims, for: .role(AccountContract.handler))
@@ -61,16 +58,17 @@ extension ClaimContract {
     perform: { (call, scope) throws(Refusal) in
       try call.checkReason()
       let claim = try scope.record(call.record, of: claims, for: .role(AccountContract.handler)).1
+      let owedFen = scope.owedFen(for: claim)
       var debt = claim.debt
       let isRepeated =
-        claim.owedFen == 0
+        owedFen == 0
         ? debt.writtenOffFen == call.amountFen
         : debt.proposedFen == call.amountFen && debt.proposer.member == scope.caller.id
       guard !isRepeated || call.amountFen == 0 else {
         throw Refusal(Records.duplicate, field: "record", value: call.record)
       }
-      guard call.amountFen > 0, call.amountFen == claim.owedFen else {
-        throw Refusal(otherDebt, field: "amount_fen", value: "\(claim.owedFen)")
+      guard call.amountFen > 0, call.amountFen == owedFen else {
+        throw Refusal(otherDebt, field: "amount_fen", value: "\(owedFen)")
       }
       let roles = scope.caller.roles
       if debt.proposedFen == call.amountFen, roles.contains(AccountContract.reviewer) {
@@ -126,7 +124,7 @@ extension ClaimState {
   /// The amount that its payee has in excess.
   private var excessFen: Int64 {
     let isUncollected =
-      [.month, .clearing].contains(facts.business) && [.approved, .paying].contains(status)
+      (facts.paysMonth || facts.business == .clearing) && [.approved, .paying].contains(status)
     let hasMoney = status == .paid || status == .paying && !overpaid.isEmpty
     let lapsed = hasMoney ? max(0, debt.lapsedFen - recovery.paidFen - debt.setOffFen) : 0
     let month = isUncollected ? max(0, -grantedFen) : 0

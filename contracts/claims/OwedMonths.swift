@@ -10,9 +10,9 @@ extension Method {
       in: RuleChange.debts.since, FundAdd.self,
       derives: { call, state in
         call.payments.prefix(FundContract.Limit.perCall).flatMap { entry in
-          entry.claims.prefix(FundContract.Limit.claims).flatMap { name in
-            ClaimState(stored: state(ClaimContract.asset(name))?.value)?.facts.owingAssets(state)
-              ?? []
+          entry.claims.prefix(FundContract.Limit.claims).flatMap { name -> [AssetID] in
+            let facts = ClaimState(stored: state(ClaimContract.asset(name))?.value)?.facts
+            return facts?.business == .month ? facts?.owingAssets(state) ?? [] : []
           }
         }
       },
@@ -25,6 +25,40 @@ extension Method {
           throw Refusal(
             FundContract.notApproved, field: "\(event.asset)",
             value: "a settlement of \(claim.facts.period) ended: claim the month again")
+        }
+      })
+  }
+
+  /// A method that approves, annuls or pays claims, with the assets of provinces' debts.
+  var reachingProvinces: Method {
+    followed(
+      under: .oneMonth,
+      derives: { assets, state in
+        assets.filter { $0.namespace == ClaimContract.name }
+          .compactMap { ClaimState(stored: state($0)?.value)?.facts }
+          .filter { $0.business == .between }.flatMap(\.debtAssets).distinct
+      }, by: { _, _ in })
+  }
+
+  /// `relay.receive`, by which a copy may leave a month that its home has claimed.
+  var notingProvinces: Method {
+    @Sendable func months(_ lists: [AssetID]) -> [ClaimFacts] {
+      lists.distinct.flatMap(ClaimFacts.months(atHomeOf:))
+    }
+    return followed(
+      under: .oneMonth,
+      derives: { assets, state in
+        let lists = assets.filter { $0.namespace == SettlementContract.name }
+          .flatMap { SettlementState(stored: state($0)?.value)?.clearingLists ?? [] }
+        return months(lists).flatMap { $0.assetsToNote(state) }.distinct
+      },
+      by: { changed, scope in
+        for month in months(changed)
+        where month.isClaimed(scope.declared) && month.debtAssets.allSatisfy(scope.declares) {
+          let home = scope.standing.registers.register(
+            ClaimContract.name, for: "\(month.homeRegion):")
+          var trial = scope
+          if home?.chain.isEmpty == true, (try? trial.noteDebt(of: month)) != nil { scope = trial }
         }
       })
   }
@@ -53,11 +87,20 @@ extension ClaimYear {
 }
 
 extension ClaimFacts {
+  /// The home province's month of each fund, if the asset is a list between provinces.
+  package static func months(atHomeOf list: AssetID) -> [ClaimFacts] {
+    guard list.namespace == SettlementContract.betweenLists else { return [] }
+    let parts = list.key.split(separator: ":").map(String.init)
+    guard parts.count == 4, let period = UInt32(parts[3]) else { return [] }
+    return RecordFund.allCases.map {
+      ClaimFacts(month: period, of: parts[0], parts[2], $0).between(care: parts[0], home: parts[1])
+    }
+  }
+
   /// The assets that `isOwed` reads.
   func owingAssets(_ state: AssetLookup) -> [AssetID] {
-    guard business == .month else { return [] }
-    let fen = ClaimDebtor(stored: state(debtor)?.value)?[period] ?? 0
-    return fen > 0 ? debtAssets : [debtor]
+    let fen = ClaimDebtor(stored: state(debtEntry)?.value)?[period] ?? 0
+    return fen > 0 ? debtAssets : [debtEntry]
   }
 
   /// The assets that `recallPayments` reads and changes.
@@ -76,7 +119,9 @@ extension ClaimFacts {
 extension CallScope {
   /// Whether a month has a debt that no later settlement has made up for.
   func isOwed(_ month: ClaimFacts) -> Bool {
-    guard month.owingAssets(declared).contains(month.year) else { return false }
+    guard keepsDebts(of: month), month.owingAssets(declared).contains(month.year) else {
+      return false
+    }
     return unclaimed(month, in: value(of: month.year, as: ClaimYear.self) ?? ClaimYear()) < 0
   }
 
@@ -101,7 +146,9 @@ extension CallScope {
     for name in month.waitingPayments(declared) {
       let payment = FundPaymentState(stored: declared(FundContract.payment(name))?.value)
       let batch = FundState(stored: declared(FundContract.batch(payment?.facts.batch ?? ""))?.value)
-      if [.approved, .ordered].contains(batch?.status) { recall(name, because: "\(month.debtor)") }
+      if [.approved, .ordered].contains(batch?.status) {
+        recall(name, because: "\(month.debtEntry)")
+      }
     }
   }
 }

@@ -55,19 +55,14 @@ extension Method {
       SettlementState(stored: state(SettlementContract.settlements.asset(name))?.value)?.facts
         .months ?? []
     }
-    @Sendable func isClaimed(_ month: ClaimFacts, _ state: AssetLookup) -> Bool {
-      ClaimYear(stored: state(month.year)?.value)?.claimed(in: month.period) ?? 0 != 0
-    }
     return amended(
       in: RuleChange.debts.since, type,
       derives: { call, state in
-        months(call.record, state).flatMap { month in
-          isClaimed(month, state) ? month.debtAssets + month.paymentAssets(state) : [month.year]
-        }.distinct
+        months(call.record, state).flatMap { $0.assetsToNote(state) }.distinct
       },
       perform: { (call, scope, end) throws(Refusal) in
         try end(&scope)
-        for month in months(call.record, scope.declared) where isClaimed(month, scope.declared) {
+        for month in months(call.record, scope.declared) where month.isClaimed(scope.declared) {
           try scope.noteDebt(of: month)
         }
       })
@@ -84,14 +79,40 @@ extension ClaimFacts {
     (self.institution, self.insurance) = (institution, insurance)
   }
 
-  var debtor: AssetID { ClaimContract.debtor(institution, insurance: insurance, fund: fund) }
+  /// The same month between two provinces, of which the institution is one.
+  package func between(care: String, home: String) -> ClaimFacts {
+    var month = self
+    (month.business, month.careRegion, month.homeRegion) = (.between, care, home)
+    return month
+  }
+
+  /// The entry of its institution's debts. A province's also names the other one of the two.
+  package var debtEntry: AssetID {
+    let entry = ClaimContract.debtor(institution, insurance: insurance, fund: fund)
+    guard business == .between else { return entry }
+    return AssetID(
+      namespace: entry.namespace, key: "\(entry.key):\(isAtHome ? "for" : "at"):\(ownRegion)")
+  }
+
+  func isClaimed(_ state: AssetLookup) -> Bool {
+    guard let year = ClaimYear(stored: state(year)?.value) else { return false }
+    return year.claimed(in: period) != 0 || !year.leftOut(of: period).isEmpty
+  }
+
+  /// The assets that tell whether it is claimed, and then those for its debt and its payments.
+  func assetsToNote(_ state: AssetLookup) -> [AssetID] {
+    isClaimed(state) ? debtAssets + paymentAssets(state) : [year]
+  }
 
   /// The assets that `noteDebt` reads and changes.
-  var debtAssets: [AssetID] { [debtor, ClaimContract.debtList] + yearAssets + heldBack }
+  var debtAssets: [AssetID] { [debtEntry, ClaimContract.debtList] + yearAssets + heldBack }
 }
 
 extension ClaimCheckDebt {
-  var month: ClaimFacts { ClaimFacts(month: period, of: institution, insurance, fund) }
+  var month: ClaimFacts {
+    let month = ClaimFacts(month: period, of: institution, insurance, fund)
+    return homeRegion.isEmpty ? month : month.between(care: institution, home: homeRegion)
+  }
 }
 
 extension ClaimDebtor {
@@ -138,7 +159,7 @@ extension ClaimState {
 
   fileprivate var setOffAssets: [AssetID] {
     guard !facts.institution.isEmpty else { return setOffs.map { ClaimContract.asset($0.claim) } }
-    return [facts.debtor, ClaimContract.debtList] + facts.heldBack
+    return [month(facts.period).debtEntry, ClaimContract.debtList] + facts.heldBack
       + setOffs.map { month($0.period).year }.distinct
   }
 
@@ -161,12 +182,40 @@ extension ClaimState {
 }
 
 extension CallScope {
+  /// Whether these rules keep the debts of such a month.
+  func keepsDebts(of month: ClaimFacts) -> Bool {
+    month.paysMonth && has(month.business == .month ? .debts : .oneMonth)
+  }
+
+  /// A claim's debt, as far as these rules keep it.
+  func owedFen(for claim: ClaimState) -> Int64 {
+    claim.facts.business == .between && claim.grantedFen < 0 && !has(.oneMonth) ? 0 : claim.owedFen
+  }
+
+  /// `checkDebt` of a month.
+  mutating func checkMonth(_ call: ClaimCheckDebt) throws(Refusal) {
+    try call.period.checkMonth("period")
+    try call.fund.check("fund")
+    if call.homeRegion.isEmpty {
+      try checkRegister(Standing.agency, call.institution, field: "institution")
+    } else {
+      guard call.homeRegion == call.homeRegion.province else {
+        throw Refusal(Records.malformed, field: "home_region", value: call.homeRegion)
+      }
+      try checkRegister(ClaimContract.name, "\(call.homeRegion):", field: "home_region")
+    }
+    try noteDebt(of: call.month, leavingOut: call.leftOut)
+  }
+
   /// Keeps what approved claims have asked for a month above its settlements.
-  mutating func noteDebt(of month: ClaimFacts) throws(Refusal) {
-    guard has(.debts) else { return }
+  mutating func noteDebt(of month: ClaimFacts, leavingOut entries: [ClaimLeftOut] = [])
+    throws(Refusal)
+  {
+    guard keepsDebts(of: month) else { return }
+    try leaveOut(entries, of: month)
     let year = value(of: month.year, as: ClaimYear.self) ?? ClaimYear()
     let owed = Int64(clamping: -unclaimed(month, in: year))
-    let before = value(of: month.debtor, as: ClaimDebtor.self)?[month.period] ?? 0
+    let before = value(of: month.debtEntry, as: ClaimDebtor.self)?[month.period] ?? 0
     try changeDebtor(of: month) { $0[month.period] = owed }
     if owed > before { recallPayments(of: month) }
   }
@@ -174,20 +223,20 @@ extension CallScope {
   private mutating func changeDebtor(of facts: ClaimFacts, _ change: (inout ClaimDebtor) -> Void)
     throws(Refusal)
   {
-    let before = value(of: facts.debtor, as: ClaimDebtor.self)
+    let before = value(of: facts.debtEntry, as: ClaimDebtor.self)
     var debtor = before ?? ClaimDebtor()
     change(&debtor)
     guard debtor != before ?? ClaimDebtor() else { return }
-    if before == nil { try listDebt(of: facts.debtor) }
-    try append(to: facts.debtor, "debt", value: debtor, details: debtor)
+    if before == nil { try listDebt(of: facts.debtEntry) }
+    try append(to: facts.debtEntry, "debt", value: debtor, details: debtor)
   }
 
   /// - Parameter sign: 1 for an approval, -1 for its end.
   fileprivate mutating func setOff(by held: Holding, sign: Int64) throws(Refusal) {
     let facts = held.facts
     if facts.business == .clearing { try clearMonths(by: held, sign: sign) }
-    if facts.business == .month { try setOffMonths(by: held, sign: sign) }
-    guard ![.month, .clearing].contains(facts.business) else {
+    if keepsDebts(of: facts) { try setOffMonths(by: held, sign: sign) }
+    guard !keepsDebts(of: facts), facts.business != .clearing else {
       // A negative claim takes over the debt.
       if held.claim.owedFen > 0 { try listDebt(of: ClaimContract.asset(held.name)) }
       return
@@ -212,12 +261,13 @@ extension CallScope {
     }
   }
 
+  /// A province's claim names no set-offs, so it waits until its debts are claimed.
   private mutating func setOffMonths(by held: Holding, sign: Int64) throws(Refusal) {
     let (facts, claim) = (held.facts, held.claim)
-    let debtor = value(of: facts.debtor, as: ClaimDebtor.self) ?? ClaimDebtor()
+    let debtor = value(of: facts.debtEntry, as: ClaimDebtor.self) ?? ClaimDebtor()
     let due = debtor.setOffs(in: facts.period, due: claim.coveredFen)
     guard sign < 0 || claim.setOffs == due else {
-      throw Refusal(ClaimContract.otherDebt, field: "\(facts.debtor)", value: "\(due.fen)")
+      throw Refusal(ClaimContract.otherDebt, field: "\(facts.debtEntry)", value: "\(due.fen)")
     }
     for setOff in claim.setOffs {
       let (month, fen) = (claim.month(setOff.period), sign * setOff.fen)
@@ -233,7 +283,7 @@ extension CallScope {
   /// CL9. A clearing takes back whatever the year's months got too much until then.
   private mutating func clearMonths(by held: Holding, sign: Int64) throws(Refusal) {
     let facts = held.facts
-    let owed = value(of: facts.debtor, as: ClaimDebtor.self)?.months ?? []
+    let owed = value(of: facts.debtEntry, as: ClaimDebtor.self)?.months ?? []
     let cleared = value(of: facts.year, as: ClaimYear.self)?.cleared ?? []
     var debts =
       sign > 0

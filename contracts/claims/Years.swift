@@ -82,6 +82,9 @@ extension ClaimFacts {
   /// Whether the patients' province makes this BETWEEN claim, and so pays.
   package var isAtHome: Bool { institution == careRegion }
 
+  /// Whether it is a month that the fund pays: an institution's, or a province of care's.
+  package var paysMonth: Bool { business == .month || business == .between && isAtHome }
+
   /// The province that makes a BETWEEN claim.
   package var ownRegion: String { isAtHome ? homeRegion : careRegion }
 
@@ -170,8 +173,8 @@ extension CallScope {
       lists.reduce(0) { $0 + month.fund.fen(in: value(of: $1, as: RecordTotals.self)?.fen ?? []) }
     }
     let settled = sum(month.days) - (rules > 1 ? sum(month.heldBack) : 0)
-    let sign: Int128 = month.business == .between && !month.isAtHome ? -1 : 1
-    return sign * settled - Int128(year.claimed(in: month.period))
+    let leftOut = year.leftOut(of: month.period).reduce(0) { $0 + Int128($1.fen) }
+    return (month.paysMonth ? settled - leftOut : -settled) - Int128(year.claimed(in: month.period))
   }
 
   mutating func enterYear(_ held: Holding) throws(Refusal) {
@@ -212,6 +215,7 @@ extension CallScope {
     }
     if year.clearings.last == held.name {
       year.clearings.removeLast()
+      if year.clearings.isEmpty { year.leftOut = [] }
     } else if held.ownFen != 0 || !held.claim.setOffs.isEmpty {
       try year.checkNotCleared()
     }

@@ -68,7 +68,7 @@ public enum FundContract {
         .worked(on: batches, .makes) { (call: FundGenerate) in
           (call.draft.name, call.draft.operator)
         }.notingRegion.notingRound,
-      add.checkingPayees.addingCompared.addingUnowed,
+      add.checkingPayees.addingCompared.addingUnowed.reachingProvinces,
       batches.step(
         "accept", by: .role(treasurer), [.generated], to: .accepted, besides: batchAssets,
         effect: accept

@@ -68,7 +68,7 @@ public enum RelayContract {
       receive.reservingArrivals.passingOn.receivingReservations.clearingCopies
         .arrivingCompared { (call: PacketArrival) in call.packets }
         .postingWithKin(PacketArrival.self) { $0.packets.flatMap(\.posts) }
-        .listingReversed.reachingClaims,
+        .listingReversed.reachingClaims.notingProvinces,
       skip,
       acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares
         .answeringPapers

@@ -78,7 +78,10 @@ extension Method {
         try put(&scope)
         guard call.facts.isOfVisitor else { return }
         let asset = SettlementContract.settlements.asset(call.draft.name)
-        try scope.revise(asset) { (state: inout SettlementState) in state.between = true }
+        let waits = scope.has(.oneMonth)
+        try scope.revise(asset) { (state: inout SettlementState) in
+          (state.between, state.heldAtOrigin) = (true, waits && state.pair.awaitsOrigin)
+        }
         try scope.moveInClearing(asset, from: nil, RecordClosed())
       })
   }
@@ -139,6 +142,10 @@ extension CallScope {
     let old = before.flatMap { $0.isInClearing ? ($0.facts.betweenList, $0.amounts(closed)) : nil }
     let new =
       state.isInClearing ? (state.facts.betweenList, state.amounts(closedPart(of: asset))) : nil
+    // The list's trail names a settlement that is left out from the start.
+    if has(.oneMonth), before == nil, new == nil, state.between, state.isInForce {
+      try change(state.facts.betweenList, "hold", asset, from: nil, to: nil)
+    }
     guard old?.0 != new?.0 || old?.1 != new?.1 else { return }
     let stays = old?.0 == new?.0
     if let old, !stays { try change(old.0, "leave", asset, from: old.1, to: nil) }

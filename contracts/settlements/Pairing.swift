@@ -258,6 +258,7 @@ extension CallScope {
     let asset = kind.asset(settlement.name)
     guard let before = value(of: asset, as: SettlementState.self) else { return }
     var state = awaitingOrigin(settlement, after: before)
+    if has(.oneMonth), state.between { state.heldAtOrigin = state.pair.awaitsOrigin }
     guard before != state else { return }
     // Z17. The patient's province learns of a hold with the next version.
     let isTold = before.isInClearing != state.isInClearing

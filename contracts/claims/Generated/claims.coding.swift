@@ -369,6 +369,8 @@ extension ClaimCheckDebt: WireMessage {
     if let value = reader.string(3) { self.insurance = value }
     if let value = reader.uint32(4) { self.period = value }
     if let value = reader.enumeration(5, Swift.type(of: self.fund)) { self.fund = value }
+    if let value = reader.string(6) { self.homeRegion = value }
+    while let value = reader.message(7, ClaimLeftOut.self) { self.leftOut.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -377,6 +379,22 @@ extension ClaimCheckDebt: WireMessage {
     writer.string(3, self.insurance)
     writer.uint32(4, self.period)
     writer.enumeration(5, self.fund)
+    writer.string(6, self.homeRegion)
+    for value in self.leftOut { writer.message(7, value) }
+  }
+}
+
+extension ClaimLeftOut: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.settlement = value }
+    if let value = reader.uint32(2) { self.period = value }
+    if let value = reader.sint64(3) { self.fen = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.settlement)
+    writer.uint32(2, self.period)
+    writer.sint64(3, self.fen)
   }
 }
 
@@ -405,6 +423,7 @@ extension ClaimYear: WireMessage {
     while let value = reader.message(5, ClaimSetOff.self) { self.approved.append(value) }
     if let value = reader.sint64(6) { self.outsideFen = value }
     if let value = reader.packed(7, WireReader.uint32(of:)) { self.withFunds = value }
+    while let value = reader.message(8, ClaimLeftOut.self) { self.leftOut.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -415,6 +434,7 @@ extension ClaimYear: WireMessage {
     for value in self.approved { writer.message(5, value) }
     writer.sint64(6, self.outsideFen)
     writer.packed(7, self.withFunds, WireWriter.varint(of:))
+    for value in self.leftOut { writer.message(8, value) }
   }
 }
 

@@ -1060,6 +1060,32 @@ public nonisolated struct ClaimCheckDebt: Sendable {
   /// 基金
   public var fund: RecordFund = .pooled
 
+  /// 参保省: if `institution` is the province of care
+  public var homeRegion: String = String()
+
+  /// 不计入月结
+  public var leftOut: [ClaimLeftOut] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A late settlement of a cleared year, which only a further clearing pays.
+public nonisolated struct ClaimLeftOut: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 结算
+  public var settlement: String = String()
+
+  /// 所属期, yyyymm
+  public var period: UInt32 = 0
+
+  /// 金额
+  public var fen: Int64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -1111,6 +1137,9 @@ public nonisolated struct ClaimYear: Sendable {
 
   /// the months that were first claimed under version 3 or later
   public var withFunds: [UInt32] = []
+
+  /// 不计入月结
+  public var leftOut: [ClaimLeftOut] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2607,7 +2636,7 @@ nonisolated extension ClaimDebtor: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".CheckDebt"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}institution\0\u{1}insurance\0\u{1}period\0\u{1}fund\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}institution\0\u{1}insurance\0\u{1}period\0\u{1}fund\0\u{3}home_region\0\u{3}left_out\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2620,6 +2649,8 @@ nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 3: try { try decoder.decodeSingularStringField(value: &self.insurance) }()
       case 4: try { try decoder.decodeSingularUInt32Field(value: &self.period) }()
       case 5: try { try decoder.decodeSingularEnumField(value: &self.fund) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.homeRegion) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.leftOut) }()
       default: break
       }
     }
@@ -2641,6 +2672,12 @@ nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.fund != .pooled {
       try visitor.visitSingularEnumField(value: self.fund, fieldNumber: 5)
     }
+    if !self.homeRegion.isEmpty {
+      try visitor.visitSingularStringField(value: self.homeRegion, fieldNumber: 6)
+    }
+    if !self.leftOut.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.leftOut, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2650,6 +2687,48 @@ nonisolated extension ClaimCheckDebt: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.insurance != rhs.insurance {return false}
     if lhs.period != rhs.period {return false}
     if lhs.fund != rhs.fund {return false}
+    if lhs.homeRegion != rhs.homeRegion {return false}
+    if lhs.leftOut != rhs.leftOut {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ClaimLeftOut: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".LeftOut"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}settlement\0\u{1}period\0\u{1}fen\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.settlement) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.period) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.fen) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.settlement.isEmpty {
+      try visitor.visitSingularStringField(value: self.settlement, fieldNumber: 1)
+    }
+    if self.period != 0 {
+      try visitor.visitSingularUInt32Field(value: self.period, fieldNumber: 2)
+    }
+    if self.fen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.fen, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ClaimLeftOut, rhs: ClaimLeftOut) -> Bool {
+    if lhs.settlement != rhs.settlement {return false}
+    if lhs.period != rhs.period {return false}
+    if lhs.fen != rhs.fen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2702,7 +2781,7 @@ nonisolated extension ClaimWriteOff: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Year"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0\u{1}cleared\0\u{3}set_off_fen\0\u{1}approved\0\u{3}outside_fen\0\u{3}with_funds\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}claimed_fen\0\u{1}clearings\0\u{1}cleared\0\u{3}set_off_fen\0\u{1}approved\0\u{3}outside_fen\0\u{3}with_funds\0\u{3}left_out\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2717,6 +2796,7 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.approved) }()
       case 6: try { try decoder.decodeSingularSInt64Field(value: &self.outsideFen) }()
       case 7: try { try decoder.decodeRepeatedUInt32Field(value: &self.withFunds) }()
+      case 8: try { try decoder.decodeRepeatedMessageField(value: &self.leftOut) }()
       default: break
       }
     }
@@ -2744,6 +2824,9 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if !self.withFunds.isEmpty {
       try visitor.visitPackedUInt32Field(value: self.withFunds, fieldNumber: 7)
     }
+    if !self.leftOut.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.leftOut, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2755,6 +2838,7 @@ nonisolated extension ClaimYear: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.approved != rhs.approved {return false}
     if lhs.outsideFen != rhs.outsideFen {return false}
     if lhs.withFunds != rhs.withFunds {return false}
+    if lhs.leftOut != rhs.leftOut {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -453,6 +453,12 @@ extension Schema {
       3 insurance string 险种
       4 period uint32 所属期, yyyymm
       5 fund yilian.records.v1.Fund 基金
+      6 homeRegion string 参保省: if `institution` is the province of care
+      7 leftOut *yilian.claims.v1.LeftOut 不计入月结
+    message yilian.claims.v1.LeftOut
+      1 settlement string 结算
+      2 period uint32 所属期, yyyymm
+      3 fen sint64 金额
     message yilian.claims.v1.WriteOff
       1 record string
       2 amountFen sint64 核销金额
@@ -466,6 +472,7 @@ extension Schema {
       5 approved *yilian.claims.v1.SetOff its newest MONTH claims, without their amounts
       6 outsideFen sint64 不计入清算: granted of other funds, or for visitors
       7 withFunds *uint32 the months that were first claimed under version 3 or later
+      8 leftOut *yilian.claims.v1.LeftOut 不计入月结
     message yilian.claims.v1.Basis
       1 claim string the approved claim that rests on it; empty if none does now
     message yilian.claims.v1.Worker
