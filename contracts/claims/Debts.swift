@@ -101,7 +101,7 @@ extension ClaimContract {
   private static let instalmentsMax: Int = 12
 
   /// A basis serves one claim, so further instalments rest on `payment/NAME.2` and so on.
-  fileprivate static func repayments(of payment: String) -> [AssetID] {
+  package static func repayments(of payment: String) -> [AssetID] {
     (1...instalmentsMax).map { basis(payment: $0 == 1 ? payment : "\(payment).\($0)") }
   }
 }

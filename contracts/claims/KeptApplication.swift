@@ -12,6 +12,13 @@ extension Method {
       let asset = ClaimContract.asset(call.draft.name)
       let before = scope.value(of: asset, as: ClaimState.self)
       try update(&scope)
+      // Invoices bound the amount, and no institution's claim has any.
+      if scope.has(.keptApplications), let facts = before?.facts, !facts.application.isEmpty,
+        !facts.invoices.isEmpty, call.facts.invoices.isEmpty
+      {
+        throw Refusal(
+          ClaimContract.noBasis, field: "facts.invoices", value: "none for \(facts.application)")
+      }
       guard scope.has(.persons), let before, let application = before.head.contents.first,
         !before.facts.application.isEmpty, !scope.subjects(of: asset).elements.isEmpty
       else { return }
@@ -28,10 +35,13 @@ extension Method {
       let keepsPayee =
         before.hasPayee && !call.facts.invoices.isEmpty
         && call.facts.invoices.allSatisfy(before.facts.invoices.contains)
+      var payee = before.payee
+      // The person who confirmed it may be the maker of this update.
+      if scope.needsOutsiders { payee.confirmedBy = "" }
       try scope.revise(asset) { (claim: inout ClaimState) in
         claim.facts.application = before.facts.application
         claim.head.contents = [application] + further
-        if keepsPayee { claim.payee = before.payee }
+        if keepsPayee { claim.payee = payee }
       }
     }
   }

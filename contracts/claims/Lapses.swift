@@ -100,6 +100,11 @@ extension ClaimState {
     }
     // CL22. The debt is lowered by all that came back, also by what has left the postings.
     if debt.lapsedFen > 0 { debt.lapsedFen += coveredFen - postedFen }
+    // FU7. All of it was asked back, and the repayment bounced.
+    if let bouncedRepayment {
+      causes.append(bouncedRepayment)
+      debt.lapsedFen = coveredFen
+    }
     debt.causes = causes.distinct.map { "\($0)" }
     return limitingWriteOff(debt)
   }
@@ -173,9 +178,12 @@ extension CallScope {
 
   /// An ended claim holds postings exactly while its payee has money of it, also above an
   /// invoice's amount. The origin of a copy has yet to get a posting that is made here (I32).
-  private mutating func keepPostings(of held: Holding) throws(Refusal) {
-    let (assets, isPaid) = (held.claim.postedInvoices, held.claim.paidTwiceFen > 0)
-    var left = held.claim.grantedFen
+  /// A claim that is paid again after a bounce gets the postings that it had.
+  mutating func keepPostings(of held: Holding) throws(Refusal) {
+    let isReopened = held.claim.status == .paid
+    let (assets, isPaid) = (held.claim.postedInvoices, isReopened || held.claim.paidTwiceFen > 0)
+    let holder = isReopened ? held.holder : held.name
+    var left = isReopened ? held.claim.postedFen : held.claim.grantedFen
     for (place, asset) in assets.map(InvoiceContract.invoices.asset).enumerated() {
       guard let before = value(of: asset, as: InvoiceState.self) else { continue }
       var invoice = before
@@ -183,7 +191,7 @@ extension CallScope {
         invoice.postings[$0].belongs(to: held.name) && !invoice.postings[$0].passage.ending
       }
       for index in own {
-        invoice.postings[index].claim = isPaid ? held.name : ""
+        invoice.postings[index].claim = isPaid ? holder : ""
         left -= invoice.postings[index].amountFen
         if isPaid { invoice.retryTransfer(at: index) }
       }
@@ -192,10 +200,11 @@ extension CallScope {
         let round = Self.clientRounds + Int(eventCount(of: ClaimContract.asset(held.name)))
         posting.postingID = ClaimContract.postingID(of: held.name, round: round)
         (posting.unit, posting.member) = (held.facts.agency, caller.id)
-        (posting.claim, posting.timeMs) = (held.name, timeMs)
+        (posting.claim, posting.timeMs) = (holder, timeMs)
         // Each further invoice keeps a fen.
         let most = left - Int64(assets.count - place - 1)
-        posting.amountFen = max(1, min(most, invoice.facts.amountFen - invoice.fundFen))
+        let share = isReopened ? held.claim.postedShare(of: asset.key) : nil
+        posting.amountFen = max(1, min(most, share ?? invoice.facts.amountFen - invoice.fundFen))
         if invoice.head.hasOrigin { posting.transfer = .due }
         left -= posting.amountFen
         invoice.postings.append(posting)

@@ -108,6 +108,9 @@ extension CallScope {
     return (asset, claim)
   }
 
+  /// Whether no maker of a claim confirms its payee.
+  var needsOutsiders: Bool { has(.keptApplications) && has(.authors) }
+
   /// Refuses a member or a staff number that submitted, updated or assessed the claim.
   fileprivate func checkOutsider(to claim: ClaimState, _ person: String) throws(Refusal) {
     let makers = claim.knownWorkers.filter { !$0.reviews }
@@ -123,8 +126,8 @@ extension CallScope {
     guard claim.payee.confirmedBy.isEmpty, claim.payee.enteredBy != caller.id else {
       throw Refusal(Records.duplicate, field: "commitment", value: call.record)
     }
-    if claim.payee.late {
-      try check(AccountContract.reviewer)
+    if claim.payee.late { try check(AccountContract.reviewer) }
+    if claim.payee.late || needsOutsiders {
       try checkOutsider(to: claim, call.operator)
     } else {
       let first = claim.workers.filter { $0.member == claim.payee.enteredBy }

@@ -1,7 +1,7 @@
 internal import LedgerModel
 internal import Wire
 
-// CL22. Money that came back frees as much of the claim's postings.
+// CL22. Money that came back frees as much of the claim's postings, until it bounces.
 
 extension ClaimState {
   /// Counts the money of a RECOVERY by invoice. One that names no shares counts only for a claim
@@ -15,9 +15,50 @@ extension ClaimState {
 
   /// The amount that its postings make now.
   package var postedFen: Int64 { coveredFen - recovery.freed.reduce(0, +) }
+
+  /// One invoice's part of that amount; `nil` if the assessment does not divide it.
+  func postedShare(of invoice: String) -> Int64? {
+    let shares = facts.invoices.count == 1 ? [coveredFen] : sharesFen
+    guard !shares.isEmpty, let index = facts.invoices.firstIndex(of: invoice) else { return nil }
+    return shares[sum: index] - recovery.freed[sum: index]
+  }
+
+  /// The repayment whose bounce made a recovered claim paid again.
+  var bouncedRepayment: AssetID? {
+    debt.causes.compactMap(AssetID.init(named:)).first { $0 == FundContract.payment($0.key) }
+  }
 }
 
 extension CallScope {
+  /// FU7. A recovered claim whose repayment bounced owes that money, and holds its records again.
+  /// A basis that another claim has taken stays with that claim.
+  mutating func reopen(_ name: String, after payment: String) throws(Refusal) {
+    var (asset, claim) = try record(name, of: ClaimContract.claims)
+    guard claim.status == .recovered else { return }
+    if !claim.hasDebt { try listDebt(of: asset) }
+    claim.debt.causes = ["\(FundContract.payment(payment))"]
+    (claim.status, claim.debt.lapsedFen) = (.paid, claim.coveredFen)
+    claim.head.version += 1
+    let (held, details) = (Holding(name: name, claim: claim), RecordListed(name))
+    try write(claim, of: ClaimContract.claims, at: asset, "debt", details: claim.debt)
+    try keepPostings(of: held)
+    for asset in held.facts.settlements.map(SettlementContract.settlements.asset) {
+      guard var settlement = value(of: asset, as: SettlementState.self) else { continue }
+      settlement.claims.append(held.holder)
+      try append(to: asset, "claim", value: settlement, details: details)
+    }
+    guard let basis = held.facts.basisAsset else { return }
+    if basis.namespace == ClaimContract.bases {
+      var state = value(of: basis, as: ClaimBasis.self) ?? ClaimBasis()
+      guard state.claim.isEmpty else { return }
+      state.claim = name
+      try append(to: basis, "claim", value: state, details: details)
+    } else if var statement = value(of: basis, as: StatementState.self) {
+      statement.claims.append(name)
+      try append(to: basis, "claim", value: statement, details: details)
+    }
+  }
+
   /// Only this chain's own postings shrink, each to one fen at least. Money that comes back for a
   /// lapsed posting ends a debt, and frees nothing.
   mutating func fitPostings(of held: Holding) throws(Refusal) {

@@ -47,6 +47,7 @@ extension CallScope {
       $0.recovery.orderedFen += back(status).ordered - back(before).ordered
       $0.recovery.paidFen += back(status).paid - back(before).paid
     }
+    if before == .paid, let recovered = held.recovered { try reopen(recovered, after: payment) }
   }
 
   /// Whether money is on its way back for a paid claim, or it has freed the claim that it recovers.
@@ -55,6 +56,7 @@ extension CallScope {
       return held.claim.recovery.orderedFen > 0 || held.claim.debt.setOffFen > 0
     }
     return try record(recovered, of: ClaimContract.claims).1.status == .recovered
+      && !has(.latestWord)
   }
 
   /// Only what was paid is paid back.

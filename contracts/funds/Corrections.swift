@@ -39,6 +39,21 @@ extension FundContract {
   }
 }
 
+extension Method {
+  /// `correct`, which can see the claims that have the payment as their basis.
+  var seeingBases: Method {
+    amended(
+      in: RuleChange.latestWord.since, FundCorrect.self,
+      derives: { call, state in
+        let payment = FundContract.payments.record(
+          in: state(FundContract.payment(call.result.payment)))
+        return payment?.hasUnapplied == true
+          ? ClaimContract.repayments(of: call.result.payment) : []
+      },
+      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+  }
+}
+
 extension CallScope {
   /// - Returns: Whether the ledger did not have it.
   fileprivate mutating func propose(_ call: FundCorrect, in batch: FundState) throws(Refusal)
@@ -71,7 +86,9 @@ extension CallScope {
     var payment = before
     payment.clearProposed()
     payment.clearUnapplied()
-    if payment.status != result.status {
+    if before.unapplied.status == result.status, isEvenedOut(result.payment) {
+      payment.unapplied = result
+    } else if payment.status != result.status {
       try payment.checkCorrectable(to: result)
       if result.status == .paid { stopReplacements(of: payment, by: call) }
       var corrected = payment
@@ -90,6 +107,14 @@ extension CallScope {
     guard payment != before else { return false }
     try note(payment, "correct", result)
     return true
+  }
+
+  /// FU20. Whether an approved claim stands for the bank's word, which then has no further effect.
+  private func isEvenedOut(_ payment: String) -> Bool {
+    has(.latestWord)
+      && ClaimContract.repayments(of: payment).contains {
+        value(of: $0, as: ClaimBasis.self)?.claim.isEmpty == false
+      }
   }
 
   private mutating func note(

@@ -5,7 +5,7 @@ internal import Wire
 ///
 /// A claim is in one payment at a time, and only the bank's word ends a payment that was ordered.
 ///
-/// Rules FU1 to FU19 are in docs/spec/36-funds.md; README.md lists methods, roles and codes.
+/// Rules FU1 to FU20 are in docs/spec/36-funds.md; README.md lists methods, roles and codes.
 public enum FundContract {
   /// What calls name, and the namespace of batches.
   public static let name = "fund"
@@ -85,7 +85,7 @@ public enum FundContract {
         effect: order
       ).needingTeller.orderingCompared,
       report.seeingOrder { (call: FundReport) in call.record },
-      correctLate.seeingOrder { (call: FundCorrect) in call.record },
+      correctLate.seeingOrder { (call: FundCorrect) in call.record }.seeingBases,
       batches.step(
         "reconcile", FundReconcile.self, by: .role(treasurer), [.answered], to: .reconciled,
         effect: reconcile, isTaken: { call, batch in (try? batch.check(call)) != nil }),

@@ -43,6 +43,18 @@ extension FlowContext {
     }
   }
 
+  /// Follows the bank's later words. With its own place in the log, it also finds those that an
+  /// earlier release has passed.
+  var followingBankWords: Follower {
+    follower("bank-words", of: [Payments.name]) { events in
+      let changed = events.filter {
+        ["correct", "defer"].contains($0.event.operation)
+          || todos[Job(.corrections, [$0.event.asset]).id] != nil
+      }
+      for payment in changed.assets { try await follow(Job(.corrections, [payment])) }
+    }
+  }
+
   fileprivate func checkEnded(_ job: Job) async throws {
     for asset in job.assets {
       if let cause = try await session.openCorrection(of: asset) { throw cause }

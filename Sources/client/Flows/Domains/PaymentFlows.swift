@@ -8,7 +8,7 @@ internal import Workflows
 extension Flow {
   static let ofPayments: [Flow] = [
     Flow(name: Rule.postings.name, rules: [.postings, .corrections]) {
-      [$0.postingClaims, $0.correcting]
+      [$0.postingClaims, $0.correcting, $0.followingBankWords]
     },
     Flow(name: Rule.batches.name, rules: [.batches]) { [$0.carryingBatches] },
     Flow(name: Rule.results.name, rules: [.results]) { context in

@@ -40,6 +40,10 @@ package enum ApplicationCause {
   static let numberTaken: Refusal.Code = Refusal.Code(
     "application.number_taken",
     "another application has this number already: send this one under a new number")
+  static let changed: Refusal.Code = Refusal.Code(
+    "application.changed",
+    "a person has changed the claim, so the application does not vouch for it: a handler enters "
+      + "its payee from the original papers and assesses it, or withdraws it")
   static let lateCorrection: Refusal.Code = Refusal.Code(
     "application.late_correction",
     "the claim was made before the correction came: ask the province to change or refuse it")

@@ -65,15 +65,30 @@ package struct ApplicationIntake: Sendable {
     _ state: ClaimState, named name: String, _ application: Application,
     own: (fen: Int64, reason: String)? = nil
   ) async throws {
-    guard state.awaitsIntake else { return }
+    guard try awaits(application, state, named: name) else { return }
     if state.status == .submitted { try await accept(state, named: name, application) }
     let summary = application.summary
     let use = try await session.open(summary.invoices.map(InvoiceRelease.asset), for: summary)
     var assessing = try await assessing(name, state.facts, in: summary.region, under: use)
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
-    guard claim.awaitsIntake else { return }
+    guard try awaits(application, claim, named: name) else { return }
     assessing.decide(by: person, basedOn: claim.head.version, own: own)
     try await session.submit(assessing.withFallbacks { try await $0.prepare(in: session).plan })
+  }
+
+  /// Whether a claim awaits its intake. An application speaks only for its own invoices, and a
+  /// flow enters its payee only into the claim that the flow has just made (CL11).
+  /// - Throws: `application.changed` for any other claim.
+  private func awaits(_ application: Application, _ claim: ClaimState, named name: String) throws
+    -> Bool
+  {
+    guard claim.awaitsIntake else { return false }
+    let isNew = claim.head.version == 1 && claim.head.hands == [session.identity.member]
+    let isOwn = claim.hasPayee || isNew && claim.workers.allSatisfy(\.staff.isEmpty)
+    guard claim.facts.invoices == application.summary.invoices,
+      person != nil || claim.facts.business == .remote && isOwn
+    else { throw LedgerClientFault(ApplicationCause.changed, "claim", name) }
+    return true
   }
 
   /// A claim, and the digest of the application from which it was made.
@@ -154,16 +169,22 @@ package struct ApplicationIntake: Sendable {
   private func accept(_ claim: ClaimState, named name: String, _ application: Application)
     async throws
   {
-    let decision = Decision(by: person)
     if !claim.hasPayee {
+      let decision = Decision(by: person, basedOn: claim.head.version)
       var entry = try application.payee.entry(for: name)
       entry.relation = stated.relation
-      try await session.submit(session.namePayee(entry, decision, replaces: false).plan)
+      do {
+        try await session.submit(session.namePayee(entry, decision, replaces: false).plan)
+      } catch let fault as LedgerClientFault where fault.refusalCode == "record.newer_version" {
+        // A second desk may have entered the payee first.
+        guard try await self.claim(name).state?.hasPayee == true else { throw fault }
+      }
     }
     let papers = [Claims.asset(name)] + claim.facts.invoices.map(InvoiceRelease.asset)
     try await ledger.letReviewersRead(papers, by: session.identity)
     let now = try await ledger.existing(ClaimState.self, Claims.asset(name))
-    guard now.status == .submitted, now.awaitsIntake else { return }
+    guard now.status == .submitted, try awaits(application, now, named: name) else { return }
+    let decision = Decision(by: person)
     try await session.submit(session.step("accept", with: Claims.asset(name), now.head, decision))
   }
 

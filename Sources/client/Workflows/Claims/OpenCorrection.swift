@@ -9,7 +9,7 @@ internal import Wording
 // The work that a correction leaves: a stopped payment, a recalled one, or a debt.
 
 extension Session {
-  /// The claims, debtors and invoices that changed records may leave work for.
+  /// The claims, debtors, payments and invoices that changed records may leave work for.
   package func corrected(by values: [ProvenValue]) async throws -> [AssetID] {
     var found: [AssetID] = []
     var ended: [AssetID] = []
@@ -19,10 +19,13 @@ extension Session {
         if claim.hasDebt || claim.stopCause != nil || claim.owedFen > 0 {
           found.append(value.asset)
         }
-        guard let basis = AssetID(named: claim.facts.basis), basis.namespace == Payments.name
-        else { continue }
-        let payment = basis.key.replacing(/\.\d+$/, with: "")
-        found += try await visible([Payments.asset(payment)]).values
+        // A payment that was repaid as a second one may have become the claim's own.
+        if claim.hasDebt, claim.status == .paid, !claim.payment.isEmpty, !claim.head.hasOrigin {
+          found.append(Payments.asset(claim.payment))
+        }
+        guard let payment = claim.facts.basisPayment else { continue }
+        found.append(payment)
+        found += try await visible([payment]).values
           .flatMap { FundPaymentState(stored: $0.value)?.facts.claims ?? [] }.map(Claims.asset)
       case let invoice as InvoiceState:
         if !invoice.counts { ended.append(value.asset) }
@@ -44,6 +47,12 @@ extension Session {
       guard standing.registers.speaks(member.organisation, for: payer ?? "") else { return nil }
       let months = try await checkDebts(of: [debtor])[debtor]?.months ?? []
       return try await recall(in: months, of: debtor) ?? months.fen.owedByMonths(of: debtor)
+    }
+    if asset.namespace == Payments.name {
+      guard let word = try await BankWord(on: asset, in: self), word.isOpen,
+        standing.registers.speaks(member.organisation, for: word.claim.value.facts.agency)
+      else { return nil }
+      return word.refusal
     }
     if asset.namespace == InvoiceContract.name {
       let invoice = try await ledger.message(InvoiceState.self, of: asset).message

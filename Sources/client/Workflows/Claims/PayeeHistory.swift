@@ -66,38 +66,78 @@ extension Session {
     return payer?.type == .person ? payer?.name : nil
   }
 
-  /// The institutions' claims that have another payee than their last paid month. A member without
-  /// the index key finds none, and older rules keep no list of months.
-  func withChangedAccount(_ rows: [Payee], of batch: String, _ claims: [String: ClaimState])
-    async throws -> Set<String>
-  {
-    let own = rows.flatMap { row in
-      row.claims.map { $0.inPlace(of: batch) }.compactMap { name in
-        claims[name].flatMap { $0.facts.institution.isEmpty ? nil : (name, row, $0.facts.years) }
-      }
+  /// The claims whose payee was last paid to another account. A member without the index key finds
+  /// none.
+  func withChangedAccount(
+    _ rows: [(payee: Payee, payment: ProvenValue)], _ claims: [String: ClaimState]
+  ) async throws -> Set<String> {
+    guard try await !member().wrappedIndexKey.isEmpty else { return [] }
+    var last = try await lastPaidMonths(before: claims)
+    let names = rows.map { FundPaymentState(stored: $0.payment.value)?.facts.claims.first ?? "" }
+    let others = zip(names, rows).filter { name, _ in last[name] == nil }
+    let earlier = try await lastPaidClaims(before: others.map(\.1.payment), claims)
+    let states = try await values(ClaimState.self, of: earlier.compactMap(\.self))
+    for case ((let name, _), let asset?) in zip(others, earlier) {
+      last[name] = states[asset].map { (asset.key, $0) }
     }
-    guard !own.isEmpty, try await ledger.standing().settings.has(.debts),
-      try await !member().wrappedIndexKey.isEmpty
-    else { return [] }
-    let years = try await values(ClaimYear.self, of: own.flatMap(\.2))
-    let earlier = own.map { _, _, assets in
+    guard !last.isEmpty else { return [] }
+    let indexes = try await ledger.blindIndexes(for: identity)
+    return Set(
+      zip(names, rows.map(\.payee)).filter { name, row in
+        guard let (key, paid) = last[name], paid.hasPayee else { return false }
+        return paid.details(key, row.name, row.account, indexes, ledger.suite) == nil
+      }.map(\.0))
+  }
+
+  /// For each institution's claim its last paid month, found without a request for each payee.
+  private func lastPaidMonths(before claims: [String: ClaimState]) async throws
+    -> [String: (String, ClaimState)]
+  {
+    let own = claims.filter { !$1.facts.institution.isEmpty }.mapValues(\.facts.years)
+    let years = try await values(ClaimYear.self, of: own.values.flatMap(\.self))
+    let earlier = own.mapValues { assets in
       assets.flatMap { years[$0]?.approved ?? [] }.suffix(Self.monthsBack)
         .map { Claims.asset($0.claim) }
     }
-    let months = try await values(ClaimState.self, of: earlier.flatMap(\.self))
-    let indexes = try await ledger.blindIndexes(for: identity)
-    var changed: Set<String> = []
-    for ((name, row, _), assets) in zip(own, earlier) {
-      guard let last = assets.last(where: { months[$0]?.status == .paid }),
-        let month = months[last], month.hasPayee,
-        month.details(last.key, row.name, row.account, indexes, ledger.suite) == nil
-      else { continue }
-      changed.insert(name)
+    let months = try await values(ClaimState.self, of: earlier.values.flatMap(\.self))
+    return earlier.compactMapValues { assets in
+      assets.compactMap { asset in months[asset].map { (asset.key, $0) } }
+        .last { $1.status == .paid }
     }
-    return changed
   }
 
-  private func values<Value: WireMessage>(_ type: Value.Type, of assets: [AssetID]) async throws
+  /// For each payment a claim of the payment that it evens out, or else of its payee's last paid
+  /// one in that year or the year before.
+  private func lastPaidClaims(before payments: [ProvenValue], _ claims: [String: ClaimState])
+    async throws -> [AssetID?]
+  {
+    let facts = payments.map { FundPaymentState(stored: $0.value)?.facts ?? FundPayment() }
+    let lists = zip(payments, facts).map { value, facts in
+      [facts.date / 10_000, facts.date / 10_000 - 1].map { year in
+        value.subjects?.subjects.first.map {
+          Records.list(of: Payments.name, tag: $0.tag.octets, year: year)
+        } ?? Payments.list(of: "institution", facts.institution, "\(year)")
+      }
+    }
+    let totals = try await values(RecordTotals.self, of: lists.flatMap(\.self))
+    let inBatch = Dictionary(lists.map { ($0[0], UInt64(1)) }, uniquingKeysWith: +)
+    var found: [AssetID?] = []
+    for (facts, lists) in zip(facts, lists) {
+      let evened = facts.claims.compactMap { claims[$0]?.facts.basisPayment }
+      var last = try await visible(evened).values.first
+      for list in lists where last == nil && totals[list]?.records ?? 0 > inBatch[list] ?? 0 {
+        last = try await ledger.records(of: Payments.name, in: [list]).records.last {
+          FundPaymentState(stored: $0.value).map { $0.status == .paid && $0.facts.amountFen > 0 }
+            ?? false
+        }
+      }
+      found.append(FundPaymentState(stored: last?.value)?.facts.claims.first.map(Claims.asset))
+    }
+    return found
+  }
+
+  /// Those of some assets that exist, and that the member may see.
+  func values<Value: WireMessage>(_ type: Value.Type, of assets: [AssetID]) async throws
     -> [AssetID: Value]
   {
     let found = try await visible(assets).values.map { ($0.asset, Value(stored: $0.value)) }
@@ -117,7 +157,7 @@ extension ClaimFacts {
 
 extension RemoteLedger {
   /// The version of a claim in its first payment, if it had one payee and took no step twice.
-  private static let plainVersion: UInt32 = 7
+  static let plainVersion: UInt32 = 7
 
   /// The claims that had another payee before their present one.
   func withChangedPayee(among claims: [String: ClaimState]) async throws -> Set<String> {

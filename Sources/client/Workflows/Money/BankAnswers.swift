@@ -114,6 +114,15 @@ extension Session {
     }
   }
 
+  /// Warns if the ledger keeps the bank's word on a payment without effect.
+  package func warnIfUnapplied(_ name: String) async throws {
+    let payment = try await ledger.existing(FundPaymentState.self, Payments.asset(name))
+    guard payment.hasUnapplied else { return }
+    notify(
+      "warning: \(name) stays paid on the ledger, because a recovery or a set-off rests on it: the "
+        + "agency evens that out with 'claim correct', and its treatment is stopped until then")
+  }
+
   /// Compares an answered batch with the figures of the bank's statement (对账).
   package func reconcile(
     batch name: String, paid: (count: UInt64, fen: Int64), unpaid: (count: UInt64, fen: Int64),

@@ -15,7 +15,7 @@ package struct BatchReview: Sendable {
   /// Why a payment needs a second look.
   package enum Mark: String, Sendable {
     case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
-    case changedPayee, otherHolder, uncomparedHolder, dueLess
+    case changedPayee, otherHolder, uncomparedHolder, dueLess, confirmedByMaker
   }
 
   package struct Line: Sendable {
@@ -82,6 +82,12 @@ extension Session {
       claims[value.asset.key] = try ClaimState(strict: value.value, limit: Limits.valueBytes)
     }
     for (row, _) in live { try row.check(of: name, claims: claims, suite: ledger.suite) }
+    if let claim = names.first(where: { claims[$0]?.hasPayeeOfOneAuthor == true }) {
+      throw Objection(
+        "fund.unconfirmed: \(claim) began as an application, and a member who changed it confirmed "
+          + "its payee: have its payment stopped, use 'claim annulReview', and make the claim again"
+      )
+    }
     let (others, compared) = try await checkNames(
       of: live.map(\.0), in: name, values, claims, for: purpose, by: person)
 
@@ -94,7 +100,7 @@ extension Session {
     let overclaimed = try await ledger.overclaimed(among: claims)
     let dueLess = try await dueLess(among: values)
     let changed = try await ledger.withChangedPayee(among: claims)
-      .union(withChangedAccount(live.map(\.0), of: name, claims))
+      .union(withChangedAccount(live.map { ($0, $1.value) }, claims))
     // An invoice's owner can shut the reviewers out, so the safeguard shows what they missed.
     let isStrict = try await ledger.standing().settings.safeguards.contains(.staff)
     let uncompared = Set(claims.filter { isStrict && !$1.facts.invoices.isEmpty }.keys)
@@ -103,6 +109,7 @@ extension Session {
       let state = payment.state
       let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
         .unconfirmed: state.facts.claims.contains { claims[$0]?.payee.confirmedBy.isEmpty ?? true },
+        .confirmedByMaker: state.facts.claims.contains { claims[$0]?.isConfirmedByMaker == true },
         .sharedAccount: holders[row.account, default: []].count > 1,
         .overridden: !state.overrideBy.isEmpty || !state.overrideReviewer.isEmpty,
         .suspended: state.suspended, .outOfRange: state.outOfRange,
@@ -217,6 +224,17 @@ extension Session {
   }
 }
 
+extension ClaimState {
+  fileprivate var isConfirmedByMaker: Bool {
+    workers.contains { !$0.reviews && $0.member == payee.confirmedBy }
+  }
+
+  /// Whether one person may have applied with its payee, chosen what it pays, and confirmed that.
+  fileprivate var hasPayeeOfOneAuthor: Bool {
+    isConfirmedByMaker && !facts.application.isEmpty && facts.invoices.isEmpty
+  }
+}
+
 extension Payee {
   /// The payee's bank and its city.
   fileprivate var routing: String? {
@@ -229,6 +247,7 @@ extension BatchReview.Mark {
   fileprivate var words: Words {
     switch self {
     case .unconfirmed: "payee not confirmed"
+    case .confirmedByMaker: "payee confirmed by a maker of the claim"
     case .sharedAccount: "account of several persons"
     case .overridden: "suspension overridden"
     case .suspended: "payee suspended"

@@ -5,7 +5,7 @@ internal import LightVerifier
 internal import Wording
 
 // The last look at a batch's claims before the bank gets it. From version 3 of the rules on a
-// correction stops its payment itself, so only the payments that a debt concerns are read again.
+// correction stops its payment itself, so only debts and the bank's later words are looked for.
 
 extension Session {
   /// Payments that a refusal names.
@@ -29,7 +29,7 @@ extension Session {
     throw LedgerClientFault.refused(
       code: "fund.not_approved", field: "payments",
       value: named.prefix(Self.namedMax).joined(separator: " "),
-      remedy: "the record in brackets has ended, or is money that the payee owes: use 'fund stop' "
+      remedy: "the record in brackets has ended, or is money that one side owes: use 'fund stop' "
         + "for these payments, or have the bank report them as failed if they are ordered")
   }
 
@@ -85,8 +85,13 @@ extension Session {
       try await PersonRecords(around: claim.facts.invoices, for: "fund order", by: nil, in: self)
         .checkNotPaid(except: name)
     }
-    guard !indebted.isEmpty else { return causes }
     let all = Set(batch.ordered.flatMap(\.state.facts.claims))
+    for part in all.sorted().chunks(of: WholeMonth.claimsAtOnce) where isOpen {
+      for (name, stop) in try await BankWordCheck(in: self, by: nil).stops(among: part) {
+        causes[name] = causes[name] ?? "\(stop.record)"
+      }
+    }
+    guard !indebted.isEmpty else { return causes }
     return try await self.claims(among: all, repeating: indebted).merging(causes) { $1 }
   }
 

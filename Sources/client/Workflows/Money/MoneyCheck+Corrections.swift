@@ -5,7 +5,7 @@ internal import Wording
 
 // Corrections that the bank or a treasurer made after a payment's first result.
 extension MoneyCheck {
-  mutating func checkCorrections(of payments: Named<FundPaymentState>) {
+  mutating func checkCorrections(of payments: Named<FundPaymentState>) async throws {
     for (name, payment) in payments {
       let record = "payment/\(name)"
       if payment.hasProposed {
@@ -15,6 +15,8 @@ extension MoneyCheck {
         note(
           .open, record, words: "it failed while its order was under way: the bank reports again")
       } else if payment.hasUnapplied {
+        let claims = try await books.claims(basedOn: name)
+        guard claims.movedFen != payment.facts.amountFen, !claims.hasWaiver else { continue }
         note(.differ, record, words: "the bank says that it bounced, and a recovery rests on it")
       }
     }

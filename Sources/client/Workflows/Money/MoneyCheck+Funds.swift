@@ -146,7 +146,7 @@ extension MoneyCheck {
       let made = payments.filter { $0.value.status == status }.tally(\.facts.amountFen)
       compare(record, "\(status)", tally, from: Payments.name, made)
     }
-    checkCorrections(of: payments)
+    try await checkCorrections(of: payments)
     try await check(payments)
   }
 

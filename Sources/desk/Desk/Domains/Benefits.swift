@@ -150,9 +150,8 @@ extension Desk {
     let (outcome, receipts) = try await recording(call) { ledger in
       var session = session
       session.ledger = ledger
-      var correction = try await ClaimCorrection(of: call.key, in: session)
-      (correction.assessing, correction.invoice) = (try assessing(call), invoice)
-      return try await call.flag("rehearse") ? correction.difference() : correction.make()
+      return try await session.correct(
+        claim: call.key, assessing(call), invoice: invoice, rehearses: call.flag("rehearse"))
     }
     return WebResponse(try JSON(encoding: outcome) + ["receipts": .list(receipts)])
   }

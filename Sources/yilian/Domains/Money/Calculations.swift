@@ -60,9 +60,7 @@ struct CorrectClaim: SessionCommand {
     var assessing = try terms.assessing("")
     assessing.decision = why.value
     guard let name else { return try await list(by: assessing, in: session) }
-    var correction = try await ClaimCorrection(of: name, in: session)
-    (correction.assessing, correction.invoice) = (assessing, invoice)
-    let outcome = try await correction.make()
+    let outcome = try await session.correct(claim: name, assessing, invoice: invoice)
     guard !json else { return try Terminal.json(outcome) }
     Terminal.explain(outcome.visits)
     guard let made = outcome.correction else {

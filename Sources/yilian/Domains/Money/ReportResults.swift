@@ -88,9 +88,11 @@ struct CorrectResult: AsyncParsableCommand {
     try await connection.act(as: FundContract.bank) { session in
       let done: Words =
         try await session.proposesCorrections()
-        ? "proposed to the bank that \(payment) is \(status)" : "\(payment) is \(status)"
+        ? "proposed to the bank that \(payment) is \(status)"
+        : "recorded the bank's word that \(payment) is \(status)"
       try await options.run(
         session.correct(result, in: name.record, why.value), in: session, done: done)
+      try await session.warnIfUnapplied(payment)
     }
   }
 }

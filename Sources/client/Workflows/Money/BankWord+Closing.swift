@@ -1,0 +1,83 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+extension Session {
+  /// Makes the claim that moves a claim's difference: first that of the bank's latest word, else
+  /// that of a new calculation.
+  /// - Parameter rehearses: Only says how much it would move.
+  package func correct(
+    claim name: String, _ assessing: AssessClaim, invoice: String?, rehearses: Bool = false
+  ) async throws -> ClaimCorrection.Outcome {
+    try await keeper()
+    if let word = try await BankWord.all(of: name, in: self).first(where: \.stopsTreatment) {
+      guard invoice == nil, word.fen != 0 else { throw word.refusal }
+      let made = try await rehearses ? nil : word.evenOut(assessing.decision, in: self)
+      return ClaimCorrection.Outcome(
+        claim: name, correction: made?.name, differenceFen: made?.fen ?? word.fen)
+    }
+    var correction = try await ClaimCorrection(of: name, in: self)
+    (correction.assessing, correction.invoice) = (assessing, invoice)
+    return try await rehearses ? correction.difference() : correction.make()
+  }
+}
+
+extension BankWord {
+  /// Makes, accepts and assesses the MANUAL or RECOVERY claim for the open amount. Repeating it
+  /// resumes it.
+  fileprivate func evenOut(_ decision: Decision, in session: Session) async throws
+    -> (name: String, fen: Int64)
+  {
+    if let waiting = corrections.first(where: { $1.status != .paid && $1.grantedFen != 0 }) {
+      return (waiting.name, waiting.value.grantedFen)
+    }
+    let bases = ClaimContract.repayments(of: payment.key)
+    let held = try await session.values(ClaimBasis.self, of: bases)
+    let assets = bases.indices.map { Claims.asset("\(payment.key)-W\($0 + 1)") }
+    let known = try await session.values(ClaimState.self, of: assets)
+    let open: [ClaimState.Status] = [.submitted, .accepted, .assessed, .reviewed]
+    guard let asset = assets.first(where: { open.contains(known[$0]?.status ?? .submitted) }),
+      let basis = bases.first(where: { held[$0]?.claim.isEmpty ?? true })
+    else {
+      throw Objection(
+        "\(bases.count) claims were made for \(payment.key): hand in the next with 'claim import'")
+    }
+    if known[asset] == nil { try await submit(asset.key, on: basis, decision, in: session) }
+    let state = try await session.ledger.existing(ClaimState.self, asset)
+    if [.assessed, .reviewed].contains(state.status) { return (asset.key, state.grantedFen) }
+    if state.status == .submitted {
+      try await session.submit(
+        session.step("accept", with: asset, state.head, Decision(by: decision.person)))
+    }
+    var work = AssessClaim(asset.key)
+    work.decision = decision
+    try await session.submit(work.prepare(in: session).plan)
+    return (asset.key, state.facts.askedFen)
+  }
+
+  private func submit(_ name: String, on basis: AssetID, _ decision: Decision, in session: Session)
+    async throws
+  {
+    let (ledger, facts) = (session.ledger, claim.value.facts)
+    var call = ClaimSubmit()
+    (call.draft.name, call.draft.operator) = (name, decision.person ?? "")
+    if facts.institution.isEmpty {
+      let subjects = try await ledger.value(of: Claims.asset(claim.name)).fact?.subjects
+      call.draft.subjects.subjects = subjects?.subjects ?? []
+    } else {
+      // The institution is named as a unit. Else its year's clearing would undo this claim (CL9).
+      let index = try await ledger.blindIndex(for: session.identity)
+      call.draft.subjects = RecordSubjects(index.unit(facts.institution), part: .unit)
+    }
+    (call.facts.business, call.facts.askedFen) = (fen > 0 ? .manual : .recovery, fen)
+    (call.facts.agency, call.facts.insurance) = (facts.agency, facts.insurance)
+    call.facts.date = session.today.number
+    call.facts.basis = basis.key.replacing(":", with: "/", maxReplacements: 1)
+    try await session.submit(ClaimMethods.submit { $0 = call })
+  }
+}

@@ -1,0 +1,112 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// The difference between the bank's latest word on a payment and the ledger's claims. Claims with
+/// that payment as their basis even it out.
+///
+/// - Source: docs/spec/36-funds.md, rule FU20.
+struct BankWord: Sendable {
+  static let open: Refusal.Code = Refusal.Code(
+    "claim.bank_word",
+    "the bank's latest word on the named claim's payment has no effect, so the fund owes the "
+      + "named yuan, or below 0 the payee does. Ask the bank to repeat 'fund correct'. If this "
+      + "stays, 'claim correct' for that claim makes the claim that moves exactly this amount")
+
+  let payment: AssetID
+  /// The payment's first claim.
+  let claim: (name: String, value: ClaimState)
+  /// The amount that the fund owes the payee; below 0 the payee owes.
+  let fen: Int64
+  /// The approved claims that even it out, paid or not.
+  let corrections: Named<ClaimState>
+  /// Whether a failure came while the order was under way (FU15).
+  private let isEarly: Bool
+  /// Whether the payment is a debt, so that RECOVERY claims on it repay that debt (CL17).
+  private let isDebt: Bool
+
+  /// `nil` for a payment with one result, or with a plain bounce after it.
+  init?(on asset: AssetID, in session: Session) async throws {
+    let ledger = session.ledger
+    guard let state = try await session.values(FundPaymentState.self, of: [asset])[asset],
+      let events = try await ledger.trail(of: asset).fact?.events
+    else { return nil }
+    let words = events.count { $0.operation == FundMethods.correct.name }
+    guard state.hasUnapplied || words > (state.status == .bounced ? 1 : 0) else { return nil }
+    let claims = try await ledger.read(ClaimState.self, state.facts.claims.map(Claims.asset))
+    guard let first = claims.first else { return nil }
+    let twice = claims.map(\.value).filter { $0.overpaid.contains(asset.key) }.map(\.grantedFen)
+    let isDebt = twice.contains { $0 > 0 }
+    (payment, claim, isEarly, self.isDebt) = (asset, first, state.status == .waiting, isDebt)
+    corrections = try await ledger.claims(basedOn: asset.key)
+      .filter { !isDebt || $1.grantedFen >= 0 }
+    let bouncedFen = state.unapplied.status == .bounced ? state.facts.amountFen : 0
+    fen = bouncedFen - twice.filter { $0 < 0 }.sum - corrections.movedFen
+  }
+
+  /// The words on all payments of a claim, and of the RECOVERY claims that correct it.
+  static func all(of name: String, in session: Session) async throws -> [BankWord] {
+    func named(by operation: String, in claim: String) async throws -> [String] {
+      let events = try await session.ledger.trail(of: Claims.asset(claim)).fact?.events ?? []
+      let details = events.filter { $0.operation == operation }.map(\.details)
+      return Set(details.compactMap { RecordListed(stored: $0)?.record }).sorted()
+    }
+    var words: [BankWord] = []
+    for claim in try await [name] + named(by: "recovery", in: name) {
+      for payment in try await named(by: "paying", in: claim).map(Payments.asset) {
+        if let word = try await BankWord(on: payment, in: session) { words.append(word) }
+      }
+    }
+    return words
+  }
+
+  /// Whether people have yet to close it.
+  var isOpen: Bool { isEarly || fen != 0 && !corrections.hasWaiver }
+
+  /// A payee who keeps the money is not paid for the treatment again, as after a write-off.
+  var stopsTreatment: Bool { isOpen || fen < 0 }
+
+  var refusal: LedgerClientFault {
+    isEarly
+      ? LedgerClientFault(FundContract.underWay, "payment", payment.key)
+      : LedgerClientFault(Self.open, "\(Claims.asset(claim.name))", "\(Fen(rawValue: fen))")
+  }
+
+  /// Whether a claim on this payment moves at most what the other claims leave open.
+  func admits(_ other: ClaimState, named name: String) -> Bool {
+    let waiting = corrections.filter { $0 != name && $1.status != .paid }
+    let left = fen - waiting.map(\.value.grantedFen).sum
+    return min(0, left)...max(0, left) ~= other.grantedFen || isDebt && other.grantedFen < 0
+  }
+}
+
+extension Books {
+  /// The approved claims that have a payment as their basis, and correct no claim.
+  func claims(basedOn payment: String) async throws -> Named<ClaimState> {
+    let names = try await read(ClaimBasis.self, ClaimContract.repayments(of: payment))
+      .map(\.value.claim).filter { !$0.isEmpty }
+    return try await read(ClaimState.self, names.map(Claims.asset))
+      .filter(\.value.facts.corrects.isEmpty)
+  }
+}
+
+extension Named<ClaimState> {
+  /// The money that the bank has moved for these claims, less what came back.
+  var movedFen: Int64 {
+    filter { $1.status == .paid }.map { $1.grantedFen - $1.recovery.paidFen }.sum
+  }
+
+  /// Whether reviewers have approved that no further money moves.
+  var hasWaiver: Bool { contains { $1.grantedFen == 0 } }
+}
+
+extension ClaimFacts {
+  /// The payment that its basis names, without the number of an instalment.
+  var basisPayment: AssetID? {
+    guard let asset = AssetID(named: basis), asset.namespace == Payments.name else { return nil }
+    return Payments.asset(asset.key.replacing(/\.\d+$/, with: ""))
+  }
+}

@@ -1,0 +1,110 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// Finds the claims whose treatment, month or basis a later word of the bank stops (FU20).
+struct BankWordCheck {
+  typealias Stop = (record: AssetID, refusal: LedgerClientFault)
+
+  /// The years before this one in which a claimant's other claims are looked for.
+  private static let yearsBack: UInt32 = 3
+
+  private let session: Session
+  private let person: String?
+
+  init(in session: Session, by person: String?) { (self.session, self.person) = (session, person) }
+
+  /// The stops of some claims, by their names. A list is read only if it has a further claim.
+  func stops(among names: [String]) async throws -> [String: Stop] {
+    let claims = try await session.ledger.allValues(of: names.map(Claims.asset)).compactMap {
+      value in value.flatMap { value in ClaimState(own: value.value).map { (value, $0) } }
+    }
+    let sums = try await Dictionary(
+      session.visible(claims.flatMap { $1.facts.isMonthly ? [$1.facts.year] : lists(of: $0, $1) })
+        .values.map { ($0.asset, $0.value) }
+    ) { $1 }
+    var stops: [String: Stop] = [:]
+    for (value, claim) in claims {
+      let facts = claim.facts
+      let lists = lists(of: value, claim).filter { facts.isMonthly || sums[$0] != nil }
+      let count = lists.reduce(0) { $0 + (RecordTotals(stored: sums[$1])?.records ?? 0) }
+      let claimedFen = ClaimYear(stored: sums[facts.year])?.claimed(in: facts.period)
+      let isAlone =
+        facts.isMonthly
+        ? [nil, claim.isGranted ? facts.askedFen : 0].contains(claimedFen)
+        : count <= (claim.isGranted ? 1 : 0)
+      let others = try await session.ledger.records(of: Claims.name, in: isAlone ? [] : lists)
+        .records.compactMap { other in ClaimState(own: other.value).map { (other.asset.key, $0) } }
+      stops[value.asset.key] = try await stop(of: claim, named: value.asset.key, among: others)
+    }
+    return stops
+  }
+
+  /// The stop of one claim. Nothing is read unless money has come back, or was set off.
+  /// - Parameter others: The claims of its claimant.
+  func stop(of claim: ClaimState, named name: String, among others: Named<ClaimState>)
+    async throws -> Stop?
+  {
+    if let payment = claim.facts.basisPayment, claim.facts.corrects.isEmpty,
+      let word = try await BankWord(on: payment, in: session)
+    {
+      return word.admits(claim, named: name) ? nil : (payment, word.refusal)
+    }
+    let isPaidAgain = claim.isGranted && claim.head.version > RemoteLedger.plainVersion + 1
+    let named = [claim.facts.corrects, isPaidAgain ? name : ""] + claim.setOffs.map(\.claim)
+    for other in named where !other.isEmpty {
+      if let stop = try await stop(from: other) { return stop }
+    }
+    for (key, other) in others where key != name {
+      guard other.hasRecovery || other.hasDebt || !other.overpaid.isEmpty else { continue }
+      var stop = try await named.contains(key) ? nil : stop(from: key)
+      // The approval counted on a repayment, and set nothing off in its place.
+      let maySetOff = !claim.facts.invoices.isEmpty && !named.contains(key)
+      let keptFen = max(other.owedFen, maySetOff ? other.openToSetOffFen : 0)
+      if stop == nil, other.hasRecovery, keptFen > 0, claim.isGranted, claim.grantedFen > 0 {
+        let asset = Claims.asset(key)
+        stop = (asset, .foreseen("claim.other_debt", "\(asset)", "\(Fen(rawValue: keptFen))"))
+      }
+      if let stop, try await repeats(claim.facts, named: name, other.facts) { return stop }
+    }
+    return nil
+  }
+
+  private func stop(from claim: String) async throws -> Stop? {
+    try await BankWord.all(of: claim, in: session).first(where: \.stopsTreatment)
+      .map { ($0.payment, $0.refusal) }
+  }
+
+  private func repeats(_ facts: ClaimFacts, named name: String, _ other: ClaimFacts) async throws
+    -> Bool
+  {
+    if facts.isMonthly {
+      return other.isMonthly && (facts.year, facts.period) == (other.year, other.period)
+    }
+    if !facts.basis.isEmpty, facts.basis == other.basis { return true }
+    if facts.records.contains(where: other.records.contains) { return true }
+    return try await !PersonRecords(
+      around: facts.invoices, for: "claim/\(name)", by: person, in: session
+    ).twins(isWary: false) { other.invoices.contains($1.asset.key) }.isEmpty
+  }
+
+  /// The lists that may have a claim for the same treatment, month or basis.
+  private func lists(of value: ProvenValue, _ claim: ClaimState) -> [AssetID] {
+    let facts = claim.facts
+    guard facts.institution.isEmpty else {
+      return [
+        ClaimContract.list(facts.period / 100, of: facts.institution, insurance: facts.insurance)
+      ]
+    }
+    let tags = Set(
+      (value.subjects?.subjects ?? []).map(\.tag.octets) + value.patientTags.map(\.bytes))
+    let last = session.today.number / 10_000
+    return tags.sorted { $0.hex < $1.hex }.flatMap { tag in
+      (last - Self.yearsBack...last).map { Records.list(of: Claims.name, tag: tag, year: $0) }
+    }
+  }
+}
