@@ -36,6 +36,7 @@ import Testing
     try await say(.bounced, of: Self.recovery, in: office)
     #expect(await code { try await office.pay(second) } == "fund.not_approved")
     #expect(office.paid(to: visit.account) == Visit.benefitFen)
+    if rules == 3 { office.nation.expectedFindings = [.noDebt] }
   }
 
   @Test("After the reissue was paid, the bounce makes the first payment a debt")
@@ -54,6 +55,75 @@ import Testing
     try await office.record(visit.reissued)
     let second = try await office.nation.apply(visit.reissued, in: "hainan")
     #expect(await code { try await office.approve(second) } == "claim.bank_word")
+    try await close(office.claim, by: -Visit.benefitFen, in: office)
+    try await office.bureau.decide(second)
+    try await office.nation.settle()
+    try await office.pay(second)
+
+    // The money is back, so the repeated word makes no debt.
+    try office.nation.move("hainan", toRules: 4)
+    try await say(.bounced, of: Self.recovery, in: office)
+    #expect(try await office.debts().isEmpty && words(in: office).isEmpty)
+  }
+
+  @Test("A claim of 0 ends the to-do, and the treatment is not paid again")
+  func waived() async throws {
+    let office = try await repaid(rules: 3)
+    office.nation.expectedFindings = [.noDebt]
+    try await say(.bounced, of: Self.recovery, in: office)
+    let facts: [String: Any] = [
+      "business": "MANUAL", "agency": "bureau", "insurance": "310", "date": 20_251_109,
+      "basis": "payment/\(try office.bureau.claim(Self.recovery)?.payment ?? "")",
+    ]
+    let name = "460000:W0"
+    try await office.bureau.importClaim(
+      ["name": name, "person": visit.person, "facts": facts], updates: false)
+    try await office.bureau.assessAsAsked(name)
+    try await office.bureau.step("review", Claims.asset(name), as: "review-1")
+    try await office.bureau.approve(name)
+    office.nation.pass(seconds: 600)
+    #expect(await code { _ = try await office.approve(visit.reissued) } == "claim.bank_word")
+    #expect(words(in: office).isEmpty)
+  }
+
+  @Test(
+    "Nor is it paid to the hospital while the patient has the money", arguments: [3, 4] as [UInt64])
+  func settledAfterwards(rules: UInt64) async throws {
+    let office = try await repaid(rules: rules)
+    if rules == 3 { office.nation.expectedFindings = [.noDebt] }
+    try await say(.bounced, of: Self.recovery, in: office)
+    let settled = Visit(1, isSettled: true).reissued
+    try await office.record(settled)
+    let refusal = await code { _ = try await office.bureau.approveMonth(of: settled) }
+    #expect(refusal?.contains("paid the patient") == true, "\(refusal ?? "approved")")
+  }
+
+  @Test("A repayment that bounces after the rest was written off is owed alone")
+  func afterWriteOff() async throws {
+    let office = try await repaid(10_000, rules: 4)
+    for session in [office.chain["insurance"], office.chain["review-2"]] {
+      try await session.submit(
+        session.writeOff(Visit.benefitFen - 10_000, of: office.claim, .of(session.identity.member)))
+    }
+    try await say(.bounced, of: Self.recovery, in: office)
+    #expect(try await office.debts() == [10_000] && words(in: office).isEmpty)
+  }
+
+  @Test(
+    "A word that the bank takes back is not evened out, or is asked back", arguments: [false, true])
+  func takenBack(isPaid: Bool) async throws {
+    let office = try await owing(rules: 4)
+    try await office.pay(office.approve(visit.reissued))
+    try await say(.bounced, of: office.claim, in: office)
+    let name = try await approveCorrection(of: office.claim, by: Visit.benefitFen, in: office)
+    if isPaid { try await office.pay(name) }
+    try await say(.paid, of: office.claim, in: office)
+    #expect(words(in: office) == (isPaid ? ["-283.20"] : []))
+    if isPaid {
+      try await close(office.claim, by: -Visit.benefitFen, in: office)
+    } else {
+      #expect(await code { try await office.pay(name) } == "fund.not_approved")
+    }
   }
 
   @Test("A word that version 3 stored takes effect when the bank repeats it after the move")
@@ -72,6 +142,7 @@ import Testing
     try await office.pay(office.approve(visit.reissued))
     try await say(.bounced, of: office.claim, in: office)
     #expect(words(in: office) == ["283.20"])
+    try await close(office.claim, by: Visit.benefitFen, in: office)
   }
 
   @Test("A repayment that arrives after its RECOVERY has ended is owed to the patient")
@@ -81,6 +152,7 @@ import Testing
     try await office.bureau.withdraw(Self.recovery)
     try await say(.paid, of: Self.recovery, in: office)
     #expect(words(in: office) == ["100.00"])
+    try await close(Self.recovery, by: 10_000, in: office)
   }
 
   @Test("A hospital's bounced repayment stops its month", arguments: [3, 4] as [UInt64])
@@ -105,6 +177,7 @@ import Testing
     try await office.record(Visit(2, isSettled: true))
     let refusal = await code { try await office.pay(office.bureau.approveMonth(of: visit)) }
     #expect(refusal == (rules == 4 ? "fund.not_approved" : "claim.bank_word"))
+    if rules == 3 { try await close(month, by: -Visit.shareFen, in: office) }
   }
 
   /// The first claim is paid, and its invoice reversed.
@@ -132,6 +205,38 @@ import Testing
     try await bank.submit(
       bank.correct((name, status, "E-1", ""), in: payment.facts.batch, .of("bank")))
     try await office.nation.settle()
+  }
+
+  /// The handler makes the claim that evens a word out, twice, and two reviewers approve it.
+  private func approveCorrection(of claim: String, by fen: Int64, in office: Office) async throws
+    -> String
+  {
+    var (work, name) = (AssessClaim(""), "")
+    work.decision = .of("insurance")
+    for _ in 1...2 {
+      let made = try await office.chain["insurance"].correct(claim: claim, work, invoice: nil)
+      #expect(made.differenceFen == fen && ["", made.correction].contains(name))
+      name = try #require(made.correction)
+    }
+    let payee = try PayeeEntry(claim: name, name: Visit.patientName, account: visit.account)
+    for member in ["insurance", "review-1"] {
+      try await office.chain[member].namePayees([payee], .of(member))
+    }
+    if fen > 0 {
+      try await office.chain["review-1"].confirmBasis(ofClaims: [name], .of("review-1"))
+    }
+    try await office.bureau.step("review", Claims.asset(name), as: "review-1")
+    try await office.bureau.approve(name)
+    return name
+  }
+
+  /// The to-do stays until the money has moved.
+  private func close(_ claim: String, by fen: Int64, in office: Office) async throws {
+    let name = try await approveCorrection(of: claim, by: fen, in: office)
+    try await office.nation.settle()
+    #expect(words(in: office).count == 1)
+    try await office.bureau.pay([name], in: office.nation)
+    #expect(words(in: office).isEmpty)
   }
 
   /// The amounts that the to-dos about the bank's words name.

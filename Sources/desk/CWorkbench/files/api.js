@@ -151,6 +151,12 @@ function forClerks({ code, field, value, remedy }) {
         `The approved months of ${field} are ${value} yuan too high.`), remedy];
     case 'claim.owed': case 'claim.paid_twice':
       return [t(`多付了 ${value} 元。`, `${value} yuan were paid too much.`), remedy];
+    case 'claim.bank_word':
+      return [t(`银行最新的回盘未生效，差额 ${value} 元。`,
+        `The bank's latest word has no effect, which leaves a difference of ${value} yuan.`),
+      t('请银行再更正一次。如果仍未生效，受理岗在待办里点“轧平差额”。负数是收款方应退的金额。',
+        'Ask the bank to repeat its correction. If this stays, a handler chooses Even out in the '
+        + 'to-do. Below 0 the payee owes.')];
     case 'claim.differs':
       return [t(`按现在的情况应差 ${value} 元。`, `It is due a difference of ${value} yuan today.`),
         t('重算差额会生成一张补差或追回单。', 'Correcting it makes one make-up or recovery.')];

@@ -34,7 +34,8 @@ struct CorrectClaim: SessionCommand {
     discussion: """
       It makes and assesses one MAKE_UP or RECOVERY, which is reviewed as any claim. Without \
       options it uses the claim's own catalogues and policies, as they are today. Repeating it \
-      resumes it.
+      resumes it. If a word of the bank on the claim has no effect, it first makes the MANUAL or \
+      RECOVERY claim that evens this out.
       """)
 
   @Argument(help: "The paid claim, as PLACE:NUMBER.")

@@ -91,9 +91,15 @@ struct MoneyInvariants {
       (claim.status == .recovered) == (back > 0 && back == claim.grantedFen), "\(name) back")
     try expect(back == 0 || !live.isEmpty, "\(name) is recovered and was not paid")
     guard claim.status != .recovered, !claim.facts.invoices.isEmpty else { return }
-    let party = chain === origin ? [] : chain.id.bytes
-    let posted = claim.facts.invoices.compactMap { origin.records["invoice"]?[$0] as? InvoiceState }
-      .flatMap(\.postings).filter { $0.postingID == name && $0.chain.octets == party }
+    // A bounced repayment restores postings here. Only a flow takes them to the origin.
+    let isRestored = claim.debt.causes.contains { $0.hasPrefix("payment/") }
+    let keeper = isRestored ? chain : origin
+    let party = chain === keeper ? [] : chain.id.bytes
+    let posted = claim.facts.invoices.compactMap { keeper.records["invoice"]?[$0] as? InvoiceState }
+      .flatMap(\.postings).filter {
+        let isHeld = ClaimContract.claim(ofPosting: $0.postingID) == name && !$0.claim.isEmpty
+        return (isRestored ? isHeld : $0.postingID == name) && $0.chain.octets == party
+      }
     let freed = claim.recovery.freed.reduce(0, +)
     try expect(freed <= (keepsDebts ? back : 0), "\(name) frees more than came back")
     try expect(

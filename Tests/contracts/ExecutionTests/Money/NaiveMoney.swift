@@ -89,7 +89,12 @@ struct NaiveMoney {
   /// Whether a claim's record has ended, or the bank paid another claim on its invoice after all.
   private func isForbidden(_ name: String, on chain: BareChain) throws -> Bool {
     let facts = try chain.chain.claimed(name).facts
-    let late = payments.values.filter { $0.isPaidLate && $0.status == .paid }.flatMap(\.claims)
+    var late = payments.values.filter { $0.isPaidLate && $0.status == .paid }.flatMap(\.claims)
+    if chain.standing.settings.rulesVersion > 3 {
+      // The payee has that money again after a bounced repayment.
+      late += try payments.values.filter { $0.status == .bounced && amount(of: $0) < 0 }
+        .flatMap(\.claims).map { try chain.chain.claimed($0).facts.corrects }.filter { !$0.isEmpty }
+    }
     return try chain.hasEndedRecord(of: facts)
       || late.flatMap { try chain.chain.claimed($0).facts.invoices }
         .contains(where: facts.invoices.contains)

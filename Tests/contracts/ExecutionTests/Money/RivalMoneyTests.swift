@@ -126,8 +126,11 @@ struct RivalMoneyTests {
     let bounce = try chain.correct("R2", in: "BR2", to: .bounced)
     // From version 2 on, the bank's word is recorded even where it cannot take effect.
     #expect(try chain.refusal("bank", bounce) == (TestRules.version == 1 ? "fund.corrected" : nil))
-    #expect(try chain.payment("BR2-R2").hasUnapplied == (TestRules.version > 1))
-    #expect(try chain.claimed("1").status == .recovered)
+    #expect(try chain.payment("BR2-R2").hasUnapplied == (2...3).contains(TestRules.version))
+    let claim = try chain.claimed("1")
+    #expect(claim.status == (TestRules.version < 4 ? .recovered : .paid))
+    guard TestRules.version >= 4 else { return }
+    #expect(try claim.owedFen == 1 && chain.invoice("1").postings.map(\.claim) == ["460100:1"])
   }
 
   @Test(

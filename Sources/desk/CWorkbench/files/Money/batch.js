@@ -33,6 +33,7 @@ const MARKS = {
   unconfirmed: ['收款账户未确认', 'Payee not confirmed'], suspended: ['待遇暂停', 'Payee suspended'],
   sharedAccount: ['多人共用账户', 'Account of several persons'],
   overridden: ['已特批', 'Suspension overridden'], outOfRange: ['金额超限', 'Amount out of range'],
+  confirmedByMaker: ['收款账户由经办人确认', 'Payee confirmed by a maker of the claim'],
   changedPayee: ['收款账户改过', 'Payee changed'],
   otherHolder: ['户名不是本人', 'Holder is not the patient'],
   uncomparedHolder: ['户名未与票据核对', 'Holder not compared with the invoice'],

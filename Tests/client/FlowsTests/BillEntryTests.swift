@@ -1,0 +1,234 @@
+import BuiltinContracts
+import Documents
+import LedgerClient
+import LedgerModel
+import NetworkLayout
+import Testing
+
+@testable import Flows
+@testable import MemoryNation
+@testable import Workflows
+
+/// A bill of 1,000 yuan, of which each province grants 800.
+private struct PaperStory {
+  let nation: Nation
+  let beijing: Bureau
+  let hainan: Bureau
+  let file = Bill(1, of: Visit(1).person, fen: 100_000)
+  let paper = Bill(2, of: Visit(1).person, fen: 100_000) { $0.visit = 1 }
+
+  init(older: [String] = [], changing change: (inout ChainsManifest) -> Void = { _ in })
+    async throws
+  {
+    let rules = Nation.everywhere(4).merging(older.map { ($0, 3) }) { $1 }
+    nation = try await Nation(rules: rules, changing: change)
+    (beijing, hainan) = (Bureau(nation["beijing"]), Bureau(nation["hainan"]))
+    for (bureau, region) in [(beijing, "110100"), (hainan, "460100")] {
+      try await nation.publish(rows: ["统筹,310,,,,,每次,0,,,80%"], in: bureau.chain.name)
+      try await bureau.enter(.enrolment, "310", for: .person(file.person), region: region)
+    }
+  }
+
+  var trace: Comment {
+    "\(nation.desks.flatMap(\.todos))\n\(nation.history.suffix(25).joined(separator: "\n"))"
+  }
+
+  /// Takes a claim as far towards its approval as it gets.
+  func claim(_ bill: Bill, at bureau: Bureau, isTyped: Bool = true) async throws -> String {
+    for member in ["insurance", "review-1"] where isTyped {
+      let session = bureau.chain[member]
+      let papers = try PaperInvoice.all(in: bill.paperTable, today: session.today)
+      _ = try await session.enter(papers, by: Bureau.staff(member)) { _ in nil }
+    }
+    let name = try await bureau.submit(bill)
+    try await bureau.assess(name) { $0.costs = .whole }
+    try await bureau.pass(name)
+    try await bureau.decide(name)
+    try await nation.settle()
+    return name
+  }
+
+  @discardableResult
+  func pay(_ bill: Bill, at bureau: Bureau, isTyped: Bool = true) async throws -> String {
+    let name = try await claim(bill, at: bureau, isTyped: isTyped)
+    try #require(try state(name).status == .approved, trace)
+    try await bureau.pay([name], in: nation)
+    return name
+  }
+
+  func state(_ claim: String) throws -> ClaimState {
+    try nation.claim(claim, on: claim.hasPrefix("11") ? "beijing" : "hainan")
+  }
+
+  func exchange() async throws {
+    let (finance, numbers) = (
+      nation["finance"]["finance"], [file, paper].map { ("46060125", String($0.key.suffix(10))) }
+    )
+    try await finance.submit(finance.exchange(numbers[0], forPaper: numbers[1]))
+    try await nation.settle()
+  }
+
+  func reverse() async throws {
+    try await nation.record(invoice: file.redFile)
+    try await nation.settle()
+  }
+
+  /// Hainan's fund pays 300 yuan at the hospital.
+  func share(namesPaper: Bool = true) async throws {
+    var settled = paper
+    settled.funds = ["310100": 30_000]
+    let handler = hainan.chain["insurance"]
+    nation.absentee = "hainan/insurance"
+    try await nation.recordSettlement(of: settled)
+    if namesPaper {
+      try await handler.submit(handler.link(settlement: settled.settlement, to: paper.key))
+    }
+    nation.absentee = nil
+    try await nation.settle()
+  }
+
+  func postedFen() throws -> Int64? {
+    try nation["finance"].value(InvoiceState.self, InvoiceRelease.asset(file.key))?.postedFen
+  }
+
+  func move(_ chains: [String]) async throws {
+    for chain in chains {
+      try nation.move(chain, toRules: 4)
+      nation.pass(seconds: 3_600)
+      try await nation.settle()
+    }
+  }
+}
+
+@Suite(.judged) struct BillEntryTests {
+  @Test("An exchange makes the later of two payments a debt, once", arguments: [true, false])
+  func bothPaid(paperFirst: Bool) async throws {
+    let story = try await PaperStory()
+    try await story.nation.record(story.file)
+    var claims: [String] = []
+    for isPaper in [paperFirst, !paperFirst] {
+      let (bill, bureau) = isPaper ? (story.paper, story.beijing) : (story.file, story.hainan)
+      claims.append(try await story.pay(bill, at: bureau, isTyped: isPaper))
+    }
+    try await story.exchange()
+    try await story.exchange()
+    #expect(try claims.map { try story.state($0).owedFen } == [0, 80_000], story.trace)
+    #expect(try story.postedFen() == 160_000)
+  }
+
+  @Test("An exchange stops the second claim, and a red invoice reaches the paper's")
+  func secondStops() async throws {
+    let story = try await PaperStory()
+    try await story.nation.record(story.file)
+    let first = try await story.pay(story.paper, at: story.beijing)
+    let second = try await story.claim(story.file, at: story.hainan, isTyped: false)
+    try await story.exchange()
+    #expect(try story.state(second).stopCause == "invoice/\(story.file.key)", story.trace)
+    try await story.hainan.withdraw(second)
+    try await story.reverse()
+    #expect(try story.postedFen() == 80_000)
+    #expect(try story.state(first).owedFen == 80_000, story.trace)
+  }
+
+  @Test("A late share makes the excess a debt, for as long as its settlement is in force")
+  func lateShare() async throws {
+    let story = try await PaperStory()
+    let claim = try await story.pay(story.paper, at: story.beijing)
+    try await story.share()
+    #expect(try story.state(claim).owedFen == 10_000, story.trace)
+    try await story.hainan.step("revoke", Settlements.asset("460000:S1"), as: "insurance")
+    try await story.nation.settle()
+    #expect(try story.state(claim).owedFen == 0, story.trace)
+  }
+
+  @Test("An earlier share stops a paper's claim", arguments: [[], ["beijing"], ["national"]])
+  func earlyShare(older: [String]) async throws {
+    let story = try await PaperStory(older: older)
+    try await story.share()
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    #expect(story.nation.causes(of: claim) == ["invoice.exceeds_remaining"], story.trace)
+    guard older.isEmpty else { return }
+    try await story.beijing.step("refuse", Claims.asset(claim), as: "review-2")
+    let rest = try await story.pay(story.paper, at: story.beijing)
+    #expect(try story.state(rest).grantedFen <= 70_000)
+  }
+
+  @Test("A share without an invoice and a paper of its total meet", arguments: [true, false])
+  func unpairedShare(isFirst: Bool) async throws {
+    let story = try await PaperStory()
+    if isFirst { try await story.share(namesPaper: false) }
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    if !isFirst { try await story.share(namesPaper: false) }
+    let share = try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))
+    #expect(try story.state(claim).isGranted == !isFirst, story.trace)
+    #expect(share?.isHeld == !isFirst, story.trace)
+  }
+
+  @Test("An ended claim gives its number back, also after the move", arguments: [false, true])
+  func givenBack(moves: Bool) async throws {
+    let older = moves ? Nation.chainNames : []
+    let story = try await PaperStory(older: older)
+    try await story.hainan.withdraw(story.claim(story.paper, at: story.hainan))
+    try await story.nation.settle()
+    try await story.move(older)
+    try await story.pay(story.paper, at: story.beijing)
+    let again = try await story.claim(story.paper, at: story.hainan)
+    #expect(
+      story.nation.causes(of: again, at: "hainan/insurance") == ["invoice.paper_taken"], story.trace
+    )
+  }
+
+  @Test(
+    "Beside an older chain a paper is paid, and its red invoice is a to-do until that chain moves",
+    arguments: ["finance", "national", "beijing"])
+  func olderChain(name: String) async throws {
+    let story = try await PaperStory(older: [name])
+    let claim = try await story.pay(story.file, at: story.beijing)
+    try await story.nation.record(story.file)
+    try await story.reverse()
+    let todos = { story.nation.causes(of: story.file.key, at: "finance/finance") }
+    #expect(todos() == ["invoice.paper_met"], story.trace)
+    try await story.move([name])
+    #expect(try story.state(claim).owedFen == 80_000, story.trace)
+    #expect(try story.postedFen() == 80_000)
+    #expect(todos().isEmpty)
+  }
+
+  @Test("A number without an amount keeps claims on its e-invoice out")
+  func withoutAmount() async throws {
+    let story = try await PaperStory { manifest in
+      for index in manifest.channels.indices {
+        manifest.channels[index].messageTypes.removeAll { $0.hasPrefix("bill.") }
+      }
+    }
+    try await story.nation.record(story.file)
+    try await story.pay(story.paper, at: story.beijing)
+    try await story.exchange()
+    let claim = try await story.claim(story.file, at: story.hainan, isTyped: false)
+    #expect(
+      story.nation.causes(of: claim, at: "hainan/insurance") == ["invoice.paper_taken"], story.trace
+    )
+  }
+
+  @Test("The paper's claim yields to a later one whose chain cannot be told")
+  func olderRival() async throws {
+    let story = try await PaperStory(older: ["hainan"])
+    try await story.nation.record(story.file)
+    let claim = try await story.pay(story.paper, at: story.beijing)
+    try await story.pay(story.file, at: story.hainan, isTyped: false)
+    try await story.exchange()
+    #expect(try story.state(claim).owedFen == 80_000, story.trace)
+  }
+
+  @Test("A printout's posting counts once after its e-invoice has replaced it")
+  func replaced() async throws {
+    let story = try await PaperStory()
+    let claim = try await story.claim(story.file, at: story.hainan)
+    try await story.nation.record(story.file)
+    #expect(try story.postedFen() == 80_000, story.trace)
+    #expect(try story.state(claim).stopCause == nil, story.trace)
+    try await story.hainan.withdraw(claim)
+    try await story.nation.settle()
+    #expect(try story.postedFen() == 0, story.trace)
+  }
+}
