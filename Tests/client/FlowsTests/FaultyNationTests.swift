@@ -15,8 +15,36 @@ import Testing
     #expect(play.findings == [], "\(play.nation.history.prefix(play.matters.count + 1))")
   }
 
-  @Test("Seeds that have found a fault end well", arguments: [26, 63] as [UInt64])
-  func kept(seed: UInt64) async throws { try await faults(seed: seed) }
+  @Test("Plots that have found a fault end well", arguments: [false, true])
+  func kept(isRefunded: Bool) async throws {
+    let matter = Matter(Visit(1, isSettled: isRefunded))
+    var plot = Plot(matters: [matter], faults: [.crash, .timeout])
+    if isRefunded {
+      matter.correction = (.refund, .decided)
+      plot.faults += [.routerAway, .restore, .laggingFinder]
+    } else {
+      (matter.provinces, matter.cheat, plot.absentee) = (["hainan"], .payeeAtCounter, "payers")
+      plot.faults += [.lostAnswer]
+    }
+    plot.repeatsLog = true
+    let play = try await Play.played(plot)
+    #expect(play.findings == [], "\(play.story)")
+  }
+
+  @Test("Three hundred seeds draw every event, and every version with a move")
+  func drawn() {
+    var (events, moves) = (Set<Event>(), Set<UInt64?>())
+    for seed: UInt64 in 1...300 {
+      var random = SeededGenerator(seed: seed)
+      let plot = Plot(drawnBy: &random)
+      moves.formUnion(plot.moving.map { plot.older[$0] })
+      for matter in plot.matters {
+        #expect(2...3 ~= matter.events.count)
+        events.formUnion(matter.events)
+      }
+    }
+    #expect(events == Set(Event.all) && moves == [2, 3])
+  }
 
   @Test("A seed repeats its history")
   func repeated() async throws {

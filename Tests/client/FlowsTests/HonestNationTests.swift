@@ -6,7 +6,7 @@ import Testing
   @Test("An application reaches the bank's answer, and people only decide")
   func wholeWay() async throws {
     let matter = Matter(Visit(1))
-    let play = try await Play([matter], in: Nation())
+    let play = try await Play([matter], in: Nation(needsEnrolments: true))
     try await play.nation.settle()
     try await play.judgeEnd()
     #expect(play.findings.isEmpty, "\(play.story)")
@@ -20,7 +20,7 @@ import Testing
     let (settled, double) = (Matter(Visit(1, isSettled: true)), Matter(Visit(2)))
     (settled.failsOnce, settled.hasConsent) = (true, true)
     (double.provinces, double.isRecovered) = (["beijing", "hainan"], true)
-    let play = try await Play([settled, double], in: Nation())
+    let play = try await Play([settled, double], in: Nation(needsEnrolments: true))
     try await play.finish()
     #expect(play.findings.isEmpty, "\(play.story)")
     #expect(play.matters.flatMap(play.paidLines).map(\.fen) == [11_711, 35_400])

@@ -2,6 +2,7 @@ import BuiltinContracts
 import Flows
 import LedgerClient
 import LedgerModel
+import TestSupport
 import Testing
 
 @testable import MemoryNation
@@ -14,7 +15,10 @@ struct Office {
   private(set) var claim = ""
   private let province: String
 
-  init(approving visit: Visit? = nil, in province: String = "hainan", rules: UInt64 = 3)
+  init(
+    approving visit: Visit? = nil, in province: String = "hainan",
+    rules: UInt64 = TestRules.atLeast(3)
+  )
     async throws
   {
     nation = try await Nation(rules: Nation.everywhere(rules))

@@ -19,7 +19,8 @@ extension Play {
       try judgeBalance(of: matter)
       if matter.hasConsent, !matter.wasRead { note(.unfinished, "\(name) was not read") }
       let recovered = try claims(of: matter).reduce(0) { $0 + $1.recovery.approvedFen }
-      if recovered != (matter.isRecovered ? Self.recoveredFen : 0) {
+      let isRecovered = matter.isRecovered && !paidLines(of: matter).isEmpty
+      if !matter.mayBeHeld, recovered != (isRecovered ? Self.recoveredFen : 0) {
         note(.unfinished, "\(recovered) fen of \(name) are asked back")
       }
       try await judgeFinance(on: matter)
@@ -41,7 +42,7 @@ extension Play {
     }
     try await nation.settle()
     // A status has the version of the invoice's last event, also of one that sent none itself.
-    let hasLateEvents = matters.contains { $0.share != nil || $0.correction != nil }
+    let hasLateEvents = matters.contains { $0.share != nil || $0.correction != nil || $0.hasPaper }
     for (chain, count) in zip(nation.chains, before) {
       for (_, sent) in try chain.records(RelaySentPacket.self, "relay.sent").dropFirst(count)
       where !hasLateEvents || sent.packet.messageType != "invoice.status" {
@@ -66,7 +67,7 @@ extension Play {
     }
     return matters.flatMap(\.requests).contains {
       !$0.isForged && !$0.claim.isEmpty && [$0.province, "national"].contains(chain)
-        && [$0.visit.invoice, $0.visit.redInvoice].contains(handout.asset)
+        && [$0.visit.invoice.key, $0.visit.redInvoice.key, $0.paper].contains(handout.asset.key)
     }
   }
 
@@ -77,15 +78,17 @@ extension Play {
     let hasEnded = [.paid, .refused, .withdrawn, .recovered].contains(claim?.status)
     if !hasEnded, causes.isEmpty { note(.lost, words) }
     // A debt is a to-do of a claim that has ended.
-    let isOwed = try lateFundsFen(of: matter) > 0 && Set(causes) == ["claim.owed"]
+    let isOwed =
+      try (lateFundsFen(of: matter) > 0 || matter.hasPaper) && Set(causes) == ["claim.owed"]
     // So is a settlement that came after the patient was paid its share too.
-    let hasShare = receipts(of: matter).patient > Visit.benefitFen - Visit.shareFen
+    let hasShare = try receipts(of: matter).patient > Visit.benefitFen - Visit.shareFen
     let differs = try hasShare && causes == ["claim.differs"] && !settlements(of: matter).isEmpty
     if hasEnded && !causes.isEmpty && !matter.isCorrected && !isOwed && !differs
       || causes.contains(ApplicationCause.waiting.name)
     {
       note(.unfinished, words)
     }
+    guard request.paper == nil else { return }
     let shown = try await nation.progress(of: number)?.status
     if shown != claim?.statusName ?? "held" {
       note(.untold, "\(words), and shown as \(shown ?? "")")
@@ -99,14 +102,18 @@ extension Play {
     let posted = (state?.postings ?? []).filter { posting in
       matter.requests.contains { $0.claim == ClaimContract.claim(ofPosting: posting.postingID) }
     }.map(\.amountFen)
-    guard matter.correction == nil else {
-      if posted.isEmpty, !paid.isEmpty, !matter.has(.reissue) {
+    // These make several payments or postings for one bill.
+    let isPlain = !matter.meets(.bounce, .higherBenefit, .lowerBenefit) && !matter.hasPaper
+    guard matter.correction == nil, isPlain else {
+      let hasOneNumber =
+        !matter.has(.reissue) && !matter.meets(.duplicate, .paperFirst, .paperLater)
+      if state != nil, posted.isEmpty, hasOneNumber, try receipts(of: matter).patient > 0 {
         note(.untold, "\(invoice) has no posting for \(paid)")
       }
       return
     }
     if posted != paid { note(.untold, "\(invoice) has the postings \(posted) for \(paid)") }
-    if receipts(of: matter).hospital > 0, state?.fundFen ?? 0 < Visit.shareFen {
+    if try receipts(of: matter).hospital > 0, state?.fundFen ?? 0 < Visit.shareFen {
       note(.untold, "\(invoice) lacks its settlement")
     }
     let bodies = try await finance.documents("posting.feedback", about: invoice.key, for: "finance")

@@ -11,7 +11,7 @@ extension Play {
   func paidLines(of matter: Matter) -> [Bureau.BankLine] { paidLines(to: matter.visit.account) }
 
   func judgeBalance(of matter: Matter) throws {
-    let paid = receipts(of: matter)
+    let paid = try receipts(of: matter)
     let words = "visit \(matter.visit.number) has \(paid)"
     if matter.isOwed, paid.patient < matter.dueFen {
       note(.unfinished, "\(words): the patient waits")
@@ -29,6 +29,11 @@ extension Play {
     if paid.hospital < Visit.shareFen, matter.isHospitalOwed, fits {
       note(.unfinished, "\(words): the hospital waits")
     }
+    if matter.meets(.clearing), matter.home == "beijing", paid.province < Visit.shareFen,
+      matter.isHospitalOwed, fits
+    {
+      note(.unfinished, "\(words): the province waits")
+    }
   }
 
   /// The part of the patient's money that other funds paid too, by a settlement of that province.
@@ -36,13 +41,15 @@ extension Play {
     guard try settlements(of: matter).contains(where: { $0.0.chain.name == matter.home }) else {
       return 0
     }
-    return max(0, receipts(of: matter).patient + matter.visit.otherFundsFen - Visit.totalFen)
+    return try max(0, receipts(of: matter).patient + matter.visit.otherFundsFen - Visit.totalFen)
   }
 
-  func receipts(of matter: Matter) -> Receipts {
-    let fen = [matter.visit.account, matter.visit.hospitalAccount]
-      .map { paidLines(to: $0).reduce(0) { $0 + $1.fen } }
-    return Receipts(patient: fen[0], hospital: fen[1])
+  func receipts(of matter: Matter) throws -> Receipts {
+    let balances = try nation.judge.balances()
+    return Receipts(
+      patient: balances.paidFen(toPerson: matter.visit.person),
+      hospital: balances.paidFen(toInstitution: matter.visit.hospital),
+      province: balances.paidFen(toInstitution: "460000"))
   }
 
   private func paidLines(to account: String) -> [Bureau.BankLine] {
@@ -50,17 +57,25 @@ extension Play {
   }
 }
 
-/// The fen that banks have paid for one treatment.
+/// The fen that banks have paid for one treatment, less those that came back.
 struct Receipts {
   var patient: Int64
   var hospital: Int64
+  var province: Int64
 }
 
 extension Matter {
   /// The least that the patient gets: the benefit after all that funds paid at the counter.
   var dueFen: Int64 {
-    guard share != nil else { return Play.benefitFen }
-    return min(Play.benefitFen, Visit.totalFen - visit.otherFundsFen) - Visit.shareFen
+    // A claim that staff have recovered or meddled with may stay at the former policy.
+    let isRaised = meets(.higherBenefit) && !isRecovered && !meets(.meddler)
+    let benefitFen = Play.benefitFen + (meets(.lowerBenefit) ? -1_000 : isRaised ? 1_000 : 0)
+    return (share == nil ? benefitFen : afterFunds(benefitFen))
+      - (isRecovered ? Play.recoveredFen : 0)
+  }
+
+  private func afterFunds(_ benefitFen: Int64) -> Int64 {
+    min(benefitFen, Visit.totalFen - visit.otherFundsFen) - Visit.shareFen
   }
 
   /// Whether the patient must get money in the end. An invoice whose settlement has ended can only
@@ -70,11 +85,15 @@ extension Matter {
   }
 
   private var isCancelled: Bool {
-    lacksInvoice || has(.redInvoice) || visit.isSettled && has(.refund)
+    lacksInvoice && !hasPaper || has(.redInvoice) || visit.isSettled && has(.refund)
   }
 
   /// The most that the policy gives the patient.
-  var mostFen: Int64 { isRefused || !hasPatient ? 0 : visit.isSettled ? dueFen : Play.benefitFen }
+  var mostFen: Int64 {
+    guard hasPatient, !isRefused else { return 0 }
+    let benefitFen = Play.benefitFen + (meets(.higherBenefit) ? 1_000 : 0)
+    return visit.isSettled && !hasPaper ? afterFunds(benefitFen) : benefitFen
+  }
 
   fileprivate var isHospitalOwed: Bool {
     share != nil && !isCancelled && !has(.refund) && cheat != .twoKeys

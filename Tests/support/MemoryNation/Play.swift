@@ -5,6 +5,8 @@ import LedgerModel
 import NetworkLayout
 import TestSupport
 
+@testable import Workflows
+
 /// People pursue their matters in a nation. Its judge also hears whether their work ends.
 final class Play {
   /// The policy pays all above its deductible, so that benefit and pooled share exceed the bill.
@@ -17,19 +19,30 @@ final class Play {
   var refusals: [String: (cause: String, timeMs: UInt64)] = [:]
   /// The state to which a province will go back.
   var olderState: MemoryChain.State?
+  /// How often all work has come to rest.
+  var rests = 0
 
   init(_ matters: [Matter], in nation: Nation) async throws {
     self.nation = nation
     self.matters = matters
-    let provinces = Set(matters.flatMap(\.provinces))
+    let provinces = Set(matters.flatMap(\.payers))
     bureaus = Visit.regions.keys.sorted().map { Bureau(nation[$0]) }
     try await nation.publish(in: provinces.sorted(), percent: 100)
+    for matter in matters {
+      for province in matter.payers {
+        try await bureau(province).enter(
+          .enrolment, "310", for: .person(matter.visit.person),
+          region: Visit.regions[province] ?? "")
+      }
+    }
     for chain in nation.chains { chain.backUp() }
     for bureau in bureaus {
       bureau.closedAccounts = Set(matters.filter(\.failsOnce).map(\.visit.account))
     }
     for matter in matters where matter.hasPatient {
-      for province in matter.provinces { matter.addRequest(in: province) }
+      for province in matter.provinces where !matter.meets(.paperFirst, .printout) {
+        matter.addRequest(in: province)
+      }
       if matter.isMisreported { bureau(matter.home).mistakenAccounts.insert(matter.visit.account) }
     }
     nation.people = people()
@@ -44,6 +57,8 @@ final class Play {
 
   deinit { (nation.people, nation.judge.hasGround) = ([], nil) }
 
+  /// From then on, no event waits for its moment.
+  var hasRested: Bool { rests > 0 }
   var findings: [Finding] { nation.judge.findings }
 
   /// Plays the plot that a seed draws, to its end.
@@ -56,8 +71,9 @@ final class Play {
   static func played(
     _ plot: Plot, seed: UInt64 = 1, without change: RuleChange? = nil, planting plant: Plant? = nil
   ) async throws -> Play {
-    let rules = Nation.everywhere(2).filter { plot.older.contains($0.key) }
-    let nation = try await Nation(seed: seed, rules: rules, without: change) { manifest in
+    let nation = try await Nation(
+      seed: seed, rules: plot.older, without: change, needsEnrolments: true
+    ) { manifest in
       // This suite is the fastest. Every fourth history has those of the manifest.
       for index in manifest.chains.indices where seed % 4 != 0 {
         manifest.chains[index].suite = "intl"
@@ -88,7 +104,7 @@ final class Play {
     try await nation.settle()
     if let absentee = nation.absentee.take() { nation.history.append("\(absentee) is back") }
     try await rest()
-    for _ in 0..<4 {
+    for _ in 0..<6 {
       guard try await endHeldWork() else { break }
       try await rest()
     }

@@ -4,8 +4,8 @@ import TestSupport
 struct Plot {
   var matters: [Matter]
   var faults: [Fault] = []
-  /// These chains begin with version 2 of the rules.
-  var older: [String] = []
+  /// The chains that begin with an older version of the rules.
+  var older: [String: UInt64] = [:]
   /// Those of them that move to the newest version midway.
   var moving: [String] = []
   /// The beginning of the names of workers who stay away until all others have come to rest.
@@ -22,70 +22,43 @@ extension Plot {
 
   /// A history has few kinds of events: one that is always there would hide what needs its absence.
   init(drawnBy random: inout SeededGenerator) {
-    matters = (1...(random.chance(10) ? 2 : 1)).map { Matter.drawn($0, by: &random) }
-    if let losing = matters.first(where: \.losesPayment) { matters = [losing] }
+    matters = (1...(random.chance(10) ? 2 : 1)).map {
+      Matter($0, with: Event.drawn(by: &random), by: &random)
+    }
+    if let single = matters.first(where: \.concernsProvince) { matters = [single] }
     faults = Fault.allCases.filter { _ in random.chance(25) }
     if random.chance(40) { absentee = Self.absentees.randomElement(using: &random) }
     repeatsLog = random.chance(25)
-    guard random.chance(40) else { return }
-    let guarding = matters.flatMap(\.guardingChains)
-    older = Nation.chainNames.filter { random.chance(60) && !guarding.contains($0) }
-    moving = older.filter { _ in random.chance(50) }
+    guard random.chance(50) else { return }
+    for chain in Nation.chainNames where random.chance(60) {
+      let least = matters.map { $0.leastRules(of: chain) }.max() ?? 2
+      older[chain] = TestRules.all.dropLast().filter { $0 >= least }.randomElement(using: &random)
+    }
+    moving = older.keys.sorted().filter { _ in random.chance(50) }
   }
 
   var words: [String] {
-    matters.map(\.words)
-      + ["faults \(faults.map { "\($0)" }), version 2 on \(older), absent: \(absentee ?? "nobody")"]
+    let versions = older.sorted(by: <).map { "\($0) \($1)" }
+    return matters.map(\.words)
+      + ["faults \(faults.map { "\($0)" }), versions \(versions), absent: \(absentee ?? "nobody")"]
   }
 }
 
 extension Matter {
-  fileprivate static func drawn(_ number: Int, by random: inout SeededGenerator) -> Matter {
-    func draw<Case: CaseIterable>(_: Case.Type) -> Case {
-      Array(Case.allCases)[random.number(0..<Case.allCases.count)]
-    }
-    let theme = random.number(0..<100)
-    let (correction, cheat) = (
-      theme < 35 ? draw(Correction.self) : nil, 35..<55 ~= theme ? draw(Cheat.self) : nil
-    )
-    let isOfShare = 55..<80 ~= theme
-    let isStated = [.twoKeys, .plainPosting].contains(cheat)
-    let hasShare =
-      isOfShare || [.refund, .renumbering].contains(correction) || isStated
-      || cheat == .uncheckedMonth
-      || [.redInvoice, .reissue].contains(correction) && random.chance(25)
-    let matter = Matter(
-      Visit(
-        number, isSettled: hasShare && (isStated || random.chance(50)),
-        otherFundsFen: cheat == .plainPosting || isOfShare && random.chance(40) ? 30_000 : 0))
-    matter.provinces = ["beijing", "hainan"].shuffled(using: &random)
-    if hasShare || cheat != nil || random.chance(75) { matter.provinces.removeLast() }
-    if correction == .renumbering, random.chance(60) { matter.provinces = [] }
-    if cheat == .payeeAtCounter { matter.provinces = ["hainan"] }
-    matter.correction = correction.map { ($0, draw(Moment.self)) }
-    matter.cheat = cheat
-    matter.failsOnce = !matter.isMisreported && random.chance(15)
-    if hasShare { matter.share = Share() }
-    if isOfShare {
-      matter.share?.namesInvoice = random.chance(60)
-      // A claim waits for the settlement that its invoice states.
-      if !matter.visit.isSettled, random.chance(50) { matter.share?.arrives = draw(Moment.self) }
-      if random.chance(20) { matter.share?.provinces.append("beijing") }
-    }
-    switch theme {
-    case 80..<83: matter.isRefused = true
-    case 83..<86: matter.lacksInvoice = true
-    case 86..<91: matter.hasConsent = true
-    case 91..<95: matter.isRecovered = true
-    case 95..<98:
-      (matter.losesPayment, matter.failsOnce, matter.provinces) = (true, false, [matter.home])
-    default: break
-    }
-    return matter
+  /// Whether its events would reach the claims of another matter.
+  fileprivate var concernsProvince: Bool {
+    losesPayment || meets(.higherBenefit, .lowerBenefit, .clearing, .meddler)
+  }
+
+  /// The oldest version of the rules with which a chain withstands its events.
+  fileprivate func leastRules(of chain: String) -> UInt64 {
+    let pays = payers.contains(chain)
+    if hasPaper || pays && meets(.bouncedRepayment, .bounce, .policyAlone, .meddler) { return 4 }
+    return meets(.clearing) || pays && !moments.isEmpty || guardingChains.contains(chain) ? 3 : 2
   }
 
   /// The chains that need version 3 of the rules to withstand its events.
-  fileprivate var guardingChains: [String] {
+  private var guardingChains: [String] {
     let payers = provinces + (share?.provinces ?? [])
     if cheat == .carrierCheck || cheat == .noApplication { return Nation.chainNames }
     if [.redInvoice, .reissue].contains(correction?.kind)
@@ -107,7 +80,14 @@ extension Matter {
       share.map { "settled \($0.arrives) in \($0.provinces)" },
       correction.map { "\($0.kind) \($0.at)" }, cheat.map { "\($0)" },
     ]
-    let all = events.compactMap(\.self) + flags.filter(\.value).map(\.key)
+    let places: [Event: String] = [
+      .indexKey: rekeyedChain, .meddler: meddler, .paperFirst: counterProvince,
+      .paperLater: counterProvince, .printout: counterProvince, .duplicate: counterProvince,
+    ]
+    let timed = moments.map { event, due in
+      "\(event) \(due)" + (places[event].map { " (\($0))" } ?? "")
+    }
+    let all = events.compactMap(\.self) + timed.sorted() + flags.filter(\.value).map(\.key)
     return (["visit \(visit.number) in \(provinces)"] + all).joined(separator: ", ")
   }
 }

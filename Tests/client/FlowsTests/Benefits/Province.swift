@@ -2,6 +2,7 @@ import BuiltinContracts
 import Documents
 import LedgerClient
 import LedgerModel
+import TestSupport
 import Testing
 
 @testable import MemoryNation
@@ -17,7 +18,7 @@ struct Province {
   init(_ rows: [String] = ["统筹,310,,,,,每次,0,,,80%"], enrolledIn insurance: String? = "310")
     async throws
   {
-    nation = try await Nation(rules: Nation.everywhere(3), needsEnrolments: true)
+    nation = try await Nation(rules: Nation.everywhere(TestRules.atLeast(3)), needsEnrolments: true)
     bureau = Bureau(nation["hainan"])
     try await nation.publish(rows: rows)
     if let insurance { try await bureau.enter(.enrolment, insurance, for: .person(person)) }

@@ -7,7 +7,7 @@ struct Balances {
   struct Claim {
     let name: String
     let chain: String
-    let state: ClaimState
+    var state: ClaimState
     /// By the bank. Below 0 if money came in.
     var paidFen: Int64 = 0
 
@@ -87,10 +87,7 @@ struct Balances {
   private var cases: [Case] {
     claims.filter { !isForSettlements($0) }.reduce(into: []) { cases, claim in
       let treatments = claim.facts.invoices.compactMap { papers.invoices[$0]?.treatment }
-      let repaid = claims.filter {
-        $0.state.overpaid.contains { "payment/\($0)" == claim.facts.basis }
-      }
-      let others = [claim.facts.corrects] + claim.state.setOffs.map(\.claim) + repaid.map(\.name)
+      let others = [claim.facts.corrects] + claim.state.setOffs.map(\.claim)
       let names = Set([claim.name] + treatments + others).subtracting([""])
       let joined = cases.filter { !$0.names.isDisjoint(with: names) }
       cases.removeAll { !$0.names.isDisjoint(with: names) }
@@ -166,7 +163,8 @@ struct Balances {
   private func dueFen(of one: Case) -> Int64 {
     // A claim without invoices is its own paper.
     guard let bills = bills(of: one.names) else {
-      return one.claims.map { max(0, $0.facts.askedFen) }.sum
+      let own = one.claims.filter { $0.facts.corrects.isEmpty || $0.facts.business == .makeUp }
+      return own.map { max(0, $0.facts.askedFen) }.sum
     }
     let settled = settlements { one.names.contains($0.treatment) }
     let statedFen = min(bills.map(\.statedFen).sum, settled.map(\.fundsFen).sum)

@@ -134,9 +134,21 @@ final class Judge {
   {
     var claims = try chain.records(ClaimState.self, Claims.name).filter { !$1.head.hasOrigin }
       .map { Balances.Claim(name: $0, chain: chain.name, state: $1) }
+    let payments = try chain.records(FundPaymentState.self, Payments.name)
+    // A claim that evens out a payment counts as a correction of that payment's claim.
+    for (place, claim) in claims.enumerated() where claim.facts.corrects.isEmpty {
+      let payment = payments.first { "\(claim.facts.basis).".hasPrefix("payment/\($0.name).") }
+      guard let paid = claims.first(where: { $0.name == payment?.state.facts.claims.first }) else {
+        continue
+      }
+      claims[place].state.facts.corrects = paid.name
+      claims[place].state.facts.institution = paid.facts.institution
+      claims[place].state.facts.fund = paid.facts.fund
+    }
     let (words, own) = (chain.bankWords, filed.filter { $0.chain == chain.name })
     // Money that comes in is in no file.
-    let told = try chain.records(FundPaymentState.self, Payments.name)
+    let told =
+      payments
       .filter { name, _ in
         words[name]?.contains(.paid) == true && !restated.contains(name)
           && !own.contains { $0.name == name }

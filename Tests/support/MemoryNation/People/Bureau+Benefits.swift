@@ -101,8 +101,8 @@ extension Bureau {
   }
 
   /// Two members enter the patient's account.
-  func namePayee(of name: String) async throws {
-    let entry = try PayeeEntry(claim: name, name: Visit.patientName, account: Bill.account)
+  func namePayee(of name: String, account: String = Bill.account) async throws {
+    let entry = try PayeeEntry(claim: name, name: Visit.patientName, account: account)
     for member in ["insurance", "review-1"] {
       try await chain[member].submit(
         chain[member].namePayee(entry, .of(member), replaces: false).plan)

@@ -1,4 +1,5 @@
 import BuiltinContracts
+import LedgerModel
 import TestSupport
 
 /// A treatment, and the course that its people take with it.
@@ -38,6 +39,8 @@ final class Matter {
     case plainPosting
     /// The last reviewer of the hospital's month has a client that checks nothing.
     case uncheckedMonth
+
+    var hasPatient: Bool { [.payeeAfterReturn, .uncheckedMonth].contains(self) }
   }
 
   /// An application of the patient, or in the patient's name.
@@ -49,11 +52,16 @@ final class Matter {
     /// Empty until it is sent.
     var claim = ""
     var settlements: [String] = []
+    /// The `CODE:NUMBER` of the paper that the patient brings to the counter instead.
+    var paper: String?
 
     init(_ visit: Visit, in province: String, number: String, isForged: Bool) {
       (self.visit, self.province, self.number, self.isForged) = (visit, province, number, isForged)
     }
   }
+
+  /// The deed with which a patient claims both a paper and its e-invoice.
+  static let secondClaim = "a second claim"
 
   let visit: Visit
   /// The patient applies in each; the first is the province of the insurance.
@@ -72,6 +80,14 @@ final class Matter {
   var isRecovered = false
   /// Whether the province goes back behind its payment. Such a matter is alone in its play.
   var losesPayment = false
+  /// Those from which it was drawn.
+  var events: [Event] = []
+  /// Its further events, each with the moment from which it happens.
+  var moments: [Event: Moment] = [:]
+  /// It gets the paper or the duplicate.
+  var counterProvince = "hainan"
+  var rekeyedChain = "hainan"
+  var meddler = "review-1"
 
   private(set) var requests: [Request] = []
   /// Whether the correction has happened in the world, whatever the ledgers know of it.
@@ -94,20 +110,32 @@ final class Matter {
   var isMisreported: Bool { [.paidAfterAll, .paidAfterWithdrawal].contains(correction?.kind) }
   /// Whether the patient applies.
   var hasPatient: Bool {
-    !provinces.isEmpty && [nil, .payeeAfterReturn, .uncheckedMonth].contains(cheat)
+    !provinces.isEmpty && cheat?.hasPatient != false
   }
   /// Whether its events may outdate a claim.
   var mayBeHeld: Bool {
-    correction != nil || cheat != nil
+    correction != nil || cheat != nil || !moments.isEmpty
       || share.map { !visit.isSettled || $0.provinces.count > 1 } == true
+  }
+  var hasPaper: Bool { meets(.paperFirst, .paperLater, .printout) }
+  /// The provinces that get a claim of the patient.
+  var payers: [String] {
+    Set(provinces + (hasPaper || meets(.duplicate) ? [counterProvince] : [])).sorted()
+  }
+
+  func meets(_ events: Event...) -> Bool { events.contains { moments[$0] != nil } }
+
+  func addPaper() {
+    addRequest(in: counterProvince, for: visit)
+    requests.last?.paper = meets(.printout) ? visit.invoice.key : visit.paperKey
   }
 
   func has(_ kinds: Correction...) -> Bool {
     isCorrected && kinds.contains { $0 == correction?.kind }
   }
 
-  func addRequest(in province: String, isForged: Bool = false) {
+  func addRequest(in province: String, for papers: Visit? = nil, isForged: Bool = false) {
     let number = "\(visit.applicationNumber(in: province))-\(requests.count + 1)"
-    requests.append(Request(current, in: province, number: number, isForged: isForged))
+    requests.append(Request(papers ?? current, in: province, number: number, isForged: isForged))
   }
 }

@@ -9,7 +9,7 @@ import SwiftProtobuf
 
 // One person is dishonest. All others believe their screens.
 extension Play {
-  private static let ownAccount = "9900000000000666"
+  static let ownAccount = "9900000000000666"
 
   func cheat(in matter: Matter) async throws -> Bool {
     guard let cheat = matter.cheat, !nation.chains.contains(where: \.isAway),
@@ -26,7 +26,8 @@ extension Play {
     }
   }
 
-  private func once(_ deed: String, _ matter: Matter, _ work: () async throws -> Void) async throws
+  @discardableResult
+  func once(_ deed: String, _ matter: Matter, _ work: () async throws -> Void) async throws
     -> Bool
   {
     let task = "\(deed) for visit \(matter.visit.number)"
@@ -43,7 +44,8 @@ extension Play {
 
   /// The handler writes his account into the application of a returned claim.
   private func replacePayee(of matter: Matter) async throws -> Bool {
-    let (request, bureau) = (matter.requests[0], bureau(matter.home))
+    guard let request = matter.requests.first(where: { $0.paper == nil }) else { return false }
+    let bureau = bureau(matter.home)
     let (handler, asset) = (bureau.chain["insurance"], Claims.asset(request.claim))
     guard
       var facts = try bureau.claim(request.claim).flatMap({

@@ -10,7 +10,9 @@ import LedgerStore
 extension Play {
   func issue(_ matter: Matter) async throws -> Bool {
     let visit = matter.visit
-    guard !matter.lacksInvoice else { return false }
+    guard !matter.lacksInvoice,
+      !matter.meets(.printout) || matter.deeds.contains(Matter.secondClaim)
+    else { return false }
     var papers = [(visit.invoice, visit.invoiceFile)]
     if matter.cheat == .twoKeys { papers = [(visit.invoice, visit.understatedFile)] }
     if matter.has(.redInvoice, .reissue) { papers.append((visit.redInvoice, visit.redFile)) }
@@ -26,7 +28,7 @@ extension Play {
     let province = bureau.chain.name
     let first = matter.visit.settlement(in: province)
     guard let state = try bureau.chain.value(SettlementState.self, first) else {
-      guard try moment(of: matter) >= share.arrives else { return false }
+      guard try hasRested || moment(of: matter) >= share.arrives else { return false }
       return try await attempt("\(first)") {
         let file = try matter.visit.settlementFile(
           insuredIn: matter.home, namesInvoice: share.namesInvoice, recordedIn: province)
@@ -54,8 +56,8 @@ extension Play {
     for (visit, period) in [(matter.visit, 202_507), (matter.visit.renumbered, 202_508 as UInt32)] {
       let asset = visit.settlement(in: bureau.chain.name)
       guard let settlement = try bureau.chain.value(SettlementState.self, asset) else { break }
-      // The claim has the settlement's name.
-      let (name, claim) = (asset.key, try bureau.claim(asset.key))
+      let name = try bureau.monthlyClaim(for: asset)
+      let claim = try bureau.claim(name)
       let hasWorked =
         switch claim?.status {
         case nil where settlement.isInForce && !settlement.isLeftOut:
@@ -144,7 +146,7 @@ extension Play {
       }
     }
     guard !matter.isMisreported || mistaken?.state.status == .failed,
-      kind != .paidAfterWithdrawal || matter.requests.count > matter.provinces.count,
+      kind != .paidAfterWithdrawal || matter.deeds.contains("a withdrawal"),
       try moment(of: matter) >= due
     else { return false }
     matter.isCorrected = true
@@ -155,7 +157,7 @@ extension Play {
   }
 
   /// How far the patient's claims have come; without a patient, the hospital's.
-  private func moment(of matter: Matter) throws -> Matter.Moment {
+  func moment(of matter: Matter) throws -> Matter.Moment {
     let claims =
       matter.hasPatient
       ? matter.requests.map { ($0.province, $0.claim) } : [("hainan", matter.visit.settlement.key)]
@@ -163,7 +165,7 @@ extension Play {
   }
 
   /// Hands in a fact from outside, which no ledger may refuse.
-  private func tell(_ fact: String, _ work: () async throws -> Void) async throws -> Bool {
+  func tell(_ fact: String, _ work: () async throws -> Void) async throws -> Bool {
     if try await attempt(fact, work) { return true }
     note(.factRefused, "\(fact): \(refusals[fact]?.cause ?? "")")
     return false
@@ -171,6 +173,13 @@ extension Play {
 }
 
 extension Bureau {
+  /// It has the settlement's name, with a letter more for each claim that has ended unpaid.
+  func monthlyClaim(for settlement: AssetID) throws -> String {
+    var name = settlement.key
+    while try [.refused, .withdrawn].contains(claim(name)?.status) { name += "A" }
+    return name
+  }
+
   fileprivate func moment(of name: String) throws -> Matter.Moment {
     guard let claim = try claim(name) else { return .atOnce }
     switch claim.status {

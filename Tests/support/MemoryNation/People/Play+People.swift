@@ -57,6 +57,7 @@ extension Play {
   /// The way on from a lasting hold: staff end the batch or claim, and the patient applies again.
   /// - Returns: Whether there was one.
   func endHeldWork() async throws -> Bool {
+    rests += 1
     let before = (nation.revision, matters.flatMap(\.requests).count)
     for bureau in bureaus {
       try await compareAfterLoss(at: bureau)
@@ -68,27 +69,44 @@ extension Play {
       }
     }
     for matter in matters where matter.mayBeHeld {
-      for request in matter.requests where !causes(of: request).isEmpty {
-        let bureau = bureau(request.province)
-        guard try [.assessed, .reviewed, .approved].contains(bureau.claim(request.claim)?.status)
-        else { continue }
-        refusals[request.claim] = nil
-        try await attempt(request.claim) { try await bureau.withdraw(request.claim) }
+      if try await advanceEvents(of: matter) { continue }
+      for request in matter.requests where matter.meets(.meddler) || !causes(of: request).isEmpty {
+        try await end(request.claim, at: bureau(request.province))
+      }
+      for bureau in bureaus {
+        let month = try bureau.monthlyClaim(for: matter.visit.settlement(in: bureau.chain.name))
+        for name in try corrections(of: matter, at: bureau).map(\.name)
+          + (matter.meets(.meddler) ? [month] : [])
+        where refusals[name] != nil {
+          try await end(name, at: bureau)
+        }
       }
       try await decidePairs(of: matter)
       if try settlements(of: matter).contains(where: \.state.isHeld) {
         try await nation.settle()
         try await retrySettlements(of: matter)
       }
-      if matter.isOwed, paidLines(of: matter).isEmpty,
-        try claims(of: matter).allSatisfy({ [.refused, .withdrawn].contains($0.status) })
+      if matter.isOwed, try receipts(of: matter).patient <= 0,
+        try claims(of: matter).allSatisfy({
+          [.refused, .withdrawn, .recovered].contains($0.status)
+        })
       {
         matter.addRequest(in: matter.home)
         // This time the patient adds the settlement, of which a silent invoice says nothing.
         matter.requests.last?.settlements = try settlements(of: matter).prefix(1).map(\.asset.key)
       }
     }
-    return before != (nation.revision, matters.flatMap(\.requests).count)
+    return rests == 1 || before != (nation.revision, matters.flatMap(\.requests).count)
+  }
+
+  private func end(_ name: String, at bureau: Bureau) async throws {
+    let status = try bureau.claim(name)?.status
+    guard [.submitted, .accepted, .assessed, .reviewed, .approved].contains(status) else { return }
+    refusals[name] = nil
+    try await attempt(name) {
+      guard status == .submitted else { return try await bureau.withdraw(name) }
+      try await bureau.step("withdraw", Claims.asset(name), as: "insurance")
+    }
   }
 
   private func people(of matter: Matter) -> [Worker] {
@@ -103,7 +121,7 @@ extension Play {
         },
       ]
     }
-    let staff = matter.provinces.map(bureau).map { bureau in
+    let staff = matter.payers.map(bureau).map { bureau in
       person("staff \(number)", on: bureau.chain.name) { try await $0.handle(matter, at: bureau) }
     }
     return settlers + staff + [
@@ -112,6 +130,9 @@ extension Play {
       person("insurer \(number)", on: "hainan") { try await $0.read(matter) },
       person("correction \(number)", on: home, matter.provinces.last ?? home) {
         try await $0.correct(matter)
+      },
+      person("events \(number)", on: home, home == "hainan" ? "beijing" : "hainan") {
+        try await $0.advanceEvents(of: matter)
       },
       person("operator \(number)", on: home) { try await $0.losePayment(of: matter) },
       person("cheat \(number)", on: home, "national") { try await $0.cheat(in: matter) },
@@ -136,7 +157,7 @@ extension Play {
 
   /// The patient applies, and again if the application was not delivered.
   private func apply(_ matter: Matter) async throws -> Bool {
-    for request in matter.requests where !request.isForged {
+    for request in matter.requests where !request.isForged && request.paper == nil {
       let sent = try nation["national"].sentDocuments(Arrival.applicationType, key: request.number)
       guard sent.allSatisfy(\.released) else { continue }
       request.claim = try await nation.send(
@@ -149,9 +170,10 @@ extension Play {
   }
 
   private func handle(_ matter: Matter, at bureau: Bureau) async throws -> Bool {
-    for request in matter.requests where request.province == bureau.chain.name {
-      guard let step = try nextStep(with: request.claim, of: matter, at: bureau) else { continue }
-      if try await attempt(request.claim, step) { return true }
+    let own = matter.requests.filter { $0.province == bureau.chain.name }.map(\.claim)
+    for name in try own + corrections(of: matter, at: bureau).map(\.name) {
+      guard let step = try nextStep(with: name, of: matter, at: bureau) else { continue }
+      if try await attempt(name, step) { return true }
     }
     return false
   }
@@ -165,7 +187,15 @@ extension Play {
     switch claim.status {
     case .assessed where matter.isRefused:
       return { try await bureau.step("refuse", Claims.asset(name), as: "review-1") }
-    case .assessed where matter.cheat == .payeeAfterReturn && matter.deeds.isEmpty: return nil
+    case .assessed
+    where matter.cheat == .payeeAfterReturn && !matter.deeds.contains("another payee") && !hasRested
+      && claim.facts.business == .remote:
+      return nil
+    case .assessed where !claim.hasPayee && !claim.facts.corrects.isEmpty,
+      .approved where !claim.hasPayee && !claim.facts.corrects.isEmpty:
+      return { try await bureau.namePayee(of: name, account: visit.account) }
+    // A patient whose repayment has bounced takes time for the next.
+    case .approved where claim.grantedFen < 0 && !claim.payment.isEmpty && !hasRested: return nil
     case .assessed:
       // The reviewer confirms the payee on the screen; if none is shown, the patient's own papers'.
       let counter = nation.counter(name, in: province, as: "review-1")
@@ -175,17 +205,21 @@ extension Play {
         try await counter.review(confirming: entry, reason: nil, basedOn: nil)
       }
     case .reviewed where !claim.isDecided: return { try await bureau.decide(name) }
-    case .approved where matter.correction?.kind == .paidAfterWithdrawal && !claim.payment.isEmpty:
+    case .approved
+    where matter.correction?.kind == .paidAfterWithdrawal && !claim.payment.isEmpty
+      && claim.facts.corrects.isEmpty:
       return { [nation] in
         try await bureau.withdraw(name)
-        guard matter.requests.count == matter.provinces.count else { return }
+        guard matter.deeds.insert("a withdrawal").inserted else { return }
         matter.addRequest(in: province)
         nation.pass(seconds: 0)
       }
     case .approved:
       prepareLoss(in: matter)
       return { try await bureau.pick([name]) }
-    case .paid where try matter.isRecovered && bureau.claim(recovery) == nil:
+    case .paid
+    where try matter.isRecovered && claim.grantedFen > Self.recoveredFen
+      && bureau.claim(recovery) == nil:
       return {
         try await bureau.recover(Self.recoveredFen, of: name, from: visit.person, as: recovery)
       }
