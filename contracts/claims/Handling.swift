@@ -49,7 +49,7 @@ extension ClaimContract {
     try assessment.check(of: claim.facts)
     if !assessment.catalogue.isEmpty {
       let catalogue = try scope.record(assessment.catalogue, of: PublicationContract.publications).1
-      guard catalogue.head.version == assessment.version else {
+      guard catalogue.isCurrent(assessment.version) else {
         throw Refusal(
           Records.newerVersion, field: "assessment.version",
           value: "\(assessment.version), it is \(catalogue.head.version)")

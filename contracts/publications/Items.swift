@@ -24,6 +24,9 @@ extension PublicationContract {
   /// How many codes of another chain's publication are here.
   static let received = "public.publication.received"
 
+  /// The publication of this name.
+  package static func asset(_ name: String) -> AssetID { publications.asset(name) }
+
   /// What a code of a publication means: its absence proves that the publication has no such code.
   /// - Parameter publication: `PLACE:NUMBER`.
   public static func item(_ code: String, of publication: String) -> AssetID {
@@ -48,34 +51,58 @@ extension PublicationContract {
         throw Refusal(Records.wrongStatus, field: "status", value: "\(publication.status)")
       }
       try publication.checkChangeable()
-      var (codes, changed) = (Set<String>(), false)
+      if scope.needsApproval { scope.openProposal(of: &publication, named: call.record) }
+      var (codes, change) = (Set<String>(), PublicationChange())
+      (change.record, change.operator) = (call.record, call.operator)
       for (index, item) in call.items.enumerated() {
         let field = "items[\(index)]"
         try item.code.checkElement("\(field).code", atMost: Records.Limit.numberBytes)
         guard codes.insert(item.code).inserted else {
           throw Refusal(Records.malformed, field: "\(field).code", value: "\(item.code) twice")
         }
-        let code = PublicationContract.item(item.code, of: call.record)
-        let before = scope.value(of: code, as: PublicationItemState.self)
-        var after = before ?? PublicationItemState()
-        after.publication = call.record
-        after.code = item.code
-        try after.set(item, field)
-        guard after != before, before != nil || !after.terms.isEmpty || after.hasSources else {
-          continue
-        }
-        after.version += 1
-        changed = true
-        try scope.append(to: code, "setItems", value: after, details: item)
+        try scope.set(item, field, in: publication, noting: &change)
       }
-      guard changed else { throw Refusal(Records.duplicate, field: "items", value: call.record) }
+      guard !change.codes.isEmpty else {
+        throw Refusal(Records.duplicate, field: "items", value: call.record)
+      }
+      guard !publication.hasProposal else { return try scope.propose(change, to: publication) }
       // Who approves it has seen its codes, and set none.
-      guard publication.status == .proposed else { return }
-      publication.head.pass(through: scope.caller.id)
-      var listed = RecordListed()
-      listed.record = call.record
-      try scope.write(publication, of: publications, at: asset, "setItems", details: listed)
+      if publication.status == .proposed { publication.head.pass(through: scope.caller.id) }
+      if scope.has(.approvedPublications) {
+        try scope.write(publication, of: publications, at: asset, "setItems", details: change)
+      } else if publication.status == .proposed {
+        try scope.write(
+          publication, of: publications, at: asset, "setItems", details: RecordListed(call.record))
+      }
     })
+}
+
+extension CallScope {
+  /// Changes one code, in the open proposal if there is one.
+  fileprivate mutating func set(
+    _ item: PublicationItem, _ field: String, in publication: PublicationState,
+    noting change: inout PublicationChange
+  ) throws(Refusal) {
+    let asset = PublicationContract.item(item.code, of: change.record)
+    let number = publication.openProposal
+    var before = value(of: asset, as: PublicationItemState.self) ?? PublicationItemState()
+    (before.publication, before.code) = (change.record, item.code)
+    guard let after = try before.changed(by: item, field, in: publication, proposal: number) else {
+      return
+    }
+    change.codes.append(item.code)
+    let old = before.approved(in: publication)
+    // Without a proposal, nothing tells an added code from one of the first import.
+    if number != nil || !old.terms.isEmpty,
+      let period = after.approved(in: publication, with: number).periods(differingFrom: old).first
+    {
+      change.fromDate = [change.fromDate, period.from].firstStatedDay
+    }
+    guard let number else { return try append(to: asset, "setItems", value: after, details: item) }
+    var proposed = PublicationProposedItem()
+    (proposed.number, proposed.item) = (number, item)
+    try append(to: asset, PublicationContract.proposing, value: after, details: proposed)
+  }
 }
 
 extension PublicationItemState {
@@ -97,7 +124,7 @@ extension PublicationItemState {
     for term in terms { try term.check(field) }
   }
 
-  fileprivate mutating func set(_ item: PublicationItem, _ field: String) throws(Refusal) {
+  mutating func set(_ item: PublicationItem, _ field: String) throws(Refusal) {
     if item.hasSources {
       try item.sources.check("\(field).sources")
       sources = item.sources

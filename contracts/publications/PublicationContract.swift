@@ -3,7 +3,7 @@ internal import Wire
 
 /// Publications (公布件) of an authority, for everybody: policies, catalogues, codes, rules, styles.
 ///
-/// Rules P1 to P6 are in docs/spec/28-publications.md; README.md lists methods, roles and codes.
+/// Rules P1 to P8 are in docs/spec/28-publications.md; README.md lists methods, roles and codes.
 public enum PublicationContract {
   /// What calls name.
   public static let name = "publication"
@@ -14,14 +14,19 @@ public enum PublicationContract {
     name: name, isPublic: true, date: { $0.facts.fromDate }, isInForce: { $0.status == .inForce },
     sums: [])
 
+  private static let proposalsSince: UInt64 = RuleChange.approvedPublications.since
+
   public static let contract = Contract(
     name,
     methods: [
       publications.put(
         PublicationPut.self, by: publisher, to: .inForce,
-        beginning: { $0.sort.isFixed ? .proposed : .inForce }, check: check),
-      publications.step(
-        "approve", by: .role(publisher), [.proposed], to: .inForce, needsAnother: true),
+        beginning: { $0.sort.isFixed ? .proposed : .inForce },
+        effect: { proposeNew($0, &$1, &$2) }, check: check),
+      approve.since(
+        .approvedPublications,
+        replacing: publications.step(
+          "approve", by: .role(publisher), [.proposed], to: .inForce, needsAnother: true)),
       publications.update(
         PublicationPut.self, by: publisher, in: [.proposed, .inForce],
         if: { publication, facts throws(Refusal) in
@@ -29,7 +34,8 @@ public enum PublicationContract {
           guard facts.sort == publication.facts.sort else {
             throw Refusal(otherSort, field: "facts.sort", value: "\(publication.facts.sort)")
           }
-        }, check: check),
+        }, check: check
+      ).amended(in: proposalsSince, PublicationPut.self, perform: proposeUpdate),
       setItems.withOperator(PublicationSetItems.self) { (call, scope) throws(Refusal) in
         try scope.revisePersons(of: call.record, publications) { persons, scope in
           scope.add(call.operator, to: &persons, for: RecordPerson.steps)
@@ -37,10 +43,14 @@ public enum PublicationContract {
       }.widened(in: RuleChange.benefits.since) { (call: PublicationSetItems) in
         call.items.contains { $0.term.isScheme || $0.hasSources }
       },
-      publications.step("withdraw", by: .role(publisher), [.proposed, .inForce], to: .withdrawn),
+      publications.step(
+        "withdraw", by: .role(publisher), [.proposed, .inForce], to: .withdrawn,
+        effect: { _, publication, _ in publication.clearProposal() }
+      ).amended(in: proposalsSince, RecordStep.self, perform: proposeWithdrawal),
       publications.adopt,
+      discard.since(proposalsSince),
     ],
-    codes: [overlaps, fixed, otherSort],
+    codes: [overlaps, fixed, otherSort, noProposal],
     assets: publications.assets + [
       .open(items, value: PublicationItemState.self), .open(received, value: RecordTotals.self),
     ],

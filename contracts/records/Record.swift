@@ -18,6 +18,8 @@ public protocol Recorded: WireMessage, Sendable {
   var hasLaterFields: Bool { get }
   /// The first version of the rules that knows all its fields. An older chain refuses its copy.
   var rulesNeeded: UInt64 { get }
+  /// Its contents after the change that waits for approval; `nil` if no change waits.
+  var proposedContents: [RecordContent]? { get }
 }
 
 /// Where a record is in its life.
@@ -29,6 +31,9 @@ public protocol RecordStatus: SwiftProtobuf.Enum, CaseIterable {
 extension Recorded {
   /// Most kinds have none.
   public var hasLaterFields: Bool { false }
+
+  /// Most kinds keep no proposals.
+  public var proposedContents: [RecordContent]? { nil }
 
   /// Right for a kind that has gained no field after version 2.
   public var rulesNeeded: UInt64 { hasLaterFields ? 2 : 1 }

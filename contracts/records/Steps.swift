@@ -315,7 +315,7 @@ extension Recorded {
   }
 
   /// J11. Nobody decides on what has changed since, nor out of turn.
-  fileprivate func check(
+  func check(
     version: UInt32, field: String, in statuses: [Status]
   ) throws(Refusal) {
     try checkStatus(in: statuses)

@@ -96,8 +96,9 @@ struct LedgerService: NodeService {
     let asset = try checked(namespace, key)
     let content = try await read { () throws(LedgerFault) -> [UInt8]? in
       guard BuiltinContracts.assets(in: namespace)?.isPublic ?? false,
-        let head = try ledger.asset(asset).flatMap({ Records.head(of: $0.value) }),
-        head.contents.contains(where: { $0.attachment.octets == digest.bytes })
+        let value = try ledger.asset(asset)?.value, let head = Records.head(of: value),
+        case let proposed = BuiltinContracts.record(value, in: namespace)?.proposedContents ?? [],
+        (head.contents + proposed).contains(where: { $0.attachment.octets == digest.bytes })
       else { return nil }
       return try ledger.content(digest)
     }

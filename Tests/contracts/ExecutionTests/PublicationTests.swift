@@ -54,6 +54,7 @@ extension TestChain {
   func item(_ code: String) throws -> PublicationItemState {
     let state = asset(PublicationContract.item(code, of: "460000:1"))
     return try PublicationItemState(strict: state?.value ?? [], limit: Limits.valueBytes)
+      .approved(in: published())
   }
 }
 
@@ -205,5 +206,6 @@ extension RefusalCase {
       "What is published is not sealed", Records.content, field: "draft.contents[0]",
       value: "", by: "press",
       when: { try $0.publish("1") { $0.draft.contents = [RecordContent()] } }),
+    noProposal,
   ]
 }

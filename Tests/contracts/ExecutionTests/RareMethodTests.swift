@@ -156,7 +156,8 @@ struct RareMethodTests {
     #expect(try chain.claimed("1").statusName == "refused")
     try chain.given("press", chain.publish("1"))
     try chain.given("press", chain.publish("1") { ($0.draft.version, $0.facts.title) = (1, "新目录") })
-    #expect(try chain.operations(TestChain.publication("1")) == ["put", "update"])
+    let change = TestRules.hasSafeguards && TestRules.version > 3 ? "propose" : "update"
+    #expect(try chain.operations(TestChain.publication("1")) == ["put", change])
     try chain.given("desk", chain.openAccount(1))
     try chain.givenAnnulment(of: TestChain.account(1))
     try chain.given("g-fund", chain.annul(TestChain.account(1)))

@@ -60,7 +60,7 @@ struct StepTests {
     ) { try $0.settle("1") },
     Kind(
       PublicationContract.contract, PublicationState.self, at: TestChain.publication("1"),
-      by: ("press", "press-2")
+      by: ("press", "press-2"), guarded: ["discard"]
     ) { try $0.publish("1") },
     Kind(
       StatementContract.contract, StatementState.self, at: TestChain.asset("statement", "1"),

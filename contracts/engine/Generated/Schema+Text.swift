@@ -1075,11 +1075,30 @@ extension Schema {
       1 head yilian.records.v1.Head
       2 facts yilian.publications.v1.Facts
       3 status yilian.publications.v1.State.Status
+      4 proposal yilian.publications.v1.Proposal 待审核的修改
+      5 approvals *uint64 已通过的修改: the numbers of the approved proposals
+      6 backdatedMs uint64 最近追溯修改: the last approval that changed its own day or earlier ones
     enum yilian.publications.v1.State.Status
       0 PROPOSED - 待审核
       1 IN_FORCE - 已发布
       2 WITHDRAWN - 已废止
       3 ANNULLED - a joint decision ended it: its name is free
+    message yilian.publications.v1.Proposal
+      1 number uint64 修改编号: the sequence of its first event in the publication's trail
+      2 version uint32 原版本
+      3 facts yilian.publications.v1.Facts 修改后的内容: set by an update, as are owner and contents
+      4 owner string 保管方
+      5 contents *yilian.records.v1.Content
+      6 withdraws bool 申请废止
+      7 fromDate uint32 影响起始日: the earliest of its changes
+    message yilian.publications.v1.Change
+      1 record string
+      2 codes *string 编码
+      3 facts yilian.publications.v1.Facts 修改后的内容
+      4 withdraws bool 申请废止
+      5 fromDate uint32 影响起始日: the first day whose values it changes; 0: none were in force
+      6 reason string 理由
+      7 operator string 经办人
     message yilian.publications.v1.Term
       1 fromDate uint32 生效日期
       2 untilDate uint32 失效日期; 0: no end
@@ -1161,6 +1180,14 @@ extension Schema {
       3 terms *yilian.publications.v1.Term in the order of their days, which do not overlap
       4 version uint64 1 at first, one more with each change
       5 sources yilian.publications.v1.Sources 来源: they are not forwarded
+      6 proposal yilian.publications.v1.ProposedTerms 修改: the next version, if the publication's approvals have its number
+    message yilian.publications.v1.ProposedTerms
+      1 number uint64 修改编号
+      2 terms *yilian.publications.v1.Term
+      3 sources yilian.publications.v1.Sources
+    message yilian.publications.v1.ProposedItem
+      1 number uint64 修改编号
+      2 item yilian.publications.v1.Item
     message yilian.publications.v1.ForwardedItems
       1 record string
       2 codes *string 1 to 64

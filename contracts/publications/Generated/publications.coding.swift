@@ -41,12 +41,62 @@ extension PublicationState: WireMessage {
     if let value = reader.message(1, RecordHead.self) { self.head = value }
     if let value = reader.message(2, PublicationFacts.self) { self.facts = value }
     if let value = reader.enumeration(3, Swift.type(of: self.status)) { self.status = value }
+    if let value = reader.message(4, PublicationProposal.self) { self.proposal = value }
+    if let value = reader.packed(5, WireReader.uint64(of:)) { self.approvals = value }
+    if let value = reader.uint64(6) { self.backdatedMs = value }
   }
 
   public func write(to writer: inout WireWriter) {
     if self.hasHead { writer.message(1, self.head) }
     if self.hasFacts { writer.message(2, self.facts) }
     writer.enumeration(3, self.status)
+    if self.hasProposal { writer.message(4, self.proposal) }
+    writer.packed(5, self.approvals, WireWriter.varint(of:))
+    writer.uint64(6, self.backdatedMs)
+  }
+}
+
+extension PublicationProposal: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint64(1) { self.number = value }
+    if let value = reader.uint32(2) { self.version = value }
+    if let value = reader.message(3, PublicationFacts.self) { self.facts = value }
+    if let value = reader.string(4) { self.owner = value }
+    while let value = reader.message(5, RecordContent.self) { self.contents.append(value) }
+    if let value = reader.bool(6) { self.withdraws = value }
+    if let value = reader.uint32(7) { self.fromDate = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint64(1, self.number)
+    writer.uint32(2, self.version)
+    if self.hasFacts { writer.message(3, self.facts) }
+    writer.string(4, self.owner)
+    for value in self.contents { writer.message(5, value) }
+    writer.bool(6, self.withdraws)
+    writer.uint32(7, self.fromDate)
+  }
+}
+
+extension PublicationChange: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.record = value }
+    while let value = reader.string(2, evenEmpty: true) { self.codes.append(value) }
+    if let value = reader.message(3, PublicationFacts.self) { self.facts = value }
+    if let value = reader.bool(4) { self.withdraws = value }
+    if let value = reader.uint32(5) { self.fromDate = value }
+    if let value = reader.string(6) { self.reason = value }
+    if let value = reader.string(7) { self.operator = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.record)
+    for value in self.codes { writer.string(2, value, evenEmpty: true) }
+    if self.hasFacts { writer.message(3, self.facts) }
+    writer.bool(4, self.withdraws)
+    writer.uint32(5, self.fromDate)
+    writer.string(6, self.reason)
+    writer.string(7, self.operator)
   }
 }
 
@@ -257,6 +307,7 @@ extension PublicationItemState: WireMessage {
     while let value = reader.message(3, PublicationTerm.self) { self.terms.append(value) }
     if let value = reader.uint64(4) { self.version = value }
     if let value = reader.message(5, PublicationSources.self) { self.sources = value }
+    if let value = reader.message(6, PublicationProposedTerms.self) { self.proposal = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -265,6 +316,33 @@ extension PublicationItemState: WireMessage {
     for value in self.terms { writer.message(3, value) }
     writer.uint64(4, self.version)
     if self.hasSources { writer.message(5, self.sources) }
+    if self.hasProposal { writer.message(6, self.proposal) }
+  }
+}
+
+extension PublicationProposedTerms: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint64(1) { self.number = value }
+    while let value = reader.message(2, PublicationTerm.self) { self.terms.append(value) }
+    if let value = reader.message(3, PublicationSources.self) { self.sources = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint64(1, self.number)
+    for value in self.terms { writer.message(2, value) }
+    if self.hasSources { writer.message(3, self.sources) }
+  }
+}
+
+extension PublicationProposedItem: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint64(1) { self.number = value }
+    if let value = reader.message(2, PublicationItem.self) { self.item = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint64(1, self.number)
+    if self.hasItem { writer.message(2, self.item) }
   }
 }
 

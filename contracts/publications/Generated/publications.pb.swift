@@ -172,6 +172,28 @@ public nonisolated struct PublicationState: @unchecked Sendable {
     set {_uniqueStorage()._status = newValue}
   }
 
+  /// From version 4 of the rules on, under the safeguard `authors`. No packet tells these.
+  public var proposal: PublicationProposal {
+    get {_storage._proposal ?? PublicationProposal()}
+    set {_uniqueStorage()._proposal = newValue}
+  }
+  /// Returns true if `proposal` has been explicitly set.
+  public var hasProposal: Bool {_storage._proposal != nil}
+  /// Clears the value of `proposal`. Subsequent reads from it will return its default value.
+  public mutating func clearProposal() {_uniqueStorage()._proposal = nil}
+
+  /// 已通过的修改: the numbers of the approved proposals
+  public var approvals: [UInt64] {
+    get {_storage._approvals}
+    set {_uniqueStorage()._approvals = newValue}
+  }
+
+  /// 最近追溯修改: the last approval that changed its own day or earlier ones
+  public var backdatedMs: UInt64 {
+    get {_storage._backdatedMs}
+    set {_uniqueStorage()._backdatedMs = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -227,6 +249,86 @@ public nonisolated struct PublicationState: @unchecked Sendable {
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The changes that wait for a second person. Their authors are the head's hands and persons.
+public nonisolated struct PublicationProposal: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 修改编号: the sequence of its first event in the publication's trail
+  public var number: UInt64 = 0
+
+  /// 原版本
+  public var version: UInt32 = 0
+
+  /// 修改后的内容: set by an update, as are owner and contents
+  public var facts: PublicationFacts {
+    get {_facts ?? PublicationFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  /// 保管方
+  public var owner: String = String()
+
+  public var contents: [RecordContent] = []
+
+  /// 申请废止
+  public var withdraws: Bool = false
+
+  /// 影响起始日: the earliest of its changes
+  public var fromDate: UInt32 = 0
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _facts: PublicationFacts? = nil
+}
+
+/// Details of the events `propose` and `setItems` of a publication.
+public nonisolated struct PublicationChange: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var record: String = String()
+
+  /// 编码
+  public var codes: [String] = []
+
+  /// 修改后的内容
+  public var facts: PublicationFacts {
+    get {_facts ?? PublicationFacts()}
+    set {_facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {self._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {self._facts = nil}
+
+  /// 申请废止
+  public var withdraws: Bool = false
+
+  /// 影响起始日: the first day whose values it changes; 0: none were in force
+  public var fromDate: UInt32 = 0
+
+  /// 理由
+  public var reason: String = String()
+
+  /// 经办人
+  public var `operator`: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _facts: PublicationFacts? = nil
 }
 
 /// What a code of the publication means in a period.
@@ -763,11 +865,74 @@ public nonisolated struct PublicationItemState: Sendable {
   /// Clears the value of `sources`. Subsequent reads from it will return its default value.
   public mutating func clearSources() {self._sources = nil}
 
+  /// 修改: the next version, if the publication's approvals have its number
+  public var proposal: PublicationProposedTerms {
+    get {_proposal ?? PublicationProposedTerms()}
+    set {_proposal = newValue}
+  }
+  /// Returns true if `proposal` has been explicitly set.
+  public var hasProposal: Bool {self._proposal != nil}
+  /// Clears the value of `proposal`. Subsequent reads from it will return its default value.
+  public mutating func clearProposal() {self._proposal = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _sources: PublicationSources? = nil
+  fileprivate var _proposal: PublicationProposedTerms? = nil
+}
+
+/// A code as a proposal leaves it.
+public nonisolated struct PublicationProposedTerms: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 修改编号
+  public var number: UInt64 = 0
+
+  public var terms: [PublicationTerm] = []
+
+  public var sources: PublicationSources {
+    get {_sources ?? PublicationSources()}
+    set {_sources = newValue}
+  }
+  /// Returns true if `sources` has been explicitly set.
+  public var hasSources: Bool {self._sources != nil}
+  /// Clears the value of `sources`. Subsequent reads from it will return its default value.
+  public mutating func clearSources() {self._sources = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _sources: PublicationSources? = nil
+}
+
+/// Details of the event `propose` of a code.
+public nonisolated struct PublicationProposedItem: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 修改编号
+  public var number: UInt64 = 0
+
+  public var item: PublicationItem {
+    get {_item ?? PublicationItem()}
+    set {_item = newValue}
+  }
+  /// Returns true if `item` has been explicitly set.
+  public var hasItem: Bool {self._item != nil}
+  /// Clears the value of `item`. Subsequent reads from it will return its default value.
+  public mutating func clearItem() {self._item = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _item: PublicationItem? = nil
 }
 
 /// The public part of a packet that forwards codes.
@@ -906,12 +1071,15 @@ nonisolated extension PublicationPut: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension PublicationState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{1}proposal\0\u{1}approvals\0\u{3}backdated_ms\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
     var _facts: PublicationFacts? = nil
     var _status: PublicationState.Status = .proposed
+    var _proposal: PublicationProposal? = nil
+    var _approvals: [UInt64] = []
+    var _backdatedMs: UInt64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -925,6 +1093,9 @@ nonisolated extension PublicationState: SwiftProtobuf.Message, SwiftProtobuf._Me
       _head = source._head
       _facts = source._facts
       _status = source._status
+      _proposal = source._proposal
+      _approvals = source._approvals
+      _backdatedMs = source._backdatedMs
     }
   }
 
@@ -946,6 +1117,9 @@ nonisolated extension PublicationState: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 1: try { try decoder.decodeSingularMessageField(value: &_storage._head) }()
         case 2: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
         case 3: try { try decoder.decodeSingularEnumField(value: &_storage._status) }()
+        case 4: try { try decoder.decodeSingularMessageField(value: &_storage._proposal) }()
+        case 5: try { try decoder.decodeRepeatedUInt64Field(value: &_storage._approvals) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._backdatedMs) }()
         default: break
         }
       }
@@ -967,6 +1141,15 @@ nonisolated extension PublicationState: SwiftProtobuf.Message, SwiftProtobuf._Me
       if _storage._status != .proposed {
         try visitor.visitSingularEnumField(value: _storage._status, fieldNumber: 3)
       }
+      try { if let v = _storage._proposal {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+      } }()
+      if !_storage._approvals.isEmpty {
+        try visitor.visitPackedUInt64Field(value: _storage._approvals, fieldNumber: 5)
+      }
+      if _storage._backdatedMs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._backdatedMs, fieldNumber: 6)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -979,6 +1162,9 @@ nonisolated extension PublicationState: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._head != rhs_storage._head {return false}
         if _storage._facts != rhs_storage._facts {return false}
         if _storage._status != rhs_storage._status {return false}
+        if _storage._proposal != rhs_storage._proposal {return false}
+        if _storage._approvals != rhs_storage._approvals {return false}
+        if _storage._backdatedMs != rhs_storage._backdatedMs {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -990,6 +1176,134 @@ nonisolated extension PublicationState: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension PublicationState.Status: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PROPOSED\0\u{1}IN_FORCE\0\u{1}WITHDRAWN\0\u{1}ANNULLED\0")
+}
+
+nonisolated extension PublicationProposal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Proposal"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}version\0\u{1}facts\0\u{1}owner\0\u{1}contents\0\u{1}withdraws\0\u{3}from_date\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.number) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.version) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.owner) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.contents) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.withdraws) }()
+      case 7: try { try decoder.decodeSingularUInt32Field(value: &self.fromDate) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.number != 0 {
+      try visitor.visitSingularUInt64Field(value: self.number, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt32Field(value: self.version, fieldNumber: 2)
+    }
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    if !self.owner.isEmpty {
+      try visitor.visitSingularStringField(value: self.owner, fieldNumber: 4)
+    }
+    if !self.contents.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.contents, fieldNumber: 5)
+    }
+    if self.withdraws != false {
+      try visitor.visitSingularBoolField(value: self.withdraws, fieldNumber: 6)
+    }
+    if self.fromDate != 0 {
+      try visitor.visitSingularUInt32Field(value: self.fromDate, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationProposal, rhs: PublicationProposal) -> Bool {
+    if lhs.number != rhs.number {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs._facts != rhs._facts {return false}
+    if lhs.owner != rhs.owner {return false}
+    if lhs.contents != rhs.contents {return false}
+    if lhs.withdraws != rhs.withdraws {return false}
+    if lhs.fromDate != rhs.fromDate {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationChange: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Change"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}codes\0\u{1}facts\0\u{1}withdraws\0\u{3}from_date\0\u{1}reason\0\u{1}operator\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.record) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.codes) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.withdraws) }()
+      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.fromDate) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.record.isEmpty {
+      try visitor.visitSingularStringField(value: self.record, fieldNumber: 1)
+    }
+    if !self.codes.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.codes, fieldNumber: 2)
+    }
+    try { if let v = self._facts {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    if self.withdraws != false {
+      try visitor.visitSingularBoolField(value: self.withdraws, fieldNumber: 4)
+    }
+    if self.fromDate != 0 {
+      try visitor.visitSingularUInt32Field(value: self.fromDate, fieldNumber: 5)
+    }
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 6)
+    }
+    if !self.`operator`.isEmpty {
+      try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationChange, rhs: PublicationChange) -> Bool {
+    if lhs.record != rhs.record {return false}
+    if lhs.codes != rhs.codes {return false}
+    if lhs._facts != rhs._facts {return false}
+    if lhs.withdraws != rhs.withdraws {return false}
+    if lhs.fromDate != rhs.fromDate {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension PublicationTerm: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -1647,7 +1961,7 @@ nonisolated extension PublicationSource.Property: SwiftProtobuf._ProtoNameProvid
 
 nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".ItemState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}publication\0\u{1}code\0\u{1}terms\0\u{1}version\0\u{1}sources\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}publication\0\u{1}code\0\u{1}terms\0\u{1}version\0\u{1}sources\0\u{1}proposal\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1660,6 +1974,7 @@ nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.terms) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._sources) }()
+      case 6: try { try decoder.decodeSingularMessageField(value: &self._proposal) }()
       default: break
       }
     }
@@ -1685,6 +2000,9 @@ nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf
     try { if let v = self._sources {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
     } }()
+    try { if let v = self._proposal {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1694,6 +2012,90 @@ nonisolated extension PublicationItemState: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.terms != rhs.terms {return false}
     if lhs.version != rhs.version {return false}
     if lhs._sources != rhs._sources {return false}
+    if lhs._proposal != rhs._proposal {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationProposedTerms: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".ProposedTerms"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}terms\0\u{1}sources\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.number) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.terms) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._sources) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.number != 0 {
+      try visitor.visitSingularUInt64Field(value: self.number, fieldNumber: 1)
+    }
+    if !self.terms.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.terms, fieldNumber: 2)
+    }
+    try { if let v = self._sources {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationProposedTerms, rhs: PublicationProposedTerms) -> Bool {
+    if lhs.number != rhs.number {return false}
+    if lhs.terms != rhs.terms {return false}
+    if lhs._sources != rhs._sources {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension PublicationProposedItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".ProposedItem"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}item\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.number) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._item) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.number != 0 {
+      try visitor.visitSingularUInt64Field(value: self.number, fieldNumber: 1)
+    }
+    try { if let v = self._item {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: PublicationProposedItem, rhs: PublicationProposedItem) -> Bool {
+    if lhs.number != rhs.number {return false}
+    if lhs._item != rhs._item {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

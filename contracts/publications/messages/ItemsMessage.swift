@@ -42,8 +42,12 @@ enum ItemsMessage: PlainMessage {
 
   static func told(_ packet: RelayPacket, _ scope: CallScope) -> [UInt8] {
     var told = PublicationToldItems()
+    let publication = body(of: packet).flatMap {
+      scope.value(of: PublicationContract.asset($0.record), as: PublicationState.self)
+    }
     told.items = (body(of: packet)?.assets ?? []).compactMap {
-      scope.value(of: $0, as: PublicationItemState.self)
+      scope.value(of: $0, as: PublicationItemState.self)?
+        .approved(in: publication ?? PublicationState())
     }
     for place in told.items.indices { told.items[place].clearSources() }
     return told.encoded
@@ -62,7 +66,7 @@ enum ItemsMessage: PlainMessage {
     }
     let limit = RelayContract.Limit.toldBytes
     guard let items = try? PublicationToldItems(strict: packet.told.octets, limit: limit).items,
-      items.count == body.codes.count, !items.contains(where: \.hasSources),
+      items.count == body.codes.count, !items.contains(where: { $0.hasSources || $0.hasProposal }),
       scope.has(.benefits) || !items.flatMap(\.terms).contains(where: \.isScheme)
     else {
       throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")

@@ -23,7 +23,10 @@ extension Forwarder {
         }
         return lane(
           for: ground, copies: copies,
-          belongings: (PublicationContract.items, { @Sendable in codes($0, on: ground) }))
+          belongings: (
+            PublicationContract.items, { @Sendable in codes($0.assets, at: $0.position, on: ground) }
+          )
+        ).map { followingApprovals($0, on: ground) }
       }
     }
     let getsPublications = registers.records.contains {
@@ -39,8 +42,8 @@ extension Forwarder {
   private static let fewCodes = 4
 
   /// P6. The codes that one call changed.
-  private func codes(_ change: LogChange, on ground: WireGround) -> Dispatch? {
-    let names = change.assets.map { $0.key.split(separator: ":").map(String.init) }
+  func codes(_ assets: [AssetID], at position: UInt64, on ground: WireGround) -> Dispatch? {
+    let names = assets.map { $0.key.split(separator: ":").map(String.init) }
     guard names.allSatisfy({ $0.count == 3 }), ground.covers(region: names[0][0]) else {
       return nil
     }
@@ -48,7 +51,7 @@ extension Forwarder {
       let body = PublicationForwardedItems.with {
         $0.record = "\(names[0][0]):\(names[0][1])"
         $0.codes = names[start...].prefix(count).map { $0[2] }
-        $0.position = change.position + UInt64(start)
+        $0.position = position + UInt64(start)
       }
       return self.packet(
         PublicationContract.itemsMessage, body, to: ground.recipient, for: ground.purpose)

@@ -10,29 +10,8 @@ extension RemoteLedger {
   public func terms(
     of codes: [String], in publication: String, on day: CalendarDate
   ) async throws(LedgerClientFault) -> (terms: [PublicationTerm?], header: BlockHeader?) {
-    var terms: [PublicationTerm?] = []
-    var header: BlockHeader?
-    while terms.count < codes.count {
-      let assets = codes[terms.count...].prefix(Self.assetsAtOnce).map { code in
-        PublicationContract.item(RecordNumber.of(code), of: publication)
-      }
-      let answer = try await values(of: Array(assets))
-      header = answer.header
-      for value in answer.values {
-        guard let value else {
-          terms.append(nil)
-          continue
-        }
-        do {
-          terms.append(
-            try PublicationItemState(strict: value.value, limit: Limits.valueBytes)
-              .term(on: day.number))
-        } catch {
-          throw .notProven(.malformed(.wire(error)))
-        }
-      }
-    }
-    return (terms, header)
+    let found = try await self.codes(codes.map(RecordNumber.of), of: publication)
+    return (found.approved.map { $0?.term(on: day.number) }, found.header)
   }
 }
 

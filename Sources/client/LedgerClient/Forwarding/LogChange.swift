@@ -12,6 +12,9 @@ public struct LogChange: Sendable {
   public let transaction: Digest
   /// The time of its block, milliseconds since 1970.
   public let timeMs: UInt64
+  /// The operation of its first event, and that event's sequence in its asset's trail.
+  let operation: String
+  let sequence: UInt64
 }
 
 extension RemoteLedger {
@@ -79,7 +82,7 @@ extension LogEvents {
         changes.append(
           LogChange(
             position: position, assets: [event.asset], transaction: event.transactionID,
-            timeMs: event.timeMs))
+            timeMs: event.timeMs, operation: event.operation, sequence: event.sequence))
       }
       previous = event
     }

@@ -244,8 +244,7 @@ package struct CatalogueImport {
   }
 
   private func states(of codes: [String]) async throws -> [PublicationItemState?] {
-    try await ledger.messages(
-      PublicationItemState.self, of: codes.map { PublicationContract.item($0, of: publication) })
+    try await ledger.codes(codes, of: publication).drafts
   }
 
   private mutating func finishSending() async throws {

@@ -21,12 +21,13 @@ struct Policies: Sendable {
     for name in Set(names) {
       let parts = name.split(separator: "/").map(String.init)
       guard parts.count == 2 else { continue }
-      let state = try await ledger.existing(PublicationState.self, Publications.asset(parts[0]))
-      let item = try await ledger.message(
-        PublicationItemState.self,
-        of: PublicationContract.item(RecordNumber.of(parts[1]), of: parts[0])
-      ).message
-      read[name] = (state.status == .inForce ? state.facts : nil, item)
+      let found = try await ledger.codes([RecordNumber.of(parts[1])], of: parts[0])
+      guard let state = found.publication else {
+        // This refuses with the proof of absence.
+        _ = try await ledger.existingRecord(Publications.asset(parts[0]))
+        continue
+      }
+      read[name] = (state.status == .inForce ? state.facts : nil, found.approved[0])
     }
   }
 

@@ -22,6 +22,9 @@ package struct PolicyTable: Sendable {
   }
   private static let first: TableColumn = TableColumn("开始日期", "from")
 
+  /// The range of the national codes of insurances.
+  static let insurances: [String] = (300..<600).map(String.init)
+
   package static let title: String = "待遇政策"
   package static let columns: [FormColumn] =
     [
@@ -90,9 +93,7 @@ package struct PolicyTable: Sendable {
     }
     var calls: [Transaction.Call] = []
     for part in parts.sorted(by: { ($0.insurance, $0.from) < ($1.insurance, $1.from) }) {
-      let asset = PublicationContract.item(part.insurance, of: publication)
-      let known =
-        try await ledger.message(PublicationItemState.self, of: asset).message?.terms ?? []
+      let known = try await ledger.codes([part.insurance], of: publication).drafts[0]?.terms ?? []
       let days = known.map(\.fromDate) + parts.filter { $0.insurance == part.insurance }.map(\.from)
       var item = PublicationItem()
       try checkListed(known, after: part)
@@ -235,10 +236,8 @@ extension RemoteLedger {
     -> [[String]]
   {
     _ = try await existingRecord(Publications.asset(publication))
-    let codes = Set((300..<600).map(String.init) + insurances).sorted()
-    let items = try await read(
-      PublicationItemState.self, codes.map { PublicationContract.item($0, of: publication) })
-    return items.flatMap { _, item in
+    let all = Set(PolicyTable.insurances + insurances).sorted()
+    return try await codes(all, of: publication).approved.compactMap(\.self).flatMap { item in
       item.terms.flatMap { term in term.scheme.rows.map { $0.cells(item.code, term.fromDate) } }
     }
   }

@@ -23,6 +23,7 @@ struct MoneySystemStories {
         $0.items[0].term.charge.grade = .b
         $0.items[0].term.charge.firstSelfPaidBp = 1_000
       })
+    try chain.givenApprovedPublication()
     try chain.given("hospital", chain.blue("1"))
     // Three units at 30 yuan where 25 are allowed, and 10 yuan outside the catalogue.
     let parts =
@@ -359,6 +360,7 @@ struct ServiceSystemStories {
     #expect(try chain.accountState(person).standings.map(\.chosen) == [false, true])
     try chain.given("press", chain.publish("1") { $0.facts.sort = .policy })
     try chain.given("press", chain.price("poverty", 0) { $0.items[0].term.threshold.most = 7_999 })
+    try chain.givenApprovedPublication()
     for number in ["1", "2"] { try chain.given("centre", chain.settle(number)) }
 
     let year = Records.list(
