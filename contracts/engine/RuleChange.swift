@@ -35,8 +35,6 @@ package enum RuleChange: CaseIterable, Sendable {
   case ownEnds
   /// The origin has one entry for a bill, with every share and posting, for files and papers alike.
   case billEntries
-  /// A claim keeps the handler's reason for a bill that cannot be told apart from another.
-  case treatmentReasons
   /// A month between provinces has a hospital's checks, and a month names what it leaves out.
   case oneMonth
   /// A debt follows the bank's latest word, so a bounced repayment restores it.
@@ -53,7 +51,7 @@ package enum RuleChange: CaseIterable, Sendable {
     case .allFunds, .originReservations, .lateFacts, .debts, .liveOrders, .successorChecks,
       .persons, .groundConditions, .benefits, .ownEnds:
       3
-    case .billEntries, .treatmentReasons, .oneMonth, .latestWord, .keptApplications,
+    case .billEntries, .oneMonth, .latestWord, .keptApplications,
       .approvedPublications:
       4
     }

@@ -101,7 +101,7 @@ package struct Session: Sendable {
 
   /// Signs a plan, for a caller who keeps the transaction before submitting it.
   package func sign(_ plan: Plan) async throws -> Transaction {
-    try await ledger.letReviewersRead(plan.forReviewers, by: identity)
+    try await ledger.letReviewersRead(plan.forReviewers, by: identity, since: 1)
     let height = min(try await ledger.recentHeight(), .max / 2)
     return try ledger.sign(
       plan.calls, attachments: plan.attachments, allOrNothing: plan.isJoint,

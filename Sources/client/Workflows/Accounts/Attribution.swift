@@ -32,12 +32,13 @@ package struct Attribution: Sendable {
     /// `nil` for the invoice of a unit.
     var clues: PersonClues?
     var invoice: Invoice?
+    var file: [UInt8] = []
 
     var unlinked: UnlinkedRecord? {
       guard let person = clues?.number,
         let state = BuiltinContracts.record(value.value, in: value.asset.namespace)
       else { return nil }
-      return UnlinkedRecord(person: person, state: state)
+      return UnlinkedRecord(value.asset.key, state, of: person, file: file)
     }
   }
 
@@ -94,7 +95,7 @@ package struct Attribution: Sendable {
       of: read.compactMap(\.clues), indexes, because: reason)[...]
     var found: [AssetID: RecordSubjects] = [:]
     var calls: [(record: AssetID, call: PreparedCall)] = []
-    let formers = try await session.ledger.formerIndexes(for: read.map(\.unlinked), among: indexes)
+    let formers = try await session.ledger.chooseIndexes(for: read.map(\.unlinked), among: indexes)
     for (record, former) in zip(read, formers) {
       let asset = record.value.asset
       let match = record.clues == nil ? nil : matches.popFirst()
@@ -172,7 +173,7 @@ package struct Attribution: Sendable {
       guard session.ledger.facts(of: invoice).isSameInvoice(as: state.facts) else {
         throw Obstacle.otherInvoice
       }
-      return Read(value: value, clues: PersonClues(invoice), invoice: invoice)
+      return Read(value: value, clues: PersonClues(invoice), invoice: invoice, file: file.original)
     }
     // The files of a copy that nobody has adopted are in one parcel.
     let schema = record?.head.contents.first?.schema ?? 0

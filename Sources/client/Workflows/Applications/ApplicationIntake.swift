@@ -140,7 +140,10 @@ package struct ApplicationIntake: Sendable {
     var call = ClaimSubmit()
     call.draft.name = name
     call.draft.operator = person ?? ""
-    call.draft.subjects = try await subjects(application.applicant.identityNumber, of: facts)
+    var unlinked = UnlinkedRecord(
+      name, ClaimState.with { $0.facts = facts }, of: application.applicant.identityNumber)
+    unlinked.isOfApplication = true
+    call.draft.subjects = try await ledger.subjects(of: unlinked, by: session.identity)
     call.draft.subjects.elements = application.digest.bytes.data
     call.facts = facts
     let content = PlainContent(schema: Claims.contentSchema ?? SealedContent.furtherFile, json)
@@ -151,18 +154,6 @@ package struct ApplicationIntake: Sendable {
     {
       // A second desk was quicker. The caller compares that claim with the application.
     }
-  }
-
-  /// The approval compares the claim's tag with its invoices', so it takes their index key.
-  private func subjects(_ person: String, of facts: ClaimFacts) async throws -> RecordSubjects {
-    var index = try await ledger.blindIndex(for: session.identity)
-    if index.generation > 0, let name = facts.invoices.first {
-      let known = try await ledger.value(of: InvoiceRelease.asset(name)).fact?.subjects
-      index =
-        try await ledger.blindIndexes(for: session.identity)
-        .first { known?.names(person, under: [$0]) == true } ?? index
-    }
-    return RecordSubjects(index.person(person))
   }
 
   /// Enters the payee and lets the reviewers in first, so that an accepted claim has both.

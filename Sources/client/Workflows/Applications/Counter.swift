@@ -25,7 +25,7 @@ package struct Counter: Sendable {
     /// Whether no SMS showed the patient that payee.
     package var isWithoutPatient: Bool = false
     package var calculation: AssessedClaim?
-    /// The reason why there is no calculation.
+    /// The reason why there is no calculation, or why the calculated claim is stopped.
     package var obstacle: LedgerClientFault?
     /// Only of a claim that can be corrected.
     package var applicant: (name: String, identityNumber: String, region: String)?
@@ -37,7 +37,7 @@ package struct Counter: Sendable {
     var work: AssessClaim?
   }
 
-  /// An amount in the place of the calculated one needs a reason.
+  /// An amount in the place of the calculated one needs a reason, and so does a doubted bill.
   package typealias Grant = (fen: Int64, reason: String?)
 
   let intake: ApplicationIntake
@@ -207,6 +207,7 @@ package struct Counter: Sendable {
   /// The handler's own amount; `nil` for the calculated one.
   /// - Throws: If another amount than the calculated one has no reason, or is too high.
   func own(_ grant: Grant, by papers: Papers) async throws -> (fen: Int64, reason: String)? {
+    try papers.calculation?.doubts.check(reason: grant.reason)
     var assessment = papers.calculation?.assessment
     let tooHigh = LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
     if grant.reason != nil, papers.work != nil {
@@ -261,6 +262,9 @@ package struct Counter: Sendable {
     let content = readable.isEmpty ? [] : try await session.content(of: own, under: use)
     let region = Application.region(in: content) ?? String(name.prefix(6))
     if !files.isEmpty { papers = try await self.papers(claim.facts, in: region, under: use) }
+    if papers.calculation != nil, papers.obstacle != nil, !claim.awaitsAssessment {
+      try await showReasons(of: claim, in: &papers)
+    }
     if claim.hasPayee { papers.relation = try await ledger.lastRelation(ofPayeeOf: name) }
     let applicant = Application.applicant(in: content)
     if claim.status == .submitted, let name = applicant?.name ?? papers.payers.first,
@@ -284,6 +288,18 @@ package struct Counter: Sendable {
     return papers
   }
 
+  /// Replaces the doubt about an assessed claim by the verdict that its review gets.
+  private func showReasons(of claim: ClaimState, in papers: inout Papers) async throws {
+    papers.obstacle = nil
+    guard [.assessed, .reviewed].contains(claim.status) else { return }
+    do {
+      let reasons = try await session.checkTreatments(of: claim, named: name, by: intake.person)
+      papers.calculation?.notes += reasons
+    } catch let fault as LedgerClientFault where fault.refusalCode != nil {
+      papers.obstacle = fault
+    }
+  }
+
   private func papers(_ facts: ClaimFacts, in region: String, under use: AssetID) async throws
     -> Papers
   {
@@ -305,6 +321,7 @@ package struct Counter: Sendable {
       }
       papers.work = work
       papers.calculation = try await work.calculate(facts, in: session)
+      papers.obstacle = papers.calculation?.doubts.first?.fault
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
       papers.obstacle = fault
     }

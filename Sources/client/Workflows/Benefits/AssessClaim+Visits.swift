@@ -44,12 +44,12 @@ extension AssessClaim {
     if let typedFen { try type(typedFen, on: own, into: &result) }
     let fen = result.calculation.bills.map(\.granted.fen).sum
     if stored == nil, !own.isEmpty { try own.check(granted: fen) }
-    let billed = papers.bills.prefix(own.count).map { ($0.invoice, $0.stored) }
-    result.papers = billed.map(\.0).filter(\.hasTyped).map(\.asset)
-    if stored == nil, let like = setting.replacements.likePaper(of: billed) {
-      guard typedFen != nil, !decision.reason.isEmpty else { throw like }
-      result.notes.append(like)
-    }
+    // No counter or flow lets reviewers read a correction's invoices.
+    let isMakeUp = facts.business == .makeUp
+    result.forReviewers =
+      papers.bills.map(\.invoice).filter { $0.hasTyped || isMakeUp }.map(\.asset)
+      + setting.replacements.forReviewers
+    result.doubts = setting.replacements.doubts(billed: papers.bills.map(\.stored))
     result.setOffs = setting.replacements.debts.within(fen)
     result.assessment.grantedFen = fen - result.setOffs.fen
     result.regions = result.calculation.regions(making: result.assessment.grantedFen)
@@ -65,7 +65,8 @@ extension AssessClaim {
     let values = try await session.visible(anchors.filter { AssetID(named: "\($0)") != nil }).values
     var replacements = Replacements()
     if stored == nil {
-      replacements = try await session.replacements(by: facts, named: claim, by: decision.person)
+      replacements = try await session.replacements(
+        by: facts, named: claim, by: decision.person, isAssessing: true)
     }
     let tags = Set(values.flatMap(\.patientTags) + replacements.otherTags).sorted {
       $0.hex < $1.hex

@@ -79,8 +79,20 @@ package enum BenefitCause {
   static let likePaper: Refusal.Code = Refusal.Code(
     "claim.like_paper",
     "the named record may be of the same visit, and one of the two is a typed paper: refuse the "
-      + "claim, or add a further invoice by 'claim correct'. If the visits differ, type the amount "
-      + "with a reason")
+      + "claim, or add a further invoice by 'claim correct'. If the visits differ, a handler "
+      + "assesses it with a reason")
+  static let likeInvoice: Refusal.Code = Refusal.Code(
+    "claim.like_invoice",
+    "the named invoice is claimed or settled, and nothing tells the two bills apart: refuse a "
+      + "duplicate. If they differ, a handler assesses the claim with a reason")
+  static let statedDistinct: Refusal.Code = Refusal.Code(
+    "claim.stated_distinct",
+    "the named record may be of the same visit, and the handler gave this reason: compare both "
+      + "originals")
+  static let notCompared: Refusal.Code = Refusal.Code(
+    "claim.not_compared",
+    "this reviewer cannot open the named invoice to compare the patient's bills: have the claim "
+      + "assessed again, or the invoice's owner lets reviewers read it with 'invoice authorise'")
   package static let yearChanged: Refusal.Code = Refusal.Code(
     "claim.year_changed",
     "the patient's year, the policy or the catalogue has changed the amount: a reviewer returns "

@@ -95,7 +95,7 @@ struct BilledInvoices: Sendable {
       var bill = known.first { $0.invoice == name } ?? ClaimBill()
       if let file = files[name] {
         bill.take(file.invoice, file.visit, settlement)
-        bill.visit = visit(of: bill, before: place) ?? ""
+        bill.visit = visit(of: bill, before: place) ?? (isOpen ? "" : bill.visit)
       } else if bill.invoice.isEmpty || bill.source == .issue {
         bill.setDay(of: settlement, else: invoice.facts.issueDate)
       }

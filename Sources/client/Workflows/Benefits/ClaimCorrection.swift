@@ -126,8 +126,10 @@ package struct ClaimCorrection: Sendable {
     facts.invoices = invoice.map { [$0] } ?? []
     facts.totalFen = try await session.ledger.invoices(of: .with { $0.facts = facts })
       .map(\.facts.amountFen).sum
-    return try await work(for: root.name + AssessClaim.probeEnding).calculateVisits(
+    let result = try await work(for: root.name + AssessClaim.probeEnding).calculateVisits(
       facts, in: session)
+    try result.doubts.check(reason: assessing.decision.reason)
+    return result
   }
 
   private func facts(_ business: ClaimFacts.Business, of corrected: String, _ fen: Int64)

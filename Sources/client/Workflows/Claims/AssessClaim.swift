@@ -21,8 +21,10 @@ package struct AssessedClaim: Sendable {
   var shares: [Int64] = []
   var regions: [ClaimRegion] = []
   var isYearly: Bool = false
-  /// Its typed invoices.
-  var papers: [AssetID] = []
+  /// The invoices that its reviewers must be able to open.
+  var forReviewers: [AssetID] = []
+  /// The records that stop it until the handler gives a reason.
+  var doubts: [TreatmentDoubt] = []
   /// Whether a catalogue lists any of its codes.
   var isListed: Bool = false
   /// The patient's lists as they were read.
@@ -89,13 +91,22 @@ package struct AssessClaim: Sendable {
   package func prepare(in session: Session) async throws -> (plan: Plan, result: AssessedClaim) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
     let result = try await calculate(state.facts, in: session)
+    // At the counter a reason comes with an amount, which is not typed if it is the calculated one.
+    if choosingFor != nil, typedFen != nil, !policies.isEmpty, !result.doubts.isEmpty {
+      var calculated = self
+      calculated.typedFen = nil
+      if try await calculated.calculate(state.facts, in: session).assessment.grantedFen == typedFen
+      {
+        return try await calculated.prepare(in: session)
+      }
+    }
+    let reason = try await session.reason(decision.reason, covering: result.doubts, in: claim)
     let keepsVisits = try await session.ledger.standing().settings.has(.benefits)
-    try await session.ledger.letReviewersRead(result.papers, by: session.identity)
     session.show(result.setOffs)
-    session.show(result.notes)
-    let plan = ClaimMethods.assess {
+    session.show(result.notes + result.doubts.notes(reason: decision.reason))
+    var plan = ClaimMethods.assess {
       decision.fill(&$0, claim, state.head)
-      ($0.assessment, $0.setOffs) = (result.assessment, result.setOffs)
+      ($0.assessment, $0.setOffs, $0.reason) = (result.assessment, result.setOffs, reason)
       // Earlier rules keep no calculation, so reviewers find the policy here.
       if typedFen == nil, !result.policy.isEmpty, $0.reason.isEmpty || !keepsVisits {
         $0.reason = result.reason(after: $0.reason)
@@ -104,6 +115,7 @@ package struct AssessClaim: Sendable {
       if !result.calculation.bills.isEmpty { $0.calculation = result.calculation }
       ($0.sharesFen, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
     }
+    plan.forReviewers = result.forReviewers
     return (plan, result)
   }
 

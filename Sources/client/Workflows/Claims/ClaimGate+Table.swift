@@ -18,7 +18,7 @@ extension ClaimGate {
     },
     Row("claim.same_visit", "CL18", at: ClaimStep.reviews, .refuses, files: .needed) {
       guard !$0.claim.facts.invoices.isEmpty else { return [] }
-      try await $0.session.checkTreatments(of: $0.claim, named: $0.name, by: $0.person)
+      $0.reasons = try await $0.session.checkTreatments(of: $0.claim, named: $0.name, by: $0.person)
       return []
     },
     Row("claim.year_changed", "CL21", at: ClaimStep.allCases, .refuses, files: .used) {
@@ -32,7 +32,7 @@ extension ClaimGate {
       when: { $0.has(.authors) }, check: { $0.recalculation.notes.filter(\.isUnconfirmedEntry) }),
     // The calculation's other notes keep their own codes.
     Row("claim.undivided", "CL20", at: ClaimStep.reviews, .warns) {
-      $0.recalculation.notes.filter { !$0.isUnconfirmedEntry }
+      $0.reasons + $0.recalculation.notes.filter { !$0.isUnconfirmedEntry }
     },
 
     // Institutions' corrections and clearings.

@@ -58,6 +58,8 @@ struct ClaimGate {
     let isWholeMonth: Bool
     /// The month of a monthly claim, if the member may read its lists.
     let month: MonthRow?
+    /// The handler's reasons that the row `claim.same_visit` found.
+    var reasons: [LedgerClientFault] = []
     /// The result of the row `claim.year_changed`, for the rows after it.
     var recalculation: Recalculation = Recalculation()
     fileprivate var settings: ChainSettings?

@@ -33,10 +33,15 @@ extension RemoteLedger {
   }
 
   /// Lets the reviewers of the owner's organisation read the contents of its records.
-  func letReviewersRead(_ records: [AssetID], by identity: Identity) async throws {
+  /// - Parameter rules: The first version of the rules under which they need that.
+  func letReviewersRead(_ records: [AssetID], by identity: Identity, since rules: UInt64 = 2)
+    async throws
+  {
+    var seen: Set<AssetID> = []
+    let records = records.filter { seen.insert($0).inserted }
     guard !records.isEmpty else { return }
     let standing = try await standing()
-    guard standing.settings.rulesVersion > 1 else { return }
+    guard standing.settings.rulesVersion >= rules else { return }
     let heads = try await zip(records, allValues(of: records)).compactMap { record, value in
       value.flatMap { Records.head(of: $0.value) }.map { (record: record, head: $0) }
     }.filter { $0.head.owner == identity.member && !$0.head.contents.isEmpty }

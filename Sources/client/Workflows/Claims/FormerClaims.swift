@@ -1,64 +1,15 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
-package import LedgerClient
+internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-// The contracts compare a claim's tag with those of its invoices, of the claim that it corrects and
-// of an account. Tags of two index keys cannot be compared, so clients bridge a replaced key.
-
-extension Claims {
-  /// A claim takes the key of an account that bars it, so that `accept` sees that. Else it takes
-  /// the key of its first invoice, else of the corrected claim, else of an account.
-  package static func formerIndexes(
-    for records: [NewRecord], with submitter: RecordSubmitter<Self>
-  ) async throws -> [BlindIndex?] {
-    let ledger = submitter.ledger
-    let indexes = try await ledger.blindIndexes(for: submitter.identity)
-    let claims = records.map { ($0.call as? ClaimSubmit) ?? ClaimSubmit() }
-    let subjects = records.map { record in indexes.map { record.subjects($0).subjects } }
-    let wanted = claims.compactMap(\.facts.anchor) + subjects.joined().joined().map(\.account)
-    let values = try await ledger.allValues(of: wanted).compactMap(\.self)
-    let known = Dictionary(values.map { ($0.asset, $0) }) { $1 }
-    return zip(claims, subjects).map { claim, subjects in
-      func index(where holds: (RecordSubject) -> Bool) -> BlindIndex? {
-        zip(indexes, subjects).first { $1.contains(where: holds) }?.0
-      }
-      let barring = index { subject in
-        AccountState(stored: known[subject.account]?.value)?.standings.contains {
-          $0.mayBar(claim)
-        } ?? false
-      }
-      guard let anchor = claim.facts.anchor else {
-        return barring ?? index { known[$0.account] != nil }
-      }
-      let tags = known[anchor]?.subjects?.subjects.map(\.tag) ?? []
-      return barring ?? index { tags.contains($0.tag) }
-    }
-  }
-}
-
-extension ClaimFacts {
-  /// The record whose person the approval compares with the claim's.
-  fileprivate var anchor: AssetID? {
-    invoices.first.map(InvoiceRelease.asset) ?? (corrects.isEmpty ? nil : Claims.asset(corrects))
-  }
-}
-
-extension AccountStanding {
-  fileprivate func mayBar(_ claim: ClaimSubmit) -> Bool {
-    claim.facts.business != .recovery
-      && bars(in: claim.draft.name.placeOfRecord, on: max(fromDate, claim.facts.date))
-  }
-}
-
-extension RecordSubject {
-  fileprivate var account: AssetID { Accounts.asset(tag.octets.hex) }
-}
+// The contracts compare a claim's tag with an account's. Tags of two index keys cannot be compared,
+// so clients carry a bar across a replaced key.
 
 extension Session {
   /// Refuses a claim if the patient's account under one of these tags bars it, as CL2 does.

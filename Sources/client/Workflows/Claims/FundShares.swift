@@ -63,7 +63,7 @@ extension Session {
     let found = try await ledger.settlements(beside: open.map { invoices[$0] })
     for (place, settlements) in zip(open, found) {
       for (name, settlement) in settlements {
-        let isPaying = try await mayPay(invoices[place], settlement, named: name)
+        let isPaying = try await counts(settlement, named: name, against: invoices[place])
         if isPaying { paying[place].append((name, settlement)) }
       }
     }
@@ -71,25 +71,28 @@ extension Session {
   }
 
   /// Z16. Whether a settlement of the invoice's person counts against it.
-  private func mayPay(_ invoice: InvoiceState, _ settlement: SettlementState, named name: String)
+  private func counts(
+    _ settlement: SettlementState, named name: String, against invoice: InvoiceState
+  )
     async throws -> Bool
   {
     if invoice.isPaid(by: settlement, named: name) { return true }
     guard invoice.lacksSettlement else { return false }
-    guard !settlement.paidInvoice.isEmpty else { return invoice.isLike(settlement) }
+    let isSame = Treatment(invoice).compare(with: settlement) == .same
+    guard !settlement.paidInvoice.isEmpty else { return isSame }
     guard invoice.facts.issueDate >= settlement.facts.date,
       !settlement.isReleased(from: invoice.asset.key)
     else { return false }
     let former = AssetID(namespace: InvoiceContract.name, key: settlement.paidInvoice)
     // A chain without a copy of that one does not learn of its reversal.
     guard let status = try await ledger.message(InvoiceState.self, of: former).message?.status
-    else { return invoice.isLike(settlement) }
+    else { return isSame }
     guard status == .reversed else { return false }
-    if invoice.mayReplaceInvoice(of: settlement) { return true }
+    if Treatment(invoice).compare(with: settlement, isReissue: true) == .same { return true }
     // A correction may have changed the total.
     let records = try await PersonRecords(
       around: [invoice.asset.key], for: "settlement/\(name)", by: nil, in: self)
-    return try await !records.twins(where: { $1.asset == former }).isEmpty
+    return try await records.mayRepeat([former.key])
   }
 
   /// Takes the other funds from the files that the member can read, where the ledger may lack them.
@@ -155,7 +158,7 @@ extension InvoiceState {
   }
 
   /// Whether a link joins them or one names the other, whatever their institutions' codes.
-  fileprivate func isPaid(by settlement: SettlementState, named name: String) -> Bool {
+  func isPaid(by settlement: SettlementState, named name: String) -> Bool {
     let spellings = [settlement.paidInvoice, asset.key].map(InvoiceContract.tenDigitSpelling)
     return settlement.isInForce && !settlement.isReleased(from: asset.key)
       && ([link.settlement, copyLink.settlement].contains(name) || names(name)

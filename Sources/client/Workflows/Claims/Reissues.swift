@@ -40,9 +40,11 @@ extension Session {
       .filter { !$1.counts && institutions.contains($1.facts.institution) }.map(\.name))
     var causes: [String: Words] = [:]
     for (name, claim) in owing where !reversed.isDisjoint(with: claim.facts.invoices) {
-      let settled = try await PersonRecords(
-        around: claim.facts.invoices, for: "month", by: nil, in: self
-      ).others.map(\.asset.key).filter { settlements[$0] != nil }
+      let records = try await PersonRecords(
+        around: claim.facts.invoices, for: "month", by: nil, in: self)
+      let codes = records.own.map(\.facts.institution)
+      let settled = records.others.filter { codes.contains($0.facts.institution) }
+        .map(\.asset.key).filter { settlements[$0] != nil }
       let found = try await reissues(of: claim, among: settled, for: "month", isWary: false)
       for settlement in found.compactMap({ settlements[$0] }) {
         causes[settlement] =
@@ -53,11 +55,16 @@ extension Session {
     return causes
   }
 
+  /// - Parameter isWary: Takes any later invoice for a replacement if a file cannot be opened.
   private func reissues(
     of claim: ClaimState, among invoices: [String], for purpose: String, isWary: Bool
   ) async throws -> [String] {
     try await PersonRecords(around: invoices, for: purpose, by: nil, in: self)
-      .twins(isWary: isWary) { !$1.counts && claim.facts.invoices.contains($1.asset.key) }
-      .map(\.own.asset.key)
+      .pairs { !$1.counts && claim.facts.invoices.contains($1.asset.key) ? .visit : nil }
+      .filter { pair in
+        let follows = pair.own.invoice.facts.issueDate >= pair.other.invoice.facts.issueDate
+        let isUnread = pair.needsFiles && (pair.own.visit == nil || pair.other.visit == nil)
+        return pair.verdict != .different || isWary && follows && isUnread
+      }.map(\.own.invoice.asset.key)
   }
 }

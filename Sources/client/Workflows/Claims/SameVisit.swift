@@ -19,12 +19,15 @@ struct PersonRecords {
   private(set) var own: [InvoiceState] = []
   private(set) var others: [InvoiceState] = []
   private(set) var claims: Named<ClaimState> = []
+  private(set) var tags: [Digest] = []
   /// The person's tags under other index keys than that of the own invoices.
   private(set) var otherTags: [Digest] = []
   /// The visits of the claims that were calculated, by claim.
   private(set) var bills: [String: [ClaimBill]] = [:]
   /// An own invoice that is linked under another index key than the first one.
   private(set) var underOtherKey: String?
+  /// The own invoice whose file names the person, if the chain has several index keys.
+  private(set) var naming: [InvoiceState] = []
   private let session: Session
   private let purpose: String
   private let person: String?
@@ -38,13 +41,14 @@ struct PersonRecords {
     guard !names.isEmpty, try await !session.member().wrappedIndexKey.isEmpty else { return }
     let values = try await ledger.allValues(of: names.map(InvoiceRelease.asset)).compactMap(\.self)
     own = values.compactMap { InvoiceState(stored: $0.value) }
-    var tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
+    tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
     underOtherKey =
       values.first { value in
         value.subjects?.subjects.contains { $0.tag.first != tags.first?.bytes.first } ?? false
       }?.asset.key
     let indexes = try await ledger.blindIndexes(for: session.identity)
-    if indexes.count > 1, let file = try await files(of: Array(own.prefix(1))).values.first,
+    if indexes.count > 1 { naming = own.prefix(1).filter(\.hasFile) }
+    if let file = try await files(of: naming).values.first,
       let payer = try? file.invoice(readBy: InvoiceParser()).payer.identifier
     {
       otherTags = indexes.map { $0.person(payer) }.filter { !tags.contains($0) }
@@ -66,37 +70,60 @@ struct PersonRecords {
     }
   }
 
-  /// Each own invoice with the further ones of its visit, first those whose files say so. Files are
-  /// opened only if some invoice of the same institution `matters`.
-  /// - Parameter isWary: Takes any later invoice for a replacement if a file cannot be opened.
-  func twins(
-    isWary: Bool = false, where matters: (_ own: InvoiceState, _ other: InvoiceState) -> Bool
-  ) async throws -> [(own: InvoiceState, other: InvoiceState)] {
-    var pairs = own.enumerated().flatMap { place, invoice in
-      (others + own.prefix(place)).filter {
-        $0.facts.institution == invoice.facts.institution && !$0.isRed && matters(invoice, $0)
-      }.map { (own: invoice, other: $0) }
-    }
-    let ownVisits = try await visits(of: pairs.map(\.own))
-    pairs.removeAll { $1.facts.issueDate < ownVisits[$0.asset]?.firstDay ?? 0 }
-    let otherVisits = try await visits(of: pairs.map(\.other))
-    func isCertain(_ pair: (own: InvoiceState, other: InvoiceState)) -> Bool {
-      otherVisits[pair.other.asset].flatMap { ownVisits[pair.own.asset]?.isSame(as: $0) } ?? false
-    }
-    return (pairs.filter(isCertain) + pairs.filter { !isCertain($0) }).filter { own, other in
-      let (one, two) = (own.facts, other.facts)
-      if !other.counts, !one.settled.id.isEmpty, one.settled.id == two.settled.id { return true }
-      let follows = !other.counts && one.issueDate >= two.issueDate
-      let isEqual = one.amountFen == two.amountFen
-      guard let visit = ownVisits[own.asset], let theirs = otherVisits[other.asset] else {
-        return !other.counts && isEqual || isWary && follows
+  /// Each own invoice beside the person's other ones, first those whose files name one visit. Only
+  /// the files that can change a verdict are opened.
+  /// - Parameter scope: `nil` for a pair that does not matter.
+  func pairs(by scope: (_ own: InvoiceState, _ other: InvoiceState) -> Treatment.Scope?)
+    async throws -> [TreatmentPair]
+  {
+    var pairs = own.enumerated().flatMap { index, invoice in
+      (others + own.prefix(index)).compactMap { other in
+        scope(invoice, other).map {
+          TreatmentPair(own: Treatment(invoice), other: Treatment(other), scope: $0)
+        }
       }
-      // A replacement may have a serial number of its own.
-      if follows, visit.firstDay == theirs.firstDay, visit.firstDay != nil || isEqual {
-        return true
+    }
+    // The own file's first day rules earlier invoices out, so their files stay closed.
+    for side in [\TreatmentPair.own, \.other] {
+      let visits = try await visits(
+        of: pairs.filter(\.needsFiles).map { $0[keyPath: side].invoice })
+      for index in pairs.indices {
+        let asset = pairs[index][keyPath: side].invoice.asset
+        pairs[index][keyPath: side].visit = visits[asset]
       }
-      // Files that do not tell are taken for an invoice and its replacement.
-      return visit.isSame(as: theirs) ?? follows
+    }
+    return pairs.filter(\.isCertain) + pairs.filter { !$0.isCertain }
+  }
+
+  /// Whether an own invoice is, or may be, of one visit with one of these.
+  func mayRepeat(_ invoices: [String]) async throws -> Bool {
+    try await pairs { invoices.contains($1.asset.key) ? .visit : nil }
+      .contains { $0.verdict != .different }
+  }
+
+  /// The settlements that may be of one visit with an own paper that has none.
+  func settlementsLikePapers() async throws -> [TreatmentDoubt] {
+    var doubts: [TreatmentDoubt] = []
+    for paper in own where paper.hasTyped && !paper.hasLink {
+      let lists = try await session.ledger.records(
+        SettlementState.self, of: Settlements.name,
+        near: Set(tags).sorted { $0.hex < $1.hex }.map { ($0.bytes, paper.facts.issueDate) })
+      for (name, settlement) in lists.joined()
+      where settlement.isInForce && Treatment(paper).compare(with: settlement) != .different {
+        doubts.append(
+          TreatmentDoubt(invoice: paper.asset.key, rival: Settlements.asset(name), isOfPaper: true))
+      }
+    }
+    return doubts
+  }
+
+  /// Refuses a paper that was given for an e-invoice (换开).
+  func checkNotExchanged() throws {
+    for other in others + own where other.hasPaper {
+      let paper = InvoiceContract.tenDigitSpelling(of: "\(other.paper.code):\(other.paper.number)")
+      guard paper != other.asset.key, own.contains(where: { $0.hasTyped && $0.asset.key == paper })
+      else { continue }
+      throw LedgerClientFault(InvoiceContract.notPaper, "invoice", other.asset.key)
     }
   }
 
@@ -122,22 +149,6 @@ struct PersonRecords {
         })
       else { continue }
       throw LedgerClientFault.foreseen("claim.in_claim", invoice, other)
-    }
-  }
-
-  func granted(beside family: [String]) -> [(InvoiceState, ClaimBill, Bool)] {
-    let counting = Dictionary(others.filter(\.counts).map { ($0.asset.key, $0) }) { $1 }
-    return claims.filter { $1.isGranted && $1.status != .recovered }.flatMap { name, claim in
-      let isFamily = family.contains(name) || family.contains(claim.facts.corrects)
-      return bills[name, default: []].compactMap { bill in
-        counting[bill.invoice].map { ($0, bill, isFamily) }
-      }
-    }
-  }
-
-  func assessed(in claim: String) -> [(InvoiceState, ClaimBill)] {
-    own.compactMap { invoice in
-      bills[claim]?.first { $0.invoice == invoice.asset.key }.map { (invoice, $0) }
     }
   }
 
@@ -176,19 +187,39 @@ struct Replacements: Sendable {
   /// For each invoice, the reversed one of an earlier claim that it replaces.
   var invoices: [String: String] = [:]
   var otherTags: [Digest] = []
-  /// The record that may be of one visit with a typed invoice.
-  var likePaper: LedgerClientFault?
-  /// The patient's other invoices that have a calculated grant.
-  var granted: [(invoice: InvoiceState, bill: ClaimBill, isFamily: Bool)] = []
-  /// The claim's own, once it is assessed.
-  var assessed: [(invoice: InvoiceState, bill: ClaimBill)] = []
+  /// The invoices whose files each reviewer needs for the same comparison.
+  var forReviewers: [AssetID] = []
+  /// Those of them that this member cannot open.
+  var closed: [InvoiceState] = []
+  /// Whether the member could find the patient's records.
+  var isKeeper: Bool = false
+  /// The claim's own calculation, once it is assessed.
+  var bills: [ClaimBill] = []
+  fileprivate var pairs: [TreatmentPair] = []
+  fileprivate var settlements: [TreatmentDoubt] = []
+
+  /// The unknown verdicts, given the days of care in the claim's calculation.
+  func doubts(billed bills: [ClaimBill]) -> [TreatmentDoubt] {
+    pairs.compactMap { pair -> TreatmentDoubt? in
+      let (own, other) = (pair.own.invoice, pair.other.invoice)
+      var pair = pair
+      pair.own.bill = bills.first { $0.invoice == own.asset.key }
+      pair.other.bill = pair.other.bill ?? bills.first { $0.invoice == other.asset.key }
+      guard pair.verdict == .unknown else { return nil }
+      return TreatmentDoubt(
+        invoice: own.asset.key, rival: other.asset, isOfPaper: own.hasTyped || other.hasTyped,
+        closed: pair.closed)
+    } + settlements
+  }
 }
 
 extension Session {
-  /// The treatments whose invoices a claim's invoices replace.
+  /// The treatments whose invoices a claim's invoices replace, or may repeat.
+  /// - Parameter isAssessing: Also compares with claims that await their first review.
   /// - Throws: `claim.same_visit` if other money is granted for one of these treatments, and the
   ///   refusal of a patient who is barred under another index key.
-  func replacements(by facts: ClaimFacts, named name: String, by person: String?) async throws
+  func replacements(by facts: ClaimFacts, named name: String, by person: String?, isAssessing: Bool)
+    async throws
     -> Replacements
   {
     let records = try await PersonRecords(
@@ -203,40 +234,62 @@ extension Session {
     try await checkNotBarred(records.otherTags, inClaim: name)
     let family = [name, facts.corrects].filter { !$0.isEmpty }
     try records.checkNotCounted(except: family)
-    var found = Replacements(otherTags: records.otherTags)
-    found.likePaper = try await likePaper(among: records)
-    (found.granted, found.assessed) = (records.granted(beside: family), records.assessed(in: name))
-    func rivals(on invoice: InvoiceState) -> Named<ClaimState> {
-      records.claims.filter { other, claim in
-        guard other != name, claim.facts.invoices.contains(invoice.asset.key) else { return false }
-        let hasMoney = claim.isGranted && claim.status != .recovered || claim.isPaidWithoutGrant
-        guard invoice.counts else { return hasMoney }
-        let isFamily = family.contains(other) || family.contains(claim.facts.corrects)
-        // If two rival claims are reviewed at once, neither is approved.
-        return !isFamily && (hasMoney || claim.status == .reviewed)
+    try records.checkNotExchanged()
+    var found = Replacements()
+    (found.otherTags, found.isKeeper) = (records.otherTags, !records.own.isEmpty)
+    (found.bills, found.settlements) = (
+      records.bills[name] ?? [], try await records.settlementsLikePapers()
+    )
+    // If two rival claims are reviewed at once, neither is approved.
+    let open: [ClaimState.Status] = isAssessing ? [.assessed, .reviewed] : [.reviewed]
+    func claims(on invoice: InvoiceState) -> Named<ClaimState> {
+      records.claims.filter {
+        $0 != name && $1.facts.invoices.contains(invoice.asset.key)
+          && ($1.hasMoney || invoice.counts && open.contains($1.status))
       }
+    }
+    func isFamily(_ other: String, _ claim: ClaimState) -> Bool {
+      family.contains(other) || family.contains(claim.facts.corrects)
+    }
+    func rivals(on invoice: InvoiceState) -> Named<ClaimState> {
+      claims(on: invoice).filter { !invoice.counts || !isFamily($0, $1) }
     }
     func isUsedOtherwise(_ own: InvoiceState, _ other: InvoiceState) -> Bool {
       let known = records.claims.reduce(0) { $0 + other.postedFen(for: $1.name) }
-      let isPosted = max(other.postedFen, other.postedAtOriginFen) > known
-      return own.mayReplace(other) && (isPosted || facts.invoices.contains(other.asset.key))
+      let isNamedTwice =
+        facts.invoices.contains(other.asset.key)
+        && !(other.counts && (claims(on: own) + claims(on: other)).contains { isFamily($0, $1) })
+      return own.mayReplace(other) && (other.anyPostedFen > known || isNamedTwice)
     }
-    var compared: Set<AssetID> = []
-    let twins = try await records.twins { own, other in
-      let matters = isUsedOtherwise(own, other) || !rivals(on: other).isEmpty
-      if matters, !other.counts { compared.insert(other.asset) }
-      return matters
+    found.pairs = try await records.pairs { own, other in
+      if isUsedOtherwise(own, other) || !rivals(on: other).isEmpty { return .visit }
+      let isClaimed =
+        other.anyPostedFen > 0 || facts.invoices.contains(other.asset.key)
+        || !claims(on: other).isEmpty
+      // A paper's e-invoice may still be claimed in a province that never sees the paper.
+      return isClaimed || other.isSettled(unlike: own) || own.hasTyped ? .bill : nil
     }
-    // Without the files a reviewer takes every reversed invoice of equal amount for the same visit.
-    if compared.count > min(1, twins.count) {
-      let invoices = records.own + records.others.filter { compared.contains($0.asset) }
-      try await ledger.letReviewersRead(invoices.map(\.asset), by: identity)
+    var compared = records.naming
+    for (index, pair) in found.pairs.enumerated() {
+      let (own, other) = (pair.own.invoice, pair.other.invoice)
+      let claims = claims(on: other)
+      found.pairs[index].other.bill = claims.flatMap { records.bills[$0.name] ?? [] }
+        .first { $0.invoice == other.asset.key }
+      guard Treatment(own).needsFiles(for: other, by: pair.scope) else { continue }
+      // The reviewers of an open claim compare the other way round.
+      let isOpen = claims.contains { open.contains($1.status) }
+      compared += pair.needsFiles || isOpen ? [own, other] : [own]
     }
+    found.forReviewers = (compared.isEmpty ? [] : records.own + compared).map(\.asset)
+    found.closed =
+      found.pairs.flatMap(\.closed)
+      + records.naming.filter { $0.head.contents(readableBy: identity.member).isEmpty }
     var (debts, order, seen) = ([String: Int64](), [String](), Set<AssetID>())
-    for (own, other) in twins {
+    for pair in found.pairs where pair.verdict == .same {
+      let (own, other) = (pair.own.invoice, pair.other.invoice)
       guard !isUsedOtherwise(own, other) else { throw Self.sameVisit(own, as: other.asset) }
       guard seen.insert(other.asset).inserted else { continue }
-      for (rival, claim) in rivals(on: other) {
+      for (rival, claim) in rivals(on: other) where claim.hasMoney || claim.status == .reviewed {
         if !other.counts {
           found.invoices[own.asset.key] = found.invoices[own.asset.key] ?? other.asset.key
           guard claim.postedInvoices.contains(other.asset.key) else { continue }
@@ -265,13 +318,13 @@ extension Session {
   }
 
   /// Refuses a reviewer's step with a claim that would pay a treatment again.
-  func checkTreatments(of claim: ClaimState, named name: String, by person: String?) async throws {
-    let found = try await replacements(by: claim.facts, named: name, by: person)
+  /// - Returns: The handler's reason beside each record that nothing tells apart.
+  func checkTreatments(of claim: ClaimState, named name: String, by person: String?) async throws
+    -> [LedgerClientFault]
+  {
+    let found = try await replacements(by: claim.facts, named: name, by: person, isAssessing: false)
     try checkSetOffs(of: claim, found.debts)
-    guard let doubt = found.likePaper(of: found.assessed) else { return }
-    let stored = try await ledger.value(of: Claims.asset(name)).fact?.calculation
-    if let stored, !stored.typed, !stored.policies.isEmpty { throw doubt }
-    show([doubt])
+    return try await reasons(for: found, in: name)
   }
 
   private func checkSetOffs(of claim: ClaimState, _ debts: [ClaimSetOff]) throws {
@@ -294,11 +347,14 @@ extension Session {
       }
     }
     let records = try await PersonRecords(around: [name], for: "重复报销核查", by: nil, in: self)
-    let twins = try await records.twins { own, other in
+    let pairs = try await records.pairs { own, other in
       let isHidden = own.lacksSettlement && other.hasUpload && !summary.names(other.upload)
-      return own.mayReplace(other) && (isHidden || isPaidElsewhere(other))
+      guard isHidden || isPaidElsewhere(other) else { return nil }
+      return own.mayReplace(other) ? .visit : .bill
     }
-    guard let first = twins.first?.other else { return }
+    guard let first = pairs.first(where: { $0.verdict != .different })?.other.invoice else {
+      return
+    }
     throw RecordWait(
       isPaidElsewhere(first) ? ApplicationCause.paidElsewhere : ApplicationCause.settledInvoice,
       invoice: first.asset.key)
@@ -314,6 +370,17 @@ extension Session {
 }
 
 extension InvoiceState {
+  fileprivate var anyPostedFen: Int64 { max(postedFen, postedAtOriginFen) }
+
+  /// Whether it has a settlement, unless the other invoice states its own of another day.
+  fileprivate func isSettled(unlike other: InvoiceState) -> Bool {
+    let (own, theirs) = (facts.settled, other.facts.settled)
+    let areTwo =
+      [own, theirs].allSatisfy { !$0.id.isEmpty && $0.date != 0 } && own.id != theirs.id
+      && own.date != theirs.date
+    return (!lacksSettlement || hasCopyLink) && !areTwo
+  }
+
   /// Whether it may be the other invoice issued again, and no further one of the same visit.
   fileprivate func mayReplace(_ other: InvoiceState) -> Bool {
     !other.counts || facts.amountFen == other.facts.amountFen
@@ -321,6 +388,8 @@ extension InvoiceState {
 }
 
 extension ClaimState {
+  fileprivate var hasMoney: Bool { isGranted && status != .recovered || isPaidWithoutGrant }
+
   /// Whether the ledger has the money on an invoice as a debt.
   fileprivate func canBeSetOff(on invoice: InvoiceState) -> Bool {
     status == .paid && paidTwiceFen == 0 && debt.lapsedFen > 0 && !invoice.counts

@@ -51,12 +51,22 @@ extension RecordSubmitter {
     }
   }
 
-  /// The call that links a record to the persons of its new version.
-  func attribution(of record: NewRecord) -> Transaction.Call {
-    var call = RecordAttribute()
-    call.record = name(of: record)
-    call.subjects = index.map(record.subjects) ?? RecordSubjects()
-    return Transaction.Call(contract: Kind.name, method: "attribute", arguments: call.encoded)
+  /// The index key of each record's subjects; `nil` if the member has none.
+  func chooseIndexes(for records: [NewRecord]) async throws -> [BlindIndex?] {
+    guard index?.generation ?? 0 > 0, !records.isEmpty else { return records.map { _ in index } }
+    return try await ledger.chooseIndexes(
+      for: records.map { UnlinkedRecord($0) }, among: ledger.blindIndexes(for: identity)
+    ).map { $0 ?? index }
+  }
+
+  /// The calls that link records to the persons of their new versions.
+  func attributions(of records: [NewRecord]) async throws -> [Transaction.Call] {
+    try await zip(records, chooseIndexes(for: records)).map { record, index in
+      var call = RecordAttribute()
+      call.record = name(of: record)
+      call.subjects = index.map(record.subjects) ?? RecordSubjects()
+      return Transaction.Call(contract: Kind.name, method: "attribute", arguments: call.encoded)
+    }
   }
 }
 

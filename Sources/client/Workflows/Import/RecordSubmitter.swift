@@ -52,7 +52,7 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
       guard case .first = persons[place], rehearsalMs == nil else { return false }
       return verdicts[place][0]?.isDoneAlready ?? true
     }
-    let links = try await refusals(of: unlinked.map { attribution(of: records[$0]) }, [])
+    let links = try await refusals(of: attributions(of: unlinked.map { records[$0] }), [])
     for (place, refused) in zip(unlinked, links) where refused?.isDoneAlready == false {
       verdicts[place][0] = refused
     }
@@ -129,11 +129,10 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     _ records: [NewRecord], updating known: [ProvenValue?]
   ) async throws -> [PreparedCall] {
     let versions = known.map { $0.flatMap { Records.head(of: $0.value) }?.version }
-    let formers =
-      index?.generation ?? 0 > 0 ? try await Kind.formerIndexes(for: records, with: self) : nil
+    let indexes = try await chooseIndexes(for: records)
     let settings = try await ledger.standing().settings
     return try await Array(records.indices).mapOnAllCores { place in
-      let (record, version, index) = (records[place], versions[place], formers?[place] ?? index)
+      let (record, version, index) = (records[place], versions[place], indexes[place])
       var call = record.call
       Kind.fit(&call, to: settings)
       (call.draft.operator, call.draft.version) = (person, record.version ?? version ?? 0)

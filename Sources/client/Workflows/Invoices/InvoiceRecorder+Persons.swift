@@ -37,8 +37,9 @@ extension InvoiceRecorder {
     guard index != nil else { return completed }
     completed.indexes = try await ledger.blindIndexes(for: identity)
     if completed.indexes.count > 1 {
-      let formers = try await ledger.formerIndexes(
-        for: batch.map { ledger.unlinked($0.invoice) }, among: completed.indexes)
+      let formers = try await ledger.chooseIndexes(
+        for: batch.map { ledger.unlinked($0.invoice, file: $0.reading.bytes) },
+        among: completed.indexes)
       for case (let place, let index?) in formers.enumerated() {
         let payer = index.subjects(of: batch[place].invoice).subjects
         try completed.puts[place].name(payer: payer, isRed: false)

@@ -21,10 +21,14 @@ extension Session {
     by opener: String?
   ) async throws -> Plan {
     if let person { try IdentityNumber.check(person, at: "person") }
-    let index = try await ledger.blindIndex(for: identity)
+    let indexes = try await ledger.blindIndexes(for: identity)
     let use = try await open([invoice], for: purpose, by: opener)
-    var subjects = index.subjects(of: try await self.invoice(invoice, under: use, readBy: parser))
-    if let person { subjects.subjects = RecordSubjects(index.person(person)).subjects }
+    let file = try await self.invoice(invoice, under: use, readBy: parser)
+    var subjects = try await ledger.subjects(of: file, among: indexes)
+    if let person {
+      subjects.subjects =
+        try await ledger.subjects(of: invoice, person: person, by: identity).subjects
+    }
     return try await naming(opener, in: attribute(invoice, subjects))
   }
 }

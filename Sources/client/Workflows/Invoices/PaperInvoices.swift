@@ -5,6 +5,7 @@ internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
+internal import SwiftProtobuf
 internal import Wire
 package import Wording
 
@@ -66,9 +67,10 @@ extension Session {
     }
     let index = try await ledger.blindIndex(for: identity)
     var put = InvoicePutPaper()
-    (put.facts, put.subjects, put.operator) = (
-      paper.facts, RecordSubjects(index.person(paper.person)), person ?? ""
-    )
+    (put.facts, put.operator) = (paper.facts, person ?? "")
+    let state = InvoiceState.with { $0.facts = paper.facts }
+    put.subjects = try await ledger.subjects(
+      of: UnlinkedRecord(paper.name, state, of: paper.person, file: file), by: identity)
     put.subjects.elements = index.paper(file).bytes.data
     let first = try await ledger.message(
       InvoicePaperState.self, of: InvoiceContract.paper(paper.name)
@@ -167,68 +169,5 @@ extension Session {
       code: InvoiceContract.paperWaits.name, field: "invoice", value: name,
       remedy: "no channel with the type invoice.reserve leads to the chain of its number: add the "
         + "type and the partner, or name --channel and --to")
-  }
-
-  /// A record that may be of one visit with a typed invoice, or the refusal of a paper that was
-  /// given for an e-invoice.
-  func likePaper(among records: PersonRecords) async throws -> LedgerClientFault? {
-    let claimed = Set(records.claims.filter(\.value.isGranted).flatMap(\.value.facts.invoices))
-    for own in records.own {
-      let days = TreatmentDays.near(own.facts.issueDate)
-      for other in records.others + records.own where other.asset != own.asset {
-        let paper = InvoiceContract.tenDigitSpelling(
-          of: "\(other.paper.code):\(other.paper.number)")
-        if own.hasTyped, other.hasPaper, paper == own.asset.key {
-          throw LedgerClientFault(InvoiceContract.notPaper, "invoice", other.asset.key)
-        }
-        let isPair =
-          own.hasTyped && other.hasTyped
-          ? own.facts.issueDate == other.facts.issueDate
-          : (own.hasTyped || other.hasTyped && claimed.contains(other.asset.key))
-            && days ~= other.facts.issueDate
-        let isAlike = isPair && other.facts.institution == own.facts.institution
-        let isRetyped = own.hasTyped && other.facts.number == own.facts.number
-        guard isAlike || isRetyped, other.counts, other.hasTotal(near: own) else { continue }
-        return LedgerClientFault(BenefitCause.likePaper, own.asset.key, "\(other.asset)")
-      }
-    }
-    let typed = records.own.filter { $0.hasTyped && !$0.hasLink }
-    guard !typed.isEmpty else { return nil }
-    for (own, settlements) in zip(typed, try await ledger.settlements(beside: typed)) {
-      for (name, settlement) in settlements
-      where settlement.isInForce && settlement.facts.totalFen == own.facts.amountFen
-        && settlement.facts.institution == own.facts.institution
-        && TreatmentDays.near(own.facts.issueDate) ~= settlement.facts.date
-      {
-        return LedgerClientFault(
-          BenefitCause.likePaper, own.asset.key, "\(Settlements.asset(name))")
-      }
-    }
-    return nil
-  }
-}
-
-extension InvoiceState {
-  /// A typed total may be rounded to the yuan.
-  fileprivate func hasTotal(near other: InvoiceState) -> Bool {
-    abs(facts.amountFen - other.facts.amountFen) < 100
-  }
-}
-
-extension Replacements {
-  /// The record that may be of one visit with a typed invoice, also by the days of care.
-  func likePaper(of own: [(invoice: InvoiceState, bill: ClaimBill)]) -> LedgerClientFault? {
-    if let likePaper { return likePaper }
-    for (place, (invoice, bill)) in own.enumerated() {
-      let others = granted + own.prefix(place).map { ($0, $1, true) }
-      for (other, theirs, isFamily) in others
-      where (invoice.hasTyped || other.hasTyped) && theirs.careDate == bill.careDate
-        && other.facts.institution == invoice.facts.institution
-        && (other.hasTotal(near: invoice) || !isFamily && bill.isOfOneStay(with: theirs))
-      {
-        return LedgerClientFault(BenefitCause.likePaper, invoice.asset.key, "\(other.asset)")
-      }
-    }
-    return nil
   }
 }

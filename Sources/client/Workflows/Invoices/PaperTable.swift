@@ -123,6 +123,11 @@ package struct PaperInvoice: Sendable {
     }
     var facts = InvoiceFacts()
     facts.code = try code(Self.code)
+    // A spreadsheet drops a leading zero, and the same paper would then have two names.
+    guard [8, 10, 12].contains(facts.code.count) else {
+      throw row.unknown(
+        facts.code, in: Self.code, accepted: "a code of 8, 10 or 12 digits, with its leading zeros")
+    }
     facts.number =
       InvoiceContract.tenDigitSpelling(of: ":" + (try code(Self.number))).settlementNumber
     let issued = try row.need(Self.issued, row.date(Self.issued))

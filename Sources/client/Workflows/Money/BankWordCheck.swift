@@ -87,9 +87,9 @@ struct BankWordCheck {
     }
     if !facts.basis.isEmpty, facts.basis == other.basis { return true }
     if facts.records.contains(where: other.records.contains) { return true }
-    return try await !PersonRecords(
+    return try await PersonRecords(
       around: facts.invoices, for: "claim/\(name)", by: person, in: session
-    ).twins(isWary: false) { other.invoices.contains($1.asset.key) }.isEmpty
+    ).mayRepeat(other.invoices)
   }
 
   /// The lists that may have a claim for the same treatment, month or basis.

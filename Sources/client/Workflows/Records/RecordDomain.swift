@@ -28,10 +28,6 @@ package protocol RecordDomain: Sendable {
     of records: [NewRecord], _ index: BlindIndex, with submitter: RecordSubmitter<Self>
   ) async throws -> [PreparedCall]
 
-  /// For each new record, the former index under which it is linked to its person, if any.
-  static func formerIndexes(for records: [NewRecord], with submitter: RecordSubmitter<Self>)
-    async throws -> [BlindIndex?]
-
   /// Checks the record of a line of JSON, and adds what follows from it.
   /// - Parameter content: The line's own content, which is the record's first.
   static func complete(_ record: inout NewRecord, content: [UInt8]?) throws
@@ -99,10 +95,6 @@ extension RecordDomain {
   package static func companions(
     of records: [NewRecord], _ index: BlindIndex, with submitter: RecordSubmitter<Self>
   ) async throws -> [PreparedCall] { [] }
-
-  package static func formerIndexes(
-    for records: [NewRecord], with submitter: RecordSubmitter<Self>
-  ) async throws -> [BlindIndex?] { records.map { _ in nil } }
 
   package static func complete(_ record: inout NewRecord, content: [UInt8]?) throws {}
 

@@ -45,7 +45,7 @@ extension Session {
     var draft = RecordDraft.with { $0.owner = owner ?? "" }
     if let person {
       try AccountOwner.person(person).checkNumber()
-      draft.subjects = RecordSubjects(try await ledger.blindIndex(for: identity).person(person))
+      draft.subjects = try await ledger.subjects(of: asset, person: person, by: identity)
     }
     let use = try await ledger.openUnlessPublic([asset], for: purpose, at: desk, by: identity)
     return Plan(

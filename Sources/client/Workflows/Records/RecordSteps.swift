@@ -131,8 +131,12 @@ extension Session {
   /// Links a record to its person or unit (归户).
   package func attribute(_ record: AssetID, to owner: AccountOwner) async throws -> Plan {
     try owner.checkNumber()
-    let tag = try await tags(of: owner).first ?? .zero
-    return attribute(record, RecordSubjects(tag, part: owner.isUnit ? .unit : .person))
+    let tags = try await tags(of: owner)
+    if tags.count > 1, case .person(let person) = owner {
+      return attribute(record, try await ledger.subjects(of: record, person: person, by: identity))
+    }
+    return attribute(
+      record, RecordSubjects(tags.first ?? .zero, part: owner.isUnit ? .unit : .person))
   }
 
   func attribute(_ record: AssetID, _ subjects: RecordSubjects) -> Plan {

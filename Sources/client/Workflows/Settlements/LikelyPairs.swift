@@ -34,34 +34,10 @@ package struct LikelyPair: Sendable {
   fileprivate var certain: InvoiceState? {
     let same = invoices.filter { $0.facts.issueDate == settlement.facts.date }
     guard settlement.paidInvoice.isEmpty, same.count == 1, let facts = same.first?.facts,
-      !facts.hasSettled,
+      !facts.hasSettled, facts.amountFen == settlement.facts.totalFen,
       facts.institution == settlement.facts.institution
     else { return nil }
     return same.first
-  }
-}
-
-extension InvoiceState {
-  /// Whether a settlement of the same person may have paid a part of it. Finance and insurance may
-  /// know an institution by different codes, so those are not compared.
-  func isLike(_ settlement: SettlementState) -> Bool {
-    guard facts.amountFen == settlement.facts.totalFen, !settlement.isReleased(from: asset.key),
-      let issued = CalendarDate(number: facts.issueDate),
-      let settled = CalendarDate(number: settlement.facts.date)
-    else { return false }
-    return abs(issued.daysSince1970 - settled.daysSince1970) <= TreatmentDays.toIssue
-  }
-
-  /// The same with a settlement that is weeks apart. Only a person decides on that.
-  func mayBelong(to settlement: SettlementState) -> Bool {
-    facts.amountFen == settlement.facts.totalFen && !settlement.isReleased(from: asset.key)
-      && TreatmentDays.near(facts.issueDate) ~= settlement.facts.date
-  }
-
-  /// The same for a settlement whose own invoice is reversed, which may be replaced much later.
-  func mayReplaceInvoice(of settlement: SettlementState) -> Bool {
-    facts.amountFen == settlement.facts.totalFen && facts.issueDate >= settlement.facts.date
-      && !settlement.isReleased(from: asset.key)
   }
 }
 
@@ -130,7 +106,7 @@ extension RemoteLedger {
     return zip(open, invoices).map { settlement, invoices in
       let (name, state) = settlement
       let alike = invoices.map(\.value).filter(\.lacksSettlement).filter {
-        state.partner.isEmpty ? $0.mayBelong(to: state) : $0.mayReplaceInvoice(of: state)
+        Treatment($0).compare(with: state, isReissue: !state.partner.isEmpty) != .different
       }
       return LikelyPair(name: name, settlement: state, invoices: alike)
     }.filter { !$0.invoices.isEmpty }

@@ -112,6 +112,11 @@ struct Step: Sendable {
     if plan == nil {
       plan = try await desk.session.call(
         method, of: kind.name, on: asset, given: given, call.decision())
+      if let assessment = plan, method.arguments == ClaimAssess.self {
+        var session = desk.session(for: call)
+        if try call.flag("rehearse") { session = session.rehearsing(.recordsReadings) }
+        plan = try await session.comparing(assessment: assessment, by: call.user.person)
+      }
     }
     let bytes = plan?.calls.map(\.arguments.count).max() ?? 0
     guard let plan, bytes <= Limits.argumentBytes else {

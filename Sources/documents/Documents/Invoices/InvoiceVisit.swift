@@ -35,6 +35,19 @@ package struct InvoiceVisit: Sendable {
   /// No invoice of the visit was issued before this day.
   package var firstDay: UInt32? { admitted ?? day }
 
+  /// Whether the files state different business numbers, or days of care without a common one.
+  package func differs(from other: InvoiceVisit) -> Bool {
+    if let number, let theirs = other.number, number != theirs { return true }
+    guard let days, let theirs = other.days else { return false }
+    return !days.overlaps(theirs)
+  }
+
+  private var days: ClosedRange<UInt32>? {
+    let stated = [admitted, discharged, day].compactMap(\.self)
+    guard let first = stated.min(), let last = stated.max() else { return nil }
+    return first...last
+  }
+
   /// Whether two invoices of one person and institution bill one visit; `nil` if they do not say.
   package func isSame(as other: InvoiceVisit) -> Bool? {
     if let admitted, let discharged, let begin = other.admitted, let end = other.discharged,

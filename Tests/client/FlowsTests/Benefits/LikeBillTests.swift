@@ -131,7 +131,7 @@ import Testing
     var work = AssessClaim(name)
     (work.typedFen, work.decision) = (50_000, .of("insurance"))
     var plan = try await work.prepare(in: province.handler).plan
-    plan.calls.removeAll { $0.method == "addReader" }
+    plan.forReviewers = []
     try await province.handler.submit(plan)
     try await bureau.namePayee(of: name)
     try #require(await code { try await take("review", name) } == "claim.not_compared")

@@ -24,7 +24,7 @@ import { counterPage } from './counter.js';
 import { askForPayee, checkedPayee, payeeSection } from './payee.js';
 import { causesOf, lateNote, setOffOf } from './debts.js';
 import { statedControls } from './entries.js';
-import { BY_HAND } from './grant.js';
+import { BY_HAND, doubtControl } from './grant.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
 import { noteMessages, visitTables } from './visits.js';
@@ -188,7 +188,7 @@ function dueButton(record, papers, stated) {
     return [
       isStated && button(t('补充说明', 'Further facts'), () => statementDialog(stated)),
       correct && !isDue && button(word('claim.update'), correct),
-      canGrant && grantButton(record, papers.calculation?.grantedFen, stated, !isDue),
+      canGrant && grantButton(record, papers, stated, !isDue),
       isDue && mainButton(word('claim.update'), correct),
     ];
   }
@@ -205,14 +205,16 @@ const statementDialog = (stated = {}) => dialog(t('补充说明', 'Further facts
     return redraw({ stated: values });
   }));
 
-/** @type {(record: Proven, grantedFen: number | undefined, stated: any, isMain: boolean) => unknown} */
-function grantButton(record, grantedFen, stated, isMain) {
+/** @type {(record: Proven, papers: any, stated: any, isMain: boolean) => unknown} */
+function grantButton(record, { calculation, problem }, stated, isMain) {
+  const grantedFen = calculation?.grantedFen;
   const isByHand = grantedFen === undefined;
   const title = isByHand ? t('手工核定并送审', 'Assess by hand') : t('核定并送审', 'Assess and send for review');
   const controls = () => [
     control({ name: 'grantedFen', type: 'sint64', title: t('核定支付', 'Granted'), required: true },
       grantedFen),
-    control({ name: 'reason', type: 'string', required: isByHand,
+    calculation && problem ? doubtControl(true) : control({
+      name: 'reason', type: 'string', required: isByHand,
       title: isByHand ? t('理由', 'Reason') : t('改金额的理由', 'Reason for a change') }, ''),
   ];
   const question = isByHand ? t('算不出金额。审核岗会看到提示。', 'Nothing is calculated. The reviewers see a mark.')

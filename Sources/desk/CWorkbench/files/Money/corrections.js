@@ -8,6 +8,7 @@ import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { button } from '../typed.js';
 import { t, yuan } from '../words.js';
+import { doubtControl } from './grant.js';
 import { visitTables } from './visits.js';
 import { ask, run } from './work.js';
 
@@ -26,7 +27,7 @@ export function correctButton(record) {
       closeDialogs();
       if (correction) await go(addressOf({ kind: record.kind, key: correction }));
       else announce(badge('reported'), t('金额无误，不用补差或追回。', 'The amount is right.'));
-    }, { controls: [invoice], above: visitTables(visits) });
+    }, { controls: [invoice, doubtControl(false)], above: visitTables(visits) });
   }
   return status === 'PAID' && !facts.corrects && worksAs('handler') && button(title, propose);
 }

@@ -204,7 +204,7 @@ export function counterPage(kind, { state, query }, returned) {
       fill(result, message('wait', t('票据在其他链上，本人报出短信验证码后才能调取。',
         'The invoice is on another chain. It is released once the person gives a code from an SMS.')),
       smsCheck(body, path));
-    } else if (answer.problem && !BY_HAND.includes(answer.problem.code)) {
+    } else if (answer.problem && !answer.calculation && !BY_HAND.includes(answer.problem.code)) {
       fill(result, refusal(answer.problem), h('div.actions', waysOn(answer.problem)));
     } else if (lacksCode) {
       fill(result, message('wait', us.hasProvider
@@ -212,10 +212,11 @@ export function counterPage(kind, { state, query }, returned) {
           "The person names a proxy's account with a code by SMS. Give the person's own phone.")
         : t('本单位没有接入短信核验，不能代领。请付给本人。', 'This desk sends no SMS, so it takes no proxy. Pay the patient.')),
       phone && smsCheck(body, path));
-    } else if (answer.problem) {
+    } else if (!answer.calculation) {
       fill(result, refusal(answer.problem), grantForm(undefined, action, send));
     } else {
-      fill(result, decision(answer, body), grantForm(answer.calculation.grantedFen, action, send));
+      fill(result, answer.problem && refusal(answer.problem), decision(answer, body),
+        grantForm(answer.calculation.grantedFen, action, send, Boolean(answer.problem)));
     }
   }
 

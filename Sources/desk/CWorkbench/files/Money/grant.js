@@ -11,21 +11,29 @@ import { t, yuan } from '../words.js';
 export const BY_HAND = [
   'application.no_catalogue', 'application.no_policy', 'application.ambiguous', 'claim.no_breakdown',
   'claim.open_return', 'claim.no_parts', 'claim.no_place', 'claim.no_group', 'claim.year_open',
-  'claim.like_paper',
 ];
+
+/**
+ * The handler's reason where another bill may be of the same visit.
+ * @param {boolean} required
+ */
+export const doubtControl = (required) => control({ name: 'reason', type: 'string', required,
+  title: t('不是重复票据的理由', 'Why the bills are different') }, undefined);
 
 /**
  * Sends the calculated amount, or another one with a reason.
  * @param {number | undefined} calculatedFen Without it the amount must be typed.
  * @param {string} action
  * @param {Send} send
+ * @param {boolean} [isDoubted] The calculated amount needs a reason too.
  */
-export function grantForm(calculatedFen, action, send) {
+export function grantForm(calculatedFen, action, send, isDoubted = false) {
   const isByHand = calculatedFen === undefined;
   const own = [
     control({ name: 'grantedFen', type: 'sint64', required: isByHand,
       title: isByHand ? t('核定支付', 'Granted') : t('改为', 'Grant instead') }, undefined),
-    control({ name: 'reason', type: 'string', title: t('理由', 'Reason'), required: isByHand }, undefined),
+    isDoubted ? doubtControl(true)
+      : control({ name: 'reason', type: 'string', title: t('理由', 'Reason'), required: isByHand }, undefined),
   ];
   const label = (/** @type {number | undefined} */ fen) =>
     (fen === undefined ? action : `${action}${t(' ', ': ')}${yuan(fen)}`);
@@ -34,10 +42,12 @@ export function grantForm(calculatedFen, action, send) {
   sending.prepend(isByHand
     ? note(t('手工核定：写明金额和理由，审核岗会看到提示。',
       'Assess by hand: give the amount and a reason. The reviewers see a mark.'))
-    : h('details', h('summary', t('改金额', 'Change the amount')), own.map(({ element }) => element)));
+    : h('details', h('summary', t('改金额', 'Change the amount')),
+      own.slice(0, isDoubted ? 1 : 2).map(({ element }) => element)));
   sending.addEventListener('input', () => {
     const fen = own[0].read();
-    own[1].element.querySelector('input')?.toggleAttribute('required', isByHand || fen !== undefined);
+    own[1].element.querySelector('input')
+      ?.toggleAttribute('required', isByHand || isDoubted || fen !== undefined);
     fill(sending.querySelector('.main'), label(Number.isInteger(fen) ? fen : calculatedFen));
   });
   return sending;

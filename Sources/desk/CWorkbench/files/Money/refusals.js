@@ -40,6 +40,12 @@ const sentences = () => ({
     t('请登记其资质，或在“补充说明”里填写。', 'Have its licence entered, or state it under "Further facts".')],
   'application.other_amount': [t('试算的金额变了。', 'The calculated amount has changed.'),
     t('请看新的试算再办。', 'Read the new calculation first.')],
+  'claim.like_paper': [t('这张票据与另一条记录可能是同一次就医，其中有纸质票据。', 'A paper invoice and another record may be of one visit.'),
+    t('重复的请不予支付；不是同一次的，由受理岗核定时写明理由。', 'Refuse a duplicate. If the visits differ, a handler assesses it with a reason.')],
+  'claim.like_invoice': [t('这张票据与一张已报销或已结算的票据无法区分。', 'Nothing tells this invoice from a claimed or settled one.'),
+    t('重复的请不予支付；不是重复的，由受理岗核定时写明理由。', 'Refuse a duplicate. If the bills differ, a handler assesses it with a reason.')],
+  'claim.not_compared': [t('本岗位打不开需要比对的票据。', 'Your post cannot open an invoice that must be compared.'),
+    t('请退回重新核定，或请票据的保管方准许调阅。', 'Return the claim for a new assessment, or ask the owner for the right.')],
   'record.not_reader': [t('本岗位没有获准调阅这些票据。', 'Your post may not open these invoices.'),
     t('请票据的保管方准许调阅。', 'Ask their owner for the right.')],
 });
@@ -49,8 +55,8 @@ export function refusal(fields) {
   const problem = fields instanceof Error ? fields : new Problem(fields);
   const words = sentences()[fields.code];
   if (words && problem instanceof Problem) problem.saying(...words);
-  const other = fields.code === 'claim.in_claim'
-    && link(addressOf({ kind: kindNamed('claim'), key: fields.value }),
-      t('查看 ', 'See '), recorded(fields.value));
+  const [kind, key] = fields.code === 'claim.in_claim' ? ['claim', fields.value]
+    : (String(fields.code).startsWith('claim.like_') ? fields.value.split('/') : []);
+  const other = key && link(addressOf({ kind: kindNamed(kind), key }), t('查看 ', 'See '), recorded(key));
   return [failure(problem), other && h('p', other)];
 }

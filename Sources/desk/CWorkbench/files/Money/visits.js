@@ -10,7 +10,7 @@ import { amount, day, t, yuan } from '../words.js';
  * @typedef {{ careDate: number, source: string, policy: string, eligibleFen: number, steps: Step[],
  *   obstacle?: string, paidFen: number, cutFen: number, earlierFen: number,
  *   grantedFen: number }} Visit
- * @typedef {{ code: string, value: string, remedy: string }} Note
+ * @typedef {{ code: string, field: string, value: string, remedy: string }} Note
  */
 
 /** @param {Step} step */
@@ -51,7 +51,7 @@ export const visitTables = (visits = []) => h('div.visits', visits.map(visitTabl
  * The things that handler and reviewers should look at.
  * @param {Note[]} [notes]
  */
-export const noteMessages = (notes = []) => notes.map(({ code, value, remedy }) => {
+export const noteMessages = (notes = []) => notes.map(({ code, field, value, remedy }) => {
   /** @type {Record<string, string>} */
   const sentences = {
     'claim.other_insurance': t(`票据上的险种是 ${value}，与这张报销单的不同。请核对。`,
@@ -62,6 +62,8 @@ export const noteMessages = (notes = []) => notes.map(({ code, value, remedy }) 
       `The handler typed the amount; the policy gives ${value} yuan.`),
     'claim.stated_fact': t(`“${value}”是经办人填写的，请对照材料。`,
       `The handler stated "${value}". Check it against the papers.`),
+    'claim.stated_distinct': t(`${field} 可能是同一次就医。经办人的理由：“${value}”。请对照两份原件。`,
+      `${field} may be of the same visit. The handler's reason: "${value}". Compare both originals.`),
     'claim.unconfirmed_entry': t(`登记“${value}”决定适用的政策行，但只有一人经手。请对照材料，并在账户页复核。`,
       `One person made the entry "${value}", on which the policy's row depends. Check its papers, and confirm it on the account's page.`),
     'claim.unmatched_entry': t(`政策表中没有一行写着登记“${value}”的用词。如果某一行指的就是它，请更正登记或政策表。`,

@@ -1,0 +1,108 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+// An unknown verdict stops a claim until its handler gives a reason. The assessment's reason ends
+// with a mark for each rival that the handler was shown, so it covers no later one.
+
+/// A record that cannot be told apart from an invoice of a claim.
+struct TreatmentDoubt: Sendable {
+  let invoice: String
+  let rival: AssetID
+  let isOfPaper: Bool
+  /// The invoices whose files might tell, and which this member cannot open.
+  var closed: [InvoiceState] = []
+
+  var fault: LedgerClientFault {
+    LedgerClientFault(
+      isOfPaper ? BenefitCause.likePaper : BenefitCause.likeInvoice, invoice, "\(rival)")
+  }
+
+  /// It is blinded, as the trail must not show that two records are one person's.
+  fileprivate func mark(in claim: String, under index: BlindIndex) -> String {
+    String(Digest(ofLines: [index.payeeBlinding(ofClaim: claim).hex, "\(rival)"]).hex.prefix(8))
+  }
+}
+
+extension [TreatmentDoubt] {
+  /// Refuses an assessment that has doubts and no reason.
+  func check(reason: String?) throws {
+    if let first, reason?.allSatisfy(\.isWhitespace) ?? true { throw first.fault }
+  }
+
+  /// The reason beside each rival.
+  func notes(reason: String) -> [LedgerClientFault] {
+    Set(map { "\($0.rival)" }).sorted().map {
+      LedgerClientFault(BenefitCause.statedDistinct, $0, reason)
+    }
+  }
+}
+
+extension Session {
+  private static let marksPrefix: String = "; distinct "
+
+  /// The handler's reason as the assessment keeps it.
+  func reason(_ reason: String, covering doubts: [TreatmentDoubt], in claim: String) async throws
+    -> String
+  {
+    try doubts.check(reason: reason)
+    guard !doubts.isEmpty else { return reason }
+    let index = try await ledger.blindIndex(for: identity)
+    let marks = Set(doubts.map { $0.mark(in: claim, under: index) }).sorted()
+    return reason + Self.marksPrefix + marks.joined(separator: " ")
+  }
+
+  /// Completes an assessment whose figures a program gave: it covers the doubts by its reason, and
+  /// lets reviewers read the compared files.
+  package func comparing(assessment plan: Plan, by person: String?) async throws -> Plan {
+    guard var call = ClaimAssess(stored: plan.calls.first?.arguments),
+      let claim = try await ledger.record(Claims.asset(call.record)).record as? ClaimState,
+      !claim.facts.invoices.isEmpty
+    else { return plan }
+    let found = try await replacements(
+      by: claim.facts, named: call.record, by: person, isAssessing: true)
+    call.reason = try await reason(
+      call.reason, covering: found.doubts(billed: call.calculation.bills), in: call.record)
+    var plan = ClaimMethods.assess { $0 = call }
+    plan.forReviewers = found.forReviewers
+    return plan
+  }
+
+  /// The handler's reason beside each rival, for a reviewer.
+  /// - Throws: A doubt that the reason does not cover, or `claim.not_compared`.
+  func reasons(for found: Replacements, in claim: String) async throws -> [LedgerClientFault] {
+    let doubts = found.doubts(billed: found.bills)
+    var closed = doubts.flatMap(\.closed)
+    if !found.closed.isEmpty || !found.isKeeper,
+      try await ledger.standing().settings.safeguards.contains(.staff)
+    {
+      try await keeper()
+      closed += found.closed
+    }
+    guard !doubts.isEmpty || !closed.isEmpty else { return [] }
+    let event = try await ledger.events(of: Claims.asset(claim), since: 0).last {
+      $0.operation == "assess"
+    }
+    func notCompared(_ invoice: InvoiceState) -> LedgerClientFault {
+      LedgerClientFault(BenefitCause.notCompared, "invoice", invoice.asset.key)
+    }
+    // No reason stands in for a file that the handler could have shown.
+    if let withheld = closed.first(where: { $0.head.owner == event?.actor }) {
+      throw notCompared(withheld)
+    }
+    let whole = ClaimAssess(stored: event?.details)?.reason ?? ""
+    let end = whole.ranges(of: Self.marksPrefix).last?.lowerBound ?? whole.endIndex
+    let (reason, marks) = (String(whole[..<end]), whole[end...])
+    let indexes = try await ledger.blindIndexes(for: identity)
+    for doubt in doubts
+    where !indexes.contains(where: { marks.contains(doubt.mark(in: claim, under: $0)) }) {
+      throw doubt.closed.first.map(notCompared) ?? doubt.fault
+    }
+    try doubts.check(reason: reason)
+    return doubts.notes(reason: reason)
+  }
+}
