@@ -33,7 +33,7 @@ extension ClaimContract {
     return (first + records.flatMap(holders)).distinct
   }
 
-  fileprivate static func assets(reachedFrom assets: [AssetID], _ state: AssetLookup) -> [AssetID] {
+  static func assets(reachedFrom assets: [AssetID], _ state: AssetLookup) -> [AssetID] {
     claims(on: assets) { state($0)?.value }.flatMap { asset in
       guard let claim = ClaimState(own: state(asset)?.value) else { return [asset] }
       return [asset, debtList] + claim.facts.records
@@ -119,6 +119,10 @@ extension InvoiceState {
   /// Z12. The part of a claim's postings that other funds turn out to have paid. The newest claim
   /// yields first. A settlement that is held back gets no pooled share, so that one is left out.
   fileprivate func excessFen(of claim: String) -> Int64 {
+    guard !hasBill else {
+      let held = postings.filter { !$0.claim.isEmpty && $0.belongs(to: claim) }
+      return held.reduce(0) { $0 + excessFen(of: $1) }
+    }
     guard max(otherFundsFen, link.otherFundsFen) > 0 else { return 0 }
     let linked = link.otherFundsFen + (link.differing.isEmpty ? link.pooledFen : 0)
     var excess = postedFen + max(statedFundsFen, linked) - facts.amountFen
@@ -205,6 +209,7 @@ extension CallScope {
         let most = left - Int64(assets.count - place - 1)
         let share = isReopened ? held.claim.postedShare(of: asset.key) : nil
         posting.amountFen = max(1, min(most, share ?? invoice.facts.amountFen - invoice.fundFen))
+        posting.owed = has(.billEntries)
         if invoice.head.hasOrigin { posting.transfer = .due }
         left -= posting.amountFen
         invoice.postings.append(posting)

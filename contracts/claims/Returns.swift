@@ -71,7 +71,8 @@ extension CallScope {
           isPosting($0, of: held.name) && !$0.claim.isEmpty && !$0.hasPlace
         })
       else { continue }
-      let isLapsed = claim.debt.lapsedFen > 0 || !invoice.counts
+      // I42. An excess that is repaid makes room for the share that caused it.
+      let isLapsed = claim.debt.lapsedFen > 0 && invoice.bill.limitFen == 0 || !invoice.counts
       let most = freed[place] + (isLapsed ? 0 : invoice.postings[index].amountFen - 1)
       let change = min(claim.recovery.returned[sum: place], most) - freed[place]
       guard change != 0 else { continue }

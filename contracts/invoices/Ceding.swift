@@ -33,6 +33,7 @@ extension CallScope {
     copy.revoked = own.revoked
     copy.revokedByUnit = own.revokedByUnit
     copy.turns = own.turns
+    if own.hasBill { copy.bill = own.bill }
     if own.hasUpload { copy.upload = own.upload }
     let isSame =
       !own.isAnnulled && own.facts.amountFen == copy.facts.amountFen

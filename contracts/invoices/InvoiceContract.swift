@@ -3,7 +3,7 @@ public import LedgerModel
 
 /// Medical fiscal e-invoices: recorded once, reversed once, reimbursed never above their amount.
 ///
-/// Rules I1 to I39 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
+/// Rules I1 to I42 are in docs/spec/07-invoices.md; README.md lists methods, roles and limits.
 public enum InvoiceContract {
   /// What calls name.
   public static let name = "invoice"
@@ -47,10 +47,12 @@ public enum InvoiceContract {
   public static let contract = Contract(
     name,
     methods: [
-      reservingPutBlue, namingPutRed.listingUnderNewKey.listingReversed.reachingClaims, putDetail,
-      print, exchangePaper.notingPaper, lock, unlock, enterPaper, putPaper,
-      post.postingCompared.postingWithKin(InvoicePost.self) { [$0] }, unpost, annul.reachingClaims,
-      ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds,
+      reservingPutBlue.replacingPrintout.joiningBills,
+      namingPutRed.listingUnderNewKey.listingReversed.reachingClaims.joiningBills, putDetail,
+      print, exchangePaper.notingPaper.joiningBills, lock, unlock, enterPaper, putPaper.joiningBills,
+      post.postingCompared.postingWithKin(InvoicePost.self) { [$0] }.joiningBills,
+      unpost.joiningBills, annul.reachingClaims.joiningBills,
+      ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds.joiningBills,
     ] + invoices.common,
     codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown, sameTreatment]
       + [notPaper, paperDiffers, paperTaken, paperWaits],
@@ -61,7 +63,8 @@ public enum InvoiceContract {
       ShareMessage.self, RefuseMessage.self, StatusMessage.self, RequestMessage.self,
       CheckMessage.self, LockMessage.self, UnlockMessage.self, PostMessage.self, UnpostMessage.self,
       AuthoriseMessage.self, RevokeMessage.self, DocumentMessage<PostingFeedback>.self,
-      FeedbackMessage.self, CompareMessage.self, PaperMessage.self,
+      FeedbackMessage.self, CompareMessage.self, PaperMessage.self, BillReportMessage.self,
+      BillStatusMessage.self,
     ])
 
   /// Whether a text names an invoice among records: its code, a colon, its number.

@@ -10,6 +10,10 @@ extension InvoiceContract {
     permits: { $0.asker.isKeeper || $0.asker.carriesPackets }
   ).known(since: RuleChange.benefits.since)
 
+  /// The namespaces in which a number has values beside its invoice.
+  package static let paperEntries: String = papers.namespace
+  package static let sharedNames: String = names.namespace
+
   package static let notPaper: Refusal.Code = Refusal.Code(
     "invoice.not_paper", "this paper is the named e-invoice, or was given for it: claim that one")
   package static let paperDiffers: Refusal.Code = Refusal.Code(
@@ -17,7 +21,8 @@ extension InvoiceContract {
     "the named member typed other values: each looks at the original, and enters it again")
   package static let paperTaken: Refusal.Code = Refusal.Code(
     "invoice.paper_taken",
-    "another province has this paper's number, and reimburses it: refuse the claim")
+    "another province has this paper's number, and reimburses it: refuse the claim, or retry "
+      + "once that province's claim has ended unpaid")
   package static let paperWaits: Refusal.Code = Refusal.Code(
     "invoice.paper_waits",
     "the paper's number is not reserved yet: 'claim decide' has the desk reserve it, or run "
@@ -87,6 +92,12 @@ extension Method {
       perform: { (call, scope, exchange) throws(Refusal) in
         try exchange(&scope)
         var entry = scope.value(of: paper(call), as: InvoicePaperState.self) ?? InvoicePaperState()
+        // I40. A paper's postings count for one e-invoice.
+        if let file = scope.bill(paper(call).key)?.numbers.first,
+          file.invoice?.postings.contains(where: \.ofPaper) == true
+        {
+          throw Refusal(InvoiceContract.alreadyExchanged, field: "invoice", value: file.name)
+        }
         entry.givenFor = "\(call.code):\(call.number)"
         try scope.append(to: paper(call), "exchangePaper", value: entry, details: call)
       })
@@ -133,8 +144,8 @@ extension CallScope {
     return entry
   }
 
-  /// An e-invoice that came after its number was given to another chain's paper takes that chain's
-  /// postings first.
+  /// Under version 3, an e-invoice that came after its number was given to another chain's paper
+  /// takes that chain's postings first.
   func checkPaper(of invoice: InvoiceState, postedBy unit: Party) throws(Refusal) {
     let paper = declared(InvoiceContract.paper(invoice.facts.name))
     guard let chain = paper.decoded(as: InvoicePaperState.self)?.chain, !chain.isEmpty,

@@ -13,7 +13,7 @@ extension InvoiceState {
   /// only its own chain asks the place.
   public func isSettled(_ posting: InvoicePosting) -> Bool {
     counts && posting.chain.isEmpty && !posting.hasPassage && posting.transfer == .none
-      && (!posting.hasPlace || posting.place.status == .acknowledged)
+      && (!posting.hasPlace || posting.place.status == .acknowledged) && !isStoppedByBill(posting)
   }
 
   /// Whether the invoice is neither reversed nor annulled, and its settlement has not ended.

@@ -106,7 +106,9 @@ extension CallScope {
       throw Refusal(Records.malformed, field: "facts.amount_fen", value: "\(call.facts.amountFen)")
     }
     let invoice = try newInvoice(call.facts, owner: call.owner, call.content, call.subjects)
-    try put(invoice, "putBlue", call.subjects)
+    let asset = InvoiceContract.invoices.asset(call.facts.name)
+    let keepsPayer = invoice.hasBill && call.subjects.subjects.isEmpty
+    try put(invoice, "putBlue", keepsPayer ? subjects(of: asset) : call.subjects)
   }
 
   /// J5. Without the index key a member can only make tags up.
@@ -126,7 +128,11 @@ extension CallScope {
     try checkRegister(InvoiceContract.name, asset.key, field: "facts.number")
     try checkInstitution(facts.institution)
     let known = value(of: asset, as: InvoiceState.self)
-    if let known, known.status != .annulled {
+    // I40. An e-invoice takes the place of its typed printout, and inherits the postings.
+    let isPrintout =
+      has(.billEntries) && known?.hasTyped == true && known?.status == .recorded
+      && facts.amountFen > 0
+    if let known, known.status != .annulled, !isPrintout {
       // Commitments are deterministic for one submitter, so equal content is recognised sealed.
       // What is found of its signatures changes with the certificates that the chain trusts.
       var before = known.facts(completedBy: facts)
@@ -145,6 +151,10 @@ extension CallScope {
     invoice.revoked = known?.revoked ?? []
     invoice.revokedByUnit = known?.revokedByUnit ?? false
     if let known, known.hasUpload { invoice.upload = known.upload }
+    if let known, isPrintout {
+      (invoice.postings, invoice.turns) = (known.postings, known.turns)
+      invoice.bill.limitFen = Records.Limit.amountFen
+    }
     invoice.head.owner = owner.id
     invoice.head.contents = [content.sealed(by: caller)]
     return invoice

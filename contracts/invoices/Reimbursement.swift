@@ -44,6 +44,8 @@ extension InvoiceContract {
         &state, call.postingID, call.amountFen, for: Party(id: scope.caller.organisation),
         by: scope.caller.id)
       try scope.write(state, of: invoices, at: asset, "post", details: call)
+      // The flow that reports postings follows the entries of papers.
+      if state.typed.reports { scope.note(in: paper(asset.key), "post", details: call) }
     })
 
   /// I12. The unit that posted revokes its posting, or who succeeds it; the trail keeps both.
@@ -124,7 +126,7 @@ extension CallScope {
     }
     try invoice.checkUsable()
     try checkKeptHere(invoice)
-    try checkPaper(of: invoice, postedBy: unit)
+    if !has(.billEntries) { try checkPaper(of: invoice, postedBy: unit) }
     try invoice.checkShareKnown()
     try checkSubject(invoice)
     if unit.chain.isEmpty, invoice.needsVerifying(by: unit.id) {
@@ -156,6 +158,7 @@ extension CallScope {
       posting.place.name = place
       if rules > 1 { invoice.revokedByUnit = true }
     }
+    try enter(&posting, inBillOf: invoice)
     invoice.postings.append(posting)
   }
 
@@ -182,7 +185,7 @@ extension InvoiceState {
 
   /// Where the unit's posting is.
   func posting(_ id: String, of unit: Party) -> Int? {
-    postings.firstIndex { $0.postingID == id && $0.party == unit }
+    postings.firstIndex { $0.postingID == id && $0.party == unit && !$0.ofPaper }
   }
 
   /// I12. Where the unit's posting is, if no packet tells of it.

@@ -89,14 +89,14 @@ extension InvoiceState {
     }
   }
 
-  fileprivate var alikeLists: [AssetID] {
+  var alikeLists: [AssetID] {
     guard lacksSettlement, !head.hasOrigin,
       (try? facts.institution.checkElement("institution")) != nil
     else { return [] }
     return TreatmentDays.months(of: settlementDays).map(alikeList)
   }
 
-  fileprivate func alikeList(of month: UInt32) -> AssetID {
+  func alikeList(of month: UInt32) -> AssetID {
     InvoiceKin.alike(at: facts.institution, totalFen: facts.amountFen, month: month)
   }
 
@@ -108,7 +108,7 @@ extension InvoiceState {
 }
 
 extension [InvoicePosting] {
-  fileprivate var fen: Int64 { reduce(0) { $0 + $1.amountFen } }
+  var fen: Int64 { reduce(0) { $0 + $1.amountFen } }
 }
 
 /// Money that another record of a treatment has taken.
@@ -188,12 +188,26 @@ extension CallScope {
         else { return nil }
         return Taken(record: kind.asset(name), shareFen: state.fundsFen)
       }
+    return own + reservedShares(like: invoice)
+  }
+
+  /// I41. Refuses postings on another chain's paper for which an unpaired share leaves no room.
+  func checkUnpaired(of paper: InvoiceState, posting amount: Int64) throws(Refusal) {
+    for share in reservedShares(like: paper)
+    where share.shareFen + paper.postedFen + amount > paper.facts.amountFen {
+      throw Refusal(InvoiceContract.sameTreatment, field: "\(share.record)", value: "\(amount)")
+    }
+  }
+
+  /// Other chains' shares without an invoice.
+  private func reservedShares(like invoice: InvoiceState) -> [Taken] {
+    let (days, kind) = (invoice.settlementDays, SettlementContract.settlements)
     let spelling = InvoiceContract.tenDigitSpelling(of: invoice.facts.name)
     let reserved = invoice.alikeLists.map { InvoiceKin($0, declared) }
       .flatMap(\.shares).filter { day in
         days ~= day.date && day.count > day.released.count { $0 == spelling }
       }
-    return own + reserved.map { Taken(record: kind.asset($0.record), shareFen: $0.fen) }
+    return reserved.map { Taken(record: kind.asset($0.record), shareFen: $0.fen) }
   }
 
   /// - Parameter agency: The unit whose claim is posted; `nil` for a plain posting. A claim's
@@ -223,7 +237,7 @@ extension CallScope {
     guard isSame, !entry.claimedAgain else { return taken }
     if agency == nil {
       taken.claimedFen = claims.fen
-    } else if claims.contains(where: { $0.party.chain != agency?.chain }) {
+    } else if claims.contains(where: { chain(of: $0) != agency?.chain }) {
       // I11. Claims of two chains are two reimbursements, also if both fit into the amount.
       taken.claimedFen = new.amountFen
     }

@@ -64,19 +64,19 @@ public enum RelayContract {
       send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations
         .sendingPapers
         .keepingOwedShares.keepingConditions.sendingCompared
-        .postingWithKin(RelaySend.self) { $0.packet.posts },
+        .postingWithKin(RelaySend.self) { $0.packet.posts }.sendingBills,
       receive.reservingArrivals.passingOn.receivingReservations.clearingCopies
         .arrivingCompared { (call: PacketArrival) in call.packets }
         .postingWithKin(PacketArrival.self) { $0.packets.flatMap(\.posts) }
-        .listingReversed.reachingClaims.notingProvinces,
+        .listingReversed.reachingClaims.notingProvinces.receivingBills,
       skip,
       acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares
         .answeringPapers
-        .reachingClaims,
+        .reachingClaims.answeringBills,
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
       deposit.reservingDeposits.postingWithKin(RelayDeposit.self) { $0.packet.posts }
         .listingReversed.reachingClaims
-        .arrivingCompared { (call: RelayDeposit) in [call.packet] },
+        .arrivingCompared { (call: RelayDeposit) in [call.packet] }.joiningBills,
       settle.answeringUploads.countingPostedShares.reachingClaims, giveUp, open, dispute,
     ], codes: codes + messageCodes,
     assets: assets.showingOrders,

@@ -46,7 +46,7 @@ public enum SettlementContract {
         RecordAnnul.self
       ).notingDebt(RecordAnnul.self).leavingClearing(RecordAnnul.self),
       settlements.adopt, settlements.attach(by: settler, in: valid),
-    ] + common,
+    ].map(\.joiningBills) + common,
     codes: [
       sharesDiffer, otherInvoice, posted, claimed, known, unknown, shareOutside, exceedsInvoice,
       notProposed, notReserved, noRoute, noWaiver,

@@ -32,7 +32,7 @@ package enum Profile: String, Codable, Sendable {
     "settlement.reserve", "invoice.reserve", "payment.result", "notice", "policy.share",
     "policy.query", "catalogue.share", "catalogue.items", "catalogue.query", "settlement.share",
     "voucher.report", "voucher.query", "standing.share", "reimbursement.apply", "claim.status",
-    "settlement.hold", "claim.between",
+    "settlement.hold", "claim.between", "bill.report", "bill.status",
   ]
 
   /// The channel between a province and the hub.

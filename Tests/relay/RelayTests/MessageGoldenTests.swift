@@ -195,7 +195,7 @@ struct MessageGoldenTests {
         "authorisation.put", "authorisation.revoke", "invoice.share", "invoice.refuse",
         "invoice.status", "invoice.request", "invoice.check", "invoice.lock", "invoice.unlock",
         "invoice.post", "invoice.unpost", "invoice.authorise", "invoice.revoke", "posting.feedback",
-        "invoice.feedback", "invoice.compare", "invoice.reserve",
+        "invoice.feedback", "invoice.compare", "invoice.reserve", "bill.report", "bill.status",
         "settlement.upload", "settlement.revoke", "voucher.report", "voucher.query",
         "settlement.share", "settlement.reserve", "settlement.hold",
         "policy.share", "policy.query", "catalogue.share", "catalogue.items",

@@ -899,12 +899,15 @@ extension Schema {
       42 postedShare yilian.invoices.v1.PostedShare of a copy: the funds' share that its origin holds as a posting
       43 releasedOver *string channels, if it took an annulled invoice's number
       44 typed yilian.invoices.v1.Typed 纸质票据: two members typed it from the original
+      45 bill yilian.invoices.v1.BillStatus 票据总账: once a paper has a part in its bill
+      46 awaitsReport bool 待报金额: another chain has reserved its paper without an amount
     enum yilian.invoices.v1.State.Status
       0 RECORDED -
       1 REVERSED - 已冲红: a red invoice ended it
       2 ANNULLED - a joint decision ended it: its name is free
     message yilian.invoices.v1.Typed
       1 reserved bool 票号已预留: at the chain of its range, or at the hub
+      2 reports bool 入账须登记: that chain acknowledges each posting
     message yilian.invoices.v1.EnterPaper
       1 name string CODE:NUMBER
       2 digest bytes of the facts and subjects that `putPaper` must bring
@@ -927,6 +930,36 @@ extension Schema {
       6 round uint64 of this chain's newest packet
       7 passage yilian.invoices.v1.Passage that packet, until it is settled
       8 refusal string the code with which it was refused
+      9 reported yilian.invoices.v1.BillReport this chain's newest report that the origin took
+      10 facts yilian.invoices.v1.Facts as the chain that has the number reported them
+      11 postings *yilian.invoices.v1.Posting of other chains, until the invoice is recorded
+      12 listeners *yilian.invoices.v1.BillListener
+    message yilian.invoices.v1.BillStatus
+      1 version uint64 版本: a chain takes no older status
+      2 fundFen sint64 基金支付: under either number
+      3 limitFen sint64 报销上限: of these claims together; 0 if another claim came first
+      4 redCode string 红票代码
+      5 redNumber string 红票号码
+      6 paidElsewhere bool 他处多付: until that money is back, no claim is paid
+    message yilian.invoices.v1.BillListener
+      1 chain bytes
+      2 status yilian.invoices.v1.BillStatus
+      3 toldVersion uint64 of the status that it acknowledged last
+      4 isOlder bool it, or its hub, did not know `bill.status`
+      5 round uint64 of its newest report
+      6 recipient string a member of the neighbour on the way there
+    message yilian.invoices.v1.BillReport
+      1 facts yilian.invoices.v1.Facts
+      2 origin bytes
+      3 round uint64 as in PaperReservation
+      4 after uint64 the round of the report that it replaces
+      5 postings *yilian.invoices.v1.Posting for which money may have moved
+      6 asked *yilian.invoices.v1.Posting that wait for the origin's answer
+      7 recipient string of this packet, who also gets statuses at a hub
+    message yilian.invoices.v1.BillNews
+      1 name string in its ten-digit spelling
+      2 chain bytes that is told
+      3 status yilian.invoices.v1.BillStatus
     message yilian.invoices.v1.Supply
       1 facts yilian.invoices.v1.Facts
       2 subjects yilian.records.v1.Subjects if the owner has the index key
@@ -957,6 +990,7 @@ extension Schema {
       1 spelling string the invoice's name, if it is spelt otherwise
       2 settlements *string that named the invoice before it came, one of each institution
       3 upload yilian.invoices.v1.Upload that another chain reserved before the invoice came
+      4 joined bool its bill has an entry in `invoice.paper`
     message yilian.invoices.v1.Turn
       1 unit string organisation
       2 count uint32
@@ -999,6 +1033,8 @@ extension Schema {
       10 claim string the approved claim that rests on it; of a MAKE_UP, the claim that it corrects
       11 transfer yilian.invoices.v1.Posting.Transfer if it was made before the origin's share replaced this chain's record
       20 retriedAt uint64 `use.events` when a refused transfer became due again
+      21 ofPaper bool 纸质票入账: it was made on the paper that was given for this invoice
+      22 owed bool 待追回: its chain asks the whole amount back
     enum yilian.invoices.v1.Posting.Transfer
       0 NONE -
       1 DUE - 待移交: the invoice's origin has yet to acknowledge it

@@ -237,6 +237,8 @@ extension InvoiceState: WireMessage {
     if let value = reader.message(42, InvoicePostedShare.self) { self.postedShare = value }
     while let value = reader.string(43, evenEmpty: true) { self.releasedOver.append(value) }
     if let value = reader.message(44, InvoiceTyped.self) { self.typed = value }
+    if let value = reader.message(45, InvoiceBillStatus.self) { self.bill = value }
+    if let value = reader.bool(46) { self.awaitsReport = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -263,16 +265,20 @@ extension InvoiceState: WireMessage {
     if self.hasPostedShare { writer.message(42, self.postedShare) }
     for value in self.releasedOver { writer.string(43, value, evenEmpty: true) }
     if self.hasTyped { writer.message(44, self.typed) }
+    if self.hasBill { writer.message(45, self.bill) }
+    writer.bool(46, self.awaitsReport)
   }
 }
 
 extension InvoiceTyped: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.bool(1) { self.reserved = value }
+    if let value = reader.bool(2) { self.reports = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.bool(1, self.reserved)
+    writer.bool(2, self.reports)
   }
 }
 
@@ -330,6 +336,10 @@ extension InvoicePaperState: WireMessage {
     if let value = reader.uint64(6) { self.round = value }
     if let value = reader.message(7, InvoicePassage.self) { self.passage = value }
     if let value = reader.string(8) { self.refusal = value }
+    if let value = reader.message(9, InvoiceBillReport.self) { self.reported = value }
+    if let value = reader.message(10, InvoiceFacts.self) { self.facts = value }
+    while let value = reader.message(11, InvoicePosting.self) { self.postings.append(value) }
+    while let value = reader.message(12, InvoiceBillListener.self) { self.listeners.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -341,6 +351,86 @@ extension InvoicePaperState: WireMessage {
     writer.uint64(6, self.round)
     if self.hasPassage { writer.message(7, self.passage) }
     writer.string(8, self.refusal)
+    if self.hasReported { writer.message(9, self.reported) }
+    if self.hasFacts { writer.message(10, self.facts) }
+    for value in self.postings { writer.message(11, value) }
+    for value in self.listeners { writer.message(12, value) }
+  }
+}
+
+extension InvoiceBillStatus: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.uint64(1) { self.version = value }
+    if let value = reader.sint64(2) { self.fundFen = value }
+    if let value = reader.sint64(3) { self.limitFen = value }
+    if let value = reader.string(4) { self.redCode = value }
+    if let value = reader.string(5) { self.redNumber = value }
+    if let value = reader.bool(6) { self.paidElsewhere = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.uint64(1, self.version)
+    writer.sint64(2, self.fundFen)
+    writer.sint64(3, self.limitFen)
+    writer.string(4, self.redCode)
+    writer.string(5, self.redNumber)
+    writer.bool(6, self.paidElsewhere)
+  }
+}
+
+extension InvoiceBillListener: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.chain = value }
+    if let value = reader.message(2, InvoiceBillStatus.self) { self.status = value }
+    if let value = reader.uint64(3) { self.toldVersion = value }
+    if let value = reader.bool(4) { self.isOlder = value }
+    if let value = reader.uint64(5) { self.round = value }
+    if let value = reader.string(6) { self.recipient = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.chain)
+    if self.hasStatus { writer.message(2, self.status) }
+    writer.uint64(3, self.toldVersion)
+    writer.bool(4, self.isOlder)
+    writer.uint64(5, self.round)
+    writer.string(6, self.recipient)
+  }
+}
+
+extension InvoiceBillReport: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.message(1, InvoiceFacts.self) { self.facts = value }
+    if let value = reader.data(2) { self.origin = value }
+    if let value = reader.uint64(3) { self.round = value }
+    if let value = reader.uint64(4) { self.after = value }
+    while let value = reader.message(5, InvoicePosting.self) { self.postings.append(value) }
+    while let value = reader.message(6, InvoicePosting.self) { self.asked.append(value) }
+    if let value = reader.string(7) { self.recipient = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    if self.hasFacts { writer.message(1, self.facts) }
+    writer.data(2, self.origin)
+    writer.uint64(3, self.round)
+    writer.uint64(4, self.after)
+    for value in self.postings { writer.message(5, value) }
+    for value in self.asked { writer.message(6, value) }
+    writer.string(7, self.recipient)
+  }
+}
+
+extension InvoiceBillNews: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.name = value }
+    if let value = reader.data(2) { self.chain = value }
+    if let value = reader.message(3, InvoiceBillStatus.self) { self.status = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.name)
+    writer.data(2, self.chain)
+    if self.hasStatus { writer.message(3, self.status) }
   }
 }
 
@@ -437,12 +527,14 @@ extension InvoiceSharedName: WireMessage {
     if let value = reader.string(1) { self.spelling = value }
     while let value = reader.string(2, evenEmpty: true) { self.settlements.append(value) }
     if let value = reader.message(3, InvoiceUpload.self) { self.upload = value }
+    if let value = reader.bool(4) { self.joined = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.spelling)
     for value in self.settlements { writer.string(2, value, evenEmpty: true) }
     if self.hasUpload { writer.message(3, self.upload) }
+    writer.bool(4, self.joined)
   }
 }
 
@@ -548,6 +640,8 @@ extension InvoicePosting: WireMessage {
     if let value = reader.string(10) { self.claim = value }
     if let value = reader.enumeration(11, Swift.type(of: self.transfer)) { self.transfer = value }
     if let value = reader.uint64(20) { self.retriedAt = value }
+    if let value = reader.bool(21) { self.ofPaper = value }
+    if let value = reader.bool(22) { self.owed = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -563,6 +657,8 @@ extension InvoicePosting: WireMessage {
     writer.string(10, self.claim)
     writer.enumeration(11, self.transfer)
     writer.uint64(20, self.retriedAt)
+    writer.bool(21, self.ofPaper)
+    writer.bool(22, self.owed)
   }
 }
 

@@ -594,6 +594,22 @@ public nonisolated struct InvoiceState: @unchecked Sendable {
   /// Clears the value of `typed`. Subsequent reads from it will return its default value.
   public mutating func clearTyped() {_uniqueStorage()._typed = nil}
 
+  /// 票据总账: once a paper has a part in its bill
+  public var bill: InvoiceBillStatus {
+    get {_storage._bill ?? InvoiceBillStatus()}
+    set {_uniqueStorage()._bill = newValue}
+  }
+  /// Returns true if `bill` has been explicitly set.
+  public var hasBill: Bool {_storage._bill != nil}
+  /// Clears the value of `bill`. Subsequent reads from it will return its default value.
+  public mutating func clearBill() {_uniqueStorage()._bill = nil}
+
+  /// 待报金额: another chain has reserved its paper without an amount
+  public var awaitsReport: Bool {
+    get {_storage._awaitsReport}
+    set {_uniqueStorage()._awaitsReport = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum Status: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -650,6 +666,9 @@ public nonisolated struct InvoiceTyped: Sendable {
 
   /// 票号已预留: at the chain of its range, or at the hub
   public var reserved: Bool = false
+
+  /// 入账须登记: that chain acknowledges each posting
+  public var reports: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -738,53 +757,251 @@ public nonisolated struct InvoicePaperReservation: Sendable {
 }
 
 /// The value of an asset in namespace `invoice.paper`, whose key is the ten-digit spelling.
-public nonisolated struct InvoicePaperState: Sendable {
+public nonisolated struct InvoicePaperState: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// of the first entry
-  public var digest: Data = Data()
+  public var digest: Data {
+    get {_storage._digest}
+    set {_uniqueStorage()._digest = newValue}
+  }
 
-  public var member: String = String()
+  public var member: String {
+    get {_storage._member}
+    set {_uniqueStorage()._member = newValue}
+  }
 
   public var person: RecordPerson {
-    get {_person ?? RecordPerson()}
-    set {_person = newValue}
+    get {_storage._person ?? RecordPerson()}
+    set {_uniqueStorage()._person = newValue}
   }
   /// Returns true if `person` has been explicitly set.
-  public var hasPerson: Bool {self._person != nil}
+  public var hasPerson: Bool {_storage._person != nil}
   /// Clears the value of `person`. Subsequent reads from it will return its default value.
-  public mutating func clearPerson() {self._person = nil}
+  public mutating func clearPerson() {_uniqueStorage()._person = nil}
 
   /// the e-invoice for which this paper was given
-  public var givenFor: String = String()
+  public var givenFor: String {
+    get {_storage._givenFor}
+    set {_uniqueStorage()._givenFor = newValue}
+  }
 
   /// that has reserved the number here
-  public var chain: Data = Data()
+  public var chain: Data {
+    get {_storage._chain}
+    set {_uniqueStorage()._chain = newValue}
+  }
 
   /// of this chain's newest packet
-  public var round: UInt64 = 0
+  public var round: UInt64 {
+    get {_storage._round}
+    set {_uniqueStorage()._round = newValue}
+  }
 
   /// that packet, until it is settled
   public var passage: InvoicePassage {
-    get {_passage ?? InvoicePassage()}
-    set {_passage = newValue}
+    get {_storage._passage ?? InvoicePassage()}
+    set {_uniqueStorage()._passage = newValue}
   }
   /// Returns true if `passage` has been explicitly set.
-  public var hasPassage: Bool {self._passage != nil}
+  public var hasPassage: Bool {_storage._passage != nil}
   /// Clears the value of `passage`. Subsequent reads from it will return its default value.
-  public mutating func clearPassage() {self._passage = nil}
+  public mutating func clearPassage() {_uniqueStorage()._passage = nil}
 
   /// the code with which it was refused
-  public var refusal: String = String()
+  public var refusal: String {
+    get {_storage._refusal}
+    set {_uniqueStorage()._refusal = newValue}
+  }
+
+  /// this chain's newest report that the origin took
+  public var reported: InvoiceBillReport {
+    get {_storage._reported ?? InvoiceBillReport()}
+    set {_uniqueStorage()._reported = newValue}
+  }
+  /// Returns true if `reported` has been explicitly set.
+  public var hasReported: Bool {_storage._reported != nil}
+  /// Clears the value of `reported`. Subsequent reads from it will return its default value.
+  public mutating func clearReported() {_uniqueStorage()._reported = nil}
+
+  /// as the chain that has the number reported them
+  public var facts: InvoiceFacts {
+    get {_storage._facts ?? InvoiceFacts()}
+    set {_uniqueStorage()._facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {_storage._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {_uniqueStorage()._facts = nil}
+
+  /// of other chains, until the invoice is recorded
+  public var postings: [InvoicePosting] {
+    get {_storage._postings}
+    set {_uniqueStorage()._postings = newValue}
+  }
+
+  public var listeners: [InvoiceBillListener] {
+    get {_storage._listeners}
+    set {_uniqueStorage()._listeners = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
-  fileprivate var _person: RecordPerson? = nil
-  fileprivate var _passage: InvoicePassage? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// What a bill leaves for the claims of one chain under one number.
+public nonisolated struct InvoiceBillStatus: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 版本: a chain takes no older status
+  public var version: UInt64 = 0
+
+  /// 基金支付: under either number
+  public var fundFen: Int64 = 0
+
+  /// 报销上限: of these claims together; 0 if another claim came first
+  public var limitFen: Int64 = 0
+
+  /// 红票代码
+  public var redCode: String = String()
+
+  /// 红票号码
+  public var redNumber: String = String()
+
+  /// 他处多付: until that money is back, no claim is paid
+  public var paidElsewhere: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A chain that gets a bill's status.
+public nonisolated struct InvoiceBillListener: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var chain: Data = Data()
+
+  public var status: InvoiceBillStatus {
+    get {_status ?? InvoiceBillStatus()}
+    set {_status = newValue}
+  }
+  /// Returns true if `status` has been explicitly set.
+  public var hasStatus: Bool {self._status != nil}
+  /// Clears the value of `status`. Subsequent reads from it will return its default value.
+  public mutating func clearStatus() {self._status = nil}
+
+  /// of the status that it acknowledged last
+  public var toldVersion: UInt64 = 0
+
+  /// it, or its hub, did not know `bill.status`
+  public var isOlder: Bool = false
+
+  /// of its newest report
+  public var round: UInt64 = 0
+
+  /// a member of the neighbour on the way there
+  public var recipient: String = String()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _status: InvoiceBillStatus? = nil
+}
+
+/// The public part of `bill.report`.
+public nonisolated struct InvoiceBillReport: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var facts: InvoiceFacts {
+    get {_storage._facts ?? InvoiceFacts()}
+    set {_uniqueStorage()._facts = newValue}
+  }
+  /// Returns true if `facts` has been explicitly set.
+  public var hasFacts: Bool {_storage._facts != nil}
+  /// Clears the value of `facts`. Subsequent reads from it will return its default value.
+  public mutating func clearFacts() {_uniqueStorage()._facts = nil}
+
+  public var origin: Data {
+    get {_storage._origin}
+    set {_uniqueStorage()._origin = newValue}
+  }
+
+  /// as in PaperReservation
+  public var round: UInt64 {
+    get {_storage._round}
+    set {_uniqueStorage()._round = newValue}
+  }
+
+  /// the round of the report that it replaces
+  public var after: UInt64 {
+    get {_storage._after}
+    set {_uniqueStorage()._after = newValue}
+  }
+
+  /// for which money may have moved
+  public var postings: [InvoicePosting] {
+    get {_storage._postings}
+    set {_uniqueStorage()._postings = newValue}
+  }
+
+  /// that wait for the origin's answer
+  public var asked: [InvoicePosting] {
+    get {_storage._asked}
+    set {_uniqueStorage()._asked = newValue}
+  }
+
+  /// of this packet, who also gets statuses at a hub
+  public var recipient: String {
+    get {_storage._recipient}
+    set {_uniqueStorage()._recipient = newValue}
+  }
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The public part of `bill.status`.
+public nonisolated struct InvoiceBillNews: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// in its ten-digit spelling
+  public var name: String = String()
+
+  /// that is told
+  public var chain: Data = Data()
+
+  public var status: InvoiceBillStatus {
+    get {_status ?? InvoiceBillStatus()}
+    set {_status = newValue}
+  }
+  /// Returns true if `status` has been explicitly set.
+  public var hasStatus: Bool {self._status != nil}
+  /// Clears the value of `status`. Subsequent reads from it will return its default value.
+  public mutating func clearStatus() {self._status = nil}
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _status: InvoiceBillStatus? = nil
 }
 
 /// The owner completes the facts of an invoice from a legacy chain, as its sealed file has them.
@@ -953,6 +1170,9 @@ public nonisolated struct InvoiceSharedName: Sendable {
   public var hasUpload: Bool {self._upload != nil}
   /// Clears the value of `upload`. Subsequent reads from it will return its default value.
   public mutating func clearUpload() {self._upload = nil}
+
+  /// its bill has an entry in `invoice.paper`
+  public var joined: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1164,6 +1384,18 @@ public nonisolated struct InvoicePosting: @unchecked Sendable {
   public var retriedAt: UInt64 {
     get {_storage._retriedAt}
     set {_uniqueStorage()._retriedAt = newValue}
+  }
+
+  /// 纸质票入账: it was made on the paper that was given for this invoice
+  public var ofPaper: Bool {
+    get {_storage._ofPaper}
+    set {_uniqueStorage()._ofPaper = newValue}
+  }
+
+  /// 待追回: its chain asks the whole amount back
+  public var owed: Bool {
+    get {_storage._owed}
+    set {_uniqueStorage()._owed = newValue}
   }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -2184,7 +2416,7 @@ nonisolated extension InvoicePayment: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".State"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0\u{4}\u{12}other_funds_fen\0\u{3}origin_reserves\0\u{3}posted_share\0\u{3}released_over\0\u{1}typed\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}head\0\u{1}facts\0\u{1}status\0\u{3}related_code\0\u{3}related_number\0\u{1}prints\0\u{1}paper\0\u{1}hold\0\u{1}postings\0\u{1}turns\0\u{1}use\0\u{1}link\0\u{1}revoked\0\u{1}upload\0\u{3}revoked_by_unit\0\u{4}\u{5}copy_link\0\u{1}evidence\0\u{3}lacks_share\0\u{4}\u{12}other_funds_fen\0\u{3}origin_reserves\0\u{3}posted_share\0\u{3}released_over\0\u{1}typed\0\u{1}bill\0\u{3}awaits_report\0")
 
   fileprivate class _StorageClass {
     var _head: RecordHead? = nil
@@ -2210,6 +2442,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
     var _postedShare: InvoicePostedShare? = nil
     var _releasedOver: [String] = []
     var _typed: InvoiceTyped? = nil
+    var _bill: InvoiceBillStatus? = nil
+    var _awaitsReport: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2243,6 +2477,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       _postedShare = source._postedShare
       _releasedOver = source._releasedOver
       _typed = source._typed
+      _bill = source._bill
+      _awaitsReport = source._awaitsReport
     }
   }
 
@@ -2284,6 +2520,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         case 42: try { try decoder.decodeSingularMessageField(value: &_storage._postedShare) }()
         case 43: try { try decoder.decodeRepeatedStringField(value: &_storage._releasedOver) }()
         case 44: try { try decoder.decodeSingularMessageField(value: &_storage._typed) }()
+        case 45: try { try decoder.decodeSingularMessageField(value: &_storage._bill) }()
+        case 46: try { try decoder.decodeSingularBoolField(value: &_storage._awaitsReport) }()
         default: break
         }
       }
@@ -2365,6 +2603,12 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
       try { if let v = _storage._typed {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 44)
       } }()
+      try { if let v = _storage._bill {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 45)
+      } }()
+      if _storage._awaitsReport != false {
+        try visitor.visitSingularBoolField(value: _storage._awaitsReport, fieldNumber: 46)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2397,6 +2641,8 @@ nonisolated extension InvoiceState: SwiftProtobuf.Message, SwiftProtobuf._Messag
         if _storage._postedShare != rhs_storage._postedShare {return false}
         if _storage._releasedOver != rhs_storage._releasedOver {return false}
         if _storage._typed != rhs_storage._typed {return false}
+        if _storage._bill != rhs_storage._bill {return false}
+        if _storage._awaitsReport != rhs_storage._awaitsReport {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -2412,7 +2658,7 @@ nonisolated extension InvoiceState.Status: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension InvoiceTyped: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Typed"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reserved\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reserved\0\u{1}reports\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2421,6 +2667,7 @@ nonisolated extension InvoiceTyped: SwiftProtobuf.Message, SwiftProtobuf._Messag
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularBoolField(value: &self.reserved) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.reports) }()
       default: break
       }
     }
@@ -2430,11 +2677,15 @@ nonisolated extension InvoiceTyped: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.reserved != false {
       try visitor.visitSingularBoolField(value: self.reserved, fieldNumber: 1)
     }
+    if self.reports != false {
+      try visitor.visitSingularBoolField(value: self.reports, fieldNumber: 2)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: InvoiceTyped, rhs: InvoiceTyped) -> Bool {
     if lhs.reserved != rhs.reserved {return false}
+    if lhs.reports != rhs.reports {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2613,7 +2864,154 @@ nonisolated extension InvoicePaperReservation: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".PaperState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}digest\0\u{1}member\0\u{1}person\0\u{3}given_for\0\u{1}chain\0\u{1}round\0\u{1}passage\0\u{1}refusal\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}digest\0\u{1}member\0\u{1}person\0\u{3}given_for\0\u{1}chain\0\u{1}round\0\u{1}passage\0\u{1}refusal\0\u{1}reported\0\u{1}facts\0\u{1}postings\0\u{1}listeners\0")
+
+  fileprivate class _StorageClass {
+    var _digest: Data = Data()
+    var _member: String = String()
+    var _person: RecordPerson? = nil
+    var _givenFor: String = String()
+    var _chain: Data = Data()
+    var _round: UInt64 = 0
+    var _passage: InvoicePassage? = nil
+    var _refusal: String = String()
+    var _reported: InvoiceBillReport? = nil
+    var _facts: InvoiceFacts? = nil
+    var _postings: [InvoicePosting] = []
+    var _listeners: [InvoiceBillListener] = []
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _digest = source._digest
+      _member = source._member
+      _person = source._person
+      _givenFor = source._givenFor
+      _chain = source._chain
+      _round = source._round
+      _passage = source._passage
+      _refusal = source._refusal
+      _reported = source._reported
+      _facts = source._facts
+      _postings = source._postings
+      _listeners = source._listeners
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularBytesField(value: &_storage._digest) }()
+        case 2: try { try decoder.decodeSingularStringField(value: &_storage._member) }()
+        case 3: try { try decoder.decodeSingularMessageField(value: &_storage._person) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._givenFor) }()
+        case 5: try { try decoder.decodeSingularBytesField(value: &_storage._chain) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._round) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._passage) }()
+        case 8: try { try decoder.decodeSingularStringField(value: &_storage._refusal) }()
+        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._reported) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        case 11: try { try decoder.decodeRepeatedMessageField(value: &_storage._postings) }()
+        case 12: try { try decoder.decodeRepeatedMessageField(value: &_storage._listeners) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._digest.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._digest, fieldNumber: 1)
+      }
+      if !_storage._member.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._member, fieldNumber: 2)
+      }
+      try { if let v = _storage._person {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+      } }()
+      if !_storage._givenFor.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._givenFor, fieldNumber: 4)
+      }
+      if !_storage._chain.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._chain, fieldNumber: 5)
+      }
+      if _storage._round != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._round, fieldNumber: 6)
+      }
+      try { if let v = _storage._passage {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      if !_storage._refusal.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._refusal, fieldNumber: 8)
+      }
+      try { if let v = _storage._reported {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._facts {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      if !_storage._postings.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._postings, fieldNumber: 11)
+      }
+      if !_storage._listeners.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._listeners, fieldNumber: 12)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoicePaperState, rhs: InvoicePaperState) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._digest != rhs_storage._digest {return false}
+        if _storage._member != rhs_storage._member {return false}
+        if _storage._person != rhs_storage._person {return false}
+        if _storage._givenFor != rhs_storage._givenFor {return false}
+        if _storage._chain != rhs_storage._chain {return false}
+        if _storage._round != rhs_storage._round {return false}
+        if _storage._passage != rhs_storage._passage {return false}
+        if _storage._refusal != rhs_storage._refusal {return false}
+        if _storage._reported != rhs_storage._reported {return false}
+        if _storage._facts != rhs_storage._facts {return false}
+        if _storage._postings != rhs_storage._postings {return false}
+        if _storage._listeners != rhs_storage._listeners {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceBillStatus: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".BillStatus"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{3}fund_fen\0\u{3}limit_fen\0\u{3}red_code\0\u{3}red_number\0\u{3}paid_elsewhere\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2621,14 +3019,67 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularBytesField(value: &self.digest) }()
-      case 2: try { try decoder.decodeSingularStringField(value: &self.member) }()
-      case 3: try { try decoder.decodeSingularMessageField(value: &self._person) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.givenFor) }()
-      case 5: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.round) }()
-      case 7: try { try decoder.decodeSingularMessageField(value: &self._passage) }()
-      case 8: try { try decoder.decodeSingularStringField(value: &self.refusal) }()
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.fundFen) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.limitFen) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.redCode) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.redNumber) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.paidElsewhere) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 1)
+    }
+    if self.fundFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.fundFen, fieldNumber: 2)
+    }
+    if self.limitFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.limitFen, fieldNumber: 3)
+    }
+    if !self.redCode.isEmpty {
+      try visitor.visitSingularStringField(value: self.redCode, fieldNumber: 4)
+    }
+    if !self.redNumber.isEmpty {
+      try visitor.visitSingularStringField(value: self.redNumber, fieldNumber: 5)
+    }
+    if self.paidElsewhere != false {
+      try visitor.visitSingularBoolField(value: self.paidElsewhere, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceBillStatus, rhs: InvoiceBillStatus) -> Bool {
+    if lhs.version != rhs.version {return false}
+    if lhs.fundFen != rhs.fundFen {return false}
+    if lhs.limitFen != rhs.limitFen {return false}
+    if lhs.redCode != rhs.redCode {return false}
+    if lhs.redNumber != rhs.redNumber {return false}
+    if lhs.paidElsewhere != rhs.paidElsewhere {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceBillListener: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".BillListener"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}chain\0\u{1}status\0\u{3}told_version\0\u{3}is_older\0\u{1}round\0\u{1}recipient\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._status) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.toldVersion) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.isOlder) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.round) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.recipient) }()
       default: break
       }
     }
@@ -2639,42 +3090,190 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
     // allocates stack space for every if/case branch local when no optimizations
     // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
     // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.digest.isEmpty {
-      try visitor.visitSingularBytesField(value: self.digest, fieldNumber: 1)
-    }
-    if !self.member.isEmpty {
-      try visitor.visitSingularStringField(value: self.member, fieldNumber: 2)
-    }
-    try { if let v = self._person {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
-    } }()
-    if !self.givenFor.isEmpty {
-      try visitor.visitSingularStringField(value: self.givenFor, fieldNumber: 4)
-    }
     if !self.chain.isEmpty {
-      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 5)
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 1)
+    }
+    try { if let v = self._status {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if self.toldVersion != 0 {
+      try visitor.visitSingularUInt64Field(value: self.toldVersion, fieldNumber: 3)
+    }
+    if self.isOlder != false {
+      try visitor.visitSingularBoolField(value: self.isOlder, fieldNumber: 4)
     }
     if self.round != 0 {
-      try visitor.visitSingularUInt64Field(value: self.round, fieldNumber: 6)
+      try visitor.visitSingularUInt64Field(value: self.round, fieldNumber: 5)
     }
-    try { if let v = self._passage {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
-    } }()
-    if !self.refusal.isEmpty {
-      try visitor.visitSingularStringField(value: self.refusal, fieldNumber: 8)
+    if !self.recipient.isEmpty {
+      try visitor.visitSingularStringField(value: self.recipient, fieldNumber: 6)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  public static func ==(lhs: InvoicePaperState, rhs: InvoicePaperState) -> Bool {
-    if lhs.digest != rhs.digest {return false}
-    if lhs.member != rhs.member {return false}
-    if lhs._person != rhs._person {return false}
-    if lhs.givenFor != rhs.givenFor {return false}
+  public static func ==(lhs: InvoiceBillListener, rhs: InvoiceBillListener) -> Bool {
     if lhs.chain != rhs.chain {return false}
+    if lhs._status != rhs._status {return false}
+    if lhs.toldVersion != rhs.toldVersion {return false}
+    if lhs.isOlder != rhs.isOlder {return false}
     if lhs.round != rhs.round {return false}
-    if lhs._passage != rhs._passage {return false}
-    if lhs.refusal != rhs.refusal {return false}
+    if lhs.recipient != rhs.recipient {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceBillReport: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".BillReport"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}facts\0\u{1}origin\0\u{1}round\0\u{1}after\0\u{1}postings\0\u{1}asked\0\u{1}recipient\0")
+
+  fileprivate class _StorageClass {
+    var _facts: InvoiceFacts? = nil
+    var _origin: Data = Data()
+    var _round: UInt64 = 0
+    var _after: UInt64 = 0
+    var _postings: [InvoicePosting] = []
+    var _asked: [InvoicePosting] = []
+    var _recipient: String = String()
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _facts = source._facts
+      _origin = source._origin
+      _round = source._round
+      _after = source._after
+      _postings = source._postings
+      _asked = source._asked
+      _recipient = source._recipient
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
+        case 2: try { try decoder.decodeSingularBytesField(value: &_storage._origin) }()
+        case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._round) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._after) }()
+        case 5: try { try decoder.decodeRepeatedMessageField(value: &_storage._postings) }()
+        case 6: try { try decoder.decodeRepeatedMessageField(value: &_storage._asked) }()
+        case 7: try { try decoder.decodeSingularStringField(value: &_storage._recipient) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._facts {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if !_storage._origin.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._origin, fieldNumber: 2)
+      }
+      if _storage._round != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._round, fieldNumber: 3)
+      }
+      if _storage._after != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._after, fieldNumber: 4)
+      }
+      if !_storage._postings.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._postings, fieldNumber: 5)
+      }
+      if !_storage._asked.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._asked, fieldNumber: 6)
+      }
+      if !_storage._recipient.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._recipient, fieldNumber: 7)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceBillReport, rhs: InvoiceBillReport) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._facts != rhs_storage._facts {return false}
+        if _storage._origin != rhs_storage._origin {return false}
+        if _storage._round != rhs_storage._round {return false}
+        if _storage._after != rhs_storage._after {return false}
+        if _storage._postings != rhs_storage._postings {return false}
+        if _storage._asked != rhs_storage._asked {return false}
+        if _storage._recipient != rhs_storage._recipient {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension InvoiceBillNews: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".BillNews"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}chain\0\u{1}status\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._status) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.chain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 2)
+    }
+    try { if let v = self._status {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceBillNews, rhs: InvoiceBillNews) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.chain != rhs.chain {return false}
+    if lhs._status != rhs._status {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2940,7 +3539,7 @@ nonisolated extension InvoiceStateFunds: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SharedName"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}spelling\0\u{1}settlements\0\u{1}upload\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}spelling\0\u{1}settlements\0\u{1}upload\0\u{1}joined\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2951,6 +3550,7 @@ nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._M
       case 1: try { try decoder.decodeSingularStringField(value: &self.spelling) }()
       case 2: try { try decoder.decodeRepeatedStringField(value: &self.settlements) }()
       case 3: try { try decoder.decodeSingularMessageField(value: &self._upload) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.joined) }()
       default: break
       }
     }
@@ -2970,6 +3570,9 @@ nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._M
     try { if let v = self._upload {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
     } }()
+    if self.joined != false {
+      try visitor.visitSingularBoolField(value: self.joined, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2977,6 +3580,7 @@ nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.spelling != rhs.spelling {return false}
     if lhs.settlements != rhs.settlements {return false}
     if lhs._upload != rhs._upload {return false}
+    if lhs.joined != rhs.joined {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -3233,7 +3837,7 @@ nonisolated extension InvoiceHold: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Posting"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posting_id\0\u{1}unit\0\u{1}member\0\u{3}amount_fen\0\u{3}time_ms\0\u{1}chain\0\u{1}passage\0\u{1}place\0\u{1}payment\0\u{1}claim\0\u{1}transfer\0\u{4}\u{9}retried_at\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}posting_id\0\u{1}unit\0\u{1}member\0\u{3}amount_fen\0\u{3}time_ms\0\u{1}chain\0\u{1}passage\0\u{1}place\0\u{1}payment\0\u{1}claim\0\u{1}transfer\0\u{4}\u{9}retried_at\0\u{3}of_paper\0\u{1}owed\0")
 
   fileprivate class _StorageClass {
     var _postingID: String = String()
@@ -3248,6 +3852,8 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
     var _claim: String = String()
     var _transfer: InvoicePosting.Transfer = .none
     var _retriedAt: UInt64 = 0
+    var _ofPaper: Bool = false
+    var _owed: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -3270,6 +3876,8 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
       _claim = source._claim
       _transfer = source._transfer
       _retriedAt = source._retriedAt
+      _ofPaper = source._ofPaper
+      _owed = source._owed
     }
   }
 
@@ -3300,6 +3908,8 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
         case 10: try { try decoder.decodeSingularStringField(value: &_storage._claim) }()
         case 11: try { try decoder.decodeSingularEnumField(value: &_storage._transfer) }()
         case 20: try { try decoder.decodeSingularUInt64Field(value: &_storage._retriedAt) }()
+        case 21: try { try decoder.decodeSingularBoolField(value: &_storage._ofPaper) }()
+        case 22: try { try decoder.decodeSingularBoolField(value: &_storage._owed) }()
         default: break
         }
       }
@@ -3348,6 +3958,12 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
       if _storage._retriedAt != 0 {
         try visitor.visitSingularUInt64Field(value: _storage._retriedAt, fieldNumber: 20)
       }
+      if _storage._ofPaper != false {
+        try visitor.visitSingularBoolField(value: _storage._ofPaper, fieldNumber: 21)
+      }
+      if _storage._owed != false {
+        try visitor.visitSingularBoolField(value: _storage._owed, fieldNumber: 22)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -3369,6 +3985,8 @@ nonisolated extension InvoicePosting: SwiftProtobuf.Message, SwiftProtobuf._Mess
         if _storage._claim != rhs_storage._claim {return false}
         if _storage._transfer != rhs_storage._transfer {return false}
         if _storage._retriedAt != rhs_storage._retriedAt {return false}
+        if _storage._ofPaper != rhs_storage._ofPaper {return false}
+        if _storage._owed != rhs_storage._owed {return false}
         return true
       }
       if !storagesAreEqual {return false}

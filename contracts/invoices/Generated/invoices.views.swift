@@ -120,12 +120,15 @@ enum InvoiceStateField {
   static let postedShare: Int = 42
   static let releasedOver: Int = 43
   static let typed: Int = 44
+  static let bill: Int = 45
+  static let awaitsReport: Int = 46
 }
 
 enum InvoiceSharedNameField {
   static let spelling: Int = 1
   static let settlements: Int = 2
   static let upload: Int = 3
+  static let joined: Int = 4
 }
 
 enum InvoiceKinField {

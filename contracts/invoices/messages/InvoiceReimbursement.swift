@@ -132,6 +132,8 @@ enum PostMessage: InvoiceAct {
   ) throws(Refusal) {
     guard post.version == 0 else { return try scope.report(post, of: &invoice, in: packet) }
     try packet.checkUnit(post.unit, scope)
+    // I41. No other answer than that to a report settles a paper's posting.
+    guard !invoice.typed.reports else { throw invoice.isOfOtherChain }
     if scope.has(.originReservations), try invoice.postShare(by: post, packet) { return }
     let unit = Party(id: post.unit)
     if invoice.posting(post.postingID, of: unit) != nil {

@@ -59,10 +59,18 @@ enum PaperMessage: PassedMessage {
     let chain = try scope.firstSent(packet).sourceChain
     var entry = try scope.openPaper(body.name, for: chain.octets)
     entry.chain = chain
-    return entry
+    guard scope.has(.billEntries) else { return entry }
+    let index = entry.listen(chain.octets)
+    if packet.held == nil { entry.listeners[index].recipient = packet.sender }
+    try scope.append(to: delivery(packet), "reserve", value: entry, details: packet.step)
+    try scope.join(bill: body.name)
+    return scope.value(of: delivery(packet), as: InvoicePaperState.self) ?? entry
   }
 
-  static func answer(_ delivery: InvoicePaperState) -> [UInt8] { [] }
+  /// From version 4 on, the bill's status: an older chain's client reads the funds' share in it.
+  static func answer(_ delivery: InvoicePaperState) -> [UInt8] {
+    delivery.listeners.first { $0.chain == delivery.chain }?.status.encoded ?? []
+  }
 
   static func acknowledged(
     _ origin: InvoicePaperState, _ packet: RelayPacket, _ outcome: RelayAcknowledgement
@@ -129,6 +137,13 @@ extension Method {
           entry.refusal.isEmpty, var invoice = scope.invoice(spelt: name), invoice.hasTyped
         else { return }
         invoice.typed.reserved = true
+        if scope.has(.billEntries),
+          let status = InvoiceBillStatus(stored: scope.outcome(of: packet)?.result.octets),
+          status.isWellFormed, status.version > invoice.bill.version
+        {
+          invoice.bill = status
+          invoice.typed.reports = try scope.terms(packet.channel).carriesBills
+        }
         try scope.append(
           to: InvoiceContract.invoices.asset(invoice.facts.name), "reserve", value: invoice,
           details: packet.step)

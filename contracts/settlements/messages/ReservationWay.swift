@@ -58,8 +58,16 @@ extension Registers {
 }
 
 extension RelayPacket {
-  fileprivate var reservation: SettlementReservation? {
+  var reservation: SettlementReservation? {
     messageType == ReserveMessage.name ? ReserveMessage.body(of: self) : nil
+  }
+
+  /// The assets with which a hub passes the packet on.
+  func routeAssets(to chain: [UInt8], _ state: AssetLookup) -> [AssetID] {
+    let asset = SettlementContract.route(to: chain)
+    let route = state(asset).decoded(as: SettlementRoute.self)
+    return [asset] + (reservation == nil ? [] : [ReserveMessage.origin(self)])
+      + (route.map { Method.assets(passing: self, to: $0.way(to: chain), state) } ?? [])
   }
 
   /// The chain that answers the reservation of a share, or of a paper's number.
@@ -96,20 +104,12 @@ extension Method {
           let unpaired = share?.unpairedAssets(state) ?? []
           return (SettlementContract.assets(naming: invoice, state) + unpaired).distinct
         }
-        let asset = SettlementContract.route(to: chain)
-        let route = state(asset).decoded(as: SettlementRoute.self)
-        return [asset] + (share == nil ? [] : [ReserveMessage.origin(packet)])
-          + (route.map { Self.assets(passing: packet, to: $0.way(to: chain), state) } ?? [])
+        return packet.routeAssets(to: chain, state)
       },
       perform: { (call, scope, receive) throws(Refusal) in
         try receive(&scope)
-        guard scope.standing.registers.isHub,
-          let packet = call.packets.first, packet.told.isEmpty,
-          let chain = packet.reservingChain, chain != packet.sourceChain.octets,
-          scope.hasFailed(packet, with: SettlementContract.noRoute),
-          let route = scope.value(of: SettlementContract.route(to: chain), as: SettlementRoute.self)
-        else { return }
-        try scope.passOn(packet, to: route.way(to: chain), recipient: route.recipient)
+        guard let packet = call.packets.first, let chain = packet.reservingChain else { return }
+        try scope.route(packet, to: chain)
       })
   }
 
@@ -148,6 +148,15 @@ extension SettlementRoute {
 }
 
 extension CallScope {
+  /// A hub passes on the packet that it has just refused as being for another chain.
+  mutating func route(_ packet: RelayPacket, to chain: [UInt8]) throws(Refusal) {
+    guard standing.registers.isHub, packet.told.isEmpty, chain != packet.sourceChain.octets,
+      hasFailed(packet, with: SettlementContract.noRoute),
+      let route = value(of: SettlementContract.route(to: chain), as: SettlementRoute.self)
+    else { return }
+    try passOn(packet, to: route.way(to: chain), recipient: route.recipient)
+  }
+
   fileprivate mutating func take(_ answer: SettlementReservationState) throws(Refusal) {
     let share = answer.asked
     guard var state = settlementInForce(share.record),

@@ -140,7 +140,7 @@ extension SettlementReservationState {
 }
 
 extension InvoiceUpload {
-  fileprivate func isOfSameSettlement(as other: InvoiceUpload) -> Bool {
+  func isOfSameSettlement(as other: InvoiceUpload) -> Bool {
     id == other.id && chain == other.chain
   }
 }
@@ -157,6 +157,9 @@ extension CallScope {
       try comparison.checkMayPost(on: share.invoice)
     }
     let taken = Refusal(SettlementContract.otherInvoice, field: "invoice", value: share.invoice)
+    if !share.ends, bill(share.invoice)?.hasOtherShare(than: upload, under: share.invoice) == true {
+      throw taken
+    }
     let invoices = InvoiceContract.invoices
     // An annulled invoice hands its upload on to the right one.
     let found =

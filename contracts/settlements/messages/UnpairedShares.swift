@@ -19,7 +19,7 @@ extension SettlementReservation {
     }
   }
 
-  fileprivate func postedInvoices(_ state: AssetLookup) -> [AssetID] {
+  func postedInvoices(_ state: AssetLookup) -> [AssetID] {
     let days = TreatmentDays.near(date)
     return alikeLists.flatMap { InvoiceKin($0, state).invoices }
       .filter {
@@ -48,7 +48,8 @@ extension CallScope {
     try freeUnpaired(of: &number, at: share.institution) { $0 == share.record }
     guard share.invoice.isEmpty, !share.ends, number.invoice.isEmpty else { return }
     for asset in share.postedInvoices(declared) where !share.waived {
-      guard let invoice = InvoiceState(at: asset, declared), invoice.lacksSettlement,
+      guard let invoice = bill(asset.key)?.invoiceOrPaper ?? InvoiceState(at: asset, declared),
+        invoice.lacksSettlement,
         fen > invoice.facts.amountFen - invoice.postedFen
       else { continue }
       throw invoice.hasNoRoom(for: fen)

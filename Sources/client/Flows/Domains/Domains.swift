@@ -8,16 +8,20 @@ extension FlowContext {
   /// The namespaces that rules follow beside records and packets.
   package static let domainNamespaces: [String] = [
     AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
-    SettledShare.uploads, reservationStates, ClaimContract.debtors,
+    SettledShare.uploads, reservationStates, ClaimContract.debtors, InvoiceContract.paperEntries,
+    InvoiceContract.sharedNames,
   ]
 
   func domainFollowers(_ rules: Rules) -> [Follower] {
     [answeringUses, transferring] + (rules.linkLate ? [linkingLate] : [])
       + (rules.linkLate && ledger.mayHaveUnreserved ? [reserving] : [])
       + (rules.feedback == nil ? [] : [feedingBack])
+      + (["postings", "releases"].contains(where: rules.runs) ? [followingPapers] : [])
   }
 }
 
 extension Rule {
-  static let ofDomains: [Rule] = [answerUses, linkLate, feedback, transfer, recordRed, askBank]
+  static let ofDomains: [Rule] = [
+    answerUses, linkLate, feedback, transfer, recordRed, askBank, reportPaper, tellPaper,
+  ]
 }

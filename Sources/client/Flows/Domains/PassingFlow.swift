@@ -10,7 +10,10 @@ extension Flow {
     [
       context.follower("passing", of: PacketNamespace.both) { events in
         let packets = try await context.arrivedPackets(in: events).map(\.1.packet)
-        let routed = [SettlementContract.reservationType, InvoiceContract.paperType]
+        let routed = [
+          SettlementContract.reservationType, InvoiceContract.paperType, InvoiceContract.reportType,
+          InvoiceContract.billStatusType,
+        ]
         if packets.map(\.messageType).contains(where: routed.contains) {
           try await context.session.route(over: context.waysToPartners)
         }

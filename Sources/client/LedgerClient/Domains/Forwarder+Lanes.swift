@@ -8,7 +8,7 @@ extension Forwarder {
   package static let namespaces: Set<String> = Set(
     RecordRoute.namespaces.values + [
       PublicationContract.items, InvoiceContract.name, SettlementContract.name,
-      PassedDocument.voucher.asset("").namespace,
+      PassedDocument.voucher.asset("").namespace, InvoiceContract.paperEntries,
     ])
 
   /// All that the channel's terms ask of this member; nothing while the channel is closed.
@@ -32,7 +32,8 @@ extension Forwarder {
     let getsPublications = registers.records.contains {
       $0.kind == PublicationContract.name && $0.source == way.terms.remoteChain.octets
     }
-    return records + documentLanes + (getsPublications ? [adoption] : [])
+    let bills = hasBillEntries && way.terms.carriesBills ? [billStatus] : []
+    return records + bills + documentLanes + (getsPublications ? [adoption] : [])
       + (way.terms.messageTypes.contains(where: RecordRoute.messageTypes.contains) ? [ends] : [])
       + (way.terms.messageTypes.contains(Self.statusType) ? [invoiceStatus] : [])
       + (takesReports ? [placeReports] : [])
@@ -67,7 +68,7 @@ extension Forwarder {
   /// Events after which an invoice may be used otherwise than before.
   private static let uses: Set = [
     "lock", "unlock", "post", "unpost", "print", "exchangePaper", "reverse", "restore", "send",
-    "receive", "acknowledge", "compensate", Annulment.method,
+    "receive", "acknowledge", "compensate", "join", Annulment.method,
   ]
 
   /// I21. The copy of a shared invoice follows its origin.

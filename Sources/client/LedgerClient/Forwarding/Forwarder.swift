@@ -50,6 +50,7 @@ public struct Forwarder: Sendable {
   let member: Member
   let way: PacketWay
   let registers: Registers
+  let hasBillEntries: Bool
   let nowMs: @Sendable () -> UInt64
   private let policy: String
 
@@ -61,7 +62,8 @@ public struct Forwarder: Sendable {
     (self.ledger, self.identity, self.policy, self.nowMs) = (ledger, identity, policy, nowMs)
     way = try await ledger.way(over: channel)
     member = try await ledger.member(identity.member)
-    registers = try await ledger.registers().registers
+    let standing = try await ledger.standing()
+    (registers, hasBillEntries) = (standing.registers, standing.settings.has(.billEntries))
   }
 
   var organisation: String { member.organisation }

@@ -32,7 +32,7 @@ extension Session {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", claim.statusName)
     }
     let shares = try await unposted(claim, named: name)
-    guard !shares.isEmpty else { return false }
+    guard !shares.isEmpty else { return try await report(claim, over: crossing) }
     let reservations = try await reservations(
       ofPapers: shares.map(\.invoice), over: [crossing].compactMap(\.self), insists: true)
     for plan in reservations ?? [] { try await self.submit(plan) }
@@ -50,12 +50,22 @@ extension Session {
         try await submit(post(share, of: name, over: head.hasOrigin ? crossing : nil), share)
       }
     }
+    if shares.contains(where: \.invoice.hasTyped) { _ = try await report(claim, over: crossing) }
     guard others.isEmpty else {
       throw Objection.usage(
         "another chain recorded \(others.joined(separator: ", ")): repeat this with --channel "
           + "and --to for that chain")
     }
     return true
+  }
+
+  /// Reports the postings on a claim's papers to their origin.
+  /// - Returns: Whether a report was due.
+  private func report(_ claim: ClaimState, over crossing: Crossing?) async throws -> Bool {
+    let reports = BillReports(in: self, over: [crossing].compactMap(\.self), insists: true)
+    let plans = try await reports.plans(for: ledger.invoices(of: claim))
+    for plan in plans { try await submit(plan) }
+    return !plans.isEmpty
   }
 
   /// Approves a reviewed claim (终审). A reviewer who may post also posts this chain's invoices, in
@@ -85,6 +95,7 @@ extension Session {
   func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws -> Plan {
     let invoice = (share.invoice.facts.code, share.invoice.facts.number)
     try await verify(share.invoice, for: "claim/\(claim)")
+    try await ledger.checkReserved(share)
     var id = claim
     if let crossing, try await ledger.standing().settings.rulesVersion > 1 {
       id = try await postingID(of: claim, on: invoice, over: crossing)

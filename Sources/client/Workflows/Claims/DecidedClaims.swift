@@ -17,7 +17,7 @@ package struct DecidedClaim: Sendable {
   /// Refusals that say only that somebody else was quicker.
   private static let overtaken: Set<String> = [
     "relay.business_key_used", "invoice.under_way", "invoice.posting_not_found",
-    "record.newer_version", "record.wrong_status",
+    "record.newer_version", "record.wrong_status", "message.no_decision",
   ]
 
   private let session: Session
@@ -83,7 +83,9 @@ package struct DecidedClaim: Sendable {
       guard !isRestored, postings.count < claim.postedInvoices.count else { return [] }
       return try await post(claim, refusedSince: refusedSince)
     }
+    let reports = BillReports(in: session, over: ways, insists: insists)
     guard claim.isDecided, claim.keeps(postings) else {
+      guard !postings.isEmpty else { return try await reports.plans(for: known.map(\.value)) }
       var plans: [Plan] = []
       for (invoice, posting) in postings {
         plans.append(try await revoke(posting, of: invoice, refusedSince: refusedSince))
@@ -97,6 +99,12 @@ package struct DecidedClaim: Sendable {
       guard invoice.counts else {
         let code = invoice.status == .reversed ? "invoice.red_flushed" : "claim.invoice_differs"
         throw Self.stopped(code, invoice.asset.key)
+      }
+      if invoice.hasTyped, posting.transfer == .due {
+        return try await reports.plans(for: [invoice])
+      }
+      guard !invoice.isStoppedByBill(posting) else {
+        throw Self.stopped("invoice.exceeds_remaining", invoice.asset.key)
       }
       guard posting.place.status == .refused || posting.transfer == .overpaid else { return [] }
       throw Self.stopped("claim.not_posted", invoice.asset.key)
@@ -121,12 +129,12 @@ package struct DecidedClaim: Sendable {
     return Claims.asset(ClaimContract.claim(ofPosting: id))
   }
 
-  /// The open claims on the paper whose number a packet reserves.
+  /// The open claims on the paper that a packet reserves or reports.
   package static func claims(ofPaperIn sent: [UInt8], in session: Session) async throws -> [AssetID]
   {
     guard let packet = RelaySentPacket(stored: sent)?.packet, packet.held == nil,
-      packet.messageType == InvoiceContract.paperType,
-      let name = InvoicePaperReservation(stored: packet.body.octets)?.name
+      [InvoiceContract.paperType, InvoiceContract.reportType].contains(packet.messageType),
+      let name = RelayContract.origin(named: packet)?.key
     else { return [] }
     return try await session.claims(naming: name).map(Claims.asset)
   }

@@ -44,7 +44,8 @@ package struct CededInvoices: Encodable, Sendable {
 }
 
 extension Session {
-  /// The packets that send the unit's postings to the origin whose share replaced the invoice.
+  /// The packets that send the unit's postings to the origin whose share replaced the invoice,
+  /// or a paper's report.
   /// - Parameter overpaid: Also tries those again that the origin refused.
   package func transfers(
     of invoice: InvoiceState, over crossing: Crossing, overpaid: Bool = false
@@ -56,7 +57,10 @@ extension Session {
         on: (invoice.facts.code, invoice.facts.number), over: crossing)
       plans.append((posting.postingID, plan))
     }
-    return plans
+    guard plans.isEmpty else { return plans }
+    return try await BillReports(in: self, over: [crossing], insists: overpaid).plans(for: [invoice]
+    )
+    .map { (invoice.asset.key, $0) }
   }
 }
 
@@ -64,7 +68,7 @@ extension InvoiceState {
   /// A unit's postings that the origin does not have, and of which no packet is under way.
   package func untransferred(of unit: String, overpaid: Bool = false) -> [InvoicePosting] {
     postings.filter { posting in
-      posting.unit == unit && posting.chain.isEmpty && !posting.hasPassage
+      head.hasOrigin && posting.unit == unit && posting.chain.isEmpty && !posting.hasPassage
         && (posting.transfer == .due || overpaid && posting.transfer == .overpaid)
     }
   }

@@ -139,10 +139,11 @@ extension Session {
       if !entry.refusal.isEmpty, !insists, try await isJustRefused(name) {
         throw LedgerClientFault(InvoiceContract.paperWaits, name, entry.refusal)
       }
-      plans.append(
-        try await packet(
-          InvoiceContract.paperType, body, over: way(to: reserver.neighbour, among: ways, for: name)
-        ))
+      let type = InvoiceContract.paperType
+      guard let way = try await way(to: reserver.neighbour, among: ways, carrying: type) else {
+        throw LedgerClientFault.noWay(ofPaper: name)
+      }
+      plans.append(try await packet(type, body, over: way))
     }
     return plans
   }
@@ -155,19 +156,25 @@ extension Session {
     return clock.nowMs() < (last?.timeMs ?? 0) + Self.paperPauseMs
   }
 
-  private func way(to chain: [UInt8], among ways: [Crossing], for name: String) async throws
-    -> Crossing
+  func way(to chain: [UInt8], among ways: [Crossing], carrying type: String) async throws
+    -> Crossing?
   {
     for way in ways {
       guard let terms = try await ledger.terms(way.channel).terms,
         terms.remoteChain.octets == chain,
-        terms.messageTypes.contains(InvoiceContract.paperType)
+        terms.messageTypes.contains(type)
       else { continue }
       return way
     }
-    throw LedgerClientFault.refused(
+    return nil
+  }
+}
+
+extension LedgerClientFault {
+  static func noWay(ofPaper name: String) -> LedgerClientFault {
+    .refused(
       code: InvoiceContract.paperWaits.name, field: "invoice", value: name,
-      remedy: "no channel with the type invoice.reserve leads to the chain of its number: add the "
-        + "type and the partner, or name --channel and --to")
+      remedy: "no channel with the type invoice.reserve or bill.report leads to the chain of its "
+        + "number: add the type and the partner, or name --channel and --to")
   }
 }

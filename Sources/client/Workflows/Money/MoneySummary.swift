@@ -93,6 +93,12 @@ package struct MoneySummary: Encodable, Sendable {
       lines.append("It is neither reversed nor locked.")
     }
     if !invoice.link.differing.isEmpty { lines.append("It differs from its settlement.") }
+    if invoice.hasPaper {
+      lines.append("The paper \(invoice.paper.code):\(invoice.paper.number) was given for it.")
+    }
+    if invoice.awaitsReport {
+      lines.append("A province has its number as a paper, and has not reported the amount.")
+    }
     if invoice.head.hasOrigin {
       let chain = invoice.head.origin.chain.octets.prefix(4).hex
       lines.append("This is a copy: chain \(chain), which recorded the invoice, has the last word.")
@@ -131,7 +137,10 @@ extension InvoiceState {
   package var reimbursedFen: Int64 { max(postedFen, postedAtOriginFen) }
 
   /// The amount that can still be reimbursed; nothing of an invoice that has ended.
-  package var openFen: Int64 { hasEnded ? 0 : InvoiceRoom(self).postableFen }
+  package var openFen: Int64 {
+    hasEnded || awaitsReport || hasBill && bill.limitFen == 0 && hasTyped
+      ? 0 : InvoiceRoom(self).postableFen
+  }
 
   fileprivate var hasEnded: Bool { !counts || isRed || use.annulled || !use.redNumber.isEmpty }
 }

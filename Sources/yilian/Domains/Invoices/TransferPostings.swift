@@ -9,7 +9,8 @@ struct TransferPostings: AsyncParsableCommand {
     abstract: "Sends the unit's postings to the chain whose share replaced this chain's invoice.",
     discussion: """
       'yilian invoice show' marks a posting that the origin refuses as overpaid. Repeating the \
-      command tries such a posting again.
+      command tries such a posting again. For a paper it reports the postings to the chain of its \
+      number, or gives that number back.
       """)
 
   @OptionGroup var invoice: InvoiceName

@@ -1,0 +1,79 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import NetworkLayout
+internal import Workflows
+
+extension Rule {
+  /// I41. Reports a paper's postings to its origin, or gives its number back.
+  static let reportPaper: Rule = Rule(
+    name: "reportPaper", role: .clerk, retries: true, isAutomatic: { _ in true },
+    isDue: { _, _ in true }, perform: { try await $0.report($1, insists: false) },
+    insist: { try await $0.report($1, insists: true) })
+
+  /// At an origin: a fact has met a paper, and a chain that pays has not been told.
+  static let tellPaper: Rule = Rule(
+    name: "tellPaper", role: .clerk, retries: false, isAutomatic: { _ in true },
+    isDue: { try await $0.untoldFact(of: $1) != nil },
+    perform: { if let fact = try await $0.untoldFact(of: $1) { throw fact } })
+}
+
+extension FlowContext {
+  /// A place under this name says that version 3 has given a paper's number to another chain.
+  private static let earlierPapers: String = "earlier-papers"
+
+  /// Follows the postings on papers, and the facts that meet the numbers which this chain gave.
+  var followingPapers: Follower {
+    let steps: Set = ["unpost", "recovery", "overpaid", "replace", "compensate"]
+    let entries = InvoiceContract.paperEntries
+    return follower("papers", of: [entries, InvoiceContract.sharedNames, InvoiceContract.name]) {
+      events in
+      for entry in try await givenNumbers(in: events) {
+        try await follow(Job(.tellPaper, [entry.invoice]))
+      }
+      guard rules.runs("postings") else { return }
+      let changed = events.filter {
+        $0.event.asset.namespace == entries
+          ? ["post", "receive", "acknowledge", "compensate"].contains($0.event.operation)
+          : steps.contains($0.event.operation)
+      }
+      for asset in changed.assets { try await follow(Job(.reportPaper, [asset.invoice])) }
+    }
+  }
+
+  /// The entries of other chains' papers that these events may concern. Version 3 notes no e-invoice
+  /// or share in an entry, so a chain that has given a number under it looks each one up.
+  private func givenNumbers(in events: LogEvents) async throws -> [AssetID] {
+    func given(_ assets: [AssetID]) async throws -> [(asset: AssetID, entry: InvoicePaperState)] {
+      try await session.visible(assets).values.compactMap { value in
+        InvoicePaperState(stored: value.value).map { (asset: value.asset, entry: $0) }
+      }.filter { !$0.entry.news(of: $0.asset.key).isEmpty }
+    }
+    var found = try await given(
+      events.assets.filter { $0.namespace == InvoiceContract.paperEntries })
+    if found.contains(where: \.entry.listeners.isEmpty) {
+      try await places.store(LogPlace(position: 1), of: Self.earlierPapers)
+    }
+    let facts = events.filter { ["putBlue", "reverse", "reserve"].contains($0.event.operation) }
+    if !facts.isEmpty, try await places.place(of: Self.earlierPapers).position > 0 {
+      found += try await given(facts.assets.map { InvoiceContract.paper($0.key) })
+    }
+    return found.map(\.asset)
+  }
+
+  fileprivate func report(_ job: Job, insists: Bool) async throws {
+    try rules.checkRuns("postings")
+    for invoice in job.assets {
+      try await BillReports(in: session, over: waysToPartners, insists: insists).send(of: invoice)
+    }
+  }
+
+  fileprivate func untoldFact(of job: Job) async throws -> LedgerClientFault? {
+    try await ledger.untoldFact(ofBill: job.assets.first?.key ?? "")
+  }
+}
+
+extension AssetID {
+  fileprivate var invoice: AssetID { AssetID(namespace: InvoiceContract.name, key: key) }
+}

@@ -1,0 +1,126 @@
+internal import BuiltinContracts
+internal import Foundation
+package import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// Tells the origins of bills this chain's postings on papers, and gives their numbers back (I41).
+package struct BillReports: Sendable {
+  private let session: Session
+  private let ways: [Crossing]
+  /// Sends again at once what the origin has refused.
+  private let insists: Bool
+
+  package init(in session: Session, over ways: [Crossing], insists: Bool) {
+    (self.session, self.ways, self.insists) = (session, ways, insists)
+  }
+
+  /// Sends an invoice's report, if one is due. A claim that waits for the answer sends its own.
+  package func send(of asset: AssetID) async throws {
+    guard let invoice = InvoiceState(stored: try await session.visible([asset]).values.first?.value)
+    else { return }
+    let asking = invoice.postings.filter { invoice.hasTyped && $0.transfer == .due }
+      .map { Claims.asset(ClaimContract.claim(ofPosting: $0.postingID)) }
+    let claims = try await session.visible(asking).values.compactMap { ClaimState(own: $0.value) }
+    guard !claims.contains(where: \.isDecided) else { return }
+    for plan in try await plans(for: [invoice]) { try await session.submit(plan) }
+  }
+
+  /// The reports that are due; none for an invoice whose answer is awaited.
+  /// - Throws: The origin's recent refusal of the same report.
+  func plans(for invoices: [InvoiceState]) async throws -> [Plan] {
+    var plans: [Plan] = []
+    for invoice in invoices where invoice.mayReport {
+      if let plan = try await plan(for: invoice) { plans.append(plan) }
+    }
+    return plans
+  }
+
+  private func plan(for invoice: InvoiceState) async throws -> Plan? {
+    let (ledger, name) = (session.ledger, invoice.asset.key)
+    let standing = try await ledger.standing()
+    guard standing.settings.has(.billEntries),
+      let origin = standing.registers.reserver(ofPaper: name)
+    else { return nil }
+    let entry =
+      try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name)).message
+      ?? InvoicePaperState()
+    guard !entry.hasPassage, var report = invoice.dueReport(after: entry, to: origin.chain) else {
+      return nil
+    }
+    // A number that was just reserved stays with its claim.
+    if invoice.hasTyped, invoice.postings.isEmpty, !entry.hasReported,
+      try await !session.claims(naming: name).isEmpty
+    {
+      return nil
+    }
+    let type = InvoiceContract.reportType
+    guard let way = try await session.way(to: origin.neighbour, among: ways, carrying: type) else {
+      guard invoice.hasTyped else { return nil }
+      throw LedgerClientFault.noWay(ofPaper: name)
+    }
+    report.recipient = way.recipient
+    if !insists, !entry.refusal.isEmpty, let sent = try await lastPacket(like: report, over: way),
+      let code = session.refusal(of: sent)
+    {
+      guard invoice.hasTyped || !sent.outcome.metOlderChain else { return nil }
+      throw LedgerClientFault.refused(
+        code: code, field: "invoice", value: name,
+        remedy: "the bill's origin did not take the posting: the desk tries again by itself. If "
+          + "another claim or a fund has paid, a reviewer returns or refuses the claim")
+    }
+    return try await session.packet(type, report, over: way)
+  }
+
+  /// The packet of the round before, if it said the same.
+  private func lastPacket(like report: InvoiceBillReport, over way: Crossing) async throws
+    -> RelaySentPacket?
+  {
+    var last = report
+    last.round -= 1
+    guard let packet = try await session.packet(InvoiceContract.reportType, last, over: way).packet
+    else { return nil }
+    let sent = try await session.lastPacket(of: packet.messageType, key: packet.businessKey)
+    return sent?.packet.body == packet.body ? sent : nil
+  }
+}
+
+extension InvoiceState {
+  /// False for an ordinary invoice, which then costs no request.
+  fileprivate var mayReport: Bool {
+    !isAnnulled
+      && (typed.reports
+        || head.hasOrigin && (hasBill || postings.contains { $0.transfer == .overpaid }))
+  }
+}
+
+extension RemoteLedger {
+  /// At an origin: why a person must tell another chain about a bill; `nil` if nobody must.
+  package func untoldFact(ofBill name: String) async throws -> LedgerClientFault? {
+    let known = try await values { BillEntry(name, $0).assets }
+    let bill = BillEntry(name) { known[$0] }
+    guard bill.meetsUnknownAmount || bill.hasUntoldExcess else { return nil }
+    return .refused(
+      code: "invoice.paper_met", field: "invoice", value: name,
+      remedy: "a province has this number as a paper, and an e-invoice, an exchange or a fund's "
+        + "share has met it: ask the provinces that claim the bill to stop or recover the excess. "
+        + "With version 4 of the rules and the types bill.report and bill.status, the chains do so")
+  }
+
+  /// Under version 3, refuses a posting above the funds' share that a newer origin named when it
+  /// gave the paper's number.
+  func checkReserved(_ share: ClaimShare) async throws {
+    let invoice = share.invoice
+    guard invoice.typed.reserved, !invoice.hasBill else { return }
+    let trail = try await trail(of: InvoiceContract.paper(share.invoiceName)).fact
+    let answer = trail?.events.last { $0.operation == "acknowledge" }
+    guard let status = InvoiceBillStatus(stored: RelayStep(stored: answer?.details)?.result.octets),
+      case let left = max(0, invoice.facts.amountFen - status.fundFen - invoice.postedFen),
+      share.fen > left
+    else { return }
+    throw LedgerClientFault.foreseen(
+      "invoice.exceeds_remaining", "amount_fen",
+      "\(share.fen), \(left) remain of \(invoice.facts.amountFen)")
+  }
+}

@@ -1,0 +1,96 @@
+internal import Cryptography
+internal import LedgerModel
+internal import Wire
+
+/// I42. `bill.status`: an origin tells a chain what the bill leaves for its claims. The chain needs
+/// no copy, and gets no file.
+enum BillStatusMessage: PassedMessage, PlainMessage {
+  static let name: String = InvoiceContract.billStatusType
+  static let since: UInt64 = RuleChange.billEntries.since
+
+  static func businessKey(_ packet: RelayPacket, _ news: InvoiceBillNews) -> String {
+    packet.key(news.name, news.chain.octets.prefix(4).hex, "\(news.status.version)")
+  }
+
+  static func delivery(_ packet: RelayPacket) -> AssetID {
+    InvoiceContract.paper(body(of: packet)?.name ?? "")
+  }
+
+  /// The amendments of `send` and `receive` derive them, so that earlier rules derive none.
+  static func besides(_ packet: RelayPacket, _ direction: Direction) -> [AssetID] { [] }
+
+  static func passedCopy(_ packet: RelayPacket) -> AssetID? { nil }
+
+  static func check(_ news: InvoiceBillNews) throws(Refusal) {
+    guard InvoiceContract.isName(news.name), news.status.isWellFormed
+    else { throw Refusal(Records.malformed, field: "packet.body", value: news.name) }
+  }
+
+  static func checkSent(_ packet: RelayPacket, _ news: InvoiceBillNews, _ scope: CallScope)
+    throws(Refusal)
+  {
+    let entry = scope.value(of: delivery(packet), as: InvoicePaperState.self)
+    let hub = scope.standing.registers.path(to: news.chain.octets)?.hub
+    guard entry?.news(of: news.name).contains(news) == true,
+      packet.destinationChain == hub ?? news.chain
+    else { throw Refusal(RelayContract.otherFacts, field: "packet.body", value: news.name) }
+  }
+
+  static func received(
+    _ packet: RelayPacket, _ sealed: RelaySealed, _ news: InvoiceBillNews,
+    _ before: InvoicePaperState?, _ scope: inout CallScope
+  ) throws(Refusal) -> InvoicePaperState {
+    try scope.checkBillPacket(packet, isFor: news.chain.octets)
+    guard let way = scope.standing.registers.reserver(ofPaper: news.name),
+      way.neighbour == packet.sourceChain.octets, way.chain == packet.asFirstSent.sourceChain.octets
+    else { throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: news.name) }
+    var entry = before ?? InvoicePaperState()
+    // The way is open, and the cause of a refusal may have ended.
+    entry.refusal = ""
+    guard var invoice = scope.invoice(spelt: news.name) else { return entry }
+    if news.status.version > invoice.bill.version { invoice.follow(news.status) }
+    if invoice.hasTyped { invoice.typed.reports = try scope.terms(packet.channel).carriesBills }
+    try scope.store(joined: invoice, details: RecordListed(news.name))
+    return entry
+  }
+
+  static func answer(_ delivery: InvoicePaperState) -> [UInt8] { [] }
+}
+
+extension InvoiceBillStatus {
+  var isWellFormed: Bool {
+    [fundFen, limitFen].allSatisfy { $0 >= 0 && $0.isAmount }
+      && (redNumber.isEmpty || InvoiceContract.isName("\(redCode):\(redNumber)"))
+  }
+}
+
+extension InvoicePaperState {
+  /// The newest status of each chain. For a reservation of version 3 it is empty, and only asks
+  /// for a report.
+  package func news(of name: String) -> [InvoiceBillNews] {
+    var entry = self
+    if !chain.isEmpty { entry.listen(chain.octets) }
+    return entry.listeners.map { listener in
+      var news = InvoiceBillNews()
+      (news.name, news.chain, news.status) = (name, listener.chain, listener.status)
+      return news
+    }
+  }
+}
+
+extension CallScope {
+  /// The origin notes whether a chain has its status, or cannot be told.
+  mutating func settle(_ news: InvoiceBillNews, by outcome: RelayAcknowledgement) throws(Refusal) {
+    let asset = InvoiceContract.paper(news.name)
+    guard let before = value(of: asset, as: InvoicePaperState.self) else { return }
+    var entry = before
+    let index = entry.listen(news.chain.octets)
+    if outcome.failure == .none {
+      entry.listeners[index].toldVersion = news.status.version
+    } else if outcome.metOlderChain, news.chain != entry.chain {
+      entry.listeners[index].isOlder = true
+    }
+    guard entry != before else { return }
+    try append(to: asset, "told", value: entry, details: RecordListed(asset.key))
+  }
+}
