@@ -10,7 +10,7 @@ internal import TransactionPool
 internal import Transport
 internal import Wire
 
-// docs/operating/monitoring.md lists these metrics, and packaging/monitoring names them: tests
+// docs/reference/metrics.md lists these metrics, and packaging/monitoring names them: tests
 // compare all three.
 extension LedgerService {
   private typealias Sample = Exposition.Sample

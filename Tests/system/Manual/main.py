@@ -31,7 +31,10 @@ def passes(title, check):
 
 def checks_of(name, programs):
     if name == "help":
-        return {"the command line can be learnt": partial(command_line.faults, programs)}
+        return {
+            "the command line can be learnt": partial(command_line.faults, programs),
+            "docs/reference is up to date": partial(references.outdated, ROOT, programs),
+        }
     if name == "links":
         return {
             "every link and named page exists": partial(references.broken, ROOT),

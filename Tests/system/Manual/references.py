@@ -2,6 +2,7 @@
 
 import os
 import re
+import subprocess
 from pathlib import Path
 
 FENCED = re.compile(r"^ *```.*?^ *```", re.MULTILINE | re.DOTALL)
@@ -46,6 +47,13 @@ def broken(root):
             bases = (page.parent, root, root / "docs")
             if not any(any(base.glob(path.lstrip("/"))) for base in bases):
                 yield f"{name}: {path} does not exist"
+
+
+def outdated(root, programs):
+    command = [root / "scripts/generate-reference", programs, "--check"]
+    done = subprocess.run(command, capture_output=True, text=True)
+    if done.returncode != 0:
+        yield done.stdout + done.stderr
 
 
 def unlisted(root):

@@ -36,7 +36,7 @@ class Watched(Case):
                 eventually(lambda: prometheus.query(query), lambda: query)
         self.assertLessEqual(set(re.findall(r"\w+:\w+:\w+", " ".join(QUERIES))), set(re.findall(r"record: (.*)", rules)))
         exported = set(re.findall(r"^# TYPE (\w+)", self.assert_lints(program), re.MULTILINE))
-        tables = (ROOT / "docs/operating/monitoring.md").read_text("utf-8").split("## Metrics")[1].split("## Traces")[0]
+        tables = (ROOT / "docs/reference/metrics.md").read_text("utf-8")
         self.assertEqual(own(exported), own(metric_names(tables)) - {"yilian_dropped_spans_total"})
         groups = prometheus.ask("rules")["groups"]
         self.assertEqual([rule for group in groups for rule in group["rules"] if rule["health"] == "err"], [])

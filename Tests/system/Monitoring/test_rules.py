@@ -164,5 +164,5 @@ class Rules(unittest.TestCase):
 
     def test_each_alert_has_a_story_and_a_remedy(self):
         self.assertEqual({alert for story in STORIES.values() for alert in story.alerts}, self.alerts)
-        page = (ROOT / "docs/operating/monitoring.md").read_text("utf-8")
+        page = (ROOT / "docs/reference/alerts.md").read_text("utf-8")
         self.assertEqual(set(re.findall(r"^\| `Yilian(\w+)`", page, re.MULTILINE)), self.alerts)
