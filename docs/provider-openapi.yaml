@@ -4,7 +4,7 @@ info:
   version: "1"
   description: |
     The API of a service that checks who a person is: by face, mobile carrier, SMS code or a photograph of the identity
-    card. The provider is the server; a desk or the command line is the client. Guide: docs/guides/identity.md. Rules:
+    card. The provider is the server; a desk or the command line is the client. Guide: docs/guides/consent.md. Rules:
     docs/spec/29-accounts.md.
 
     The provider signs each outcome, a failure too. The signed text has these 14 lines in UTF-8, each ended by a line

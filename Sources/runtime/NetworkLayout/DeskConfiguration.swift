@@ -3,7 +3,7 @@ public import Foundation
 /// What a desk is told at start: `desk.json` in its home. Paths are relative to the home unless
 /// they are absolute.
 ///
-/// - Source: docs/operating/desks.md.
+/// - Source: docs/operating/configuration.md.
 public struct DeskConfiguration: Codable, Hashable, Sendable {
   /// What the desk does by itself, in its member's name.
   public struct Rules: Codable, Hashable, Sendable {

@@ -1,7 +1,7 @@
 /// The page for insured persons: `patientPage` in `desk.json`. With a port the desk serves it;
 /// with only a `url` it names the page of another desk.
 ///
-/// - Source: docs/guides/patients.md.
+/// - Source: docs/guides/consent.md.
 public struct PatientPageConfiguration: Codable, Hashable, Sendable {
   public var port: Int?
   /// The address of the listener; loopback unless said.

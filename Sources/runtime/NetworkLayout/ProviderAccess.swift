@@ -1,6 +1,6 @@
 /// How a desk reaches the service that checks identities: `provider` in `desk.json`.
 ///
-/// - Source: docs/guides/identity.md.
+/// - Source: docs/guides/consent.md.
 public struct ProviderAccess: Codable, Hashable, Sendable {
   /// The address before `/v1/checks`: HTTPS, or HTTP on loopback.
   public var url: String

@@ -142,7 +142,7 @@ struct RecordedFabricTests {
     try encoder.encode(recording).write(to: Recording.file)
   }
 
-  /// The network has the chaincode of docs/guides/fabric.md, and at least two invoices.
+  /// The network has the chaincode of docs/guides/foreign-chains.md, and two invoices or more.
   private func story(_ peer: any FabricPeer, _ recording: Recording, key: ForeignKey) async throws {
     var clock = ProgramClock.system
     clock.nowMs = { recording.timeMs }

@@ -3,8 +3,8 @@ import NetworkLayout
 import Testing
 
 extension EndToEnd {
-  /// Non-local reimbursement (异地报销): `network/reimbursement.json`, as docs/guides/money.md tells
-  /// it.
+  /// Non-local reimbursement (异地报销): `network/reimbursement.json`, as in
+  /// Tests/system/Manual/walkthroughs/claim-by-hand.md.
   @Suite("Reimbursement")
   struct Reimbursement {
     private static let invoice = "46060125 3361672518"

@@ -116,8 +116,8 @@ DESK = {
 FLOWS = {"flow-costs": ["flow_costs."], "flows": [""]}
 
 PAGES = {
-    "manual": ["docs/start.md", "docs/guides/benefits.md"],
-    "manual-nations": ["docs/guides/hub.md", "docs/guides/flows.md"],
+    "manual": ["docs/start.md", "docs/guides/claims.md"],
+    "manual-nations": ["docs/guides/cross-chain.md", "docs/guides/flows.md"],
     "manual-guides": [""],
 }
 

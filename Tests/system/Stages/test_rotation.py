@@ -73,7 +73,7 @@ class Watching(unittest.TestCase):
             ("Sources/documents/Documents/A.swift", "mutations", "routers"),
             ("Tests/desk/Workbench/stories.py", "workbench", "flows"),
             ("docs/operating/install.md", "operations", "manual-guides"),
-            ("docs/guides/money.md", "manual-guides", "operations"),
+            ("docs/guides/records.md", "manual-guides", "operations"),
         ]:
             self.assertEqual(self.due(file) & {due, other}, {due}, file)
 

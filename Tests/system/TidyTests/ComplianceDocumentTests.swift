@@ -23,13 +23,13 @@ import Testing
   @Test("Every clause has a status, and none is provided without a test", arguments: tables)
   func statuses(_ table: String) throws {
     let rows = try text("docs/compliance/\(table)").split(separator: "\n")
-      .filter { $0.hasPrefix("| ") && !$0.hasPrefix("| clause") }
+      .filter { $0.hasPrefix("| ") && !$0.hasPrefix("| 条款") }
     #expect(rows.count > 10)
     for row in rows {
       let cells = row.split(separator: "|").map { $0.trimmingCharacters(in: .whitespaces) }
       try #require(cells.count == 5, "\(row)")
-      #expect(["provided", "partly", "not met", "operator's duty"].contains(cells[1]), "\(row)")
-      #expect(!["provided", "partly"].contains(cells[1]) || cells[3].contains("#"), "\(row)")
+      #expect(["已提供", "部分提供", "未满足", "运营方负责"].contains(cells[1]), "\(row)")
+      #expect(!["已提供", "部分提供"].contains(cells[1]) || cells[3].contains("#"), "\(row)")
     }
   }
 

@@ -10,7 +10,7 @@ internal import Workflows
 /// The listener for insured persons (我的医保记录, 授权挂件). It shares no route and no login with the
 /// desk's own.
 ///
-/// - Source: docs/guides/patients.md.
+/// - Source: docs/guides/consent.md.
 final class PatientPage: Sendable {
   static let addressRoute = Route(
     method: "GET", path: "/v1/patientPage", name: "patientPage",
