@@ -102,6 +102,9 @@ static const unsigned char file_static_Money_debts_js[] = {
 static const unsigned char file_static_Money_entries_js[] = {
 #embed "files/Money/entries.js"
 };
+static const unsigned char file_static_Money_gate_js[] = {
+#embed "files/Money/gate.js"
+};
 static const unsigned char file_static_Money_grant_js[] = {
 #embed "files/Money/grant.js"
 };
@@ -422,6 +425,7 @@ static const struct {
     {"/static/Money/counter.js", file_static_Money_counter_js, sizeof file_static_Money_counter_js},
     {"/static/Money/debts.js", file_static_Money_debts_js, sizeof file_static_Money_debts_js},
     {"/static/Money/entries.js", file_static_Money_entries_js, sizeof file_static_Money_entries_js},
+    {"/static/Money/gate.js", file_static_Money_gate_js, sizeof file_static_Money_gate_js},
     {"/static/Money/grant.js", file_static_Money_grant_js, sizeof file_static_Money_grant_js},
     {"/static/Money/month.js", file_static_Money_month_js, sizeof file_static_Money_month_js},
     {"/static/Money/papers.js", file_static_Money_papers_js, sizeof file_static_Money_papers_js},

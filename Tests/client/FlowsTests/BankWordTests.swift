@@ -39,6 +39,32 @@ import Testing
     if rules == 3 { office.nation.expectedFindings = [.noDebt] }
   }
 
+  @Test("Without the files, only the days of care clear another invoice", arguments: [false, true])
+  func daysOfCare(isOtherDay: Bool) async throws {
+    let office = try await Office(rules: 3)
+    office.nation.expectedFindings = [.noDebt]
+    try await office.nation.publish()
+    func approve(_ visit: Visit, on day: Int) async throws -> String {
+      try await office.issue(
+        visit.invoiceFile().replacing(
+          "<BizCode>", with: "<MedicalDate>\(day)</MedicalDate><BizCode>"))
+      return try await office.approve(office.nation.apply(visit, in: "hainan"))
+    }
+    let first = try await approve(visit, on: 20_250_701)
+    try await office.pay(first)
+    try await office.bureau.recover(
+      Visit.benefitFen, of: first, from: visit.person, as: Self.recovery)
+    try await office.collect(Self.recovery, from: visit)
+    // The red invoice comes after the repayment, so the list of debts never has the claim.
+    try await office.issue(visit.redFile())
+    var later = Visit(2)
+    later.person = visit.person
+    let second = try await approve(later, on: isOtherDay ? 20_250_703 : 20_250_701)
+    try await say(.bounced, of: Self.recovery, in: office)
+    let refusal = await code { try await office.pay(second) }
+    #expect(refusal == (isOtherDay ? nil : "fund.not_approved"))
+  }
+
   @Test("After the reissue was paid, the bounce makes the first payment a debt")
   func paidBefore() async throws {
     let office = try await repaid(rules: 4)

@@ -299,6 +299,18 @@ class Counter(Story):
             reviewer.sees("这是手工核定的", yuan)
             approve(claim, "--name", "林海", "--account", ACCOUNT)
 
+    def test_a_second_like_invoice_needs_a_reason(self):
+        who = person()
+        handler = self.at_counter(who, [invoice(who, 300), invoice(who, 300)])
+        handler.sees("无法区分", "受理并送审 400.00")
+        expect(handler.front.locator('[name="reason"]')).to_have_attribute("required", "")
+        handler.fills(reason="上午和下午各一次")
+        handler.inspect("like-invoice")
+        claim = self.sends(handler)
+        reviewer = self.post("review-1", f"/claim/{claim}")
+        reviewer.sees("经办人的理由：“上午和下午各一次”")
+        expect(reviewer.page.get_by_text("这是手工核定的")).to_have_count(0)
+
     def test_a_paper_invoice_is_entered_from_the_counter(self):
         who = person()
         handler = self.at_counter(who, ["46060125:0000123456"])

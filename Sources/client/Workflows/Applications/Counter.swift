@@ -293,7 +293,8 @@ package struct Counter: Sendable {
     papers.obstacle = nil
     guard [.assessed, .reviewed].contains(claim.status) else { return }
     do {
-      let reasons = try await session.checkTreatments(of: claim, named: name, by: intake.person)
+      let (reasons, _) = try await session.checkTreatments(
+        of: claim, named: name, by: intake.person)
       papers.calculation?.notes += reasons
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
       papers.obstacle = fault

@@ -18,8 +18,12 @@ extension ClaimGate {
     },
     Row("claim.same_visit", "CL18", at: ClaimStep.reviews, .refuses, files: .needed) {
       guard !$0.claim.facts.invoices.isEmpty else { return [] }
-      $0.reasons = try await $0.session.checkTreatments(of: $0.claim, named: $0.name, by: $0.person)
+      ($0.reasons, $0.patientClaims) = try await $0.session.checkTreatments(
+        of: $0.claim, named: $0.name, by: $0.person)
       return []
+    },
+    Row("claim.bank_word", "FU20", at: ClaimStep.reviews, .refuses, files: .needed) {
+      [try await $0.bankWord()]
     },
     Row("claim.year_changed", "CL21", at: ClaimStep.allCases, .refuses, files: .used) {
       let opens = $0.step != .complete && $0.session.dryRun == nil
@@ -52,8 +56,9 @@ extension ClaimGate {
 
     // Months.
     Row(
-      "claim.month_unread", "CL8", at: ClaimStep.reviews, .refuses, when: { $0.has(.authors) },
-      check: { [try await $0.unreadMonth()] }),
+      "claim.month_unread", "CL8", at: ClaimStep.reviews, .refuses,
+      when: { $0.has(.authors) || $0.checksShares && $0.settings.rulesVersion > 1 },
+      check: { [$0.unreadMonth] }),
     // The contract refuses the approval of a single stale claim, with a code of its own.
     Row(
       "claim.month_changed", "CL8", at: ClaimStep.reviews, .refuses, when: { $0.isWholeMonth },
@@ -95,6 +100,16 @@ extension ClaimGate.Candidate {
   /// The claim's month, unless another open claim has that month's figures.
   fileprivate var ownMonth: MonthRow? { month?.open?.name == name ? month : nil }
 
+  /// The first claim of a month has no earlier payment, and needs no request.
+  fileprivate func bankWord() async throws -> LedgerClientFault? {
+    guard !claim.facts.isMonthly || month?.month.claimedFen ?? 0 != 0 else { return nil }
+    let check = BankWordCheck(in: session, by: person)
+    guard patientClaims.isEmpty else {
+      return try await check.stop(of: claim, named: name, among: patientClaims)?.refusal
+    }
+    return try await check.stops(among: [name])[name]?.refusal
+  }
+
   /// Only monthly claims take a month's debt back, so a RECOVERY would repeat them. A RECOVERY with
   /// a basis of its own asks other money back.
   fileprivate func recoveredMonth() async throws -> Words? {
@@ -125,13 +140,10 @@ extension ClaimGate.Candidate {
     }
   }
 
-  /// - Throws: If the chain reserves shares, and the member lacks the index key to check them.
-  fileprivate mutating func unreadMonth() async throws -> Words? {
+  fileprivate var unreadMonth: Words? {
     guard claim.facts.isMonthly, month == nil else { return nil }
-    if try await terms().checksShares, try await session.ledger.hasReservations() {
-      try await session.keeper()
-    }
-    return "the month's settlements are not compared: this member may not read them"
+    return "the month's settlements are not compared: \(session.identity.member) lacks the chain's "
+      + "index key, so act as a member who has it"
   }
 
   fileprivate mutating func needsOfBatch() async throws -> [Words?] {

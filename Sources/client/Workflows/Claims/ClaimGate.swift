@@ -60,6 +60,8 @@ struct ClaimGate {
     let month: MonthRow?
     /// The handler's reasons that the row `claim.same_visit` found.
     var reasons: [LedgerClientFault] = []
+    /// The patient's claims, if that row has read them.
+    var patientClaims: Named<ClaimState> = []
     /// The result of the row `claim.year_changed`, for the rows after it.
     var recalculation: Recalculation = Recalculation()
     fileprivate var settings: ChainSettings?

@@ -29,7 +29,12 @@ extension Session {
   func reimbursedBefore(among pairs: [SettlementPairing]) async throws -> [String: Words] {
     guard !pairs.isEmpty, try await !member().wrappedIndexKey.isEmpty else { return [:] }
     let listed = try await ledger.debtList().filter { $0.namespace == Claims.name }
-    let owing = try await ledger.read(ClaimState.self, listed).filter { $1.owedFen > 0 }
+    // FU20. Older rules leave a claim recovered when its repayment bounces.
+    let hasOlderWords =
+      !ledger.genesis.settings.has(.latestWord) || ledger.genesis.predecessor != nil
+    let owing = try await ledger.read(ClaimState.self, listed).filter {
+      $1.owedFen > 0 || hasOlderWords && $1.status == .recovered
+    }
     guard !owing.isEmpty else { return [:] }
     let settlements = Dictionary(pairs.map { ($0.invoiceName, $0.name) }) { $1 }
     let institutions = Set(pairs.map(\.settlement.facts.institution))
@@ -40,6 +45,9 @@ extension Session {
       .filter { !$1.counts && institutions.contains($1.facts.institution) }.map(\.name))
     var causes: [String: Words] = [:]
     for (name, claim) in owing where !reversed.isDisjoint(with: claim.facts.invoices) {
+      if claim.owedFen == 0, try await BankWord.stopping(name, in: self)?.isOpen != true {
+        continue
+      }
       let records = try await PersonRecords(
         around: claim.facts.invoices, for: "month", by: nil, in: self)
       let codes = records.own.map(\.facts.institution)

@@ -195,6 +195,8 @@ struct Replacements: Sendable {
   var isKeeper: Bool = false
   /// The claim's own calculation, once it is assessed.
   var bills: [ClaimBill] = []
+  /// The patient's claims.
+  var claims: Named<ClaimState> = []
   fileprivate var pairs: [TreatmentPair] = []
   fileprivate var settlements: [TreatmentDoubt] = []
 
@@ -236,6 +238,7 @@ extension Session {
     try records.checkNotCounted(except: family)
     try records.checkNotExchanged()
     var found = Replacements()
+    found.claims = records.claims
     (found.otherTags, found.isKeeper) = (records.otherTags, !records.own.isEmpty)
     (found.bills, found.settlements) = (
       records.bills[name] ?? [], try await records.settlementsLikePapers()
@@ -320,11 +323,11 @@ extension Session {
   /// Refuses a reviewer's step with a claim that would pay a treatment again.
   /// - Returns: The handler's reason beside each record that nothing tells apart.
   func checkTreatments(of claim: ClaimState, named name: String, by person: String?) async throws
-    -> [LedgerClientFault]
+    -> (reasons: [LedgerClientFault], patientClaims: Named<ClaimState>)
   {
     let found = try await replacements(by: claim.facts, named: name, by: person, isAssessing: false)
     try checkSetOffs(of: claim, found.debts)
-    return try await reasons(for: found, in: name)
+    return try await (reasons(for: found, in: name), found.claims)
   }
 
   private func checkSetOffs(of claim: ClaimState, _ debts: [ClaimSetOff]) throws {

@@ -15,7 +15,7 @@ extension Session {
     claim name: String, _ assessing: AssessClaim, invoice: String?, rehearses: Bool = false
   ) async throws -> ClaimCorrection.Outcome {
     try await keeper()
-    if let word = try await BankWord.all(of: name, in: self).first(where: \.stopsTreatment) {
+    if let word = try await BankWord.stopping(name, in: self) {
       guard invoice == nil, word.fen != 0 else { throw word.refusal }
       let made = try await rehearses ? nil : word.evenOut(assessing.decision, in: self)
       return ClaimCorrection.Outcome(

@@ -47,27 +47,35 @@ struct BankWord: Sendable {
     fen = bouncedFen - twice.filter { $0 < 0 }.sum - corrections.movedFen
   }
 
-  /// The words on all payments of a claim, and of the RECOVERY claims that correct it.
-  static func all(of name: String, in session: Session) async throws -> [BankWord] {
+  /// The first word that stops a claim's treatment.
+  static func stopping(_ claim: String, in session: Session) async throws -> BankWord? {
+    for payment in try await payments(of: claim, on: session.ledger) {
+      if let word = try await BankWord(on: payment, in: session), word.stopsTreatment {
+        return word
+      }
+    }
+    return nil
+  }
+
+  /// All payments of a claim, and of the RECOVERY claims that correct it.
+  static func payments(of name: String, on ledger: RemoteLedger) async throws -> [AssetID] {
     func named(by operation: String, in claim: String) async throws -> [String] {
-      let events = try await session.ledger.trail(of: Claims.asset(claim)).fact?.events ?? []
+      let events = try await ledger.trail(of: Claims.asset(claim)).fact?.events ?? []
       let details = events.filter { $0.operation == operation }.map(\.details)
       return Set(details.compactMap { RecordListed(stored: $0)?.record }).sorted()
     }
-    var words: [BankWord] = []
+    var payments: [String] = []
     for claim in try await [name] + named(by: "recovery", in: name) {
-      for payment in try await named(by: "paying", in: claim).map(Payments.asset) {
-        if let word = try await BankWord(on: payment, in: session) { words.append(word) }
-      }
+      payments += try await named(by: "paying", in: claim)
     }
-    return words
+    return payments.map(Payments.asset)
   }
 
   /// Whether people have yet to close it.
   var isOpen: Bool { isEarly || fen != 0 && !corrections.hasWaiver }
 
   /// A payee who keeps the money is not paid for the treatment again, as after a write-off.
-  var stopsTreatment: Bool { isOpen || fen < 0 }
+  private var stopsTreatment: Bool { isOpen || fen < 0 }
 
   var refusal: LedgerClientFault {
     isEarly

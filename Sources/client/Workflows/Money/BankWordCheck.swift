@@ -61,35 +61,64 @@ struct BankWordCheck {
     }
     for (key, other) in others where key != name {
       guard other.hasRecovery || other.hasDebt || !other.overpaid.isEmpty else { continue }
-      var stop = try await named.contains(key) ? nil : stop(from: key)
-      // The approval counted on a repayment, and set nothing off in its place.
-      let maySetOff = !claim.facts.invoices.isEmpty && !named.contains(key)
-      let keptFen = max(other.owedFen, maySetOff ? other.openToSetOffFen : 0)
-      if stop == nil, other.hasRecovery, keptFen > 0, claim.isGranted, claim.grantedFen > 0 {
-        let asset = Claims.asset(key)
-        stop = (asset, .foreseen("claim.other_debt", "\(asset)", "\(Fen(rawValue: keptFen))"))
-      }
-      if let stop, try await repeats(claim.facts, named: name, other.facts) { return stop }
+      let stop = try await named.contains(key) ? nil : stop(from: key)
+      // An approval may have counted on a repayment, and set nothing off in its place.
+      let keptFen = other.hasRecovery ? max(other.owedFen, other.openToSetOffFen) : 0
+      guard stop != nil || keptFen > 0 && claim.isGranted && claim.grantedFen > 0 else { continue }
+      let isNews = try await hasWord(on: key, sinceApprovalOf: name)
+      guard stop != nil || isNews,
+        try await repeats((name, claim.facts), (key, other.facts), isWary: isNews)
+      else { continue }
+      let (asset, yuan) = (Claims.asset(key), Fen(rawValue: keptFen))
+      return stop ?? (asset, .foreseen("claim.other_debt", "\(asset)", "\(yuan)"))
     }
     return nil
   }
 
   private func stop(from claim: String) async throws -> Stop? {
-    try await BankWord.all(of: claim, in: session).first(where: \.stopsTreatment)
-      .map { ($0.payment, $0.refusal) }
+    try await BankWord.stopping(claim, in: session).map { ($0.payment, $0.refusal) }
   }
 
-  private func repeats(_ facts: ClaimFacts, named name: String, _ other: ClaimFacts) async throws
-    -> Bool
-  {
-    if facts.isMonthly {
-      return other.isMonthly && (facts.year, facts.period) == (other.year, other.period)
+  /// Whether the bank corrected a claim's payment, and another claim had no last review since.
+  private func hasWord(on claim: String, sinceApprovalOf name: String) async throws -> Bool {
+    func height(of operations: [String], in asset: AssetID) async throws -> UInt64? {
+      try await session.ledger.trail(of: asset).fact?.events
+        .last { operations.contains($0.operation) }?.height
     }
-    if !facts.basis.isEmpty, facts.basis == other.basis { return true }
-    if facts.records.contains(where: other.records.contains) { return true }
-    return try await PersonRecords(
-      around: facts.invoices, for: "claim/\(name)", by: person, in: session
-    ).mayRepeat(other.invoices)
+    let approved = try await height(
+      of: ClaimStep.lastReviews.map(\.rawValue), in: Claims.asset(name))
+    for payment in try await BankWord.payments(of: claim, on: session.ledger) {
+      let said = try await height(of: [FundMethods.correct.name], in: payment)
+      if let said, said >= approved ?? 0 { return true }
+    }
+    return false
+  }
+
+  /// Whether two claims may be for one month, basis or treatment. A treasurer opens no invoice, so
+  /// the days of care in the reviewed calculations stand in for the files.
+  /// - Parameter isWary: Takes invoices that nothing tells apart for one visit, whatever their totals.
+  private func repeats(
+    _ own: (name: String, facts: ClaimFacts), _ other: (name: String, facts: ClaimFacts),
+    isWary: Bool
+  ) async throws -> Bool {
+    let (facts, theirs) = (own.facts, other.facts)
+    if facts.isMonthly {
+      return theirs.isMonthly && (facts.year, facts.period) == (theirs.year, theirs.period)
+    }
+    if !facts.basis.isEmpty, facts.basis == theirs.basis { return true }
+    if facts.records.contains(where: theirs.records.contains) { return true }
+    let records = try await PersonRecords(
+      around: facts.invoices, for: "claim/\(own.name)", by: person, in: session)
+    return try await records.pairs { theirs.invoices.contains($1.asset.key) ? .visit : nil }
+      .contains { pair in
+        guard !pair.closed.isEmpty else { return pair.verdict != .different }
+        let days = [(own.name, pair.own), (other.name, pair.other)].compactMap { claim, side in
+          records.bills[claim]?.first {
+            $0.invoice == side.invoice.asset.key && $0.source != .issue
+          }
+        }.map(\.careDate)
+        return Set(days).count < 2 && (isWary || pair.verdict != .different)
+      }
   }
 
   /// The lists that may have a claim for the same treatment, month or basis.

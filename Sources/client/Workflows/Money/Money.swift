@@ -36,11 +36,10 @@ package enum Claims: RecordDomain {
     in session: Session
   ) async throws -> Plan? {
     guard let claim = record as? ClaimState else { return nil }
-    guard let gated = ClaimStep(rawValue: step) else {
-      var plan = session.step(step, with: asset(name), claim.head, decision)
-      if step == "accept" { plan.forReviewers = [asset(name)] }
-      return plan
+    if step == "accept", session.dryRun == nil {
+      try await share([name], on: session.ledger, by: session.identity)
     }
+    guard let gated = ClaimStep(rawValue: step) else { return nil }
     if gated == .decide { _ = try await session.standingOfSecondRules() }
     return try await ClaimGate.plan(gated, with: claim, named: name, decision, in: session)
   }

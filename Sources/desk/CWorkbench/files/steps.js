@@ -82,6 +82,7 @@ const addedField = (name) => ({
   bank: { title: t('开户行', "Payee's bank") }, city: { title: t('开户地', "That bank's city") },
   replace: { title: t('替换已录入的收款账户', 'Replace the payee that was entered'), type: 'bool' },
   despiteSuspensions: { title: t('待遇暂停仍然下达', 'Order despite suspensions'), type: 'bool' },
+  despiteDifferences: { title: t('已知有差异，仍然通过', 'Approve despite differences'), type: 'bool' },
   file: { type: 'bytes' },
 })[name];
 

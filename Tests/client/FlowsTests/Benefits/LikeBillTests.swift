@@ -1,5 +1,6 @@
 import BuiltinContracts
 import Documents
+import Flows
 import LedgerClient
 import LedgerModel
 import Synchronization
@@ -33,7 +34,7 @@ import Testing
       if !hasNewKey { $0.hospital = "H46010000099" }
     }
     try await province.nation.recordSettlement(of: settled)
-    if hasNewKey { try await replaceIndexKey() }
+    if hasNewKey { try await province.nation.changeIndexKey(of: "hainan") }
     let name = try await bureau.submit(paper(90, fen: 57_780))
     #expect(await code { try await assess(name) } == "claim.like_paper")
   }
@@ -83,6 +84,77 @@ import Testing
     for (step, member) in [("review", "review-1"), ("decide", "review-2")] {
       #expect(try await take(step, name, as: member).contains { $0.contains(Self.reason) })
     }
+  }
+
+  @Test(
+    "An application waits as a to-do for the counter's reason", arguments: [2, 3, 4] as [UInt64])
+  func application(rules: UInt64) async throws {
+    let office = try await Office(approving: Visit(1), rules: rules)
+    var second = Visit(2)
+    second.person = Visit(1).person
+    try await office.issue(second.invoiceFile().replacing("<BizCode>YW2</BizCode>", with: ""))
+    let name = try await office.nation.apply(second, in: "hainan")
+    let desk = office.nation.desk("hainan/insurance")
+    #expect(desk.todos.compactMap(\.failure?.code) == ["claim.like_invoice"])
+
+    let counter = office.nation.counter(name, in: "hainan", as: "insurance")
+    let papers = try await counter.inspect()
+    #expect(papers.obstacle?.refusalCode == "claim.like_invoice")
+    #expect(papers.calculation?.assessment.grantedFen == Visit.benefitFen)
+    for reason in [nil, " ", Self.reason] {
+      let refusal = await code {
+        try await counter.assess(granting: (Visit.benefitFen, reason), basedOn: nil)
+      }
+      #expect(refusal == (reason == Self.reason ? nil : "claim.like_invoice"))
+    }
+    let seen = try await office.nation.counter(name, in: "hainan", as: "review-1").inspect()
+    #expect(seen.obstacle == nil && !seen.isTyped)
+    #expect(seen.calculation?.notes.contains { "\($0)".contains(Self.reason) } == true)
+    try await office.approve(name)
+    office.nation.pass(seconds: 600)
+    try await office.nation.settle()
+    #expect(desk.todos.isEmpty)
+  }
+
+  @Test("Another province gets no duplicate under another code")
+  func otherProvince() async throws {
+    let office = try await Office(approving: Visit(1))
+    var again = Visit(1).reissued
+    again.hospital = Self.creditCode
+    try await office.issue(again.invoiceFile())
+    try await office.nation.apply(again)
+    let causes = office.nation.causes(of: again.applicationNumber(in: "beijing"))
+    #expect(causes == ["application.paid_elsewhere"])
+  }
+
+  @Test("A make-up of equal total goes on with a reason, also under a deductible")
+  func equalMakeUp() async throws {
+    try await province.nation.publish(rows: ["统筹,310,,,,,每次,100,,,80%"])
+    let first = try await province.bill(100_000)
+    var correction = try await ClaimCorrection(of: province.pay(first), in: province.handler)
+    correction.invoice = try await province.bill(100_000) { $0.visit = first.number }.key
+    correction.assessing.decision = Decision(reason: Self.reason, by: Bureau.staff("insurance"))
+    let outcome = try await correction.make()
+    #expect(outcome.differenceFen == 80_000)
+    try await province.approve(#require(outcome.correction))
+  }
+
+  @Test("A program's own figures need the reason too")
+  func givenFigures() async throws {
+    try await province.bill(100_000)
+    let name = try await bureau.submit(paper(90, fen: 100_000))
+    let (handler, head) = (province.handler, try province.state(name).head)
+    for reason in [nil, Self.reason] {
+      let plan = ClaimMethods.assess {
+        Decision(reason: reason, by: Bureau.staff("insurance")).fill(&$0, name, head)
+        ($0.assessment.eligibleFen, $0.assessment.grantedFen) = (100_000, 80_000)
+      }
+      let refusal = await code {
+        try await handler.submit(handler.comparing(assessment: plan, by: nil))
+      }
+      #expect(refusal == (reason == nil ? "claim.like_paper" : nil))
+    }
+    try await province.approve(name)
   }
 
   @Test("A reason covers no rival that comes later")
@@ -144,7 +216,7 @@ import Testing
     let bill = Bill(1, of: province.person, fen: 100_000) { $0.funds = ["310100": 20_000] }
     if isSettledFirst { try await province.nation.recordSettlement(of: bill) }
     if !isSettledFirst { try await province.nation.record(bill, settles: false) }
-    try await replaceIndexKey()
+    try await province.nation.changeIndexKey(of: "hainan")
     if !isSettledFirst { try await province.nation.recordSettlement(of: bill) }
     if isSettledFirst { try await province.nation.record(bill, settles: false) }
     #expect(try await province.grant(bill).fen == 60_000)
@@ -154,7 +226,7 @@ import Testing
   func namedInvoice() async throws {
     let (visit, handler) = (Visit(1), province.handler)
     try await province.nation.settle(visit)
-    try await replaceIndexKey()
+    try await province.nation.changeIndexKey(of: "hainan")
     try await province.nation.record(invoice: visit.invoiceFile())
     try await province.nation.settle()
     let values = try await handler.visible([visit.invoice, visit.settlement]).values
@@ -168,7 +240,7 @@ import Testing
   func furtherUnderNewKey() async throws {
     let first = try await province.bill(100_000)
     let name = try await province.pay(first)
-    try await replaceIndexKey()
+    try await province.nation.changeIndexKey(of: "hainan")
     let further = try await province.bill(30_000) { $0.visit = first.number }
     #expect(try await province.settleDifference(of: name, invoice: further.key) == 24_000)
   }
@@ -219,11 +291,5 @@ import Testing
   private func readers(of bill: Bill) throws -> Set<String> {
     let invoice = try bureau.chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))
     return Set(invoice?.head.readers.map(\.member) ?? [])
-  }
-
-  private func replaceIndexKey() async throws {
-    let keeper = province.handler
-    try await bureau.chain.decide([keeper.ledger.newIndexKey(after: [], by: keeper.identity)])
-    try await province.nation.settle()
   }
 }

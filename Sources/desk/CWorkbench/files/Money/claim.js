@@ -24,6 +24,7 @@ import { counterPage } from './counter.js';
 import { askForPayee, checkedPayee, payeeSection } from './payee.js';
 import { causesOf, lateNote, setOffOf } from './debts.js';
 import { statedControls } from './entries.js';
+import { gateMessages, gateVerdict, overrideControls } from './gate.js';
 import { BY_HAND, doubtControl } from './grant.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
@@ -135,8 +136,8 @@ function strip(record) {
   ], isDecided(record) || isStopped ? -1 : current, Boolean(dueStep(record)));
 }
 
-/** @type {(record: Proven, papers: any, stated?: object) => unknown} */
-function dueButton(record, papers, stated) {
+/** @type {(record: Proven, papers: any, gate: object, stated?: object) => unknown} */
+function dueButton(record, papers, gate, stated) {
   const { version } = record.value.head;
   const step = dueStep(record);
   const sum = yuan(grantedOf(record) ?? 0);
@@ -169,11 +170,11 @@ function dueButton(record, papers, stated) {
   }
   if (step === 'decide' || step === 'approve') {
     const title = t('终审通过', 'Approve');
-    return mainButton(title, () => ask(title, t(`支付 ${sum}？`, `Pay ${sum}?`), async (_, say) => {
-      await take(record, step, { version }, say);
+    return mainButton(title, () => ask(title, t(`支付 ${sum}？`, `Pay ${sum}?`), async (values, say) => {
+      await take(record, step, { version, ...values }, say);
       document.querySelector('dialog')?.close();
       await goOn(record);
-    }));
+    }, { controls: overrideControls(gate) }));
   }
   if (step === 'post') {
     return mainButton(t('入账并完成终审', 'Post and complete'), (say) =>
@@ -313,7 +314,8 @@ export async function claimPage(kind, visit) {
     })))).filter(({ value }) => value);
   const isCalculated = us.rulesVersion > 2 && !head.origin && !facts.institution && facts.assessment
     && (worksAs('handler') || worksAs('reviewer'));
-  const [invoices, papers, stored] = await Promise.all([readAll('invoice', facts.invoices),
+  const [gate, invoices, papers, stored] = await Promise.all([gateVerdict(record, step),
+    readAll('invoice', facts.invoices),
     opens ? call('POST', `${pathOf(kind, key)}/papers`, state.stated ?? {}).catch((problem) => ({ problem })) : {},
     isCalculated ? call('GET', `${pathOf(kind, key)}/calculation`).catch(() => ({})) : /** @type {any} */ ({})]);
   if ('correct' in visit.query && 'applicant' in papers) return correctionPage(record, papers, visit);
@@ -337,13 +339,13 @@ export async function claimPage(kind, visit) {
         mayOpen && !opens && facts.invoices.length > 0
           && button(t('查看材料', 'Show the papers'), () => redraw({ opens: true }), { key: 'O' }),
         facts.invoices.length === 0 && head.contents.length > 0 && openButton(record, null, 'O'),
-        stored.visits?.length > 0 && correctButton(record), stepButtons(record), dueButton(record, papers, state.stated),
+        stored.visits?.length > 0 && correctButton(record), stepButtons(record), dueButton(record, papers, gate, state.stated),
       ],
     }),
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
       'Accepted and sent for review. The receipt is for the person.')),
     ['review', 'decide', 'approve'].includes(step ?? '') && staffNote(record),
-    returnNote(record), lateNote(record), strip(record),
+    gateMessages(gate, stored.notes), returnNote(record), lateNote(record), strip(record),
     h('div.halves.papers', h('div', calculationSection(record, papers, stored),
       payeeSection(record, papers)),
       h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),

@@ -1,0 +1,45 @@
+// The gate's verdict on a claim, shown before the reviewer decides.
+
+import { call, pathOf } from '../api.js';
+import { control } from '../forms.js';
+import { message } from '../parts.js';
+import { t } from '../words.js';
+import { refusal } from './refusals.js';
+
+/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {{ cause: string, text: string, overridden: boolean }} Warning */
+/** @typedef {{ warnings?: Warning[], problem?: unknown }} Verdict */
+
+/**
+ * A dry run of the review that is due. It overrides, so that it names every difference.
+ * @type {(record: Proven, step: string | null) => Promise<Verdict>}
+ */
+export async function gateVerdict({ kind, key, value }, step) {
+  // The calculation shows all warnings of a claim with invoices and a payee.
+  const isShown = value.facts.invoices.length > 0 && value.payee?.enteredBy;
+  if (isShown || !['review', 'decide', 'approve'].includes(step ?? '')) return {};
+  const body = step === 'review' ? {} : { despiteDifferences: true };
+  return call('POST', `${pathOf(kind, key)}/${step}?rehearse=true`, body)
+    .catch((problem) => ({ problem }));
+}
+
+/**
+ * @param {Verdict} verdict
+ * @param {{ code: string }[]} [notes] The notes that the calculation shows.
+ */
+export const gateMessages = ({ warnings = [], problem }, notes = []) => [
+  warnings.filter(({ cause }) => !notes.some(({ code }) => code === cause))
+    .map(({ cause, text, overridden }) => message(overridden ? 'bad' : 'wait', text,
+      cause === 'fund.unconfirmed' && t('。可在“其他办理”里办。', '. See "Other steps".'))),
+  problem && refusal(problem),
+];
+
+/**
+ * The box that the last reviewer must tick to approve despite differences.
+ * @param {Verdict} verdict
+ */
+export function overrideControls({ warnings = [] }) {
+  if (!warnings.some(({ overridden }) => overridden)) return [];
+  const title = t('已知有差异，仍然通过', 'Approve despite differences');
+  return [control({ name: 'despiteDifferences', type: 'bool', title, required: true }, false)];
+}

@@ -1,0 +1,242 @@
+import BuiltinContracts
+import Documents
+import Foundation
+import LedgerClient
+import LedgerModel
+import NetworkLayout
+import TestSupport
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+@Suite(.judged) struct ClaimGateTests {
+  @Test("The specification lists the table's rows in their order")
+  func specification() throws {
+    let file = Checkout.root.appending(path: "docs/spec/35-claims.md")
+    let rows = try String(contentsOf: file, encoding: .utf8)
+      .matches(of: /\n\| `([a-z_.]+)` \| ([A-Z]+[0-9]+) \|/).map { "\($0.1) \($0.2)" }
+    #expect(rows == ClaimGate.table.map { "\($0.cause) \($0.rule)" })
+  }
+
+  @Test("Every way gives the table's verdict", arguments: ClaimGate.table.map(\.cause))
+  func verdict(cause: String) async throws {
+    try await GateStory(cause, hasAuthors: true).play()
+  }
+
+  @Test(
+    "Without the safeguard authors, these causes only warn",
+    arguments: ["claim.unconfirmed_entry", "claim.recovery_undone", "claim.settlements_differ"])
+  func withoutAuthors(cause: String) async throws {
+    try await GateStory(cause, hasAuthors: false).play()
+  }
+}
+
+/// Makes an assessed claim that meets one cause, and states the effect at each step.
+private struct GateStory {
+  let nation: Nation
+  let bureau: Bureau
+  let cause: String
+  let hasAuthors: Bool
+
+  init(_ cause: String, hasAuthors: Bool) async throws {
+    // Later rules leave these to the contract.
+    let isOld = ["claim.exceeds_unfunded", "claim.debt_unclaimed"].contains(cause)
+    nation = try await Nation(
+      rules: Nation.everywhere(isOld ? 2 : 4), lifting: hasAuthors ? [] : [.authors]
+    ) { manifest in
+      guard cause == "claim.month_unread" else { return }
+      for (index, member) in (manifest.chains[0].participants?.members ?? []).enumerated()
+      where member.id.hasPrefix("review") {
+        manifest.chains[0].participants?.members[index].indexKey = false
+      }
+    }
+    bureau = Bureau(nation[cause == "claim.other_sum" ? "beijing" : "hainan"])
+    (self.cause, self.hasAuthors) = (cause, hasAuthors)
+  }
+
+  func play() async throws {
+    switch cause {
+    case "claim.exceeds_unfunded":
+      var bill = try await record(1)
+      let name = try await assess(bill) {
+        ($0.costs, $0.policies, $0.typedFen) = (.whole, [], 30_000)
+      }
+      bill.funds = ["310100": 50_000, "330100": 30_000]
+      try await nation.recordSettlement(of: bill)
+      try await trial(name).expect(first: .refuses, last: .silent)
+    case "claim.same_visit":
+      try await publish()
+      let first = try await assess(record(1))
+      let name = try await assess(record(2) { ($0.visit, $0.totalFen) = (1, 20_000) })
+      try await bureau.step("review", Claims.asset(first), as: "review-1")
+      try await trial(name).expect(first: .refuses, last: .refuses)
+    case "claim.year_changed":
+      try await publish()
+      let name = try await assess(record(1))
+      try await publish(percent: 50)
+      try await trial(name).expect(first: .refuses, last: .refuses, completion: .refuses)
+    case "claim.unconfirmed_entry":
+      try await publish()
+      let owner = AccountOwner.person(Visit(1).person)
+      let number = try await bureau.enter(.aid, "低保", for: owner, confirms: false)
+      let name = try await assess(record(1))
+      let effect: GateTrial.Effect = hasAuthors ? .refuses : .warns
+      try await trial(name).expect(first: effect, last: effect, completion: effect)
+      try await bureau.confirm((.aid, number), of: owner)
+      try await nation.settle()
+      #expect(try bureau.claim(name)?.status == .approved)
+    case "claim.undivided":
+      try await publish()
+      let name = try await assess(record(1)) { $0.costs = .whole }
+      try await trial(name).expect(first: .warns, last: .warns, completion: .silent)
+    case "claim.cleared":
+      let month = try await payMonth()
+      try await approve(clearing(askedFen: 10_000))
+      try await trial(recovery(of: month, in: 202_603)).expect(first: .refuses, last: .refuses)
+    case "claim.month_owed":
+      let month = try await payMonth()
+      try await refund()
+      try await trial(recovery(of: month)).expect(first: .refuses, last: .refuses)
+    case "claim.other_regions":
+      try await settle(1)
+      let name = try await claimMonth()
+      try await refund()
+      try await settle(2) { $0.home = "460200" }
+      try await trial(name).expect(first: .refuses, last: .refuses)
+    case "claim.recovery_undone":
+      try await approve(recovery(of: payMonth()))
+      try await trial(clearing(askedFen: 10_100), says: "gives back the 1.00 yuan")
+        .expect(first: .warns, last: hasAuthors ? .overridable : .warns)
+    case "claim.month_unread":
+      try await settle(1)
+      try await trial(claimMonth(), says: "lacks the chain's index key")
+        .expect(first: .refuses, last: .refuses)
+    case "claim.month_changed":
+      try await settle(1)
+      var trial = try await trial(claimMonth(), says: "the settlements make 1000.00")
+      try await settle(2)
+      trial.inMonth = (.refuses, .refuses)
+      try await trial.expect(first: .warns, last: .warns)
+    case "claim.settlement_noted":
+      try await settle(1)
+      nation.router(of: "hainan").isAway = true
+      try await settle(2)
+      var trial = try await trial(claimMonth(), says: "settlement 460000:S2")
+      trial.inMonth = (.silent, .silent)
+      try await trial.expect(first: .warns, last: .warns)
+    case "claim.share_unknown":
+      nation.router(of: "hainan").isAway = true
+      try await nation.settle(Visit(1), namesInvoice: false)
+      try await trial(claimMonth(202_507), says: "does not know the fund's share")
+        .expect(first: .refuses, last: .refuses)
+    case "claim.debt_unclaimed", "claim.recovery_repeated":
+      let (month, isRecovered) = (try await payMonth(), cause == "claim.recovery_repeated")
+      if isRecovered { try await approve(recovery(of: month)) }
+      // Version 2 of the rules keeps no debts.
+      if !isRecovered { nation.expectedFindings = [.noDebt] }
+      try await refund()
+      try await settle(2) { $0.day = 20_251_002 }
+      try await trial(claimMonth(202_510), says: isRecovered ? "has already asked" : "owes 500.00")
+        .expect(first: .silent, last: isRecovered ? .overridable : .refuses)
+    case "claim.other_sum":
+      try await settle(1) { $0.home = "110100" }
+      _ = try await Bureau(nation["hainan"]).claimBetweenProvinces(9)
+      try await settle(2) { $0.home = "110100" }
+      let name = try #require(try await bureau.claimBetweenProvinces(9).rows.first?.claimName)
+      try await trial(name, says: "this side asks").expect(first: .silent, last: .overridable)
+    case "claim.settlements_differ":
+      try await settle(1)
+      var bill = Bill(2, of: Visit(2).person, fen: 100_000) { $0.funds = ["310100": 50_000] }
+      try await nation.record(bill, settles: false)
+      bill.totalFen += 100
+      try await nation.recordSettlement(of: bill)
+      var trial = try await trial(claimMonth(), says: "1 settlements differ")
+      trial.inMonth = (.silent, .overridable)
+      try await trial.expect(first: .silent, last: hasAuthors ? .overridable : .warns)
+    case "fund.unconfirmed":
+      try await settle(1)
+      let name = try await claimMonth()
+      try await trial(name, says: "without a payee").expect(first: .warns, last: .warns)
+      try await bureau.approve(name)
+      #expect(await code { try await bureau.pick([name]) } == cause)
+    default: Issue.record("the row \(cause) has no story")
+    }
+  }
+
+  private func trial(_ name: String, says words: String? = nil) -> GateTrial {
+    GateTrial(nation: nation, bureau: bureau, name: name, cause: cause, words: words ?? cause)
+  }
+
+  private func publish(percent: Int = 60) async throws {
+    try await nation.publish(rows: ["统筹,310,,,低保,,每次,0,,,90%", "统筹,310,,,,,每次,0,,,\(percent)%"])
+  }
+
+  private func record(_ number: Int, change: (inout Bill) -> Void = { _ in }) async throws -> Bill {
+    let bill = Bill(number, of: Visit(1).person, fen: 100_000, change: change)
+    try await nation.record(bill)
+    return bill
+  }
+
+  private func assess(_ bill: Bill, change: (inout AssessClaim) -> Void = { _ in }) async throws
+    -> String
+  {
+    let (name, handler) = (try await bureau.submit(bill), bureau.chain["insurance"])
+    try await bureau.assess(name, change: change)
+    try await handler.ledger.letReviewersRead(
+      [InvoiceRelease.asset(bill.key)], by: handler.identity)
+    return name
+  }
+
+  private func settle(_ number: Int, change: (inout Bill) -> Void = { _ in }) async throws {
+    _ = try await record(number) {
+      ($0.person, $0.funds) = (Visit(number).person, ["310100": 50_000])
+      change(&$0)
+    }
+  }
+
+  private func refund() async throws {
+    try await bureau.step("refund", Settlements.asset("460000:S1"), as: "insurance")
+    try await nation.settle()
+  }
+
+  private func claimMonth(_ period: UInt32 = 202_509) async throws -> String {
+    let name = "460000:M\(period)"
+    try await bureau.claimMonth(of: Visit(1), period, as: name)
+    try await bureau.assessAsAsked(name)
+    return name
+  }
+
+  private func payMonth() async throws -> String {
+    try await settle(1)
+    let name = try await bureau.approveMonth(of: Visit(1), 202_509)
+    try await bureau.pay([name], in: nation)
+    return name
+  }
+
+  private func approve(_ name: String) async throws {
+    try await bureau.reviewMonth(name, of: Visit(1))
+    try await bureau.approve(name)
+  }
+
+  private func recovery(of month: String, in period: Int = 202_509) async throws -> String {
+    try await claim("RECOVERY", ["askedFen": -100, "corrects": month, "period": period])
+  }
+
+  private func clearing(askedFen: Int64) async throws -> String {
+    let basis = try await bureau.stateYear(of: Visit(1).hospital, dueFen: 60_000, in: nation)
+    return try await claim("CLEARING", ["askedFen": askedFen, "basis": basis, "period": 202_512])
+  }
+
+  private func claim(_ business: String, _ more: [String: Any]) async throws -> String {
+    let name = "460000:\(business)"
+    let facts: [String: Any] = [
+      "business": business, "agency": "bureau", "insurance": "310",
+      "institution": Visit(1).hospital, "date": bureau.chain["insurance"].today.number,
+    ]
+    try await bureau.importClaim(
+      ["name": name, "facts": facts.merging(more) { $1 }], updates: false)
+    try await bureau.assessAsAsked(name)
+    return name
+  }
+}
