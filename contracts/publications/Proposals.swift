@@ -71,7 +71,7 @@ extension PublicationContract {
   @Sendable static func proposeNew(
     _ call: PublicationPut, _ record: inout PublicationState, _ scope: inout CallScope
   ) {
-    guard scope.waits(record) else { return }
+    guard record.waits(needsApproval: scope.needsApproval) else { return }
     record.status = .proposed
     scope.openProposal(of: &record, named: call.draft.name)
   }
@@ -80,7 +80,9 @@ extension PublicationContract {
     _ call: PublicationPut, _ scope: inout CallScope, _ update: Method.Former
   ) throws(Refusal) {
     let (name, asset) = (call.draft.name, publications.asset(call.draft.name))
-    guard var record = scope.value(of: asset, as: PublicationState.self), scope.waits(record) else {
+    guard var record = scope.value(of: asset, as: PublicationState.self),
+      record.waits(needsApproval: scope.needsApproval)
+    else {
       return try update(&scope)
     }
     // The plain update runs on the draft, in a copy of the scope whose events are dropped.
@@ -101,7 +103,7 @@ extension PublicationContract {
     _ call: RecordStep, _ scope: inout CallScope, _ withdraw: Method.Former
   ) throws(Refusal) {
     guard var record = scope.value(of: publications.asset(call.record), as: PublicationState.self),
-      record.status == .inForce, record.facts.sort != .rule, scope.waits(record)
+      record.withdrawalWaits(needsApproval: scope.needsApproval)
     else { return try withdraw(&scope) }
     guard !record.proposal.withdraws else {
       throw Refusal(Records.duplicate, field: "record", value: call.record)
@@ -121,12 +123,6 @@ extension PublicationContract {
 extension CallScope {
   /// Whether a change to a publication opens a proposal.
   var needsApproval: Bool { has(.approvedPublications) && has(.authors) }
-
-  /// An open proposal outlasts the safeguard. A style decides no money unless it has codes.
-  fileprivate func waits(_ record: PublicationState) -> Bool {
-    record.hasProposal
-      || needsApproval && (record.facts.sort != .style || !record.approvals.isEmpty)
-  }
 
   func openProposal(of record: inout PublicationState, named name: String) {
     guard !record.hasProposal else { return }
@@ -164,6 +160,16 @@ extension PublicationState {
     draft.facts = proposal.facts
     (draft.head.owner, draft.head.contents) = (proposal.owner, proposal.contents)
     return draft
+  }
+
+  /// Whether a change needs approval. An open proposal outlasts the safeguard, and a style decides
+  /// no money unless it has codes.
+  fileprivate func waits(needsApproval: Bool) -> Bool {
+    hasProposal || needsApproval && (facts.sort != .style || !approvals.isEmpty)
+  }
+
+  package func withdrawalWaits(needsApproval: Bool) -> Bool {
+    status == .inForce && facts.sort != .rule && waits(needsApproval: needsApproval)
   }
 
   /// Whether a version has the values that count. A proposal raises the version, and changes none.

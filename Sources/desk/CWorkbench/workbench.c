@@ -69,6 +69,9 @@ static const unsigned char file_static_Domains_invoice_js[] = {
 static const unsigned char file_static_Domains_money_js[] = {
 #embed "files/Domains/money.js"
 };
+static const unsigned char file_static_Domains_proposal_js[] = {
+#embed "files/Domains/proposal.js"
+};
 static const unsigned char file_static_Domains_publication_js[] = {
 #embed "files/Domains/publication.js"
 };
@@ -414,6 +417,7 @@ static const struct {
     {"/static/Domains/index.js", file_static_Domains_index_js, sizeof file_static_Domains_index_js},
     {"/static/Domains/invoice.js", file_static_Domains_invoice_js, sizeof file_static_Domains_invoice_js},
     {"/static/Domains/money.js", file_static_Domains_money_js, sizeof file_static_Domains_money_js},
+    {"/static/Domains/proposal.js", file_static_Domains_proposal_js, sizeof file_static_Domains_proposal_js},
     {"/static/Domains/publication.js", file_static_Domains_publication_js, sizeof file_static_Domains_publication_js},
     {"/static/Domains/qr.js", file_static_Domains_qr_js, sizeof file_static_Domains_qr_js},
     {"/static/Domains/settlement.js", file_static_Domains_settlement_js, sizeof file_static_Domains_settlement_js},

@@ -42,7 +42,12 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
     var view = try RecordView(name.record, record, at: header, json ? .json : .people)
     var refusal: (any Error)?
     if Kind.isPublic {
-      if !facts, files != nil { try save(await ledger.documents(of: name.asset, record.head)) }
+      if !facts, files != nil {
+        // Proposed documents follow those in force.
+        var head = record.head
+        head.contents += (record.proposedContents ?? []).filter { !record.head.contents.contains($0) }
+        try save(await ledger.documents(of: name.asset, head))
+      }
     } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
       do {
         let (opened, grade) = try await contents(on: ledger)
@@ -57,13 +62,20 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
     if record is ClaimState, connection.namesMember, !facts {
       view.visits = try await visits(on: ledger)
     }
+    if Kind.name == Publications.name, !facts {
+      view.proposal = try await ProposedChanges(of: name.record, most: .max, on: ledger)
+      if view.proposal == nil {
+        view.lastChange = try await PublicationHistory(of: name.record, on: ledger).entries
+          .first { $0.outcome != .discarded }
+      }
+    }
     if json { try Terminal.json(view) } else { view.show(Kind.name) }
     if let refusal {
       throw Failure.refused("the sealed content stays closed: \(Failure(refusal).reason)")
     }
   }
 
-  /// A claim's calculation by today's ledger. It opens nothing.
+  /// A claim's calculation. It opens nothing.
   private func visits(on ledger: RemoteLedger) async throws -> [ExplainedVisit]? {
     let session = Session(ledger, as: try connection.identity(), clock: .system)
     do {
@@ -133,6 +145,9 @@ struct RecordView: Encodable {
   var provenBy: ForeignGrade?
   /// A claim's calculation, for a member with the index key.
   var visits: [ExplainedVisit]?
+  /// A publication's changes that wait for approval, or else its newest change.
+  var proposal: ProposedChanges?
+  var lastChange: PublicationHistory.Entry?
 
   init(
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
@@ -150,7 +165,8 @@ struct RecordView: Encodable {
     }
     facts = try Outline(record.facts, style, without: .init(hidden))
     further = try Outline(
-      record, style, without: ["head", "facts", "status", "custody", "workers"])
+      record, style,
+      without: ["head", "facts", "status", "custody", "workers", "proposal", "approvals"])
     origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
     through = record.head.origin.through.isEmpty ? nil : record.head.origin.through.octets.hex
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
@@ -166,7 +182,7 @@ struct RecordView: Encodable {
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
-    case contents, table, through, provenBy, visits
+    case contents, table, through, provenBy, visits, proposal, lastChange
   }
 
   func show(_ kind: String) {
@@ -187,6 +203,7 @@ struct RecordView: Encodable {
       Terminal.print("\(line)")
     }
     Terminal.explain(visits ?? [])
+    for line in proposal?.lines ?? lastChange?.lines ?? [] { Terminal.print(line) }
     Terminal.print("proven", proven.words)
     if let provenBy { Terminal.print("proven by", provenBy.words) }
     for outline in table.map({ [$0] }) ?? contents ?? [] {
@@ -224,6 +241,15 @@ struct ShowRecordTrail<Kind: RecordDomain>: LedgerCommand {
   @OptionGroup var trail: TrailOptions
 
   func run(on ledger: RemoteLedger) async throws {
-    try await trail.show(name.asset, called: "\(name.asset)", on: ledger)
+    var (asset, changes) = (name.asset, PublicationHistory?.none)
+    if Kind.name == Publications.name {
+      // NAME/CODE asks for the changes of one code.
+      let parts = name.record.split(separator: "/", maxSplits: 1).map(String.init)
+      asset = Kind.asset(parts[0])
+      if try await ledger.record(asset).record != nil {
+        changes = try await PublicationHistory(of: parts[0], code: parts.dropFirst().first, on: ledger)
+      }
+    }
+    try await trail.show(asset, called: "\(asset)", on: ledger, changes: changes)
   }
 }

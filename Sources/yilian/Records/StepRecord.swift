@@ -82,7 +82,8 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
         try await Kind.plan(step, with: name.record, record, decision.value, in: $0)
           ?? $0.step(step, with: name.asset, record.head, decision.value)
       }
-      try await options.run(plan, in: session, done: "\(name.record) is \(status)")
+      let result = try await Kind.result(of: step, with: name.record, record, on: session.ledger)
+      try await options.run(plan, in: session, done: result ?? "\(name.record) is \(status)")
       try await finish(in: session)
     }
   }

@@ -28,7 +28,10 @@ struct TrailOptions: ParsableArguments {
   }
 
   /// - Parameter asset: With what it is for people.
-  func show(_ asset: AssetID, called subject: Words, on ledger: RemoteLedger) async throws {
+  func show(
+    _ asset: AssetID, called subject: Words, on ledger: RemoteLedger,
+    changes: PublicationHistory? = nil
+  ) async throws {
     let answer = try await ledger.trail(of: asset, most: most ?? .max)
     if let bundle { try Files.write(answer.bundle.encoded, to: URL(filePath: bundle)) }
     guard let trail = answer.fact else {
@@ -36,7 +39,8 @@ struct TrailOptions: ParsableArguments {
       throw Failure.refused(
         "there is no \(subject): its absence is proven at \(answer.header.stateInWords)")
     }
-    let view = TrailView(trail, header: answer.header, most: most ?? .max)
+    var view = TrailView(trail, header: answer.header, most: most ?? .max)
+    view.changes = changes
     if json { return try Terminal.json(view) }
     view.show()
     if let bundle {
@@ -77,6 +81,8 @@ struct TrailView: Encodable {
   var provenHeight: UInt64
   var headerHash: String
   var events: [Event]
+  /// A publication's changed cells.
+  var changes: PublicationHistory?
 
   /// - Parameter most: Shows only so many of the newest events.
   init(_ trail: ProvenTrail, header: BlockHeader, most: Int = .max) {
@@ -148,6 +154,7 @@ struct TrailView: Encodable {
       if !lines.isEmpty { Terminal.print("\(event.sequence) \(event.operation)") }
       for line in lines { Terminal.print("\(line)") }
     }
+    for line in changes?.lines ?? [] { Terminal.print(line) }
     Terminal.print(
       "proven",
       complete

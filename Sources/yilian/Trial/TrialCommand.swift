@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import BuiltinContracts
 internal import Documents
 internal import Foundation
 internal import LedgerClient
@@ -110,6 +111,7 @@ struct TrialCommand: AsyncParsableCommand {
       try await perform("\(publish) --sort policy --title 门诊待遇", terms, on: chain)
       let hasTables = try await rulesVersion(of: chain) > 2
       try await perform("publication items", terms, hasTables ? policy : benefits, on: chain)
+      for name in [codes, terms] { try await approve(name, on: chain) }
       try await withThrowingDiscardingTaskGroup { tasks in
         for patient in patients where patient.region.prefix(2) == region.prefix(2) {
           tasks.addTask { try await enrol(patient, on: chain, byStaff: hasTables) }
@@ -131,6 +133,19 @@ struct TrialCommand: AsyncParsableCommand {
       version = try await $0.standing().settings.rulesVersion
     }
     return version
+  }
+
+  /// A reviewer approves a publication that waits under the safeguard `authors`.
+  private func approve(_ name: String, on chain: String) async throws {
+    let folder = URL(filePath: dir).appending(path: chain).path
+    try await withLedger(ConnectionOptions.parse(["--dir", folder])) { ledger in
+      // A later change is for the trial's users to decide.
+      guard try await ledger.record(Publications.asset(name)).record?.statusName == "proposed"
+      else {
+        return
+      }
+      try await perform("publication approve --as review-1 --operator staff:R1", name, on: chain)
+    }
   }
 
   /// A registrar proposes the enrolment, and a reviewer confirms it.

@@ -67,6 +67,10 @@ class Benefits(unittest.TestCase):
 
         higher = (FILES / "policy.csv").read_text().replace("5000,,,50%", "5000,,,60%")
         self.handler.done(f"/v1/publication/{POLICY}/items", higher.encode())
+        changes = self.second.done(f"/v1/publication/{POLICY}/changes")
+        (row,) = changes["history"]["entries"][0]["rows"]
+        self.assertEqual(row["cells"], [{"column": "支付比例", "old": "50%", "new": "60%"}])
+        self.assertIn("支付比例 50% → 60%", self.run_lines(f"publication trail {POLICY}"))
         (listed,) = self.handler.done("/v1/differences", {"year": 2025})["differences"]
         self.assertEqual((listed["claim"], listed["differenceFen"]), (CLAIM, 26_050))
         for _ in range(2):

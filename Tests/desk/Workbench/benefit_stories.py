@@ -22,9 +22,9 @@ PAPER = {
 }
 
 
-def yilian(*lines):
+def yilian(*lines, home=HOME):
     for line in lines:
-        network.yilian(*line.split(), home=HOME)
+        network.yilian(*line.split(), home=home)
 
 
 def pay():
@@ -47,7 +47,26 @@ def pay():
     )
 
 
-class Benefits(Story):
+class Office(Story):
+    home = HOME
+
+    def person(self, member, language, width):
+        home = self.home / f"desk-{member}"
+        port = json.loads((home / "desk.json").read_text())["port"]
+        clerk = self.clerk(f"http://127.0.0.1:{port}", language, width)
+        return clerk.logs_in("/claim", password=(home / "first-password").read_text().strip())
+
+    def imports_policy(self, clerk, text):
+        clerk.page.goto(f"/publication/{POLICY}")
+        with clerk.page.expect_file_chooser() as chooser:
+            clerk.presses("导入政策表|Import the table")
+        chooser.value.set_files({"name": "p.csv", "mimeType": "text/csv", "buffer": text.encode()})
+        with clerk.page.expect_response("**/items?*") as answer:
+            clerk.presses("上链|Record")
+        self.assertEqual(answer.value.status, 200)
+
+
+class Benefits(Office):
     @classmethod
     def setUpClass(cls):
         yilian(
@@ -63,21 +82,6 @@ class Benefits(Story):
             f"account confirm enrolment E --person {PERSON} --as review-1",
         )
         super().setUpClass()
-
-    def person(self, member, language, width):
-        home = HOME / f"desk-{member}"
-        port = json.loads((home / "desk.json").read_text())["port"]
-        clerk = self.clerk(f"http://127.0.0.1:{port}", language, width)
-        return clerk.logs_in("/claim", password=(home / "first-password").read_text().strip())
-
-    def imports_policy(self, clerk, text):
-        clerk.page.goto(f"/publication/{POLICY}")
-        with clerk.page.expect_file_chooser() as chooser:
-            clerk.presses("导入政策表|Import the table")
-        chooser.value.set_files({"name": "p.csv", "mimeType": "text/csv", "buffer": text.encode()})
-        with clerk.page.expect_response("**/items?*") as answer:
-            clerk.presses("上链|Record")
-        self.assertEqual(answer.value.status, 200)
 
     def types_paper(self, clerk):
         clerk.page.goto("/claim")
@@ -170,3 +174,36 @@ class Benefits(Story):
         reviewer.page.goto("/month/202509")
         reviewer.sees("-60.00", "Accounts")
         reviewer.inspect("month")
+
+
+class Proposals(Office):
+    home = network.FOLDER / "proposals"
+
+    def test_a_reviewer_approves_a_changed_policy(self):
+        members = json.loads((FIXTURES / "../../genesis/fund.json").read_text())
+        file = network.FOLDER / "authors.json"
+        file.write_text(json.dumps(members | {"safeguards": [*members["safeguards"], "authors"]}))
+        self.addCleanup(yilian, "network stop", home=self.home)
+        yilian(
+            f"network create --nodes 1 --base-port {network.free_base()} --rules-version 4 "
+            f"--desks insurance,review-1 --participants {file}",
+            "network start",
+            f"publication publish {POLICY} --sort policy --title 待遇 --from 20250101",
+            f"publication items {POLICY} {FILES}/policy.csv",
+            f"publication approve {POLICY} --as review-1",
+            home=self.home,
+        )
+        author = self.person("insurance", "en", PHONE)
+        self.imports_policy(author, (FILES / "policy.csv").read_text().replace("85%", "95%"))
+        author.sees("A change waits for approval", "another one must take this step", "95%")
+        author.inspect("proposal")
+        reviewer = self.person("review-1", "zh", WIDE)
+        reviewer.page.goto("/?stage=review")
+        reviewer.front.get_by_role("link", name="审批").click()
+        reviewer.sees("待审核的修改", "支付比例85%95%", "7,395.00", "8,265.00")
+        reviewer.inspect("proposal")
+        reviewer.presses("审批")
+        reviewer.presses("审批")
+        reviewer.sees("谁改了什么", "已由第二人审批")
+        reviewer.does_not_see("待审核")
+        reviewer.inspect("approved-policy")

@@ -225,7 +225,7 @@ extension AssessClaim {
     to papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: inout Setting,
     into result: inout AssessedClaim, in session: Session
   ) async throws {
-    let read = try await Policies(policies, on: session.ledger)
+    let read = try await Policies(policies, at: policyVersions, on: session.ledger)
     try checkPolicies(fit: facts.insurance)
     try await chooseAmong(read, for: &papers, setting, on: session.ledger)
     let tables = papers.bills.flatMap { bill in

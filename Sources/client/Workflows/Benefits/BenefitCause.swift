@@ -104,6 +104,18 @@ package enum BenefitCause {
   package static let differs: Refusal.Code = Refusal.Code(
     "claim.differs",
     "the paid claim is due the named difference in yuan: a handler runs 'yilian claim correct'")
+  package static let backdated: Refusal.Code = Refusal.Code(
+    "claim.backdated",
+    "a policy or catalogue has changed for past days: a handler runs 'yilian claim correct "
+      + "--year' for the named years, corrects the claims that it lists, and closes this to-do")
+  static let dueLess: Refusal.Code = Refusal.Code(
+    "fund.due_less",
+    "a policy or catalogue has changed, and does not give the named claims their amounts: use "
+      + "'fund stop' for their payments, then 'claim annulReview', and make the claims again")
+  static let olderReview: Refusal.Code = Refusal.Code(
+    "fund.older_review",
+    "the named publication has changed for past days since the batch's last review: use 'fund "
+      + "revoke', and put its claims into a new batch")
   static let correctsFirst: Refusal.Code = Refusal.Code(
     "claim.corrects_first",
     "a patient's claims are corrected one at a time: finish the named one")

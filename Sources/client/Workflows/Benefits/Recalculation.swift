@@ -67,7 +67,8 @@ extension Session {
     return found
   }
 
-  /// The steps of a claim by today's ledger, at its place in the patient's year.
+  /// The steps of a claim at its place in the patient's year. A granted claim has the versions of
+  /// the policies that granted it, and a note if it is due another amount today.
   /// - Returns: `nil` if it has no calculation, or the member may not see that.
   package func explain(claim name: String) async throws -> AssessedClaim? {
     guard let value = try await ledger.value(of: Claims.asset(name)).fact,
@@ -76,12 +77,25 @@ extension Session {
     else { return nil }
     var work = AssessClaim(repeating: stored, of: name)
     if stored.typed { work.typedFen = claim.coveredFen }
-    var result = try await work.calculate(claim.facts, in: self)
-    if result.coveredFen != claim.coveredFen {
-      let yuan = "\(Fen(rawValue: result.coveredFen - claim.coveredFen))"
-      result.notes.append(
-        claim.isGranted
-          ? LedgerClientFault(BenefitCause.differs, "difference", yuan) : result.change(of: claim))
+    guard claim.isGranted else {
+      var result = try await work.calculate(claim.facts, in: self)
+      if result.coveredFen != claim.coveredFen { result.notes.append(result.change(of: claim)) }
+      return result
+    }
+    var today: AssessedClaim?
+    do { today = try await work.calculate(claim.facts, in: self) } catch
+      where error.stopsCalculation
+    {
+      notify("warning: \(name) is not compared: \("\(error)")")
+    }
+    work.policyVersions = stored.policies
+    var result =
+      if let today, today.calculation.policies == stored.policies { today } else {
+        try await work.calculate(claim.facts, in: self)
+      }
+    if let today, today.coveredFen != claim.coveredFen {
+      let yuan = "\(Fen(rawValue: today.coveredFen - claim.coveredFen))"
+      result.notes.append(LedgerClientFault(BenefitCause.differs, "difference", yuan))
     }
     return result
   }
@@ -133,7 +147,7 @@ extension Session {
   }
 
   /// A reviewer who looked at the claim's page has this reading already.
-  private func letOpen(
+  func letOpen(
     _ work: inout AssessClaim, _ claim: ClaimState, _ stored: ClaimCalculation, by person: String?
   ) async throws {
     let names = claim.facts.invoices + stored.bills.map(\.invoice)

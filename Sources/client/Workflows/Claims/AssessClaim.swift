@@ -81,6 +81,8 @@ package struct AssessClaim: Sendable {
   var use: AssetID?
   /// The calculation that is repeated; it changes nothing on the ledger.
   var stored: ClaimCalculation?
+  /// The versions of policies that count in place of today's.
+  var policyVersions: [ClaimCalculation.Policy] = []
   /// The refusal if there is neither a policy nor a typed amount.
   var withoutPolicy: LedgerClientFault?
   /// Whether invoices are opened.

@@ -29,6 +29,8 @@ package struct BatchReview: Sendable {
   package let lines: [Line]
   /// Claims that somebody reviewed without a staff number: only the keys are known to differ.
   package let unnumbered: Int
+  /// The claims of `lines`.
+  let claims: [ProvenValue]
 }
 
 extension Session {
@@ -56,6 +58,9 @@ extension Session {
       notify("the payees were not checked: \(identity.member) can open no payee table of \(name)")
     } else {
       let review = try await inspect(batch: name, for: "fund \(step)", by: decision.person)
+      if step == "approve" {
+        try await BackdatedClaims(among: review.claims, in: self).checkAmounts(by: decision.person)
+      }
       batch = review.state
       show(review)
     }
@@ -123,7 +128,8 @@ extension Session {
     }
     return BatchReview(
       name: name, state: batch.state, lines: lines.sorted { $0.marks.count > $1.marks.count },
-      unnumbered: claims.values.count { $0.workers.contains { $0.reviews && $0.staff.isEmpty } })
+      unnumbered: claims.values.count { $0.workers.contains { $0.reviews && $0.staff.isEmpty } },
+      claims: values)
   }
 
   /// Compares each row's name with the invoices and settlements of its claims that the member can

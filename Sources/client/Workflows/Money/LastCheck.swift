@@ -22,6 +22,11 @@ extension Session {
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       return notify("warning: the claims' records are not checked: this member may not read them")
     }
+    if batch.state.status == .approved {
+      let names = batch.ordered.map(\.state.facts).filter(\.institution.isEmpty).flatMap(\.claims)
+      try await BackdatedClaims(among: visible(names.map(Claims.asset)).values, in: self)
+        .checkReview(of: batch.name)
+    }
     let named = batch.ordered.compactMap { value, payment in
       payment.facts.claims.compactMap { causes[$0] }.first.map { "\(value.asset.key) (\($0))" }
     }

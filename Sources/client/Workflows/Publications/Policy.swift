@@ -16,8 +16,12 @@ struct Policy: Sendable {
 struct Policies: Sendable {
   private var read: [String: (facts: PublicationFacts?, item: PublicationItemState?)] = [:]
 
-  /// - Parameter names: Each as PLACE:NUMBER/CODE.
-  init(_ names: [String], on ledger: RemoteLedger) async throws {
+  /// - Parameters:
+  ///   - names: Each as PLACE:NUMBER/CODE.
+  ///   - versions: These count in place of today's, also if their publications have ended since.
+  init(_ names: [String], at versions: [ClaimCalculation.Policy] = [], on ledger: RemoteLedger)
+    async throws
+  {
     for name in Set(names) {
       let parts = name.split(separator: "/").map(String.init)
       guard parts.count == 2 else { continue }
@@ -28,6 +32,16 @@ struct Policies: Sendable {
         continue
       }
       read[name] = (state.status == .inForce ? state.facts : nil, found.approved[0])
+      guard let version = versions.first(where: { $0.name == name })?.version,
+        let item = found.approved[0]
+      else { continue }
+      let earlier =
+        try await item.version == version
+        ? item : ledger.code(item.code, in: parts[0], state, version: version)
+      guard let earlier else {
+        throw Objection("this member cannot read version \(version) of \(name): ask an auditor")
+      }
+      read[name] = (PublicationFacts(), earlier)
     }
   }
 
@@ -155,7 +169,12 @@ extension PublicationRow {
 }
 
 extension PublicationTier {
+  var percent: String { ratioBp.percent }
+}
+
+extension UInt32 {
+  /// A share in 0.01 % as people write it.
   var percent: String {
-    "\(Fen(rawValue: Int64(ratioBp)))".replacing(/\.?0+$/, with: "") + "%"
+    "\(Fen(rawValue: Int64(self)))".replacing(/\.?0+$/, with: "") + "%"
   }
 }

@@ -1,9 +1,38 @@
 package import BuiltinContracts
-internal import LedgerClient
+package import LedgerClient
+internal import LedgerModel
+package import Wording
 
 package enum Publications: RecordDomain {
   package static let contract = PublicationContract.contract
   package static let recorder = "insurance"
+
+  /// Shows the cells that an approval takes.
+  package static func plan(
+    _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
+    in session: Session
+  ) async throws -> Plan? {
+    guard step == "approve" else { return nil }
+    for line in try await ProposedChanges(of: name, on: session.ledger)?.lines ?? [] {
+      session.notify(line)
+    }
+    return nil
+  }
+
+  package static func result(
+    of step: String, with name: String, _ record: any Recorded, on ledger: RemoteLedger
+  ) async throws -> Words? {
+    guard let state = record as? PublicationState else { return nil }
+    let hasAuthors = try await ledger.standing().settings.safeguards.contains(.authors)
+    switch step {
+    case "discard": return "the proposed changes to \(name) are discarded"
+    case "approve" where state.proposal.withdraws: return "the withdrawal of \(name) is approved"
+    case "withdraw" where state.withdrawalWaits(needsApproval: hasAuthors):
+      return
+        "the withdrawal waits for approval: a second person runs 'yilian publication approve \(name)'"
+    default: return nil
+    }
+  }
 }
 
 extension PublicationFacts {

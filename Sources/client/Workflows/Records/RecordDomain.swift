@@ -55,6 +55,10 @@ package protocol RecordDomain: Sendable {
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan?
+  /// What a step will make of this record; `nil` if it gives the declared status.
+  static func result(
+    of step: String, with name: String, _ record: any Recorded, on ledger: RemoteLedger
+  ) async throws -> Words?
   /// Does what comes after a declared step. Repeating it resumes it.
   static func finish(
     _ step: String, with name: String, _ decision: Decision, in session: Session
@@ -117,6 +121,10 @@ extension RecordDomain {
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan? { nil }
+
+  package static func result(
+    of step: String, with name: String, _ record: any Recorded, on ledger: RemoteLedger
+  ) async throws -> Words? { nil }
 
   package static func finish(
     _ step: String, with name: String, _ decision: Decision, in session: Session

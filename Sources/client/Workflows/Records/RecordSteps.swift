@@ -109,6 +109,7 @@ extension Session {
   /// Whether the member's own step gave the record the status that this method gives.
   package func hasTaken(_ method: Method, with record: any Recorded) -> Bool {
     record.statusName == method.newStatus && record.head.hands.last == identity.member
+      && record.proposedContents == nil
   }
 
   /// Lets a member read a record's sealed contents.

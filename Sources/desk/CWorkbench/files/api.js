@@ -160,6 +160,14 @@ function forClerks({ code, field, value, remedy }) {
     case 'claim.differs':
       return [t(`按现在的情况应差 ${value} 元。`, `It is due a difference of ${value} yuan today.`),
         t('重算差额会生成一张补差或追回单。', 'Correcting it makes one make-up or recovery.')];
+    case 'claim.backdated':
+      return [t(`目录或政策有追溯修改，${value} 年的报销可能有差额。`,
+        `A backdated change may give the claims of ${value} other amounts.`), remedy];
+    case 'fund.due_less':
+      return [t(`目录或政策修改后，这些报销不能按原金额支付：${value}。`,
+        `After a change of policy or catalogue, these amounts do not hold: ${value}.`), remedy];
+    case 'fund.older_review':
+      return [t(`${value} 在本批复核之后有追溯修改。`, `${value} has changed since the last review.`), remedy];
     case 'claim.year_changed':
       return [t(`本年累计或政策有变，金额变了：${value}。`, `The year or the policy changed the amount: ${value}.`),
         t('请审核岗退回，由受理岗重新核定。', 'A reviewer returns it, and a handler assesses it again.')];

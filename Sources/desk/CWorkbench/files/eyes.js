@@ -33,11 +33,12 @@ function turn(step, record) {
 export function fourEyes(record) {
   const { kind, value, events } = record;
   const stepOf = ({ operation }) => kind.steps.find((step) => step.name === operation && step.to);
-  const start = Math.max(0, events.map(({ operation }) => ['put', 'update'].includes(operation))
-    .lastIndexOf(true));
+  const start = Math.max(0, events
+    .map(({ operation }) => ['put', 'update', 'propose'].includes(operation)).lastIndexOf(true));
   const taken = events.slice(start).filter((event, index) => index === 0 || stepOf(event));
-  const due = waitingIn(kind).includes(value.status)
-    && kind.steps.find((step) => step.needsAnother && step.from.includes(value.status));
+  const status = kind.waitsAs?.(record) ?? value.status;
+  const due = waitingIn(kind).includes(status)
+    && kind.steps.find((step) => step.needsAnother && step.from.includes(status));
   if (!due && !taken.some((event) => stepOf(event)?.needsAnother)) return null;
   return h('ol.eyes', { 'aria-label': t('经手', 'Who handled it') },
     taken.map((event) => cell('', happened(event.operation, kind), member(event.actor),

@@ -18,8 +18,9 @@ const STEP = 'yilian.records.v1.Step';
 const OF_PACKETS = ['send', 'acknowledge', 'compensate'];
 /** Events of methods that take files, and so are not among a kind's steps: their details. */
 const FIRST_STEPS = { submit: 'Submit', generate: 'Generate', issue: 'Issue' };
-/** These repeat the heading, or hold a person's tag or keys. */
-const UNSAID = ['record', 'records', 'name', 'code', 'number', 'version', 'authorisation', 'keys'];
+/** These repeat the heading or a section, or hold a person's tag or keys. */
+const UNSAID = ['record', 'records', 'name', 'code', 'number', 'version', 'authorisation', 'keys',
+  'codes', 'withdraws'];
 
 // Events do not name the type of their details, so those of an unknown type stay unread.
 function typeOf(kind, { operation, origin }) {
@@ -85,10 +86,19 @@ const seesPackets = () => ['clerk', 'keeper'].some(hasRole);
 export const transactionLink = ({ transactionId }, ...text) =>
   link(`/transaction/${hex(transactionId)}`, text);
 
+// An import makes an event for each 64 codes.
+function isRepeat(kind, event, before) {
+  if (!kind.repeats?.includes(event.operation) || event.operation !== before?.operation) return false;
+  const [own, other] = [event, before].map((one) => decode(kind.details[one.operation], one.details));
+  return event.actor === before.actor && own.operator === other.operator
+    && event.timeMs - before.timeMs < 60_000 && own.codes.length > 0 && other.codes.length > 0;
+}
+
 export function timeline(record) {
   const { kind, events, complete, isReported } = record;
   const grade = isReported ? 'reported' : 'proven';
-  const entries = folded(events).map(({ event, packets }, index, steps) => {
+  const shown = events.filter((event, index) => !isRepeat(kind, event, events[index - 1]));
+  const entries = folded(shown).map(({ event, packets }, index, steps) => {
     const pause = event.timeMs - (steps[index - 1]?.event ?? event).timeMs;
     const differs = kind.differs?.(event, record);
     const arrived = event.origin && event.operation === 'receive' && packetOf(event);

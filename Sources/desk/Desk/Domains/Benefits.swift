@@ -25,7 +25,7 @@ extension Desk {
   static let correctionRoutes: [Route] = [
     Route(
       method: "GET", path: "/v1/claim/{key}/calculation", name: "claimCalculation",
-      summary: "Each step of a calculated claim, by today's ledger. Opens nothing.",
+      summary: "Each step of a calculated claim; of a granted one, by its policy's version then.",
       roles: [[AccountContract.handler, AccountContract.reviewer]],
       answer: .shape(["visits": visitsField, "notes": .array(.problem)])
     ) { desk, call in

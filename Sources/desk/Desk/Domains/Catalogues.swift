@@ -24,6 +24,7 @@ extension Desk {
     body: .file,
     answer: .shape([
       "entries": .whole, "notes": .array(.string), "receipts": .array(.shape(receiptFields)),
+      "waitsForApproval": .boolean,
     ]), once: .answer
   ) { try await $0.importCatalogue($1) }
 
@@ -78,8 +79,10 @@ extension Desk {
       catalogue.noted = { notes.append("\($0)".replacing(folder.path + "/", with: "")) }
       return try await offThePool { try await catalogue.run(list) }
     }
+    let waits = try await ledger.approvalNote(for: call.key) != nil
     return WebResponse([
       "entries": .number(count), "notes": .texts(notes), "receipts": .list(receipts),
+      "waitsForApproval": .flag(waits),
     ])
   }
 }

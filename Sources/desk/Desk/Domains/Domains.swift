@@ -22,6 +22,7 @@ extension Kind {
       kind.importer = Importer(Publications.self)
       kind.furtherRoutes = [
         Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute, Desk.policyTableRoute,
+        Desk.publicationChangesRoute,
       ]
     case Settlements.name:
       (kind.importer, kind.hasLayout) = (.settlements, true)

@@ -24,7 +24,8 @@ struct Publish: AsyncParsableCommand {
     abstract: "Publishes a policy, a catalogue or the like, or a new version of it.",
     discussion: """
       Rules and plans need the approval of another member: 'yilian publication approve NAME'. They \
-      do not change after that.
+      do not change after that. Under the safeguard authors, each change to a policy, a catalogue \
+      or codes needs that approval too.
       """)
 
   @OptionGroup var name: RecordName<Publications>
@@ -48,10 +49,11 @@ struct Publish: AsyncParsableCommand {
     let sort = try choice(sort, "--sort", of: PublicationFacts.Sort.allCases)
     let documents = try file.map { try Files.read(URL(filePath: $0)) }
     try checkStyle(sort, documents)
-    try await options.run(connection, as: Publications.recorder, done: "published \(name.record)") {
-      try await $0.publish(
+    try await connection.act(as: Publications.recorder) {
+      let plan = try await $0.publish(
         name.record, .init(sort, title: title, document: document, from: from, until: to),
         documents: documents, by: staff.person ?? "")
+      try await options.change(name.record, by: plan, in: $0, done: "published \(name.record)")
     }
   }
 }
@@ -107,6 +109,16 @@ struct SetPublicationItems: LedgerCommand {
     let count = try await catalogue.run(FileList(paths, choices: table.choices()))
     Terminal.progress("")
     Terminal.print("\(name.record) holds the \(count) imported entries")
+    if let note = try await ledger.approvalNote(for: name.record) { Terminal.print(note) }
+  }
+}
+
+extension CallOptions {
+  /// Changes a publication, and says if the change waits for approval.
+  func change(_ name: String, by plan: Plan, in session: Session, done: Words) async throws {
+    try await run(plan, in: session, done: done)
+    guard !rehearse, let note = try await session.ledger.approvalNote(for: name) else { return }
+    if json { Terminal.error(note) } else { Terminal.print(note) }
   }
 }
 

@@ -26,8 +26,10 @@ struct SetThreshold: RecordCommand {
     var term = PublicationTerm()
     term.fromDate = from
     term.threshold.most = most.fen
-    try await options.run(
-      session.naming(staff.person, in: session.set(term, for: code, in: name.record)), in: session,
+    try await options.change(
+      name.record,
+      by: session.naming(staff.person, in: session.set(term, for: code, in: name.record)),
+      in: session,
       done: "set \(code) of \(name.record)")
   }
 }
@@ -60,8 +62,10 @@ struct SetBenefit: RecordCommand {
     term.benefit.deductibleFen = deductible.fen
     term.benefit.tiers = [tier]
     term.benefit.capFen = cap?.fen ?? 0
-    try await options.run(
-      session.naming(staff.person, in: session.set(term, for: code, in: name.record)), in: session,
+    try await options.change(
+      name.record,
+      by: session.naming(staff.person, in: session.set(term, for: code, in: name.record)),
+      in: session,
       done: "set \(code) of \(name.record)")
   }
 }
@@ -89,8 +93,8 @@ struct PublishShares: RecordCommand {
     let document = try GapShares(shares.map(Self.share)).document()
     let plan = try await session.publish(
       name.record, PublicationFacts(.plan, title: title, document: "", from: from, until: to),
-      documents: [document])
-    try await options.run(plan, in: session, done: "published \(name.record)")
+      documents: [document], by: staff.person ?? "")
+    try await options.change(name.record, by: plan, in: session, done: "published \(name.record)")
   }
 
   private static func share(_ text: String) throws -> GapShares.Share {

@@ -16,6 +16,8 @@
 //   waitingFor(), taskOf     the statuses that wait for this post, and a record's row in the queue
 //   whenAbsent(record)       buttons on the page of a record that the ledger lacks
 //   waiting                  the statuses in which a record waits for a second member
+//   waitsAs(record)          the status that says whose turn it is, if not the record's own
+//   repeats                  operations of which the history shows one person's run only once
 //   decisions                for each rule: its question to a person, and the words for yes and no
 //   isDue(step, record)      whether it belongs in the to-do list
 //   recognise(text), hint    what to do with a text from the search field, if it is this kind's

@@ -36,6 +36,9 @@ function wordsOf({ rule, details, problem }) {
       'This desk was restored, and the order may have reached the bank. Ask it before you send again.'),
     t('已向银行核实', 'I have asked the bank'), false];
   }
+  if (rule === 'correctYear') {
+    return [new Problem(problem).what, t('已重算完毕', 'The claims are corrected'), false];
+  }
   if (problem) {
     const isHold = rule === 'corrections' || HOLDS.includes(problem.code);
     const cause = isHold && new Problem(problem).what;

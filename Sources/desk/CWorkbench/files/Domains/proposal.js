@@ -1,0 +1,104 @@
+// A publication's changed cells: those that wait for a second person, and the earlier ones.
+
+import { call, pathOf } from '../api.js';
+import { fill, h, joined } from '../dom.js';
+import { control, form } from '../forms.js';
+import { member, personOf } from '../kinds.js';
+import { badge, failure, message, note, recorded, section, table } from '../parts.js';
+import { worksAs } from '../posts.js';
+import { button, us } from '../typed.js';
+import { day, dayAt, t, time, yuan } from '../words.js';
+
+/** @typedef {import('../Money/work.js').Proven} Proven */
+
+/**
+ * Whether a version waits, and neither this post nor this person is among its authors.
+ * @param {Proven} record
+ */
+export const mayApprove = ({ value: { head, proposal, status, facts } }) =>
+  !head.origin && !head.hands.includes(us.member)
+  && !head.persons.some((/** @type {any} */ one) => one.staff === us.person)
+  && (proposal ? ['publisher', 'reviewer'].some(worksAs)
+    : status === 'PROPOSED' && ['RULE', 'PLAN'].includes(facts.sort) && worksAs('publisher'));
+
+/** @type {(record: Proven, query: Record<string, string>) => Promise<any>} */
+const readChanges = ({ kind, key }, query) =>
+  call('GET', `${pathOf(kind, key)}/changes?${new URLSearchParams(query)}`);
+
+/** @param {any} row */
+function subject({ code, title, fromDate, untilDate, example }) {
+  if (!code) return t('登记内容', 'Facts');
+  const paid = example && `${yuan(example.oldFen)} → ${yuan(example.newFen)}`;
+  return [recorded(`${code} ${title}`),
+    h('small', untilDate ? `${day(fromDate)} – ${day(untilDate)}`
+      : t(`${day(fromDate)} 起`, `From ${day(fromDate)}`)),
+    example && h('small', example.second ? t('算例（年内第二次）：', 'Example, second visit: ')
+      : t('算例：', 'Example: '), t(`范围内 ${yuan(example.eligibleFen)}，支付 ${paid}`,
+      `of ${yuan(example.eligibleFen)} eligible, it pays ${paid}`))];
+}
+
+/** @param {any[]} rows */
+const cellTable = (rows) => table(
+  [t('条目', 'Entry'), t('栏目', 'Column'), t('原来', 'Old'), t('改为', 'New')],
+  rows.flatMap((row) => row.cells.map((/** @type {any} */ cell, /** @type {number} */ index) => [
+    index === 0 && subject(row), recorded(cell.column), recorded(cell.old || '–'),
+    h('strong', recorded(cell.new || '–')),
+  ])));
+
+/** @type {(record: Proven, proposal: any) => unknown[]} */
+function pages(record, { rows, next, codes }) {
+  const rest = h('div', next && button(
+    t(`还有 ${codes - next} 个编码，继续显示`, `Show more of ${codes - next} further codes`), async () => {
+      const { proposal } = await readChanges(record, { offset: String(next) });
+      fill(rest, proposal && pages(record, proposal));
+    }));
+  return [rows.length > 0 ? cellTable(rows) : note(t('数值没有变化。', 'No value differs.')), rest];
+}
+
+/** @type {(record: Proven, proposal: any) => unknown} */
+function proposed(record, proposal) {
+  const { fromDate } = proposal;
+  return section(t('待审核的修改', 'Changes that wait for approval'), badge('reported'),
+    fromDate > 0 && fromDate <= dayAt(Date.now()) && message('wait', t(
+      `这次修改追溯到 ${day(fromDate)}。审批不会重算已支付的报销，须由受理岗另行重算差额。`,
+      `This goes back to ${day(fromDate)}. Approving corrects no paid claim: a handler does.`)),
+    pages(record, proposal));
+}
+
+/** @param {any[]} entries */
+function entryList(entries) {
+  /** @type {Record<string, string>} */
+  const outcomes = {
+    direct: t('未经单独审批', 'No approval of its own'), waiting: t('待审核', 'Waits for approval'),
+    approved: t('已由第二人审批', 'Approved by a second person'), discarded: t('已放弃', 'Discarded'),
+  };
+  return entries.length === 0 ? note(t('没有找到修改。', 'No change was found.'))
+    : entries.map((entry) => h('details', h('summary', joined([
+      time(entry.timeMs), member(entry.member), personOf(entry.operator, entry.member),
+      recorded(entry.rows[0].code), outcomes[entry.outcome],
+    ])), cellTable(entry.rows)));
+}
+
+/** @type {(record: Proven, history: any) => unknown} */
+function earlier(record, { entries, partial }) {
+  const list = h('div', entryList(entries));
+  const code = control({
+    name: 'code', type: 'string', required: true,
+    title: t('这里不一定齐全。查一个编码的全部修改', 'This may not be all. Every change of one code'),
+  }, undefined);
+  return section(t('谁改了什么', 'Who changed what'), badge('reported'), list,
+    partial && form([code], t('查找', 'Look up'), async (/** @type {any} */ query) =>
+      fill(list, entryList((await readChanges(record, query)).history.entries))));
+}
+
+/**
+ * The cells are read after the record, so approving its version takes no change that they lack.
+ * @param {Proven} record
+ */
+export function changeSections(record) {
+  const place = h('div', note(t('正在读取修改…', 'Reading the changes…')));
+  readChanges(record, {}).then(({ proposal, history }) =>
+    fill(place, proposal && proposed(record, proposal), earlier(record, history)),
+  (error) => fill(place, failure(error)));
+  return place;
+}
