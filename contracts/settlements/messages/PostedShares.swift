@@ -85,7 +85,7 @@ extension Method {
           let state = scope.value(of: asset, as: SettlementState.self), !state.isInForce,
           let month = scope.owingMonth(of: state.facts)
         else { return }
-        throw Refusal(Records.inUse, field: "debtor", value: month.debtor.key)
+        throw Refusal(Records.inUse, field: "debtor", value: month.debtEntry.key)
       })
   }
 

@@ -16,8 +16,14 @@ extension Rule {
 extension FlowContext {
   /// Follows debts, and under older rules the records whose end the contract tells no claim.
   var correcting: Follower {
-    let kinds: Set = [Claims.name, ClaimContract.debtors, InvoiceContract.name, Settlements.name]
-    let steps: Set = ["debt", "overpaid", "paid", "unpaid", "recovery", "setOff", "checkDebt"]
+    let kinds: Set = [
+      Claims.name, ClaimContract.debtors, InvoiceContract.name, Settlements.name,
+      SettlementContract.betweenLists,
+    ]
+    let steps: Set = [
+      "debt", "overpaid", "paid", "unpaid", "recovery", "setOff", "checkDebt", "leave",
+    ]
+    let ends: Set = ["reverse", "unsettle", "void", "revoke", "refund", "annul"]
     let isTold = ledger.genesis.settings.has(.lateFacts)
     return follower(Rule.corrections.name, of: kinds) { events in
       let changed = events.withoutOpenings.filter { entry in
@@ -26,7 +32,7 @@ extension FlowContext {
           return steps.contains(event.operation)
             || todos[Job(.corrections, [event.asset]).id] != nil
         }
-        if ["reverse", "unsettle"].contains(event.operation) { return true }
+        if ends.contains(event.operation) { return true }
         if todos[Job(.corrections, [event.asset]).id] != nil { return true }
         return !isTold && event.sequence > 0 && ["receive", "deposit"].contains(event.operation)
       }.assets

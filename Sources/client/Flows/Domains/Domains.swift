@@ -8,7 +8,8 @@ extension FlowContext {
   /// The namespaces that rules follow beside records and packets.
   package static let domainNamespaces: [String] = [
     AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
-    SettledShare.uploads, reservationStates, ClaimContract.debtors, InvoiceContract.paperEntries,
+    SettledShare.uploads, reservationStates, ClaimContract.debtors, SettlementContract.betweenLists,
+    InvoiceContract.paperEntries,
     InvoiceContract.sharedNames,
   ]
 

@@ -74,6 +74,11 @@ extension ClaimGate {
     Row("claim.debt_unclaimed", "CL19", at: ClaimStep.lastReviews, .refuses) {
       [$0.month?.unclaimedDebt]
     },
+    Row("claim.never_paid", "CL9", at: ClaimStep.lastReviews, .overridable) {
+      guard let (reason, isOverridable) = $0.month?.neverPaid else { return [] }
+      guard isOverridable else { throw Objection(reason, cause: "claim.never_paid") }
+      return [reason]
+    },
     Row("claim.recovery_repeated", "CL19", at: ClaimStep.lastReviews, .overridable) {
       [$0.month?.repeatedRecovery]
     },
@@ -116,7 +121,7 @@ extension ClaimGate.Candidate {
     let facts = claim.facts
     guard facts.business == .recovery, !facts.institution.isEmpty, facts.basis.isEmpty,
       let value = try await session.visible([Claims.asset(facts.corrects)]).values.first,
-      let month = ClaimState(stored: value.value)?.facts, month.business == .month,
+      let month = ClaimState(stored: value.value)?.facts, month.paysMonth,
       try await session.ledger.wasOverclaimed(month)
     else { return nil }
     return

@@ -10,7 +10,7 @@ extension ClaimWriteOff: Explained {}
 
 /// Money that the fund paid too much, and has not got back (欠款).
 package struct Debt: Encodable, Sendable {
-  /// Empty for an institution's month.
+  /// Empty for an institution's or a province's month.
   package let claim: String
   /// Empty for a person's claim.
   package let institution: String
@@ -33,16 +33,24 @@ extension RemoteLedger {
   }
 
   /// The open debts, proven to be complete: those of claims, then those of months.
-  /// - Parameter agency: Selects the debts to the agencies that this organisation speaks for.
-  package func debts(of agency: String) async throws -> [Debt] {
-    let (listed, registers) = (try await debtList(), try await standing().registers)
+  /// - Parameters:
+  ///   - agency: Selects the debts to the agencies that this organisation speaks for.
+  ///   - period: The present month, to look also for provinces' debts that older rules left.
+  package func debts(of agency: String, in period: UInt32 = 0) async throws -> [Debt] {
+    let registers = try await standing().registers
+    let unlisted = try await unlistedClaims(of: registers.otherProvinces, upTo: period / 100)
+    var seen: Set<AssetID> = []
+    let listed = try await
+      (debtList() + unlisted.flatMap { [Claims.asset($0), $1.facts.debtEntry] })
+      .filter { seen.insert($0).inserted }
     let claims = try await read(ClaimState.self, listed.filter { $0.namespace == Claims.name })
       .filter { $1.owedFen > 0 && registers.speaks(agency, for: $1.facts.agency) }
-    let debtors = listed.compactMap(Debtor.init).filter {
-      let payer = registers.register("agency", for: $0.institution)?.organisation ?? agency
-      return registers.speaks(agency, for: payer)
-    }
-    let months = try await months(owedBy: debtors).filter { $0.month.unclaimedFen < 0 }
+    let debtors = listed.compactMap(Debtor.init).filter { $0.isOf(agency, registers) ?? true }
+    let months = try await
+      (months(owedBy: debtors.filter { !$0.isProvince })
+      + months(owedBy: debtors.filter(\.isProvince), before: period)).filter {
+        $0.month.excessFen > 0
+      }
     return claims.map { name, claim in
       Debt(
         claim: name, institution: claim.facts.institution, insurance: claim.facts.insurance,
@@ -53,7 +61,7 @@ extension RemoteLedger {
       + months.map { month, _ in
         Debt(
           claim: "", institution: month.institution, insurance: month.insurance,
-          fund: month.facts.fund.furtherName, period: month.period, fen: -month.unclaimedFen,
+          fund: month.facts.fund.furtherName, period: month.period, fen: month.excessFen,
           proposedFen: 0, causes: [])
       }
   }
@@ -89,7 +97,7 @@ extension Session {
   /// The open debts to the member's organisation.
   package func debts() async throws -> [Debt] {
     try await needDebts()
-    return try await ledger.debts(of: keeper().organisation)
+    return try await ledger.debts(of: keeper().organisation, in: today.number / 100)
   }
 
   /// Has the ledger bring a claim's debt up to date.
@@ -111,7 +119,14 @@ extension Session {
   /// Proposes, or as a reviewer confirms, that the fund gives up a claim's debt (核销).
   package func writeOff(_ fen: Int64, of claim: String, _ decision: Decision) async throws -> Plan {
     try await needDebts()
-    guard try await !ledger.existing(ClaimState.self, Claims.asset(claim)).awaitsRecovery else {
+    let state = try await ledger.existing(ClaimState.self, Claims.asset(claim))
+    if state.facts.business == .between, state.grantedFen < 0,
+      try await !ledger.standing().settings.has(.oneMonth)
+    {
+      throw Objection(
+        "claim.other_debt: a province's debt is written off from version 4 of the rules on")
+    }
+    guard !state.awaitsRecovery else {
       throw Objection(
         "an approved RECOVERY still collects this debt: end that claim with 'claim annulReview'")
     }
@@ -127,7 +142,7 @@ extension Session {
     try await needDebts()
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     if claim.owedFen == 0, claim.debt.writtenOffFen == fen { return true }
-    guard claim.owedFen > 0 || claim.facts.business != .month else {
+    guard claim.owedFen > 0 || !claim.facts.paysMonth else {
       throw Objection(
         "claim.other_debt: claim the month again, and write off that negative claim once it is "
           + "approved")
@@ -143,6 +158,16 @@ extension Session {
   private func needDebts() async throws {
     guard try await !ledger.standing().settings.has(.debts) else { return }
     throw Objection.needsThirdRules("the ledger keeps debts")
+  }
+}
+
+extension Registers {
+  /// The provinces whose settlements come from other chains, in each national insurance.
+  fileprivate var otherProvinces: [Debtor] {
+    let codes = records.filter { $0.kind == Settlements.name && !$0.chain.isEmpty }
+    return Set(codes.map(\.prefix.province)).sorted().flatMap { code in
+      Settlement.insurances.map { ClaimFacts(month: 0, of: code, $0, .pooled).debtor }
+    }
   }
 }
 

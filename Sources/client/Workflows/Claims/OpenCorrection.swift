@@ -13,6 +13,7 @@ extension Session {
   package func corrected(by values: [ProvenValue]) async throws -> [AssetID] {
     var found: [AssetID] = []
     var ended: [AssetID] = []
+    var (settlements, months) = (Named<SettlementState>(), [ClaimFacts]())
     for value in values {
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let claim as ClaimState:
@@ -30,10 +31,18 @@ extension Session {
       case let invoice as InvoiceState:
         if !invoice.counts { ended.append(value.asset) }
         if !invoice.lapsedPostings.isEmpty { found.append(value.asset) }
-      case let settlement as SettlementState: if !settlement.isInForce { ended.append(value.asset) }
-      default: found.append(value.asset)
+      case let settlement as SettlementState:
+        if !settlement.isInForce { settlements.append((value.asset.key, settlement)) }
+      default:
+        let atHome = ClaimFacts.months(atHomeOf: value.asset)
+        months += atHome + atHome.map(\.otherSide)
+        if atHome.isEmpty { found.append(value.asset) }
       }
     }
+    ended += settlements.map { Settlements.asset($0.name) }
+    let claimed = try await visible(months.map(\.year)).values.map(\.asset)
+    found += months.filter { claimed.contains($0.year) }.map(\.debtEntry)
+    found += try await inClearedYears(settlements)
     let known = Dictionary(values.map { ($0.asset, $0.value) }) { $1 }
     return found + ClaimContract.claims(on: ended) { known[$0] }
   }
@@ -43,11 +52,10 @@ extension Session {
   package func openCorrection(of asset: AssetID) async throws -> LedgerClientFault? {
     let (member, standing) = (try await member(), try await ledger.standing())
     if let debtor = Debtor(asset) {
-      let payer = standing.registers.register("agency", for: debtor.institution)?.organisation
-      guard standing.registers.speaks(member.organisation, for: payer ?? "") else { return nil }
-      let months = try await checkDebts(of: [debtor])[debtor]?.months ?? []
-      return try await recall(in: months, of: debtor) ?? months.fen.owedByMonths(of: debtor)
+      guard debtor.isOf(member.organisation, standing.registers) == true else { return nil }
+      return try await openMonths(of: debtor)
     }
+    if asset.namespace == Settlements.name { return try await openClearing(after: asset) }
     if asset.namespace == Payments.name {
       guard let word = try await BankWord(on: asset, in: self), word.isOpen,
         standing.registers.speaks(member.organisation, for: word.claim.value.facts.agency)
@@ -88,18 +96,18 @@ extension Session {
     return (claim.facts.invoices + claim.decision.invoices).contains(invoice.key)
   }
 
-  private func recall(in months: [ClaimSetOff], of debtor: Debtor) async throws
-    -> LedgerClientFault?
-  {
-    for period in months.map(\.period) {
-      let year = debtor.month(period).year
-      let claims = try await ledger.message(ClaimYear.self, of: year).message?.claims(of: period)
-      let paying = try await ledger.read(ClaimState.self, claims ?? []).first {
-        $1.status == .paying
-      }
-      if let paying { return paying.value.recall(because: "\(debtor.asset)") }
+  private func openMonths(of debtor: Debtor) async throws -> LedgerClientFault? {
+    let period = debtor.isProvince ? today.number / 100 : nil
+    _ = try await checkDebts(of: [debtor], before: period)
+    do {
+      let months = try await ledger.months(owedBy: [debtor], before: period).map(\.month)
+        .filter { $0.excessFen > 0 }
+      let paying = try await ledger.grantedClaims(of: debtor, in: months.map(\.period))
+        .first { $1.status == .paying && $1.grantedFen > 0 && $1.facts.paysMonth }
+      return paying?.value.recall(because: "\(debtor.asset)") ?? debtor.debt(for: months)
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      return nil
     }
-    return nil
   }
 }
 
@@ -166,11 +174,19 @@ extension InvoicePosting {
   }
 }
 
-extension Int64 {
-  fileprivate func owedByMonths(of debtor: Debtor) -> LedgerClientFault? {
-    guard self > 0 else { return nil }
+extension Debtor {
+  fileprivate func debt(for months: [InstitutionMonth]) -> LedgerClientFault? {
+    guard let first = months.first else { return nil }
+    let yuan = "\(Fen(rawValue: months.map(\.excessFen).sum))"
+    guard !isProvince else {
+      return .refused(
+        code: "claim.month_owed", field: "\(institution):\(facts.insurance):\(first.period)",
+        value: yuan,
+        remedy: "the province of care owes the named amount, because settlements ended after their "
+          + "month was approved: both provinces run 'month clear' for that month, or for the next")
+    }
     return .refused(
-      code: "claim.month_owed", field: debtor.asset.key, value: "\(Fen(rawValue: self))",
+      code: "claim.month_owed", field: asset.key, value: yuan,
       remedy: "the named amount is still owed, because settlements ended after their month was "
         + "approved: the institution's next month sets it off, or claim that month again")
   }

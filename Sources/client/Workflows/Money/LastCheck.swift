@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -127,11 +128,16 @@ extension Session {
   private func debts(of claims: Named<ClaimState>, _ batch: WholeBatch)
     async throws -> [Owing]
   {
-    let claims = claims.filter { _, claim in
+    let paid = try await months(paidBy: batch)
+    let provinces = Array(Set(paid.map(\.debtor)).filter { $0.isProvince && $0.facts.paysMonth })
+    let period = paid.map(\.period).reduce(today.number / 100, max)
+    let unlisted = try await ledger.unlistedClaims(of: provinces, upTo: period / 100)
+    let claims = (claims + unlisted).filter { _, claim in
       claim.facts.invoices.isEmpty
         && (claim.isPaidWithoutGrant || claim.status == .approved && claim.owedFen > 0)
     }
-    let months = try await months(paidBy: batch).filter { $0.unclaimedFen < 0 }
+    let others = try await ledger.months(owedBy: provinces, before: period)
+    let months = (paid + others.map(\.month)).filter { $0.unclaimedFen < 0 }
     return claims.map { Owing(record: "claim/\($0)", facts: $1.facts) }
       + months.map { Owing(record: "\($0.debtor.asset)", facts: $0.facts) }
   }
@@ -143,13 +149,14 @@ private struct Owing {
   let facts: ClaimFacts
 
   /// Whether a claim pays for the same month or basis again. No month sets off a negative claim,
-  /// so that claim goes into a batch before any further month is paid.
+  /// so that claim goes into a batch before any further month is paid. None sets off a
+  /// province's debt either.
   func forbids(_ other: ClaimFacts) -> Bool {
     guard facts.business == other.business, facts.debtor == other.debtor else { return false }
     guard facts.isMonthly else {
       return facts.basis == other.basis && facts.corrects == other.corrects
     }
-    return facts.period == other.period || facts.askedFen < 0
+    return facts.period == other.period || facts.askedFen < 0 || facts.business == .between
   }
 }
 

@@ -27,6 +27,9 @@ extension Session {
       }
       month = try await read()
     }
+    if reserving, month.clearing != nil, try await !member().wrappedIndexKey.isEmpty {
+      month = try await leaveOut(ClearedMonth(month, on: ledger), of: month)
+    }
     if let count = month.held?.totals.records, count > 0 {
       let yuan = Fen(rawValue: facts.fund.sums.map(month.heldFen).sum)
       notify("\(count) settlements with \(yuan) yuan are held back: 'statement check' names them")

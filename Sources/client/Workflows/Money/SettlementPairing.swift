@@ -24,7 +24,11 @@ struct SettlementPairing: Sendable {
     let found = invoice.link(to: settlement.facts, named: name).differing
     var differing = found.filter { !accepted.contains($0) }
     let left = max(0, max(0, invoice.facts.amountFen) - invoice.postedAtOriginFen)
-    if settlement.facts.pooledFen > left, !found.contains("postings") { differing += ["postings"] }
+    // No contract has compared the other funds of a copy.
+    let exceeds =
+      settlement.head.hasOrigin
+      ? invoice.lacksRoom(for: settlement) : settlement.facts.pooledFen > left
+    if exceeds, !found.contains("postings") { differing += ["postings"] }
     if invoice.status == .reversed || invoice.isRed || invoice.link.ended {
       differing.append(PairFault.invoiceEnded.rawValue)
     } else if invoice.hasLink, invoice.link.settlement != name {
@@ -42,6 +46,13 @@ struct SettlementPairing: Sendable {
 
   /// The differences that a settler and a reviewer accepted.
   var accepted: [String] { invoice?.link.settlement == name ? invoice?.link.accepted ?? [] : [] }
+}
+
+extension InvoiceState {
+  /// Whether the postings on this chain leave less than all funds paid by a settlement.
+  func lacksRoom(for settlement: SettlementState) -> Bool {
+    postedFen > 0 && settlement.fundsFen > facts.amountFen - postedFen
+  }
 }
 
 extension InvoiceFacts {

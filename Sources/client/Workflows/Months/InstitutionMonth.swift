@@ -18,8 +18,10 @@ package struct InstitutionMonth: Sendable {
   let held: (list: AssetID, totals: RecordTotals)?
   /// Whether it was claimed under rules that knew only the pooled fund.
   let isClaimedWithoutFunds: Bool
-  /// The newest CLEARING of its year.
-  let clearing: String?
+  /// The CLEARING claims of its year, the oldest first.
+  let clearings: [String]
+  /// The late settlements that its cleared year leaves out.
+  let leftOut: [ClaimLeftOut]
 
   /// - Parameter period: As yyyymm.
   package init(_ institution: String, insurance: String, period: UInt32, in books: some Books)
@@ -42,7 +44,8 @@ package struct InstitutionMonth: Sendable {
     facts = claim.month(of: claim.fund)
     held = try totals(heldLists, values.dropFirst()).first
     days = try totals(claim.days, values.dropFirst(1 + heldLists.count))
-    (claimedFen, clearing) = (year.claimed(in: claim.period), year.clearings.last)
+    (claimedFen, clearings) = (year.claimed(in: claim.period), year.clearings)
+    leftOut = year.leftOut(of: claim.period)
     isClaimedWithoutFunds =
       claim.business == .month && claimedFen != 0 && !year.withFunds.contains(claim.period)
   }
@@ -50,6 +53,7 @@ package struct InstitutionMonth: Sendable {
   var institution: String { facts.institution }
   var insurance: String { facts.insurance }
   var period: UInt32 { facts.period }
+  var clearing: String? { clearings.last }
 
   /// Settlements in force.
   var count: UInt64 { days.reduce(0) { $0 &+ $1.totals.records } }
@@ -71,20 +75,21 @@ package struct InstitutionMonth: Sendable {
   /// The fund's share of the settlements that count. The province of care gets it back.
   var dueFen: Int64 {
     let fen = facts.fund.sums.map(claimableFen).sum
-    return facts.business == .between && !facts.isAtHome ? 0 &- fen : fen
+    return facts.paysMonth ? fen &- leftOut.map(\.fen).sum : 0 &- fen
   }
 
   /// The amount of a further monthly claim; below zero after settlements were revoked.
   package var unclaimedFen: Int64 { dueFen &- claimedFen }
+
+  /// The amount that the institution, or the province of care, has claimed above the settlements.
+  var excessFen: Int64 { max(0, facts.paysMonth ? 0 &- unclaimedFen : unclaimedFen) }
 }
 
 extension ClaimFacts {
   /// The facts that name this month, of one fund.
   func month(of fund: RecordFund, in period: UInt32? = nil) -> ClaimFacts {
-    var month = ClaimFacts(month: period ?? self.period, of: institution, insurance, fund)
-    guard business == .between else { return month }
-    (month.business, month.careRegion, month.homeRegion) = (.between, careRegion, homeRegion)
-    return month
+    let month = ClaimFacts(month: period ?? self.period, of: institution, insurance, fund)
+    return business == .between ? month.between(care: careRegion, home: homeRegion) : month
   }
 
   /// The same for each fund that a chain's rules know, the pooled one first.

@@ -53,7 +53,7 @@ extension RemoteLedger {
       if let lines = try await regions(ofCorrection: claim, in: province) { return lines }
       return try await proportions(of: facts, in: province)?.dividing(claim.grantedFen)
     }
-    guard facts.business == .month || facts.isAtHome else {
+    guard facts.paysMonth else {
       return [ClaimRegion(facts.homeRegion, fen: claim.grantedFen)]
     }
     func lines(_ fen: Int64, of period: UInt32?) async throws -> [ClaimRegion] {
@@ -131,6 +131,11 @@ extension RemoteLedger {
   func due(in month: InstitutionMonth, _ province: String) async throws -> RegionSums {
     var open = try await unclaimed(in: month.facts, province)
     guard month.clearing != nil else { return open }
+    let late = try await messages(
+      SettlementState.self, of: month.leftOut.map { Settlements.asset($0.settlement) })
+    for (entry, state) in zip(month.leftOut, late) {
+      open.add(-entry.fen, to: state?.facts.enrolmentPlace ?? province)
+    }
     // No line has the debts that the clearing took back, or own money that was not granted since.
     open.add(month.unclaimedFen &- open.total, to: province)
     let visitors = open.visitors(of: province)
@@ -237,15 +242,20 @@ extension Session {
 }
 
 extension KeptSettlement {
-  /// Whether a month's claims pay it. An annulled settlement's name may have gone to another month.
-  func counts(in month: ClaimFacts) -> Bool {
+  /// Whether it is in force in a month. An annulled settlement's name may have gone to another.
+  func belongs(to month: ClaimFacts) -> Bool {
     let facts = state.facts
-    guard facts.insurance == month.insurance, facts.date / 100 == month.period else { return false }
+    guard state.isInForce, facts.insurance == month.insurance, facts.date / 100 == month.period
+    else { return false }
     guard month.business == .month else {
-      return state.isInClearing && facts.carePlace.province == month.careRegion
+      return state.between && facts.carePlace.province == month.careRegion
         && facts.enrolmentPlace.province == month.homeRegion
     }
-    return state.isInForce && !state.isLeftOut && !state.head.hasOrigin
-      && facts.institution == month.institution
+    return !state.head.hasOrigin && facts.institution == month.institution
+  }
+
+  /// Whether a month's claims pay it.
+  func counts(in month: ClaimFacts) -> Bool {
+    belongs(to: month) && (month.business == .month ? !state.isLeftOut : state.isInClearing)
   }
 }

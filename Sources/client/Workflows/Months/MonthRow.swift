@@ -20,6 +20,15 @@ package struct MonthRow: Sendable {
     package let reason: Words
   }
 
+  /// A settlement in force that the month's claims do not pay.
+  package struct LeftOut: Encodable, Sendable {
+    package let settlement: String
+    package let pooledFen: Int64
+    package let reason: Words
+  }
+
+  /// The most settlements of each list that a row names.
+  static let listedMax: Int = 1_000
   /// The most findings of each verdict that a row names. It counts all.
   static let findingsMax: Int = 20
 
@@ -28,7 +37,7 @@ package struct MonthRow: Sendable {
   var claims: Named<ClaimState> = []
   /// The ledger's entry of the months for which the institution owes.
   var debts: ClaimDebtor?
-  /// Under older rules, which set nothing off: an earlier month that was claimed too high.
+  /// Where nothing is set off: another month that was claimed too high.
   var owedMonth: InstitutionMonth?
   /// An approved RECOVERY of a month whose debt the claim takes back.
   var recovery: String?
@@ -67,6 +76,14 @@ package struct MonthRow: Sendable {
   /// Between provinces: the first settlements of this side.
   package internal(set) var listed: [String] = []
 
+  package private(set) var leftOut: [LeftOut] = []
+  package private(set) var leftOutCount: Int = 0
+  /// The settlements that its lists count, as far as they were read.
+  var readCount: Int = 0
+  private(set) var cleared: ClearedMonth?
+  /// Why its claim would take back money that no month paid.
+  var neverPaid: (reason: Words, isOverridable: Bool)?
+
   init(_ month: InstitutionMonth) { self.month = month }
 
   /// The row of another fund, which the same pairs hold up.
@@ -87,6 +104,10 @@ package struct MonthRow: Sendable {
 
   package var institution: String { month.institution }
   package var insurance: String { month.insurance }
+  /// As yyyymm. A province's changed month is earlier than its report's.
+  package var period: UInt32 { month.period }
+  /// Whether a sum over all rows counts its pairs. Visitors' pairs are in their institutions' rows.
+  var countsPairs: Bool { !isFurther && month.facts.paysMonth }
   /// The name of the claim that waits for a step, or else of the newest.
   package var claimName: String? { claim?.name }
   package var status: String? { claim?.value.statusName }
@@ -120,8 +141,10 @@ package struct MonthRow: Sendable {
   }
 
   /// Why the claim waits for an earlier month; `nil` if it does not.
-  var unclaimedDebt: Words? {
-    guard let owedMonth, unclaimedFen > 0 else { return nil }
+  var unclaimedDebt: Words? { unclaimedFen > 0 ? otherDebt : nil }
+
+  var otherDebt: Words? {
+    guard let owedMonth else { return nil }
     return "the institution owes \(Fen(rawValue: -owedMonth.unclaimedFen)) yuan for "
       + "\(owedMonth.period): claim that month again, and approve that claim first"
   }
@@ -155,6 +178,19 @@ package struct MonthRow: Sendable {
       + "if neither helps, two people waive or release it with 'settlement decide'"
   }
 
+  mutating func leaveOut(_ settlement: KeptSettlement, because reason: Words) {
+    leftOutCount += 1
+    guard leftOut.count < Self.listedMax else { return }
+    let fen = settlement.state.facts.pooledFen
+    leftOut.append(LeftOut(settlement: settlement.name, pooledFen: fen, reason: reason))
+  }
+
+  mutating func take(_ cleared: ClearedMonth?) {
+    (self.cleared, neverPaid) = (cleared, cleared?.objection(isSetOff: false))
+    let reason: Words = "its year is cleared, so only a CLEARING pays its pooled share"
+    for settlement in cleared?.late ?? [] { leaveOut(settlement, because: reason) }
+  }
+
   /// Counts a settlement in force.
   /// - Parameter reserves: The chain's rules reserve shares at the invoices' origins.
   mutating func add(_ pair: SettlementPairing, reserves: Bool) {
@@ -177,7 +213,10 @@ package struct MonthRow: Sendable {
     guard reserves, !pair.settlement.isHeld, pair.isUnknownAtOrigin else { return }
     unknownAtOrigin += 1
     let wait = pair.settlement.wait(named: pair.name)
-    if wait == nil { unreserved = ((unreserved?.count ?? 0) + 1, unreserved?.first ?? pair.name) }
+    // Under version 3 of the rules a province's claim counts a share that waits.
+    if wait == nil || isBetween {
+      unreserved = ((unreserved?.count ?? 0) + 1, unreserved?.first ?? pair.name)
+    }
     let reason: Words = "the invoice's own chain has not reserved the fund's share"
     note(
       .unknownAtOrigin, pair, number: unknownAtOrigin,
@@ -200,12 +239,14 @@ extension MonthRow: Encodable {
     case institution, insurance, settlements, pooledFen, heldFen, unclaimedFen, claim, status
     case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
     case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed, warnings
+    case period, leftOut, leftOutCount
   }
 
   package func encode(to encoder: any Encoder) throws {
     var fields = encoder.container(keyedBy: Key.self)
     try fields.encode(institution, forKey: .institution)
     try fields.encode(insurance, forKey: .insurance)
+    try fields.encode(period, forKey: .period)
     // A sum over all rows counts each settlement once, and only in its institution's month.
     let counts = !isFurther && !isBetween
     try fields.encode(counts ? month.count : 0, forKey: .settlements)
@@ -229,9 +270,11 @@ extension MonthRow: Encodable {
     }
     try fields.encode(claims.filter { $1.status == .approved }.map(\.name), forKey: .approved)
     try fields.encode(isStale, forKey: .stale)
-    try fields.encode(isFurther ? ComparisonCounts() : pairs, forKey: .pairs)
-    try fields.encode(isFurther ? 0 : unknownAtOrigin, forKey: .unknownAtOrigin)
+    try fields.encode(countsPairs ? pairs : ComparisonCounts(), forKey: .pairs)
+    try fields.encode(countsPairs ? unknownAtOrigin : 0, forKey: .unknownAtOrigin)
     try fields.encode(isFurther ? [] : findings, forKey: .findings)
+    try fields.encode(isFurther ? [] : leftOut, forKey: .leftOut)
+    try fields.encode(isFurther ? 0 : leftOutCount, forKey: .leftOutCount)
     try fields.encode(isChanged, forKey: .changed)
     try fields.encodeIfPresent(refusal, forKey: .refusal)
     if !warnings.isEmpty { try fields.encode(warnings, forKey: .warnings) }
@@ -255,7 +298,7 @@ package struct MonthReport: Encodable, Sendable {
     changed = rows.count(where: \.isChanged)
     changedFen = rows.filter(\.isChanged).reduce(0) { $0 &+ $1.fen }
     refused = rows.count { $0.refusal != nil }
-    let first = rows.filter { !$0.isFurther }
+    let first = rows.filter(\.countsPairs)
     pairs = ComparisonCounts(
       agree: first.reduce(0) { $0 + $1.pairs.agree },
       differ: first.reduce(0) { $0 + $1.pairs.differ },

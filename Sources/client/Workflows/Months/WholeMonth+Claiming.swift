@@ -28,9 +28,17 @@ extension WholeMonth {
   func makeClaims(in place: String, _ decision: Decision) async throws -> MonthReport {
     let agency = try await handler(of: place)
     return try await report(comparingAgain: true) { rows in
-      let debtors = rows.filter { !$0.isBetween }.map(\.month.debtor)
+      for (place, row) in rows.enumerated() where row.cleared != nil {
+        rows[place].month = try await session.leaveOut(row.cleared, of: row.month)
+        guard rows[place].month.leftOut == row.month.leftOut, row.open == nil else { continue }
+        if case (let reason, false)? = row.neverPaid { rows[place].refusal = reason }
+      }
+      var seen: Set<Debtor> = []
+      let debtors = rows.map(\.month.debtor).filter { seen.insert($0).inserted }
       let debts = try await session.checkDebts(of: debtors, before: period)
-      for place in rows.indices { rows[place].debts = debts[rows[place].month.debtor] }
+      for place in rows.indices where !rows[place].isBetween {
+        rows[place].debts = debts[rows[place].month.debtor]
+      }
       try await readDues(into: &rows, in: place.province)
       try await submit(&rows) { try draft(for: $0, in: place, of: agency) }
       try await submit(&rows) { row in

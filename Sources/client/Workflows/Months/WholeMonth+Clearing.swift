@@ -24,6 +24,25 @@ extension WholeMonth {
     return try await month.makeClaims(in: place, decision)
   }
 
+  /// The earlier months of these provinces that have changed since their approval, until their
+  /// further claims are paid. Each step takes them along, so that one payment nets them.
+  func changedMonths(beside parties: [Party]) async throws -> [Party] {
+    let provinces = parties.map(\.month.debtor).filter(\.isProvince)
+    let claims = try await ledger.claims(of: provinces, inYears: [period / 100 - 1, period / 100])
+      .filter { $1.facts.period < period && provinces.contains($1.facts.month(of: .pooled).debtor) }
+    let byMonth = Dictionary(grouping: claims) { $1.facts.month(of: $1.facts.fund) }
+      .filter { fund ?? $0.fund == $0.fund && $1.contains(where: \.value.isGranted) }
+    guard !byMonth.isEmpty else { return [] }
+    let changed = try await ledger.months(Array(byMonth.keys)).filter { month in
+      let further = byMonth[month.facts, default: []].drop { !$1.isGranted }.dropFirst()
+      return month.unclaimedFen != 0 || further.contains(where: \.value.isUnderWay)
+    }
+    return Set(changed.map { $0.facts.month(of: .pooled) }).map { month in
+      Party(
+        month: month, claims: claims.filter { $1.facts.month(of: .pooled) == month }.map(\.name))
+    }
+  }
+
   /// Gives each row between provinces the sum of the other side's claims that have arrived.
   func readOtherSides(into rows: inout [MonthRow]) async throws {
     var open = rows.indices.filter { rows[$0].isBetween }
@@ -33,7 +52,7 @@ extension WholeMonth {
         ClaimState.self, of: others.map { Claims.asset($0.clearingName(number, ledger.suite)) })
       for (place, (facts, claim)) in zip(open, zip(others, claims)) {
         guard let claim, claim.facts.month(of: claim.facts.fund) == facts,
-          claim.isGranted || [.submitted, .accepted, .assessed, .reviewed].contains(claim.status)
+          claim.isGranted || claim.isUnderWay
         else { continue }
         rows[place].otherSideFen = (rows[place].otherSideFen ?? 0) &+ claim.facts.askedFen
       }
@@ -47,15 +66,22 @@ extension ClaimFacts {
   static func sides(care: String, home: String, _ insurance: String, in period: UInt32)
     -> [ClaimFacts]
   {
-    var month = ClaimFacts(month: period, of: care.province, insurance, .pooled)
-    (month.business, month.careRegion, month.homeRegion) = (.between, care.province, home.province)
+    let month = ClaimFacts(month: period, of: care.province, insurance, .pooled)
+      .between(care: care.province, home: home.province)
     return [month, month.otherSide]
   }
 
-  fileprivate var otherSide: ClaimFacts {
+  var otherSide: ClaimFacts {
     var other = self
     other.institution = ownRegion
     return other
+  }
+}
+
+extension ClaimState {
+  /// Whether it waits for a decision or for the bank.
+  var isUnderWay: Bool {
+    [.submitted, .accepted, .assessed, .reviewed, .approved, .paying].contains(status)
   }
 }
 

@@ -23,7 +23,7 @@ extension WholeMonth {
       throw Objection.usage("name the institutions whose claims are refused")
     }
     try await session.member(as: AccountContract.reviewer)
-    let rows = try await report().rows
+    var rows = try await report().rows
     let waiting = rows.filter { waits($0, for: step) }
     let fen = waiting.reduce(0) { $0 &+ $1.fen }
     if let totalFen, totalFen != fen {
@@ -33,34 +33,48 @@ extension WholeMonth {
     }
     var decision = decision
     decision.despiteDifferences = despiteDifferences
-    var gate = ClaimStep(rawValue: step.rawValue).map {
-      ClaimGate($0, decision, month: waiting, in: session)
+    // A province's month waits for the claims of its debts, which this step may approve.
+    let later = rows.indices.filter {
+      step == .approve && rows[$0].isBetween && rows[$0].unclaimedDebt != nil
     }
-    var decided: [MonthRow] = []
-    for var batch in rows.chunks(of: Self.claimsAtOnce) {
-      var verdicts: [String: ClaimGate.Verdict] = [:]
-      for (index, row) in batch.enumerated() where waits(row, for: step) {
-        guard let (name, claim) = row.open else { continue }
-        verdicts[name] = try await gate?.verdict(on: claim, named: name)
-        batch[index].warnings = verdicts[name]?.warnings ?? []
+    var done = 0
+    for turn in [rows.indices.filter { !later.contains($0) }, later] {
+      for indices in turn.chunks(of: Self.claimsAtOnce) {
+        var batch = indices.map { rows[$0] }
+        if turn == later { try await readDebts(into: &batch, ledger.standing().settings) }
+        try await take(step, decision, with: &batch)
+        for (index, row) in zip(indices, batch) { rows[index] = row }
+        done += batch.count
+        progress("\(done) of \(rows.count) decided")
       }
-      try await submit(&batch) { row in
-        guard waits(row, for: step), let (name, claim) = row.open else { return nil }
-        if let verdict = verdicts[name] { return (name, try verdict.plan.get()) }
-        return (name, session.step(step.rawValue, with: Claims.asset(name), claim.head, decision))
-      }
-      // An approved claim changes the month's sums.
-      for place in batch.indices where step == .approve && batch[place].isChanged {
-        batch[place].countApproval(of: rows[decided.count + place])
-      }
-      decided += batch
-      progress("\(decided.count) of \(rows.count) decided")
     }
-    let warnings = Dictionary(grouping: decided.flatMap(\.warnings)) { "\($0.text)" }
+    let warnings = Dictionary(grouping: rows.flatMap(\.warnings)) { "\($0.text)" }
     for (text, all) in warnings.sorted(by: { $0.key < $1.key }) {
       session.notify("warning for \(all.count) claims: \(text)")
     }
-    return MonthReport(period, decided)
+    return MonthReport(period, rows)
+  }
+
+  private func take(_ step: Step, _ decision: Decision, with batch: inout [MonthRow]) async throws {
+    let before = batch
+    var gate = ClaimStep(rawValue: step.rawValue).map {
+      ClaimGate($0, decision, month: before, in: session)
+    }
+    var verdicts: [String: ClaimGate.Verdict] = [:]
+    for (index, row) in batch.enumerated() where waits(row, for: step) {
+      guard let (name, claim) = row.open else { continue }
+      verdicts[name] = try await gate?.verdict(on: claim, named: name)
+      batch[index].warnings = verdicts[name]?.warnings ?? []
+    }
+    try await submit(&batch) { row in
+      guard waits(row, for: step), let (name, claim) = row.open else { return nil }
+      if let verdict = verdicts[name] { return (name, try verdict.plan.get()) }
+      return (name, session.step(step.rawValue, with: Claims.asset(name), claim.head, decision))
+    }
+    // An approved claim changes the month's sums.
+    for place in batch.indices where step == .approve && batch[place].isChanged {
+      batch[place].countApproval(of: before[place])
+    }
   }
 
   private func waits(_ row: MonthRow, for step: Step) -> Bool {

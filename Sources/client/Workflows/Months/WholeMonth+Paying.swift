@@ -116,6 +116,9 @@ extension MonthRow {
       return "\(Fen(rawValue: -unclaimedFen)) yuan were revoked or held back after the approval: "
         + "claim the month again, and approve that claim"
     }
+    if isBetween, approved.contains(where: { $1.grantedFen > 0 }), let otherDebt {
+      return otherDebt
+    }
     let unnamed = approved.first { needsPayee ? $1.payee.confirmedBy.isEmpty : !$1.hasPayee }
     return unnamed.map { "\($0.name) has no confirmed payee: two members run 'month payees'" }
   }

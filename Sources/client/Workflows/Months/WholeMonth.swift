@@ -75,7 +75,7 @@ package struct WholeMonth: Sendable {
   }
 
   /// The institutions and insurances that have settlements in the month, in the order of codes,
-  /// and then the provinces.
+  /// and then the provinces, each after its earlier months that have changed.
   func parties() async throws -> [Party] {
     let agency = try await session.keeper().organisation
     let standing = try await ledger.standing()
@@ -114,7 +114,9 @@ package struct WholeMonth: Sendable {
     if let missing = institutions.subtracting(parties.map(\.month.institution)).min() {
       throw Objection("\(agency) pays no settlement of '\(missing)' in \(period): check the code")
     }
-    return parties.sorted { $0.month.order < $1.month.order }
+    return try await (parties + changedMonths(beside: parties)).sorted {
+      $0.month.order < $1.month.order
+    }
   }
 
   private func scan(_ namespaces: Set<String>, each: (AssetEvent) -> Void) async throws {
@@ -128,13 +130,8 @@ package struct WholeMonth: Sendable {
   private func isOwn(_ month: ClaimFacts, of agency: String, _ registers: Registers) -> Bool {
     let isBetween = month.business == .between
     if let clearedProvince { return isBetween && month.ownRegion == clearedProvince }
-    let payer =
-      isBetween
-      ? registers.register(Claims.name, for: "\(month.ownRegion):")
-      : registers.register("agency", for: month.institution)
     // An institution that nobody pays stays in, so that its refusal is seen.
-    return payer.map { $0.chain.isEmpty && registers.speaks(agency, for: $0.organisation) }
-      ?? !isBetween
+    return month.debtor.isOf(agency, registers) ?? !isBetween
   }
 
   /// One row for each party and fund that has money or claims.
@@ -162,7 +159,7 @@ package struct WholeMonth: Sendable {
       guard isShown(row, isClosed: closed.contains(party)) else { continue }
       rows.append(row.of(row.month, isFurther: !seen.insert(party).inserted))
     }
-    try await readDebts(into: &rows)
+    try await readDebts(into: &rows, settings)
     try await readRegions(into: &rows)
     return rows
   }
@@ -171,7 +168,12 @@ package struct WholeMonth: Sendable {
   private func isShown(_ row: MonthRow, isClosed: Bool) -> Bool {
     let isClaimed = row.open != nil || row.claims.contains(where: \.value.isGranted)
     guard !row.isBetween else {
-      return isClaimed || row.otherSideFen != nil || clearedProvince != nil && row.unclaimedFen != 0
+      let isDue = row.unclaimedFen != 0
+      guard row.period == period else {
+        return isDue || row.claims.contains(where: \.value.isUnderWay)
+      }
+      return isClaimed || row.otherSideFen != nil || clearedProvince != nil && isDue
+        || row.fund == nil && row.leftOutCount > 0
     }
     return row.fund == nil || isClaimed || row.unclaimedFen != 0 && !isClosed
   }
@@ -186,7 +188,9 @@ package struct WholeMonth: Sendable {
       of: wanted.first?.count ?? 1
     ).map(Array.init)
     var rows = months.compactMap(\.first).map(MonthRow.init)
-    let moved = try await readSettlements(of: parties, into: &rows, supplies: comparingAgain) {
+    let moved = try await readSettlements(
+      of: parties, into: &rows, settings, supplies: comparingAgain
+    ) {
       (pairs, places, likely) in
       guard comparingAgain, reserves else { return [] }
       let due = zip(pairs, places).filter { $0.0.isComparedAgain }
@@ -215,7 +219,8 @@ package struct WholeMonth: Sendable {
       }
       // The usual month has one claim, and needs no further request.
       let isFirst = row.month.claimedFen == 0 && !row.claims.contains(where: \.value.isGranted)
-      let isPlain = isFirst && claim.setOffs.isEmpty && !row.isBetween && row.month.clearing == nil
+      let isPlain =
+        isFirst && claim.setOffs.isEmpty && claim.facts.paysMonth && row.month.clearing == nil
       let settled = row.settled[claim.facts.fund]?.seen(from: name.placeOfRecord.province)
       if isPlain, let lines = settled?.dividing(claim.grantedFen) {
         rows[place].regions = lines.bounded
@@ -225,16 +230,37 @@ package struct WholeMonth: Sendable {
     }
   }
 
-  private func readDebts(into rows: inout [MonthRow]) async throws {
-    let debtors = rows.map(\.month.debtor)
-    let entries = try await ledger.entries(of: debtors)
-    let setsOff = try await ledger.standing().settings.has(.debts)
-    let earlier = setsOff ? [] : try await ledger.months(owedBy: debtors, before: period)
-    let owed = Dictionary(
-      grouping: earlier.map(\.month).filter { $0.unclaimedFen < 0 }, by: \.debtor)
-    for (place, debtor) in debtors.enumerated() {
-      (rows[place].debts, rows[place].owedMonth) = (entries[debtor], owed[debtor]?.first)
+  /// Gives each row the debts that its claim sets off, or else must wait for.
+  func readDebts(into rows: inout [MonthRow], _ settings: ChainSettings) async throws {
+    let debtors = Set(rows.map(\.month.debtor)).filter(\.facts.paysMonth)
+    let settingOff = debtors.filter { !$0.isProvince && settings.has(.debts) }
+    let entries = try await ledger.entries(of: Array(settingOff))
+    let others = try await ledger.months(
+      owedBy: Array(debtors.subtracting(settingOff)), before: period)
+    let owed = Dictionary(grouping: others.map(\.month).filter { $0.excessFen > 0 }, by: \.debtor)
+    for (place, month) in rows.map(\.month).enumerated() where month.facts.paysMonth {
+      rows[place].debts = entries[month.debtor]
+      rows[place].owedMonth = owed[month.debtor]?.first { $0.period != month.period }
       rows[place].recovery = try await ledger.recovery(repeatedBy: rows[place])
+    }
+    try await readClearings(into: &rows)
+  }
+
+  /// Finds the late settlements of each row's month, and of the months whose debts it sets off.
+  private func readClearings(into rows: inout [MonthRow]) async throws {
+    let setOff = rows.flatMap { row in
+      (row.open?.value.setOffs ?? []).map { row.month.debtor.month($0.period) }
+    }
+    let owed = try await setOff.isEmpty ? [] : ledger.months(setOff).filter { $0.clearing != nil }
+    for (place, row) in rows.enumerated() {
+      let keptBack = row.claims.contains { $1.facts.askedFen > $1.coveredFen }
+      if keptBack || row.unclaimedFen != 0 || row.open != nil || !row.month.leftOut.isEmpty {
+        rows[place].take(try await ClearedMonth(row.month, on: ledger))
+      }
+      for month in owed where month.debtor == row.month.debtor {
+        let objection = try await ClearedMonth(month, on: ledger)?.objection(isSetOff: true)
+        if let objection { rows[place].neverPaid = objection }
+      }
     }
   }
 
@@ -259,7 +285,7 @@ package struct WholeMonth: Sendable {
 }
 
 extension ClaimFacts {
-  fileprivate var order: (Int, String, String, String) {
-    (business == .between ? 1 : 0, institution, insurance, careRegion)
+  fileprivate var order: (Int, String, String, String, UInt32) {
+    (business == .between ? 1 : 0, institution, insurance, careRegion, period)
   }
 }

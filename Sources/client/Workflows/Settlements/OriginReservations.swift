@@ -81,23 +81,26 @@ extension Session {
       isTooSoon: hasFailed && refusal(sent.failure, sent.result.octets, sentMs: sent.sentMs) != nil)
   }
 
-  /// Whether a settlement has ended, and the institution has yet to return money of its month.
+  /// Whether a settlement has ended, and money of its months has yet to be returned.
   func isOwed(_ name: String) async throws -> Bool {
     let state = try await ledger.existing(SettlementState.self, Settlements.asset(name))
     guard !state.isInForce else { return false }
     let facts = state.facts
     do {
-      let (institution, period) = (facts.institution, facts.date / 100)
-      let list = ClaimContract.list(period / 100, of: institution, insurance: facts.insurance)
-      let claims = try await ledger.read(
-        ClaimState.self, ledger.listed(in: [list]).map(Claims.asset)
-      ).map(\.value)
-      let isUncollected = claims.contains {
-        ($0.facts.period == period || $0.facts.business == .clearing) && $0.grantedFen < 0
+      // The province of care returns a visitor's share to the home that has cleared it.
+      let own = facts.months.filter { $0.business == .month || !$0.paysMonth }
+      let (period, settings) = (facts.date / 100, try await ledger.standing().settings)
+      let claims = try await ledger.claims(of: own.map(\.debtor), inYears: [period / 100])
+      let isUncollected = claims.map(\.value).contains {
+        let returns =
+          $0.facts.business == .between
+          ? !$0.facts.isAtHome && $0.grantedFen > 0 : $0.grantedFen < 0
+        return ($0.facts.period == period || $0.facts.business == .clearing) && returns
           && [.approved, .paying].contains($0.status)
       }
-      let months = try await ledger.months(facts.month.months(under: ledger.standing().settings))
-      return isUncollected || months.contains { $0.unclaimedFen < 0 }
+      let months = try await ledger.months(
+        own.filter { $0.paysMonth || state.between }.flatMap { $0.months(under: settings) })
+      return isUncollected || months.contains { $0.excessFen > 0 }
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       return false
     }

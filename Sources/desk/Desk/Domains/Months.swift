@@ -93,6 +93,8 @@ extension Desk {
     "askedFen": .whole, "grantedFen": .whole, "approved": .array(.string), "stale": .boolean,
     "pairs": pairCounts, "unknownAtOrigin": .whole, "findings": .array(monthFinding),
     "changed": .boolean, "refusal": .string, "fund": .string, "dueFen": .whole,
+    "period": .whole, "leftOutCount": .whole,
+    "leftOut": .array(.shape(["settlement": .string, "pooledFen": .whole, "reason": .string])),
     "undividedFen": .whole, "warnings": warningsField,
     "careRegion": .string, "homeRegion": .string, "otherSideFen": .whole, "listed": .array(.string),
   ])

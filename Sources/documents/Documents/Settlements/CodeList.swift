@@ -1,6 +1,6 @@
 /// What the codes of a national code list mean. Provinces add codes, so an unknown one is no fault.
 struct CodeList: Sendable {
-  private let meanings: [String: String]
+  fileprivate let meanings: [String: String]
 
   private init(_ meanings: [String: String]) {
     self.meanings = meanings
@@ -63,4 +63,9 @@ struct CodeList: Sendable {
     "000000": "一致", "000101": "中心多", "000102": "医药机构多", "000103": "数据不一致", "0": "一致",
     "1": "中心多", "2": "医药机构多", "3": "数据不一致",
   ])
+}
+
+extension Settlement {
+  /// The national codes of the kinds of insurance.
+  package static var insurances: [String] { CodeList.insurances.meanings.keys.sorted() }
 }

@@ -51,12 +51,12 @@ struct MonthOptions: ParsableArguments {
       table: listed.map { row in
         let yuan = Fen(rawValue: row.claimName == nil ? row.unclaimedFen : row.fen)
         return [
-          "\(row.institution)", "\(row.fundWords)", "\(row.claimName ?? "-")",
+          "\(name(of: row))", "\(row.fundWords)", "\(row.claimName ?? "-")",
           row.status.map { "\(ClaimState.inWords($0))" } ?? "not claimed", "\(yuan)",
         ]
       })
     for row in report.rows {
-      let party = "\(row.institution) \(row.fundWords)"
+      let party = "\(name(of: row)) \(row.fundWords)"
       if row.isBetween, listsAll { showSides(of: row, party) }
       if !row.isFurther, row.undividedFen != 0 {
         let yuan = Fen(rawValue: row.undividedFen)
@@ -71,6 +71,7 @@ struct MonthOptions: ParsableArguments {
         Terminal.print(
           finding.verdict.words, "\(records.joined(separator: " ")): \(finding.reason)")
       }
+      if !row.isFurther { showLeftOut(of: row, party) }
       if row.setOffFen > 0 {
         Terminal.print("\(party): \(Fen(rawValue: row.setOffFen)) yuan are set off against debts")
       }
@@ -96,6 +97,20 @@ struct MonthOptions: ParsableArguments {
     Terminal.print(
       "\(report.changed) done for \(Fen(rawValue: report.changedFen)) yuan, \(others) unchanged, "
         + "\(report.refused) refused")
+  }
+
+  private func name(of row: MonthRow) -> String {
+    row.period == period.number ? row.institution : "\(row.institution) \(row.period)"
+  }
+
+  private func showLeftOut(of row: MonthRow, _ party: String) {
+    let shown = Set(row.findings.filter { $0.verdict != .notCompared }.map(\.settlement))
+    for entry in row.leftOut where !shown.contains(entry.settlement) {
+      let yuan = Fen(rawValue: entry.pooledFen)
+      Terminal.print("left out", "\(party) \(entry.settlement), \(yuan) yuan: \(entry.reason)")
+    }
+    guard row.leftOutCount > row.leftOut.count else { return }
+    Terminal.print("left out", "\(party): \(row.leftOutCount) settlements in all")
   }
 
   private func showSides(of row: MonthRow, _ party: String) {

@@ -1,5 +1,6 @@
 import BuiltinContracts
 import LedgerModel
+import SwiftProtobuf
 import Testing
 
 @testable import MemoryNation
@@ -84,6 +85,33 @@ import Testing
     #expect(try await story.care.approveMonth(despiteDifferences: true).changedFen == 40_000)
     #expect(try await story.todos(of: story.care) == ["claim.cleared"])
     try await story.clearYear(due: 300_000, granting: 560_000)
+  }
+
+  @Test("The contract leaves out only own insured, and a month repairs a handler's wrong entry")
+  func wrongEntries() async throws {
+    let (story, paid, late, visitor) = try await begin(rules: 4)
+    func leaveOut(_ settlement: String, _ fen: Int64) async -> String? {
+      let plan = ClaimMethods.checkDebt {
+        ($0.institution, $0.insurance, $0.period) = (MonthStory.hospital, "310", 202_509)
+        $0.leftOut = [.with { ($0.settlement, $0.period, $0.fen) = (settlement, 202_509, fen) }]
+      }
+      return await code { try await story.care.chain["insurance"].submit(plan) }
+    }
+    let wrong: [(String, Int64)] = [
+      (visitor.settlement, 1), (late.settlement, 560_001), (late.settlement, -1), ("", 1),
+    ]
+    for (name, fen) in wrong { #expect(await leaveOut(name, fen) == "record.malformed") }
+    #expect(await leaveOut(paid.settlement, 300_000) == nil)
+    #expect(try await story.claim().fen == 0)
+    #expect(try await story.owed(to: story.care) == [])
+  }
+
+  @Test("A late stay that no month has seen yet hides no visitor's refund")
+  func unseenStay() async throws {
+    let (story, _, _, visitor) = try await begin(rules: 4)
+    try await story.settle(70_000, of: "460200")
+    try await story.refund(visitor)
+    #expect(try await story.owed(to: story.care) == [50_000])
   }
 
   @Test("Once the clearing is annulled, the month pays the stay")

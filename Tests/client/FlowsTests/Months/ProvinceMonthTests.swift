@@ -43,6 +43,11 @@ import Testing
     try await story.clear(10)
     try await story.refund(bill)
     try #require(try await story.home.approveMonth(10, despiteDifferences: true).changedFen == 0)
+    if rules == 4 {
+      let claim = Claims.asset("110000:QF-202510-310-460000-1")
+      let refusal = await code { try await story.home.step("approve", claim, as: "review-2") }
+      #expect(refusal == "claim.other_debt")
+    }
 
     try await story.clear(10)
     #expect(try await story.home.approveMonth(10).changedFen == 20_000)
@@ -53,15 +58,15 @@ import Testing
     #expect(story.home.lines.map(\.fen) == [30_000])
   }
 
-  @Test("A refund keeps an approved claim out of any batch")
-  func refundBeforeBatch() async throws {
-    let story = try await MonthStory(care: 3, home: 4)
+  @Test("A refund keeps an approved claim out of any batch", arguments: [nil, RuleChange.oneMonth])
+  func refundBeforeBatch(without change: RuleChange?) async throws {
+    let story = try await MonthStory(care: 3, home: 4, without: change)
     let bill = try await story.settle(30_000)
     try await story.clear(9)
     try await story.home.approveMonth()
     try await story.refund(bill)
     let refusal = await code { _ = try await story.home.pick(story.approved(in: story.home)) }
-    #expect(refusal == "fund.not_approved")
+    #expect(refusal == (change == nil ? "fund.not_approved" : nil))
   }
 
   @Test(
@@ -79,6 +84,27 @@ import Testing
     #expect(isOrdered ? payment?.recalled.isEmpty == false : payment?.status == .stopped)
     #expect(
       try await story.todos(of: story.home) == [isOrdered ? "claim.recalled" : "claim.month_owed"])
+  }
+
+  @Test("An approved month waits for an earlier refund, and one payment nets both")
+  func refundAfterNextApproval() async throws {
+    let story = try await MonthStory(care: 3, home: 3)
+    let bill = try await story.settle(30_000)
+    try await story.settle(50_000, on: 20_251_002)
+    try await story.clear(9)
+    try await story.pay(9)
+    try await story.clear(10)
+    try await story.home.approveMonth(10)
+    try await story.refund(bill)
+    let month = try story.home.month(10, as: "treasurer")
+    let terms = BatchTerms(
+      bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer"))
+    await #expect(throws: Objection.self) { try await month.pay(batch: "110000:N", terms) }
+    try await story.clear(10)
+    try await story.home.approveMonth(10)
+    for _ in 1...2 { _ = try await month.pay(batch: "110000:N", terms) }
+    repeat { try await story.nation.settle() } while try await story.home.carryOn()
+    #expect(story.home.lines.map(\.fen) == [30_000, 20_000])
   }
 
   @Test("A debt from before the move is listed once, and netted")

@@ -71,9 +71,9 @@ export async function debtsPage() {
           : t('月结之后有结算撤销', "Settlements ended after the month's approval"),
         amount(debt.fen)])),
       note(t('个人的欠款由重开票据的报销自动抵扣，否则请导入追回申报，或由两人核销。'
-        + '机构的欠款由下一次月结自动抵扣，否则请重新申报该月。',
+        + '机构的欠款由下一次月结自动抵扣，否则请重新申报该月。外省的欠款在下一次跨省清算时轧差。',
       "A claim on the reissued invoice sets a person's debt off. Else import a recovery, or have "
         + "two people write it off. An institution's next month sets its debt off. Else claim that "
-        + 'month again.'))),
+        + "month again. A province's debt is netted with its next clearing."))),
   ];
 }

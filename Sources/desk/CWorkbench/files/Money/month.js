@@ -3,7 +3,7 @@
 import { call } from '../api.js';
 import { h } from '../dom.js';
 import { control, form } from '../forms.js';
-import { insuranceOf, linkTo } from '../kinds.js';
+import { insuranceOf, kindNamed, linkTo } from '../kinds.js';
 import { badge, closeDialogs, recorded, section, table } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go, redraw } from '../router.js';
@@ -14,12 +14,25 @@ import { ask } from './work.js';
 /** @type {(kind: any, row: any) => unknown[]} */
 const cells = (kind, row) => [
   row.claim ? linkTo({ kind, key: row.claim }) : t('未申报', 'Not claimed'),
-  [recorded(row.institution), row.homeRegion && h('small', t('跨省清算', 'Between provinces'))],
+  [recorded(row.institution),
+    row.homeRegion && h('small', t('跨省清算', 'Between provinces'), ` ${row.period}`)],
   [insuranceOf(row.insurance), h('small', word(`fund.${row.fund}`))],
   [amount(row.askedFen ?? row.unclaimedFen), row.otherSideFen !== undefined
     && h('small', t('对方 ', 'other side '), amount(row.otherSideFen))],
   (row.refusal || row.stale) && h('small.wait', row.refusal ?? t('结算有变', 'Its settlements have changed')),
 ];
+
+/** @type {(rows: any[]) => unknown} */
+function leftOut(rows) {
+  const count = rows.reduce((sum, row) => sum + row.leftOutCount, 0);
+  const title = t(`未计入的结算：${count} 笔`, `Settlements left out: ${count}`);
+  return count > 0 && section(title, badge('reported'), table(
+    [word('settlement'), t('机构或省份', 'Institution or province'), t('原因', 'Cause'),
+      { right: word('pooledFen') }],
+    rows.flatMap((row) => row.leftOut.map((/** @type {any} */ entry) => [
+      linkTo({ kind: kindNamed('settlement'), key: entry.settlement }), recorded(row.institution),
+      entry.reason, amount(entry.pooledFen)]))));
+}
 
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
 export async function monthPage(kind, { key, state }) {
@@ -50,6 +63,7 @@ export async function monthPage(kind, { key, state }) {
       [word('claim'), t('机构或省份', 'Institution or province'), t('险种和基金', 'Insurance and fund'),
         { right: t('金额（元）', 'Amount (¥)') }, t('说明', 'Note')],
       rows.map((/** @type {any} */ row) => cells(kind, row)))),
+    leftOut(rows),
     question,
   ];
 }
