@@ -212,7 +212,10 @@ extension CallScope {
       blue.status == .reversed && blue.head.hasOrigin && blue.relatedCode == red.facts.code
       && blue.relatedNumber == red.facts.number
     if isTold { blue.status = .recorded }
-    try blue.checkReversible(by: red, isFact: has(.lateFacts))
+    // I40. The owner of a typed paper is its handler, whom no issuer knows.
+    var compared = blue
+    if has(.billEntries), blue.hasTyped { compared.head.owner = red.head.owner }
+    try compared.checkReversible(by: red, isFact: has(.lateFacts))
     if !has(.lateFacts) { try checkNotHeld(blue, except: nil) }
     red.relatedCode = name.code
     red.relatedNumber = name.number

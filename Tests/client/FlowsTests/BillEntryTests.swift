@@ -1,12 +1,14 @@
 import BuiltinContracts
+import Clocks
 import Documents
+import Foundation
 import LedgerClient
 import LedgerModel
-import NetworkLayout
 import Testing
 
 @testable import Flows
 @testable import MemoryNation
+@testable import NetworkLayout
 @testable import Workflows
 
 /// A bill of 1,000 yuan, of which each province grants 800.
@@ -16,6 +18,20 @@ private struct PaperStory {
   let hainan: Bureau
   let file = Bill(1, of: Visit(1).person, fen: 100_000)
   let paper = Bill(2, of: Visit(1).person, fen: 100_000) { $0.visit = 1 }
+
+  private var origin = (chain: "finance", issuer: "finance")
+
+  /// Hainan records its own invoices.
+  static func atHainan() async throws -> PaperStory {
+    var story = try await PaperStory { manifest in
+      manifest.chains[2].participants?.registers?[0].prefix = "47"
+      manifest.chains[0].participants?.members[0].roles.append("issuer")
+      manifest.chains[0].participants?.registers?.append(
+        Participants.Register(kind: "invoice", prefix: "46", organisation: "bureau"))
+    }
+    story.origin = ("hainan", "insurance")
+    return story
+  }
 
   init(older: [String] = [], changing change: (inout ChainsManifest) -> Void = { _ in })
     async throws
@@ -29,6 +45,8 @@ private struct PaperStory {
     }
   }
 
+  private var issuer: Session { nation[origin.chain][origin.issuer] }
+
   var trace: Comment {
     "\(nation.desks.flatMap(\.todos))\n\(nation.history.suffix(25).joined(separator: "\n"))"
   }
@@ -39,6 +57,10 @@ private struct PaperStory {
       let session = bureau.chain[member]
       let papers = try PaperInvoice.all(in: bill.paperTable, today: session.today)
       _ = try await session.enter(papers, by: Bureau.staff(member)) { _ in nil }
+    }
+    if nation.judge.papers.invoices[bill.key] == nil {
+      nation.judge.papers.add(invoice: bill.file)
+      nation.judge.papers.invoices[bill.key]?.original = file.key
     }
     let name = try await bureau.submit(bill)
     try await bureau.assess(name) { $0.costs = .whole }
@@ -62,14 +84,25 @@ private struct PaperStory {
 
   func exchange() async throws {
     let (finance, numbers) = (
-      nation["finance"]["finance"], [file, paper].map { ("46060125", String($0.key.suffix(10))) }
+      issuer, [file, paper].map { ("46060125", String($0.key.suffix(10))) }
     )
     try await finance.submit(finance.exchange(numbers[0], forPaper: numbers[1]))
     try await nation.settle()
   }
 
-  func reverse() async throws {
-    try await nation.record(invoice: file.redFile)
+  func reverse() async throws { try await issue(file.redFile) }
+
+  func issue(_ text: String) async throws {
+    let recorder = try await InvoiceRecorder(
+      issuer.ledger, as: issuer.identity, owner: nil, person: "", parser: InvoiceParser(),
+      signers: issuer.ledger.invoiceSigners(), nowMs: issuer.clock.nowMs)
+    let url = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).xml")
+    try Data(text.utf8).write(to: url)
+    defer { try? FileManager.default.removeItem(at: url) }
+    try await recorder.record(FileList([url.path]).files) {
+      #expect($0.compactMap(\.fault?.code) == [])
+    }
+    nation.judge.papers.add(invoice: text)
     try await nation.settle()
   }
 
@@ -88,7 +121,7 @@ private struct PaperStory {
   }
 
   func postedFen() throws -> Int64? {
-    try nation["finance"].value(InvoiceState.self, InvoiceRelease.asset(file.key))?.postedFen
+    try nation[origin.chain].value(InvoiceState.self, InvoiceRelease.asset(file.key))?.postedFen
   }
 
   func move(_ chains: [String]) async throws {
@@ -130,9 +163,11 @@ private struct PaperStory {
     #expect(try story.state(first).owedFen == 80_000, story.trace)
   }
 
-  @Test("A late share makes the excess a debt, for as long as its settlement is in force")
-  func lateShare() async throws {
-    let story = try await PaperStory()
+  @Test(
+    "A late share makes the excess a debt, for as long as its settlement is in force",
+    arguments: [false, true])
+  func lateShare(ofOrigin: Bool) async throws {
+    let story = try await ofOrigin ? PaperStory.atHainan() : PaperStory()
     let claim = try await story.pay(story.paper, at: story.beijing)
     try await story.share()
     #expect(try story.state(claim).owedFen == 10_000, story.trace)
@@ -204,6 +239,11 @@ private struct PaperStory {
     try await story.nation.record(story.file)
     try await story.pay(story.paper, at: story.beijing)
     try await story.exchange()
+    let file = try story.nation["finance"].value(
+      InvoiceState.self, InvoiceRelease.asset(story.file.key))
+    #expect(file?.openFen == 0)
+    #expect(
+      story.nation.causes(of: story.paper.key, at: "finance/finance") == ["invoice.paper_met"])
     let claim = try await story.claim(story.file, at: story.hainan, isTyped: false)
     #expect(
       story.nation.causes(of: claim, at: "hainan/insurance") == ["invoice.paper_taken"], story.trace
@@ -218,6 +258,64 @@ private struct PaperStory {
     try await story.pay(story.file, at: story.hainan, isTyped: false)
     try await story.exchange()
     #expect(try story.state(claim).owedFen == 80_000, story.trace)
+  }
+
+  @Test("An origin's own paper is joined with its e-invoice", arguments: [true, false])
+  func ownOrigin(isPrintout: Bool) async throws {
+    let story = try await PaperStory.atHainan()
+    let claim = try await story.pay(isPrintout ? story.file : story.paper, at: story.hainan)
+    try await story.issue(story.file.file)
+    if !isPrintout { try await story.exchange() }
+    #expect(try story.postedFen() == 80_000, story.trace)
+    #expect(try story.state(claim).owedFen == 0)
+    try await story.reverse()
+    #expect(try story.state(claim).owedFen == 80_000, story.trace)
+  }
+
+  @Test("A share under the paper's number reaches the e-invoice's claim", arguments: [true, false])
+  func shareAcrossExchange(isFirst: Bool) async throws {
+    let story = try await PaperStory()
+    try await story.nation.record(story.file)
+    let claim = try await story.pay(story.file, at: story.hainan, isTyped: false)
+    if isFirst { try await story.share() }
+    try await story.exchange()
+    if !isFirst { try await story.share() }
+    #expect(try story.state(claim).owedFen == 10_000, story.trace)
+  }
+
+  @Test("An e-invoice that states a share makes a debt, whose repayment lowers the posting")
+  func statedShare() async throws {
+    let story = try await PaperStory()
+    let claim = try await story.pay(story.file, at: story.beijing)
+    var stated = story.file
+    stated.funds = ["310100": 30_000]
+    try await story.nation.record(stated, settles: false)
+    #expect(try story.state(claim).owedFen == 10_000, story.trace)
+    try await story.beijing.recover(10_000, of: claim, from: stated.person, as: "110000:R1")
+    try await story.nation.settle()
+    try await story.beijing.namePayee(of: "110000:R1")
+    try await story.beijing.pay(["110000:R1"], in: story.nation)
+    #expect(try story.state(claim).owedFen == 0, story.trace)
+    #expect(try story.postedFen() == 70_000, story.trace)
+  }
+
+  @Test("A sender can neither report a paid paper as free, nor make a status up")
+  func madeUp() async throws {
+    let story = try await PaperStory()
+    try await story.pay(story.paper, at: story.beijing)
+    let asset = InvoiceContract.paper(story.paper.key)
+    var report = try #require(try story.beijing.chain.value(InvoicePaperState.self, asset)).reported
+    (report.after, report.round, report.asked) = (report.round, report.round + 1, [])
+    let entry = try story.nation["finance"].value(InvoicePaperState.self, asset)
+    var news = try #require(entry?.news(of: asset.key).first)
+    (news.status.version, news.status.limitFen) = (news.status.version + 1, 0)
+    let (handler, finance) = (story.beijing.chain["insurance"], story.nation["finance"]["finance"])
+    let free = try await handler.packet(
+      "bill.report", report, over: Crossing(over: "beijing-national", to: "insurance"))
+    let stop = try await finance.packet(
+      "bill.status", news, over: Crossing(over: "finance-national", to: "insurance"))
+    #expect(await code { try await handler.submit(free) } == "message.no_decision")
+    #expect(await code { try await finance.submit(stop) } == "message.other_facts")
   }
 
   @Test("A printout's posting counts once after its e-invoice has replaced it")

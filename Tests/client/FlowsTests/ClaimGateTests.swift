@@ -43,7 +43,8 @@ private struct GateStory {
     // Later rules leave these to the contract.
     let isOld = ["claim.exceeds_unfunded", "claim.debt_unclaimed"].contains(cause)
     nation = try await Nation(
-      rules: Nation.everywhere(isOld ? 2 : 4), lifting: hasAuthors ? [] : [.authors]
+      rules: Nation.everywhere(isOld ? 2 : cause == "claim.never_paid" ? 3 : 4),
+      lifting: hasAuthors ? [] : [.authors]
     ) { manifest in
       guard cause == "claim.month_unread" else { return }
       for (index, member) in (manifest.chains[0].participants?.members ?? []).enumerated()
@@ -70,6 +71,15 @@ private struct GateStory {
       let first = try await assess(record(1))
       let name = try await assess(record(2) { ($0.visit, $0.totalFen) = (1, 20_000) })
       try await bureau.step("review", Claims.asset(first), as: "review-1")
+      try await trial(name).expect(first: .refuses, last: .refuses)
+    case "claim.bank_word":
+      let month = try await payMonth()
+      let first = try await recovery(of: month)
+      try await approve(first)
+      try await bureau.pick([first])
+      try await bureau.bouncePayment(of: month)
+      let name = try await claim(
+        "MAKE_UP", ["askedFen": 100, "corrects": month, "period": 202_509])
       try await trial(name).expect(first: .refuses, last: .refuses)
     case "claim.year_changed":
       try await publish()
@@ -139,6 +149,14 @@ private struct GateStory {
       try await settle(2) { $0.day = 20_251_002 }
       try await trial(claimMonth(202_510), says: isRecovered ? "has already asked" : "owes 500.00")
         .expect(first: .silent, last: isRecovered ? .overridable : .refuses)
+    case "claim.never_paid":
+      _ = try await payMonth()
+      try await approve(clearing(askedFen: 10_000))
+      try await settle(2)
+      try await settle(3) { $0.home = "110100" }
+      try await bureau.approveMonth(of: Visit(1), 202_509)
+      try await bureau.step("refund", Settlements.asset("460000:S2"), as: "insurance")
+      try await trial(claimMonth(), says: "no month paid").expect(first: .silent, last: .refuses)
     case "claim.other_sum":
       try await settle(1) { $0.home = "110100" }
       _ = try await Bureau(nation["hainan"]).claimBetweenProvinces(9)

@@ -59,6 +59,12 @@ class LayersTests(unittest.TestCase):
             # Changing the order of Package.swift does not help.
             self.refused("of a later area", uses={lower: [upper]}, folders=FOLDERS[::-1])
 
+    def test_only_the_gate_reviews_a_claim(self):
+        for code in ['step("review", with: Claims.asset(name))', 'Plan("claim", "complete", call)']:
+            self.refused("pass the gate", files={WORKFLOW: code})
+            self.accepted(files={"Sources/client/Workflows/Claims/ClaimGate.swift": code})
+        self.accepted(files={WORKFLOW: 'step("return", with: Claims.asset(name))'})
+
     def test_every_target_is_in_an_area(self):
         self.refused("Stray is in no area", folders=[*FOLDERS, "Stray"])
 

@@ -105,9 +105,8 @@ extension ClaimGate.Candidate {
   /// The claim's month, unless another open claim has that month's figures.
   fileprivate var ownMonth: MonthRow? { month?.open?.name == name ? month : nil }
 
-  /// The first claim of a month has no earlier payment, and needs no request.
   fileprivate func bankWord() async throws -> LedgerClientFault? {
-    guard !claim.facts.isMonthly || month?.month.claimedFen ?? 0 != 0 else { return nil }
+    guard !claim.facts.invoices.isEmpty else { return bankStop }
     let check = BankWordCheck(in: session, by: person)
     guard patientClaims.isEmpty else {
       return try await check.stop(of: claim, named: name, among: patientClaims)?.refusal

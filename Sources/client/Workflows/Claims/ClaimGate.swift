@@ -58,6 +58,8 @@ struct ClaimGate {
     let isWholeMonth: Bool
     /// The month of a monthly claim, if the member may read its lists.
     let month: MonthRow?
+    /// The stop of a claim without invoices by a later word of the bank.
+    let bankStop: LedgerClientFault?
     /// The handler's reasons that the row `claim.same_visit` found.
     var reasons: [LedgerClientFault] = []
     /// The patient's claims, if that row has read them.
@@ -85,12 +87,16 @@ struct ClaimGate {
   private let decision: Decision
   private let isWholeMonth: Bool
   private var months: [ClaimFacts: MonthRow] = [:]
+  private var bankStops: [String: BankWordCheck.Stop] = [:]
   private var settings: ChainSettings?
 
   /// A gate for the claims of a whole month, whose rows the caller has read.
-  init(_ step: ClaimStep, _ decision: Decision, month rows: [MonthRow], in session: Session) {
+  init(_ step: ClaimStep, _ decision: Decision, month rows: [MonthRow], in session: Session)
+    async throws
+  {
     (self.session, self.step, self.decision, isWholeMonth) = (session, step, decision, true)
     for row in rows { months[row.month.facts] = row }
+    try await readBankStops(of: rows.compactMap(\.open))
   }
 
   /// A gate for named claims. It reads their months in bulk.
@@ -110,6 +116,21 @@ struct ClaimGate {
         // The row `claim.month_unread` judges these claims.
       }
     }
+    try await readBankStops(of: claims)
+  }
+
+  /// The first claim of a month has no earlier payment, and needs no request.
+  private mutating func readBankStops(of claims: Named<ClaimState>) async throws {
+    let names = claims.filter { _, claim in
+      step != .complete && step.isDue(for: claim) && claim.facts.invoices.isEmpty
+        && (!claim.facts.isMonthly || month(of: claim.facts)?.month.claimedFen ?? 0 != 0)
+    }.map(\.name)
+    guard !names.isEmpty else { return }
+    bankStops = try await BankWordCheck(in: session, by: decision.person).stops(among: names)
+  }
+
+  private func month(of facts: ClaimFacts) -> MonthRow? {
+    facts.isMonthly ? months[facts.month(of: facts.fund)] : nil
   }
 
   /// Takes one claim through the table, and shows its warnings.
@@ -130,11 +151,10 @@ struct ClaimGate {
   mutating func verdict(on claim: ClaimState, named name: String, isRepeatable: Bool = false)
     async throws -> Verdict
   {
-    let facts = claim.facts
     var candidate = Candidate(
       session: session, step: step, person: decision.person, name: name, claim: claim,
-      isWholeMonth: isWholeMonth,
-      month: facts.isMonthly ? months[facts.month(of: facts.fund)] : nil, settings: settings)
+      isWholeMonth: isWholeMonth, month: month(of: claim.facts), bankStop: bankStops[name]?.refusal,
+      settings: settings)
     defer { settings = candidate.settings }
     var (warnings, skipped) = ([StepWarning](), [String]())
     do {

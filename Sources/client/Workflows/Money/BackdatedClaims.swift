@@ -15,6 +15,11 @@ struct BackdatedClaims {
   /// The time of each such publication's newest backdated approval.
   private var changedMs: [String: UInt64] = [:]
 
+  init(of batch: WholeBatch, in session: Session) async throws {
+    let names = batch.ordered.map(\.state.facts).filter(\.institution.isEmpty).flatMap(\.claims)
+    try await self.init(among: session.visible(names.map(Claims.asset)).values, in: session)
+  }
+
   init(among values: [ProvenValue], in session: Session) async throws {
     self.session = session
     let granted = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }

@@ -54,6 +54,10 @@ extension Session {
           "record.not_reader: \(identity.member) cannot open the payee table of \(name): "
             + "\(batch.head.owner) must run 'fund add-reader', or return the batch")
       }
+      if step == "approve" {
+        try await BackdatedClaims(of: WholeBatch(name, on: ledger), in: self)
+          .checkAmounts(by: decision.person)
+      }
       show(batch, named: name)
       notify("the payees were not checked: \(identity.member) can open no payee table of \(name)")
     } else {

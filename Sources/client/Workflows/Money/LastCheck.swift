@@ -24,9 +24,7 @@ extension Session {
       return notify("warning: the claims' records are not checked: this member may not read them")
     }
     if batch.state.status == .approved {
-      let names = batch.ordered.map(\.state.facts).filter(\.institution.isEmpty).flatMap(\.claims)
-      try await BackdatedClaims(among: visible(names.map(Claims.asset)).values, in: self)
-        .checkReview(of: batch.name)
+      try await BackdatedClaims(of: batch, in: self).checkReview(of: batch.name)
     }
     let named = batch.ordered.compactMap { value, payment in
       payment.facts.claims.compactMap { causes[$0] }.first.map { "\(value.asset.key) (\($0))" }

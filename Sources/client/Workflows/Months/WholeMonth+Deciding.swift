@@ -57,8 +57,9 @@ extension WholeMonth {
 
   private func take(_ step: Step, _ decision: Decision, with batch: inout [MonthRow]) async throws {
     let before = batch
-    var gate = ClaimStep(rawValue: step.rawValue).map {
-      ClaimGate($0, decision, month: before, in: session)
+    var gate: ClaimGate?
+    if let gated = ClaimStep(rawValue: step.rawValue) {
+      gate = try await ClaimGate(gated, decision, month: before, in: session)
     }
     var verdicts: [String: ClaimGate.Verdict] = [:]
     for (index, row) in batch.enumerated() where waits(row, for: step) {

@@ -12,8 +12,9 @@ extension Session {
   package func forward(_ asset: AssetID, over crossing: Crossing) async throws -> Plan? {
     // The other chain must learn of an annulled record too.
     let (value, _) = try await ledger.existingValue(asset)
+    let types = try await ledger.terms(crossing.channel).terms?.messageTypes ?? []
     guard let record = BuiltinContracts.record(value, in: asset.namespace),
-      let route = RecordRoute(record, named: asset.key)
+      let route = RecordRoute(record, named: asset.key, over: types)
     else { return nil }
     var body = RecordForwarded()
     body.record = asset.key

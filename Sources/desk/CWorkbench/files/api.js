@@ -129,6 +129,8 @@ function forClerks({ code, field, value, remedy }) {
       return [t(`结算 ${value} 的基金支付尚未退回。`, `The share of settlement ${value} is still owed.`), remedy];
     case 'invoice.posting_lapsed':
       return [t(`入账 ${value} 的票据已失效。`, `The invoice of posting ${value} has ended.`), remedy];
+    case 'invoice.paper_met':
+      return [t(`纸票 ${value} 可能重复报销。`, `Paper ${value} may be reimbursed twice.`), remedy];
     case 'invoice.red_waits':
       return [t(`红票 ${value} 尚未登记。`, `Red invoice ${value} is not recorded yet.`), remedy];
     case 'compare.differs':

@@ -54,7 +54,7 @@ extension Session {
     _ asset: AssetID, of kind: String, over terms: WireChannelRecord
   ) async throws -> RecordQuery.Verdict {
     guard let record = try await ledger.record(asset).record,
-      let route = RecordRoute(record, named: asset.key)
+      let route = RecordRoute(record, named: asset.key, over: terms.messageTypes)
     else { return .notHeld }
     let registers = try await ledger.registers().registers
     let isPassed =

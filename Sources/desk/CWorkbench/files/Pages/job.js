@@ -23,7 +23,7 @@ const recordsOf = ({ records }) =>
 const HOLDS = [
   'fund.not_compared', 'sync.share_owed', 'compare.differs', 'compare.unnamed',
   'compare.not_reserved', 'settlement.exceeds_invoice', 'invoice.same_treatment',
-  'invoice.red_waits', 'claim.differs', 'claim.year_changed',
+  'invoice.red_waits', 'invoice.paper_met', 'claim.differs', 'claim.year_changed',
 ];
 
 /** The question of a job, and the words of its two buttons. */
