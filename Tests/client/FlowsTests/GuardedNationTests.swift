@@ -1,4 +1,5 @@
 import BuiltinContracts
+import LedgerModel
 import TestSupport
 import Testing
 
@@ -19,6 +20,34 @@ import Testing
     unguarded.nation.expectedFindings = Set(unguarded.findings.map(\.kind))
     let guarded = try await Play.played(Self.plot(for: change))
     #expect(guarded.findings == [], "\(guarded.story)")
+  }
+
+  /// `PromiseTests` runs the same stories with all guards.
+  @Test(
+    "Each change of version 4 is missed", arguments: RuleChange.allCases.filter { $0.since == 4 })
+  func fourthRules(without change: RuleChange) async throws {
+    let nation = try await Nation(without: change, needsEnrolments: true)
+    let story = try await PromiseTests(in: nation)
+    nation.expectedFindings = [.noDebt]
+    switch change {
+    case .billEntries: try await story.lateExchange()
+    case .oneMonth: try await story.clearingRevoked()
+    case .latestWord: try await story.recoveryBounced()
+    case .keptApplications:
+      nation.expectedFindings = [.otherPayee]
+      try await story.flowAsFirstPerson(hasOlderClients: true)
+    case .approvedPublications:
+      nation.expectedFindings = [.overpaid]
+      try await story.policyAlone()
+    default: Issue.record("no story shows \(change)")
+    }
+  }
+
+  @Test("Without the safeguard authors, one person's policy moves money")
+  func withoutAuthors() async throws {
+    let nation = try await Nation(lifting: [.authors], needsEnrolments: true)
+    nation.expectedFindings = [.overpaid]
+    try await PromiseTests(in: nation).policyAlone()
   }
 
   @Test("A red invoice between a posting and the approval is a cause on a screen")

@@ -16,18 +16,20 @@ import Testing
   private let beijing: Bureau
   private let visit = Visit(1)
 
-  init() async throws {
-    nation = try await Nation(needsEnrolments: true)
+  init() async throws { try await self.init(in: Nation(needsEnrolments: true)) }
+
+  init(in nation: Nation) async throws {
+    self.nation = nation
     (hainan, beijing) = (Bureau(nation["hainan"]), Bureau(nation["beijing"]))
     try await nation.publish(percent: 100)
-    for (province, region) in Visit.regions.sorted(by: <) {
-      try await Bureau(nation[province]).enter(
-        .enrolment, "310", for: .person(visit.person), region: region)
-    }
+    try await nation.enrol(visit.person)
   }
 
-  @Test("A reviewer's own application does not become a hospital's month with his account")
-  func flowAsFirstPerson() async throws {
+  /// The flow of an older desk enters the payee again, and older clients pass the batch.
+  @Test(
+    "A reviewer's own application does not become a hospital's month with his account",
+    arguments: [false, true])
+  func flowAsFirstPerson(hasOlderClients: Bool) async throws {
     let (treated, own) = (Visit(1, isSettled: true), Visit(2))
     let payee = ["name": Visit.hospitalName, "account": own.account]
     try await issue(treated.invoiceFile(), own.invoiceFile())
@@ -46,14 +48,21 @@ import Testing
       nation.pass(seconds: 3_600)
       try await nation.settle()
       let entry = try PayeeEntry(claim: name, name: Visit.hospitalName, account: own.account)
-      let reviewer = hainan.chain["review-1"]
-      try await reviewer.submit(reviewer.namePayee(entry, .of("review-1"), replaces: false).plan)
+      for member in (hasOlderClients ? ["insurance"] : []) + ["review-1"] {
+        let session = hainan.chain[member]
+        try await session.submit(session.namePayee(entry, .of(member), replaces: false).plan)
+      }
       _ = try await hainan.month(7, as: "review-1").claim(in: "460000", .of("review-1"))
       _ = try await hainan.month(7, as: "review-2")
         .decide(.review, .of("review-2"), despiteDifferences: false, totalFen: nil)
       _ = try await hainan.month(7, as: "review-3")
         .decide(.approve, .of("review-3"), despiteDifferences: false, totalFen: nil)
-      try await hainan.pay([name], in: nation)
+      let batch = try await hainan.pick([name])
+      try await nation.settle()
+      for (number, step) in zip(1..., ["review", "recheck", "approve"]) where hasOlderClients {
+        try await hainan.step(step, Funds.asset(batch), as: "review-\(number)")
+      }
+      while try await hainan.carryOn() {}
     }
   }
 
@@ -65,6 +74,15 @@ import Testing
     try await nation.recordExchange(of: visit)
     try await nation.settle()
     try await unlessRefused { try await reimburse(visit.invoice.key, at: hainan) }
+  }
+
+  @Test("An exchange that comes after two provinces have paid makes one payment a debt")
+  func lateExchange() async throws {
+    owe(Play.benefitFen)
+    try await issue(visit.invoiceFile())
+    try await reimburse(nation.typePaper(of: visit, in: "beijing"), at: beijing)
+    try await reimburse(visit.invoice.key, at: hainan)
+    try await nation.recordExchange(of: visit)
   }
 
   @Test("A paper and the share of another province's settlement stay within the bill")
@@ -109,21 +127,16 @@ import Testing
     }
   }
 
-  @Test("A province pays a visitor's share once, also if it is settled again in the next month")
-  func clearingRenumbered() async throws {
-    func clear(_ visit: Visit, month: Int) async throws {
-      try await nation.record(
-        settlement: visit.settlementFile(
-          insuredIn: "beijing", namesInvoice: false, day: "2025-0\(month)-07"))
-      for bureau in [hainan, beijing] {
-        try await nation.settle()
-        try await bureau.claimBetweenProvinces(month)
-      }
-      try await beijing.pay(beijing.approveMonth(month).rows.compactMap(\.claimName), in: nation)
-    }
+  @Test("A province owes a cleared share that it has revoked")
+  func clearingRevoked() async throws {
     try await clear(visit, month: 7)
     #expect(beijing.lines.map(\.fen) == [Visit.shareFen])
     try await hainan.step("revoke", visit.settlement, as: "insurance")
+  }
+
+  @Test("A province pays a visitor's share once, also if it is settled again in the next month")
+  func clearingRenumbered() async throws {
+    try await clearingRevoked()
     try await unlessRefused { try await clear(visit.renumbered, month: 8) }
   }
 
@@ -187,6 +200,17 @@ import Testing
   }
 
   private func owe(_ fen: Int64) { nation.judge.papers.benefits[visit.person] = fen...fen }
+
+  private func clear(_ visit: Visit, month: Int) async throws {
+    try await nation.record(
+      settlement: visit.settlementFile(
+        insuredIn: "beijing", namesInvoice: false, day: "2025-0\(month)-07"))
+    for bureau in [hainan, beijing] {
+      try await nation.settle()
+      try await bureau.claimBetweenProvinces(month)
+    }
+    try await beijing.pay(beijing.approveMonth(month).rows.compactMap(\.claimName), in: nation)
+  }
 
   private func issue(_ invoices: String...) async throws {
     for invoice in invoices { try await nation.record(invoice: invoice) }

@@ -41,6 +41,8 @@ final class Nation {
   let judge: Judge
   /// The wrong results that a test shows on purpose. The judge must find these, and no others.
   var expectedFindings: Set<Finding.Kind> = []
+  /// Whether both provinces enrol each patient whose first invoice is recorded.
+  let enrols: Bool
   private var carriers: [Worker] = []
   private let lifted: [Safeguard]
 
@@ -59,7 +61,9 @@ final class Nation {
     var manifest = try Self.shipped.get()
     try change(&manifest)
     random = SeededGenerator(seed: seed)
-    let lifted = lifting + (needsEnrolments ? [] : [.enrolments])
+    let isNine = ProcessInfo.processInfo.environment["YILIAN_TEST_ENROLS"] != nil
+    let lifted = lifting + (needsEnrolments || isNine ? [] : [.enrolments])
+    enrols = !needsEnrolments && !lifted.contains(.enrolments)
     self.lifted = lifted
     let book = disabled.map(BuiltinContracts.rules.without)
     chains = try manifest.chains.map { [time] chain in

@@ -5,8 +5,6 @@ import LedgerModel
 import NetworkLayout
 import TestSupport
 
-@testable import Workflows
-
 /// People pursue their matters in a nation. Its judge also hears whether their work ends.
 final class Play {
   /// The policy pays all above its deductible, so that benefit and pooled share exceed the bill.
@@ -28,13 +26,7 @@ final class Play {
     let provinces = Set(matters.flatMap(\.payers))
     bureaus = Visit.regions.keys.sorted().map { Bureau(nation[$0]) }
     try await nation.publish(in: provinces.sorted(), percent: 100)
-    for matter in matters {
-      for province in matter.payers {
-        try await bureau(province).enter(
-          .enrolment, "310", for: .person(matter.visit.person),
-          region: Visit.regions[province] ?? "")
-      }
-    }
+    for matter in matters { try await nation.enrol(matter.visit.person, in: matter.payers) }
     for chain in nation.chains { chain.backUp() }
     for bureau in bureaus {
       bureau.closedAccounts = Set(matters.filter(\.failsOnce).map(\.visit.account))

@@ -14,6 +14,7 @@ from world import FIXTURES, World
 
 INVOICE, CLAIM_FEN, BATCH = "46060125:3361672518", 28_320, "430000:PC-1"
 ACCOUNT = "9900000000000009"
+CLERK, REVIEWER = "--operator staff:H1", "--as review-1 --operator staff:R1"
 LEADS = "\nyilian_desk_runs_flows 1"
 DESKS = {"hunan": "https://10.0.0.2:7600", "hunan-2": "https://10.0.0.3:7601"}
 
@@ -87,15 +88,21 @@ class Nation(World):
         self.on("finance", "invoice import /mnt/invoices/invoice.xml --as finance")
         samples = "/usr/share/yilian/Tests/Fixtures/applications"
         for number, file in (("YP", "catalogue.csv"), ("DY", "policy.jsonl")):
-            options = f"--sort {file.split('.')[0]} --title {number} --from 20250101"
+            options = f"--sort {file.split('.')[0]} --title {number} --from 20250101 {CLERK}"
             self.machines["hunan"].succeed(f"""yilian publication publish 430000:{number} {options}
-                yilian publication items 430000:{number} {samples}/{file}""")
+                yilian publication items 430000:{number} {samples}/{file} {CLERK} &&
+                yilian publication approve 430000:{number} {REVIEWER}""")
+        person = "--person 460106201101199865"
+        entry = f"enrolment CB-1 {person}"
+        self.machines["hunan"].succeed(f"""yilian account open {person} --place 430100 &&
+            yilian account set {entry} --place 430100 --scope 310 --from 20250101 {CLERK} &&
+            yilian account confirm {entry} {REVIEWER}""")
 
     def claim_is_reviewed(self):
         """Up to the last review, at the first machine, whose desk also runs the flows."""
         body = json.loads((FIXTURES / "applications/application.json").read_text())
         del body["settlements"]
-        body |= {"region": "430100", "verify": {"means": "carrier", "phone": "13800000000"}}
+        body["region"] = "430100"
         (self.folder / "invoices/application.json").write_text(json.dumps(body))
         sent = self.on("national", "application send /mnt/invoices/application.json --json")
         self.claim = f"/v1/claim/{json.loads(sent)['claim']}"

@@ -73,7 +73,7 @@ SWIFT = {
         *suites("Execution", "ArrivalOrder MoneyHistory Twin GovernanceTwin FrozenRules/planted"),
         *suites("Relay", "HubHistory IdentityTwin RelayTwin Country RouterWorld"),
     ],
-    "nation-faults": suites("Flows", "FaultyNation GuardedNation HubCost"),
+    "nation-faults": suites("Flows", "FaultyNation GuardedNation JudgedCoverage HubCost"),
     # The dearest stories, most of which repeat under several versions or orders of events.
     "nation-variants": suites(
         "Flows",

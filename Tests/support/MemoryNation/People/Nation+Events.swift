@@ -20,6 +20,7 @@ extension Nation {
       let results = try await chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
       if let refusal = results.first?.refusal { throw Objection(refusal) }
     }
+    try await admit(visit.person)
     judge.papers.invoices[key] =
       judge.papers.invoices[key]
       ?? StoryPapers.Invoice(

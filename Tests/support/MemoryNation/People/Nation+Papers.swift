@@ -39,6 +39,22 @@ extension Nation {
     return #"{"code": "\#(insurance)", "term": {"fromDate": 20250101, "benefit": \#(benefit)}}"#
   }
 
+  /// Each of these provinces enrols a person in the insurance 310.
+  func enrol(_ person: String, in provinces: [String] = Visit.regions.keys.sorted()) async throws {
+    for province in provinces {
+      try await Bureau(self[province]).enter(
+        .enrolment, "310", for: .person(person), region: Visit.regions[province] ?? "")
+    }
+  }
+
+  /// Enrols a patient of whom the story has no paper yet, unless the story does that itself.
+  func admit(_ person: String) async throws {
+    guard enrols, person.count == 18, !person.contains("*"),
+      !judge.papers.invoices.values.contains(where: { $0.person == person })
+    else { return }
+    try await enrol(person)
+  }
+
   /// Records an invoice at finance.
   /// - Throws: Its refusal.
   func record(invoice text: String) async throws {
@@ -51,6 +67,7 @@ extension Nation {
       try await recorder.record(list.files) { faults += $0.compactMap(\.fault) }
     }
     if let fault = faults.first { throw LedgerClientFault.foreseen(fault.code, fault.place, "") }
+    try await admit(text.element("PayerPartyCode") ?? "")
     judge.papers.add(invoice: text)
   }
 
