@@ -163,6 +163,23 @@ extension CallScope {
   }
 }
 
+extension InvoiceState {
+  /// An e-invoice takes over what was done with its printout. The readers' keys open another file.
+  /// Money for another person's number is paid too much.
+  mutating func inherit(from printout: InvoiceState, isSamePerson: Bool) {
+    (postings, turns) = (printout.postings, printout.turns)
+    bill.limitFen = Records.Limit.amountFen
+    guard isSamePerson else {
+      for index in postings.indices { postings[index].transfer = .overpaid }
+      return
+    }
+    if printout.hasHold { hold = printout.hold }
+    if printout.hasPaper { paper = printout.paper }
+    if printout.hasLink { link = printout.link }
+    if printout.hasCopyLink { copyLink = printout.copyLink }
+  }
+}
+
 extension InvoicePaperState {
   /// The place of a chain among the listeners, to which it is added if it is new.
   @discardableResult

@@ -63,6 +63,7 @@ extension SampleMonth.Visit {
       <PayerParty><PayerPartyType>1</PayerPartyType>
       <PayerPartyCode>\(patient.identityNumber)</PayerPartyCode>
       <PayerPartyName>\(patient.name)</PayerPartyName></PayerParty>
+      <BizCode>YW\(number)</BizCode>
       <MainExt><MedicalType>门诊</MedicalType><PhoneNumber>\(patient.phone)</PhoneNumber>
       <MedicalInsuranceType>\(kind)</MedicalInsuranceType>\(course == .claimed ? "" : settlement)
       <FundPayAmount>\(yuan(fundFen))</FundPayAmount><AccountPayAmount>0.00</AccountPayAmount>

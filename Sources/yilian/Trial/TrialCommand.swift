@@ -81,6 +81,10 @@ struct TrialCommand: AsyncParsableCommand {
   private func load(_ month: SampleMonth, through sample: URL) async throws {
     func file(_ name: String, _ text: String) throws -> String {
       let url = sample.appending(path: name)
+      // The ledger refuses another file for an invoice that an earlier release has recorded.
+      if name.hasSuffix(".xml"), FileManager.default.fileExists(atPath: url.path) {
+        return url.path
+      }
       try Files.write(Array(text.utf8), to: url)
       return url.path
     }

@@ -197,12 +197,15 @@ import Testing
     try await office.bureau.reviewMonth(Self.recovery, of: visit)
     try await office.bureau.approve(Self.recovery)
     try await office.bureau.pay([Self.recovery], in: office.nation)
+    try await office.record(Visit(2, isSettled: true))
+    let further = try await office.bureau.approveMonth(of: visit)
     try await say(.bounced, of: Self.recovery, in: office)
     #expect(try await office.debts() == (rules == 4 ? [Visit.shareFen] : []))
     #expect(words(in: office) == (rules == 4 ? [] : ["-236.89"]))
-    try await office.record(Visit(2, isSettled: true))
-    let refusal = await code { try await office.pay(office.bureau.approveMonth(of: visit)) }
-    #expect(refusal == (rules == 4 ? "fund.not_approved" : "claim.bank_word"))
+    #expect(await code { try await office.pay(further) } == "fund.not_approved")
+    try await office.record(Visit(3, isSettled: true))
+    let refusal = await code { try await office.bureau.approveMonth(of: visit) }
+    #expect(refusal == (rules == 4 ? nil : "claim.bank_word"))
     if rules == 3 { try await close(month, by: -Visit.shareFen, in: office) }
   }
 

@@ -51,9 +51,8 @@ private struct PaperStory {
     "\(nation.desks.flatMap(\.todos))\n\(nation.history.suffix(25).joined(separator: "\n"))"
   }
 
-  /// Takes a claim as far towards its approval as it gets.
-  func claim(_ bill: Bill, at bureau: Bureau, isTyped: Bool = true) async throws -> String {
-    for member in ["insurance", "review-1"] where isTyped {
+  func type(_ bill: Bill, at bureau: Bureau) async throws {
+    for member in ["insurance", "review-1"] {
       let session = bureau.chain[member]
       let papers = try PaperInvoice.all(in: bill.paperTable, today: session.today)
       _ = try await session.enter(papers, by: Bureau.staff(member)) { _ in nil }
@@ -62,6 +61,11 @@ private struct PaperStory {
       nation.judge.papers.add(invoice: bill.file)
       nation.judge.papers.invoices[bill.key]?.original = file.key
     }
+  }
+
+  /// Takes a claim as far towards its approval as it gets.
+  func claim(_ bill: Bill, at bureau: Bureau, isTyped: Bool = true) async throws -> String {
+    if isTyped { try await type(bill, at: bureau) }
     let name = try await bureau.submit(bill)
     try await bureau.assess(name) { $0.costs = .whole }
     try await bureau.pass(name)
@@ -144,7 +148,7 @@ private struct PaperStory {
       claims.append(try await story.pay(bill, at: bureau, isTyped: isPaper))
     }
     try await story.exchange()
-    try await story.exchange()
+    #expect(await code { try await story.exchange() } == "invoice.already_exchanged")
     #expect(try claims.map { try story.state($0).owedFen } == [0, 80_000], story.trace)
     #expect(try story.postedFen() == 160_000)
   }
@@ -316,6 +320,52 @@ private struct PaperStory {
       "bill.status", news, over: Crossing(over: "finance-national", to: "insurance"))
     #expect(await code { try await handler.submit(free) } == "message.no_decision")
     #expect(await code { try await finance.submit(stop) } == "message.other_facts")
+  }
+
+  @Test("An e-invoice of another person or a lower amount makes a debt", arguments: [true, false])
+  func otherFile(isOtherPerson: Bool) async throws {
+    let story = try await PaperStory.atHainan()
+    let claim = try await story.pay(story.file, at: story.hainan)
+    var other = story.file
+    if isOtherPerson { other.person = Visit(2).person } else { other.totalFen = 50_000 }
+    try await story.issue(other.file)
+    #expect(try story.state(claim).owedFen == (isOtherPerson ? 80_000 : 30_000), story.trace)
+  }
+
+  @Test("A printout's settlement stays with its e-invoice, whatever the hospital's code")
+  func keptLink() async throws {
+    let story = try await PaperStory.atHainan()
+    try await story.type(story.paper, at: story.hainan)
+    try await story.share()
+    var file = story.paper
+    file.hospital = "12460000428200000X"
+    try await story.issue(file.file)
+    let invoice = try story.hainan.chain.value(InvoiceState.self, InvoiceRelease.asset(file.key))
+    let share = try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))
+    #expect(invoice?.hasTyped == false)
+    #expect(invoice?.fundFen == 30_000, story.trace)
+    #expect(share?.invoice == file.key, story.trace)
+  }
+
+  @Test("An assessed claim on a printout goes on after its e-invoice has come")
+  func openClaim() async throws {
+    let story = try await PaperStory.atHainan()
+    try await story.type(story.file, at: story.hainan)
+    let claim = try await story.hainan.submit(story.file)
+    try await story.hainan.assess(claim) { $0.costs = .whole }
+    try await story.issue(story.file.file)
+    try await story.hainan.pass(claim)
+    try await story.hainan.decide(claim)
+    try await story.nation.settle()
+    #expect(try story.state(claim).status == .approved, story.trace)
+  }
+
+  @Test("An origin gives no number that its comparison has stopped")
+  func compared() async throws {
+    let story = try await PaperStory(older: ["beijing"])
+    try await story.nation["finance"]["governor"].hold([story.paper.key], as: \.invoices)
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    #expect(story.nation.causes(of: claim) == ["fund.not_compared"], story.trace)
   }
 
   @Test("A printout's posting counts once after its e-invoice has replaced it")

@@ -123,3 +123,30 @@ class Debts(Story):
         handler.page.goto("/debts")
         handler.sees("没有未结的欠款。")
         handler.inspect("debts-none")
+
+    def test_word_of_the_bank_without_effect_is_evened_out_from_its_todo(self):
+        recovery, batch = "460000:Z1", "460000:B2"
+        facts = {
+            "business": "RECOVERY",
+            "agency": "insurance-bureau",
+            "insurance": "310",
+            "date": 20251009,
+            "askedFen": -10000,
+            "corrects": CLAIM,
+        }
+        line = {"name": recovery, "person": "460106201101199865", "facts": facts}
+        yilian("claim import --as insurance", written("claim.jsonl", json.dumps(line)))
+        for step in ("accept", "assess", "payee --name 周伟 --account 9900000000000201"):
+            yilian(f"claim {step} {recovery}", by="insurance")
+        yilian(f"claim review {recovery}", by="review-1")
+        yilian(f"claim approve {recovery}", by="review-2")
+        yilian(f"fund pick {batch} {recovery} --bank bank --account 9900000000000009")
+        yilian(f"fund correct {BATCH} --payment {BATCH}-1 --result bounced")
+
+        handler = self.person("insurance", "zh", WIDE)
+        handler.page.goto("/")
+        handler.front.get_by_text("银行最新的回盘未生效，差额 400.00 元。").click()
+        handler.presses("轧平差额")
+        handler.presses("确认")
+        handler.sees(f"{BATCH}-1-W1")
+        self.assertIn(f"{BATCH}-1-W1 moves 400.00", yilian(f"claim correct {CLAIM}", by="insurance"))

@@ -52,6 +52,7 @@ extension RelayPacket {
       let names = share.invoice.isEmpty ? share.postedInvoices(state).map(\.key) : [share.invoice]
       return names.map(InvoiceContract.paper)
     }
+    if paperReservation != nil { return [FundContract.comparison] }
     guard let chain = billChain else { return [] }
     guard chain == destinationChain.octets else {
       var onward = self

@@ -60,6 +60,7 @@ enum PaperMessage: PassedMessage {
     var entry = try scope.openPaper(body.name, for: chain.octets)
     entry.chain = chain
     guard scope.has(.billEntries) else { return entry }
+    if scope.has(.successorChecks) { try scope.comparison.checkMayPost(on: body.name) }
     let index = entry.listen(chain.octets)
     if packet.held == nil { entry.listeners[index].recipient = packet.sender }
     try scope.append(to: delivery(packet), "reserve", value: entry, details: packet.step)

@@ -129,7 +129,9 @@ extension Session {
       guard let entry, !entry.hasPassage, let reserver = registers.reserver(ofPaper: name) else {
         continue
       }
-      if [InvoiceContract.notPaper.name, InvoiceContract.paperTaken.name].contains(entry.refusal),
+      if [InvoiceContract.notPaper, InvoiceContract.paperTaken, FundContract.notCompared].map(
+        \.name
+      ).contains(entry.refusal),
         !insists
       {
         throw LedgerClientFault.foreseen(entry.refusal, "invoice", name)

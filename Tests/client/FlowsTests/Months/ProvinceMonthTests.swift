@@ -198,6 +198,6 @@ import Testing
       }
       counts.append(line.requests.value.count)
     }
-    #expect(zip(counts, [0, 0]).allSatisfy(<=), "\(counts)")
+    #expect(zip(counts, [108, 116]).allSatisfy(<=), "\(counts)")
   }
 }
