@@ -15,6 +15,8 @@ extension PublicationContract {
     public static let rows = 256
     /// Rows of national pages about one code.
     public static let sources = 64
+    /// Approved proposals of one publication: one a day for 44 years.
+    static let approvals: Int = 16_384
   }
 
   /// The namespace of codes.

@@ -29,6 +29,9 @@ extension PublicationContract {
       throw Refusal(Records.sameMember, field: "member", value: caller.id)
     }
     try scope.checkSecond(call.operator, after: record.head.persons.of(RecordPerson.steps))
+    guard record.approvals.count < Limit.approvals || record.proposal.withdraws else {
+      throw Refusal(.tooLarge, field: "approvals", value: "\(record.approvals.count)")
+    }
     if record.hasProposal { record.approvals.append(record.proposal.number) }
     if record.proposal.fromDate != 0, record.proposal.fromDate <= scope.today {
       record.backdatedMs = scope.timeMs

@@ -166,6 +166,7 @@ private struct GateStory {
     case "claim.settlements_differ":
       try await settle(1)
       var bill = Bill(2, of: Visit(2).person, fen: 100_000) { $0.funds = ["310100": 50_000] }
+      bill.hospital = Visit(1).hospital
       try await nation.record(bill, settles: false)
       bill.totalFen += 100
       try await nation.recordSettlement(of: bill)
@@ -209,6 +210,7 @@ private struct GateStory {
   private func settle(_ number: Int, change: (inout Bill) -> Void = { _ in }) async throws {
     _ = try await record(number) {
       ($0.person, $0.funds) = (Visit(number).person, ["310100": 50_000])
+      $0.hospital = Visit(1).hospital
       change(&$0)
     }
   }

@@ -10,8 +10,8 @@ import Testing
   @Test("A month's reviews make no request for a further institution")
   func requests() async throws {
     let counts = [try await requests(institutions: 1), try await requests(institutions: 3)]
-    print("requests of a month's reviews:", counts)
     #expect(counts[0] == counts[1])
+    #expect(counts[0][0] <= 25 && counts[0][1] <= 24, "\(counts)")
   }
 
   private func requests(institutions: Int) async throws -> [Int] {

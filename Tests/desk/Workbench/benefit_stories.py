@@ -207,3 +207,6 @@ class Proposals(Office):
         reviewer.sees("谁改了什么", "已由第二人审批")
         reviewer.does_not_see("待审核")
         reviewer.inspect("approved-policy")
+        author.presses("A year's differences")
+        author.presses("Show")
+        author.sees("No difference was found")

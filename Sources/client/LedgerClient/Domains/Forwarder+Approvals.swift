@@ -23,7 +23,12 @@ extension Forwarder {
     let backlog = Backlog()
     return Lane(
       name: lane.name,
-      concerns: { $0.operation != PublicationContract.proposing && lane.concerns($0) },
+      concerns: { event in
+        // Codes that count at once leave by their own events.
+        let isList =
+          event.operation == "setItems" && event.asset.namespace != PublicationContract.items
+        return !isList && event.operation != PublicationContract.proposing && lane.concerns(event)
+      },
       handle: { changes in
         var outcomes = try await lane.handle(changes)
         for (index, change) in changes.enumerated() where change.operation == "approve" {

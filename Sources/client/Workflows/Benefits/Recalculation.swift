@@ -61,6 +61,7 @@ extension Session {
     var found = Recalculation(notes: result.notes)
     guard work.typedFen == nil else { return found }
     try result.check(against: claim, stored)
+    if result.isUnopened { try await BackdatedClaims(among: [value], in: self).checkCatalogues() }
     if claim.yearly || result.isYearly {
       found.year = ClaimMethods.checkYear { $0.lists = result.lists }
     }

@@ -5,15 +5,27 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Wire
 
-/// The claims of a batch whose policies, catalogues or codes have had a backdated approval since
-/// the day of their application (P9). The batch's last review calculates them again.
+/// The claims whose policies, catalogues or codes an approval has changed for their days of care,
+/// after their assessment (P9). A batch's last review calculates them again.
 struct BackdatedClaims {
+  private struct Claim {
+    let name: String
+    let state: ClaimState
+    let stored: ClaimCalculation
+    let assessedMs: UInt64
+    /// The approvals that concern it.
+    var changes: [AssetEvent] = []
+
+    /// Only the invoices' lines tell whether a change of this publication matters.
+    var changedCatalogue: String? {
+      changes.map(\.asset.key).first(where: (stored.catalogues + stored.codes).contains)
+    }
+  }
+
   private static let namedMax: Int = 20
 
   private let session: Session
-  private var claims: [(name: String, state: ClaimState, stored: ClaimCalculation)] = []
-  /// The time of each such publication's newest backdated approval.
-  private var changedMs: [String: UInt64] = [:]
+  private var claims: [Claim] = []
 
   init(of batch: WholeBatch, in session: Session) async throws {
     let names = batch.ordered.map(\.state.facts).filter(\.institution.isEmpty).flatMap(\.claims)
@@ -32,37 +44,69 @@ struct BackdatedClaims {
     let names = Set(granted.flatMap(\.0.calculation.publications)).sorted()
     let backdated = try await session.ledger
       .read(PublicationState.self, names.map(Publications.asset)).filter { $1.backdatedMs > 0 }
+    var height = UInt64.max
     for (value, claim) in granted where !backdated.isEmpty {
+      // No claim is assessed before its own day, so most need no look at their trails.
       let stored = value.calculation
-      let own = backdated.filter {
-        stored.publications.contains($0)
-          && claim.facts.date <= CalendarDate(atMs: $1.backdatedMs).number
-      }
-      for (name, publication) in own { changedMs[name] = publication.backdatedMs }
-      if !own.isEmpty { claims.append((value.asset.key, claim, stored)) }
+      guard
+        let newestMs = backdated.filter({ stored.publications.contains($0.name) })
+          .map(\.value.backdatedMs).max(), claim.facts.date <= CalendarDate(atMs: newestMs).number,
+        let assessed = try await session.ledger.events(of: value.asset, since: 0)
+          .last(where: { $0.operation == "assess" }), assessed.timeMs <= newestMs
+      else { continue }
+      // An event of an earlier chain may have that chain's height.
+      height = min(height, assessed.origin == nil ? assessed.height : 0)
+      claims.append(
+        Claim(name: value.asset.key, state: claim, stored: stored, assessedMs: assessed.timeMs))
     }
+    for (name, _) in backdated where !claims.isEmpty {
+      try await addApprovals(of: name, since: height)
+    }
+    claims.removeAll(where: \.changes.isEmpty)
+  }
+
+  private mutating func addApprovals(of name: String, since height: UInt64) async throws {
+    for event in try await session.ledger.events(of: Publications.asset(name), since: height)
+    where event.operation == "approve" {
+      let day = try await session.ledger.changes(of: name, approvedAt: event.sequence)
+        .map(\.change.fromDate).firstStatedDay
+      for (index, claim) in claims.enumerated()
+      where day != 0 && claim.assessedMs <= event.timeMs && claim.stored.publications.contains(name)
+        && claim.stored.bills.contains(where: { day <= $0.careDate })
+      {
+        claims[index].changes.append(event)
+      }
+    }
+  }
+
+  /// Refuses a changed catalogue, for a claim's reviewer who cannot open the invoices.
+  func checkCatalogues() throws {
+    guard let name = claims.compactMap(\.changedCatalogue).first else { return }
+    throw LedgerClientFault(BenefitCause.yearChanged, "catalogue", name)
   }
 
   /// Refuses claims that are due less, or have no amount any more. One that is due more is paid,
   /// and then corrected.
   func checkAmounts(by person: String?) async throws {
     var stopped: [String] = []
-    for (name, claim, stored) in claims where stopped.count < Self.namedMax {
-      var work = AssessClaim(repeating: stored, of: name)
-      if (stored.catalogues + stored.codes).contains(where: changedMs.keys.contains) {
-        try await session.letOpen(&work, claim, stored, by: person)
+    for claim in claims where stopped.count < Self.namedMax {
+      var work = AssessClaim(repeating: claim.stored, of: claim.name)
+      if claim.changedCatalogue != nil {
+        try await session.letOpen(&work, claim.state, claim.stored, by: person)
       }
-      do {
-        let result = try await work.calculate(claim.facts, in: session)
-        if let closed = result.notes.first(where: { $0.refusalCode == BenefitCause.notOpened.name })
-        {
-          throw closed
-        }
-        guard result.coveredFen < claim.coveredFen else { continue }
-        stopped.append(
-          "\(name) (\(Fen(rawValue: claim.coveredFen)) → \(Fen(rawValue: result.coveredFen)))")
-      } catch  where error.stopsCalculation {
-        stopped.append("\(name) (\(error))")
+      let result: AssessedClaim
+      do { result = try await work.calculate(claim.state.facts, in: session) } catch {
+        guard error.stopsCalculation else { throw error }
+        stopped.append("\(claim.name) (\(error))")
+        continue
+      }
+      guard !result.isUnopened else {
+        let invoices = claim.stored.bills.map(\.invoice).joined(separator: " ")
+        throw LedgerClientFault(BenefitCause.notOpened, claim.name, invoices)
+      }
+      let (old, new) = (claim.state.coveredFen, result.coveredFen)
+      if new < old {
+        stopped.append("\(claim.name) (\(Fen(rawValue: old)) → \(Fen(rawValue: new)))")
       }
     }
     guard !stopped.isEmpty else { return }
@@ -71,14 +115,19 @@ struct BackdatedClaims {
 
   /// Refuses a batch whose last review could not know of a change. A treasurer opens no invoices.
   func checkReview(of batch: String) async throws {
-    guard let newest = changedMs.max(by: { ($0.value, $0.key) < ($1.value, $1.key) }) else {
+    guard let newest = claims.flatMap(\.changes).max(by: { $0.timeMs < $1.timeMs }) else {
       return
     }
     let review = try await session.ledger.events(of: Funds.asset(batch), since: 0)
       .last { $0.operation == "approve" }
-    guard review?.timeMs ?? 0 <= newest.value else { return }
-    throw LedgerClientFault(BenefitCause.olderReview, "publication", newest.key)
+    guard review?.timeMs ?? 0 <= newest.timeMs else { return }
+    throw LedgerClientFault(BenefitCause.olderReview, "publication", newest.asset.key)
   }
+}
+
+extension AssessedClaim {
+  /// Whether the member tried to open the invoices, and could not.
+  var isUnopened: Bool { notes.contains { $0.refusalCode == BenefitCause.notOpened.name } }
 }
 
 extension ClaimCalculation {

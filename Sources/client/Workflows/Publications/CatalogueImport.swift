@@ -107,7 +107,7 @@ package struct CatalogueImport {
   /// All of a policy's table takes effect, or none of it.
   private mutating func set(_ table: PolicyTable) async throws {
     guard table.count > 0 else { throw Objection("the policy's table has no row: fill it in") }
-    let staff = try await ledger.lateOperator(person)
+    let staff = try await ledger.author(person)
     let calls = try await table.plan(for: publication, on: ledger).map { $0.naming(staff) }
     count += table.count
     guard !calls.isEmpty else { return }
@@ -283,7 +283,7 @@ package struct CatalogueImport {
     }
     progress(count)
     let done = Task { [items, publication, ledger, identity, person] in
-      let staff = try await ledger.lateOperator(person)
+      let staff = try await ledger.author(person)
       let calls = Self.groups(of: items).flatMap { items in
         PublicationMethods.setItems { ($0.record, $0.items) = (publication, items) }.calls
       }
@@ -313,6 +313,16 @@ package struct CatalogueImport {
       }
     }
     return groups
+  }
+}
+
+extension RemoteLedger {
+  /// The operator of changed codes. Where the history keeps it, that may be a login too.
+  fileprivate func author(_ person: String?) async throws -> String {
+    guard let person, try await standing().settings.has(.approvedPublications) else {
+      return try await lateOperator(person)
+    }
+    return person
   }
 }
 

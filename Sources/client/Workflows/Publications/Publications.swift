@@ -29,7 +29,7 @@ package enum Publications: RecordDomain {
     case "approve" where state.proposal.withdraws: return "the withdrawal of \(name) is approved"
     case "withdraw" where state.withdrawalWaits(needsApproval: hasAuthors):
       return
-        "the withdrawal waits for approval: a second person runs 'yilian publication approve \(name)'"
+        "the withdrawal of \(name) waits for approval: proposed"
     default: return nil
     }
   }

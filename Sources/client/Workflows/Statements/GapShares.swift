@@ -1,7 +1,10 @@
 internal import BuiltinContracts
+internal import Cryptography
 internal import Documents
 internal import Foundation
 internal import LedgerClient
+internal import LedgerModel
+internal import Wire
 internal import Wording
 
 /// The sources of money that share a gap, with their ratios (缺口分担设置): the document of a plan.
@@ -55,6 +58,13 @@ package struct GapShares: Codable, Sendable {
       throw Objection("\(name) does not hold on \(day): name the plan of that day")
     }
     let documents = try await ledger.documents(of: Publications.asset(name), plan.head)
+    // One member adopts a copy's documents, and the contract cannot compare them.
+    let areOriginal = SuiteID.allCases.contains { id in
+      documents.map { id.suite.hash(.attachment, $0).bytes.data } == plan.head.origin.contents
+    }
+    guard areOriginal || !plan.head.hasOrigin else {
+      throw Objection("\(name) lacks the documents of its origin: have it forwarded again")
+    }
     let found = documents.compactMap { try? JSONDecoder().decode(Self.self, from: Data($0)) }
     guard found.count == 1, let shares = found.first?.shares else {
       throw Objection("\(name) has no single list of shares: publish one with 'publication shares'")

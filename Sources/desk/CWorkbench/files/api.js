@@ -164,7 +164,9 @@ function forClerks({ code, field, value, remedy }) {
         t('重算差额会生成一张补差或追回单。', 'Correcting it makes one make-up or recovery.')];
     case 'claim.backdated':
       return [t(`目录或政策有追溯修改，${value} 年的报销可能有差额。`,
-        `A backdated change may give the claims of ${value} other amounts.`), remedy];
+        `A backdated change may give the claims of ${value} other amounts.`),
+      t('请受理岗在该目录或政策的页面点“查年度差额”，逐张重算，再关闭这条待办。',
+        "A handler chooses A year's differences on the publication's page, and corrects each.")];
     case 'fund.due_less':
       return [t(`目录或政策修改后，这些报销不能按原金额支付：${value}。`,
         `After a change of policy or catalogue, these amounts do not hold: ${value}.`), remedy];

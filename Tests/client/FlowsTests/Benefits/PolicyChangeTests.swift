@@ -66,6 +66,11 @@ struct PolicyStory {
     try await nation.settle()
   }
 
+  func letLastReviewerRead() async throws {
+    let invoice = InvoiceRelease.asset(Bill(1, of: Visit(1).person, fen: 100_000).key)
+    try await clerk.submit(clerk.addReader("review-3", to: invoice))
+  }
+
   func paid() async throws -> String {
     let name = try await assessed()
     try await grant(name)
@@ -93,6 +98,17 @@ struct PolicyStory {
       "withdraw", Publications.asset(PolicyStory.catalogue), as: "insurance")
     _ = try await story.paid()
     #expect(story.bureau.lines.map(\.fen) == [60_000])
+  }
+
+  @Test("A proposed policy is not among those that an application may get")
+  func choice() async throws {
+    let (story, city) = (try await PolicyStory(), "460100:DY")
+    let facts = PublicationFacts(.policy, title: "DY", document: "", from: 20_240_101, until: 0)
+    try await story.clerk.submit(story.clerk.publish(city, facts, documents: []))
+    let choice = try await PublicationChoice(
+      among: [PolicyStory.policy, city].map(Publications.asset), in: "460100",
+      on: story.clerk.ledger)
+    #expect(choice.policies(for: "310") == ["460000:DY/310"])
   }
 
   @Test("Older chains get a change once it is approved, and not before")
@@ -228,6 +244,7 @@ struct PolicyStory {
     let story = try await PolicyStory()
     if isOfCatalogue { try await story.halveCharge() } else { try await story.set(percent: 30) }
     let (name, bureau) = (try await story.assessed(), story.bureau)
+    try await story.letLastReviewerRead()
     func approve(before stop: String) async throws {
       guard stop == cause else { return }
       try await story.approve(isOfCatalogue ? PolicyStory.catalogue : PolicyStory.policy)
@@ -245,6 +262,20 @@ struct PolicyStory {
     #expect(refusal == cause && bureau.lines.isEmpty, "\(refusal ?? "")")
   }
 
+  @Test("No change before the assessment stops a claim, and none for later days of care")
+  func unconcerned() async throws {
+    let story = try await PolicyStory()
+    try await story.halveCharge()
+    try await story.approve(PolicyStory.catalogue)
+    let name = try await story.assessed()
+    let term = PublicationTerm.with { ($0.fromDate, $0.charge.name) = (20_250_911, "示例") }
+    try await story.clerk.submit(story.clerk.set(term, for: "A1", in: PolicyStory.catalogue))
+    try await story.approve(PolicyStory.catalogue)
+    try await story.grant(name)
+    try await story.bureau.pay([name], in: story.nation)
+    #expect(story.bureau.lines.map(\.fen) == [30_000])
+  }
+
   @Test("A claim that a change does not lower is paid, by a batch that was reviewed after it")
   func unchanged() async throws {
     let story = try await PolicyStory()
@@ -260,7 +291,9 @@ struct PolicyStory {
     try await bureau.step("revoke", Funds.asset(batch), as: "treasurer")
     try await Funds.finish("revoke", with: batch, .of("treasurer"), in: bureau.chain["treasurer"])
     try await story.nation.settle()
-    try await bureau.pay([name], in: story.nation)
+    #expect(await code { try await bureau.pay([name], in: story.nation) } == "claim.not_opened")
+    try await story.letLastReviewerRead()
+    while try await bureau.carryOn() {}
     #expect(bureau.lines.map(\.fen) == [60_000])
   }
 }

@@ -3,8 +3,8 @@
 import { call, pathOf } from '../api.js';
 import { fill, h, joined } from '../dom.js';
 import { control, form } from '../forms.js';
-import { member, personOf } from '../kinds.js';
-import { badge, failure, message, note, recorded, section, table } from '../parts.js';
+import { kindNamed, linkTo, member, personOf } from '../kinds.js';
+import { badge, dialog, failure, message, note, recorded, section, table } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { button, us } from '../typed.js';
 import { day, dayAt, t, time, yuan } from '../words.js';
@@ -101,4 +101,22 @@ export function changeSections(record) {
     fill(place, proposal && proposed(record, proposal), earlier(record, history)),
   (error) => fill(place, failure(error)));
   return place;
+}
+
+/** Lists the claims that `claim correct --year` lists. Each is corrected on its own page. */
+export function differencesButton() {
+  const title = t('查年度差额', "A year's differences");
+  function open() {
+    const list = h('div');
+    const year = control({ name: 'year', type: 'uint32', required: true,
+      title: t('就诊年度', 'Year of care') }, Math.floor(dayAt(Date.now()) / 10_000));
+    dialog(title, form([year], t('查询', 'Show'), async (/** @type {object} */ body) => {
+      const { differences } = await call('POST', '/differences', body);
+      fill(list, differences.length === 0 ? note(t('没有发现差额。', 'No difference was found.'))
+        : table([t('报销单', 'Claim'), { right: t('差额', 'Difference') }],
+          differences.map((/** @type {any} */ one) =>
+            [linkTo({ kind: kindNamed('claim'), key: one.claim }), yuan(one.differenceFen)])));
+    }), list);
+  }
+  return worksAs('handler') && us.rulesVersion > 2 && button(title, open);
 }

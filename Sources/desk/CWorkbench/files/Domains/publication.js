@@ -10,7 +10,7 @@ import { confirm } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { isPermitted } from '../steps.js';
 import { t } from '../words.js';
-import { changeSections, mayApprove } from './proposal.js';
+import { changeSections, differencesButton, mayApprove } from './proposal.js';
 
 const CHANGE = 'yilian.publications.v1.Change';
 const isPolicy = ({ value }) => value.facts.sort === 'POLICY' && desk.rulesVersion > 2;
@@ -81,5 +81,6 @@ export const publication = {
     isPermitted(record.kind, 'setItems')
       && (isPolicy(record) || ['CATALOGUE', 'CODES'].includes(record.value.facts.sort))
       && button(title(record), () => chooseFiles((files) => catalogueDialog(record, files)), { key: 'I' }),
+    ['POLICY', 'CATALOGUE', 'CODES'].includes(record.value.facts.sort) && differencesButton(),
   ],
 };

@@ -239,7 +239,10 @@ function correctionPage(record, { applicant, region, relation }, visit) {
 }
 
 /** @type {(record: Proven, papers: any, stored: any) => unknown} */
-function calculationSection(record, { calculation, problem, typed }, stored) {
+function calculationSection(record, { calculation: today, problem, typed }, stored) {
+  // A granted claim has the steps of the policy's version that granted it.
+  const isGranted = ['APPROVED', 'PAYING', 'PAID', 'RECOVERED'].includes(record.value.status);
+  const calculation = isGranted && stored.visits?.length > 0 ? undefined : today;
   const { assessment, totalFen, invoices } = record.value.facts;
   const isOpen = ['SUBMITTED', 'ACCEPTED'].includes(record.value.status);
   const figures = (isOpen && calculation)

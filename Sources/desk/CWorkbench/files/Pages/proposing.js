@@ -17,6 +17,8 @@ export const safeguards = () => ({
   listing: t('可查单条不等于可列出全部', 'the right to look up is no right to list'),
   patients: t('申请和授权须由患者本人核验', 'applications and consents need the patient’s own act'),
   staff: t('双人环节须记录工号', 'steps of two people need staff numbers'),
+  enrolments: t('报销须有链上的参保登记', 'a claim needs an enrolment that the ledger knows'),
+  authors: t('决定金额的数据须经第二人审批', 'a figure that decides money needs a second person'),
 });
 
 /** @param {string} title @param {Record<string, string>} choices Their texts are recorded names. */
