@@ -17,7 +17,9 @@ extension Method {
         return (bills + names).distinct.filter { !assets.contains($0) }
       },
       by: { changed, scope in
-        let names = changed.compactMap { $0.awaitedName(scope.declared) }
+        // Only its name shows that a new invoice has a paper's number.
+        let names = changed.filter { $0.namespace == InvoiceContract.name }
+          .map { InvoiceContract.nameAsset($0.key) }
         for name in (changed + names).bills(scope.declared) {
           // No refusal may keep a fact from being recorded.
           var trial = scope

@@ -36,7 +36,6 @@ import Testing
     try await say(.bounced, of: Self.recovery, in: office)
     #expect(await code { try await office.pay(second) } == "fund.not_approved")
     #expect(office.paid(to: visit.account) == Visit.benefitFen)
-    if rules == 3 { office.nation.expectedFindings = [.noDebt] }
   }
 
   @Test("Without the files, only the days of care clear another invoice", arguments: [false, true])
@@ -95,7 +94,6 @@ import Testing
   @Test("A claim of 0 ends the to-do, and the treatment is not paid again")
   func waived() async throws {
     let office = try await repaid(rules: 3)
-    office.nation.expectedFindings = [.noDebt]
     try await say(.bounced, of: Self.recovery, in: office)
     let facts: [String: Any] = [
       "business": "MANUAL", "agency": "bureau", "insurance": "310", "date": 20_251_109,
@@ -116,7 +114,6 @@ import Testing
     "Nor is it paid to the hospital while the patient has the money", arguments: [3, 4] as [UInt64])
   func settledAfterwards(rules: UInt64) async throws {
     let office = try await repaid(rules: rules)
-    if rules == 3 { office.nation.expectedFindings = [.noDebt] }
     try await say(.bounced, of: Self.recovery, in: office)
     let settled = Visit(1, isSettled: true).reissued
     try await office.record(settled)
@@ -127,10 +124,7 @@ import Testing
   @Test("A repayment that bounces after the rest was written off is owed alone")
   func afterWriteOff() async throws {
     let office = try await repaid(10_000, rules: 4)
-    for session in [office.chain["insurance"], office.chain["review-2"]] {
-      try await session.submit(
-        session.writeOff(Visit.benefitFen - 10_000, of: office.claim, .of(session.identity.member)))
-    }
+    try await writeOff(Visit.benefitFen - 10_000, in: office)
     try await say(.bounced, of: Self.recovery, in: office)
     #expect(try await office.debts() == [10_000] && words(in: office).isEmpty)
   }
@@ -171,14 +165,27 @@ import Testing
     try await close(office.claim, by: Visit.benefitFen, in: office)
   }
 
-  @Test("A repayment that arrives after its RECOVERY has ended is owed to the patient")
+  @Test("A repayment that arrives after its RECOVERY has ended counts against the debt")
   func repaidAfterAll() async throws {
     let office = try await repaid(10_000, rules: 4)
     try await say(.bounced, of: Self.recovery, in: office)
     try await office.bureau.withdraw(Self.recovery)
     try await say(.paid, of: Self.recovery, in: office)
     #expect(words(in: office) == ["100.00"])
-    try await close(Self.recovery, by: 10_000, in: office)
+    let refusal = await code {
+      _ = try await office.chain["insurance"].correct(
+        claim: office.claim, AssessClaim(""), invoice: nil)
+    }
+    #expect(refusal == "claim.debt_first")
+    let rest = Visit.benefitFen - 10_000
+    try await office.bureau.recover(rest, of: office.claim, from: visit.person, as: "460000:Z2")
+    try await office.collect("460000:Z2", from: visit)
+    try await writeOff(10_000, in: office)
+    #expect(try await office.debts().isEmpty && words(in: office).isEmpty)
+
+    // A reissue sets off what was written off, so the fund owes that money again.
+    _ = try await office.approve(visit.reissued)
+    #expect(words(in: office) == ["100.00"])
   }
 
   @Test("A hospital's bounced repayment stops its month", arguments: [3, 4] as [UInt64])
@@ -223,6 +230,13 @@ import Testing
     try await office.collect(Self.recovery, from: visit)
     try await office.nation.settle()
     return office
+  }
+
+  private func writeOff(_ fen: Int64, in office: Office) async throws {
+    for member in ["insurance", "review-2"] {
+      let session = office.chain[member]
+      try await session.submit(session.writeOff(fen, of: office.claim, .of(member)))
+    }
   }
 
   /// The bank corrects the result of a claim's newest payment.

@@ -188,8 +188,13 @@ private struct PaperStory {
     #expect(story.nation.causes(of: claim) == ["invoice.exceeds_remaining"], story.trace)
     guard older.isEmpty else { return }
     try await story.beijing.step("refuse", Claims.asset(claim), as: "review-2")
-    let rest = try await story.pay(story.paper, at: story.beijing)
-    #expect(try story.state(rest).grantedFen <= 70_000)
+    // The status does not say which funds paid, so the handler types the rest.
+    let rest = try await story.beijing.submit(story.paper)
+    try await story.beijing.assess(rest) { ($0.costs, $0.typedFen) = (.whole, 50_000) }
+    try await story.beijing.pass(rest)
+    try await story.beijing.decide(rest)
+    try await story.nation.settle()
+    #expect(try story.state(rest).status == .approved, story.trace)
   }
 
   @Test("A share without an invoice and a paper of its total meet", arguments: [true, false])

@@ -59,15 +59,27 @@ def approve():
     yilian(f"claim approve {CLAIM}", by="review-2")
 
 
-def pay():
-    account, file = "--account 9900000000000009", HOME / "order.txt"
-    yilian(f"fund pick {BATCH} {CLAIM} --bank bank {account}")
-    yilian(f"fund accept {BATCH}")
+def approve_without_invoice(name, **facts):
+    facts |= {"agency": "insurance-bureau", "insurance": "310", "date": 20251009}
+    line = {"name": name, "person": "460106201101199865", "facts": facts}
+    yilian("claim import --as insurance", written("claim.jsonl", json.dumps(line)))
+    payee = "payee --name 周伟 --account 9900000000000201"
+    for step in ("accept", "assess", payee):
+        yilian(f"claim {step} {name}", by="insurance")
+    for step in (payee, "confirm-basis", "review"):
+        yilian(f"claim {step} {name}", by="review-1")
+    yilian(f"claim approve {name}", by="review-2")
+
+
+def pay(claim, batch):
+    account, file = "--account 9900000000000009", HOME / f"{batch[7:]}.txt"
+    yilian(f"fund pick {batch} {claim} --bank bank {account}")
+    yilian(f"fund accept {batch}")
     for number, step in enumerate(("review", "recheck", "approve"), 1):
-        yilian(f"fund {step} {BATCH}", by=f"review-{number}")
-    yilian(f"fund order {BATCH} {account} --out", file)
+        yilian(f"fund {step} {batch}", by=f"review-{number}")
+    yilian(f"fund order {batch} {account} --out", file)
     file.write_bytes(file.read_bytes().rstrip() + b"|0000|\r\n")
-    yilian(f"fund report {BATCH}", file)
+    yilian(f"fund report {batch}", file)
 
 
 class Debts(Story):
@@ -82,7 +94,7 @@ class Debts(Story):
         yilian("network start")
         issue(BLUE.read_text())
         approve()
-        pay()
+        pay(CLAIM, BATCH)
         issue(red_invoice())
         super().setUpClass()
 
@@ -125,28 +137,18 @@ class Debts(Story):
         handler.inspect("debts-none")
 
     def test_word_of_the_bank_without_effect_is_evened_out_from_its_todo(self):
-        recovery, batch = "460000:Z1", "460000:B2"
-        facts = {
-            "business": "RECOVERY",
-            "agency": "insurance-bureau",
-            "insurance": "310",
-            "date": 20251009,
-            "askedFen": -10000,
-            "corrects": CLAIM,
-        }
-        line = {"name": recovery, "person": "460106201101199865", "facts": facts}
-        yilian("claim import --as insurance", written("claim.jsonl", json.dumps(line)))
-        for step in ("accept", "assess", "payee --name 周伟 --account 9900000000000201"):
-            yilian(f"claim {step} {recovery}", by="insurance")
-        yilian(f"claim review {recovery}", by="review-1")
-        yilian(f"claim approve {recovery}", by="review-2")
-        yilian(f"fund pick {batch} {recovery} --bank bank --account 9900000000000009")
-        yilian(f"fund correct {BATCH} --payment {BATCH}-1 --result bounced")
+        claim, recovery, batch = "460000:C2", "460000:Z1", "460000:B2"
+        approve_without_invoice(claim, business="REFUND", askedFen=30000, basis="task/460000:T1")
+        pay(claim, batch)
+        approve_without_invoice(recovery, business="RECOVERY", askedFen=-10000, corrects=claim)
+        yilian(f"fund pick 460000:B3 {recovery} --bank bank --account 9900000000000009")
+        yilian(f"fund correct {batch} --payment {batch}-1 --result bounced")
 
         handler = self.person("insurance", "zh", WIDE)
         handler.page.goto("/")
-        handler.front.get_by_text("银行最新的回盘未生效，差额 400.00 元。").click()
+        handler.front.get_by_text("银行最新的回盘未生效，差额 300.00 元。").click()
         handler.presses("轧平差额")
         handler.presses("确认")
-        handler.sees(f"{BATCH}-1-W1")
-        self.assertIn(f"{BATCH}-1-W1 moves 400.00", yilian(f"claim correct {CLAIM}", by="insurance"))
+        handler.sees(f"{batch}-1-W1")
+        repeated = yilian(f"claim correct {claim}", by="insurance")
+        self.assertIn(f"{batch}-1-W1 moves 300.00", repeated)

@@ -20,9 +20,9 @@ extension Session {
         if claim.hasDebt || claim.stopCause != nil || claim.owedFen > 0 {
           found.append(value.asset)
         }
-        // A payment that was repaid as a second one may have become the claim's own.
+        // FU20. The open sum of a bank's word changes with its claim's debt.
         if claim.hasDebt, claim.status == .paid, !claim.payment.isEmpty, !claim.head.hasOrigin {
-          found.append(Payments.asset(claim.payment))
+          found += try await BankWord.payments(of: value.asset.key, on: ledger)
         }
         guard let payment = claim.facts.basisPayment else { continue }
         found.append(payment)

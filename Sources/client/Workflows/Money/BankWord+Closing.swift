@@ -17,6 +17,7 @@ extension Session {
     try await keeper()
     if let word = try await BankWord.stopping(name, in: self) {
       guard invoice == nil, word.fen != 0 else { throw word.refusal }
+      if let refusal = word.debtRefusal { throw refusal }
       let made = try await rehearses ? nil : word.evenOut(assessing.decision, in: self)
       return ClaimCorrection.Outcome(
         claim: name, correction: made?.name, differenceFen: made?.fen ?? word.fen)

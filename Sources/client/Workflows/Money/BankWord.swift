@@ -15,12 +15,19 @@ struct BankWord: Sendable {
     "the bank's latest word on the named claim's payment has no effect, so the fund owes the "
       + "named yuan, or below 0 the payee does. Ask the bank to repeat 'fund correct'. If this "
       + "stays, 'claim correct' for that claim makes the claim that moves exactly this amount")
+  static let debtFirst: Refusal.Code = Refusal.Code(
+    "claim.debt_first",
+    "the ledger shows a debt of this treatment, and the bank's word covers the named yuan of it: "
+      + "collect only the rest by a RECOVERY, and end this part with 'claim write-off'. 'claim "
+      + "correct' then pays what is left")
 
   let payment: AssetID
   /// The payment's first claim.
   let claim: (name: String, value: ClaimState)
   /// The amount that the fund owes the payee; below 0 the payee owes.
   let fen: Int64
+  /// The debt of the payment's claims, and of the claim that it repays.
+  private let owedFen: Int64
   /// The approved claims that even it out, paid or not.
   let corrections: Named<ClaimState>
   /// Whether a failure came while the order was under way (FU15).
@@ -44,7 +51,11 @@ struct BankWord: Sendable {
     corrections = try await ledger.claims(basedOn: asset.key)
       .filter { !isDebt || $1.grantedFen >= 0 }
     let bouncedFen = state.unapplied.status == .bounced ? state.facts.amountFen : 0
-    fen = bouncedFen - twice.filter { $0 < 0 }.sum - corrections.movedFen
+    let corrected = claims.filter { $1.grantedFen < 0 && !$1.facts.corrects.isEmpty }
+      .map { Claims.asset($1.facts.corrects) }
+    let debtors = try await claims + ledger.read(ClaimState.self, corrected)
+    owedFen = debtors.map(\.value.owedFen).sum
+    fen = debtors.lessWriteOffs(bouncedFen - twice.filter { $0 < 0 }.sum - corrections.movedFen)
   }
 
   /// The first word that stops a claim's treatment.
@@ -83,8 +94,20 @@ struct BankWord: Sendable {
       : LedgerClientFault(Self.open, "\(Claims.asset(claim.name))", "\(Fen(rawValue: fen))")
   }
 
+  /// The refusal of a payment to a payee who owes for the same treatment.
+  var debtRefusal: LedgerClientFault? {
+    guard fen > 0, owedFen > 0 else { return nil }
+    return LedgerClientFault(Self.debtFirst, "debt", "\(Fen(rawValue: min(fen, owedFen)))")
+  }
+
+  /// Whether a claim collects only a part of the debt that the word does not cover.
+  func leaves(_ other: ClaimState) -> Bool {
+    fen > 0 && other.grantedFen < 0 && -other.grantedFen <= owedFen - fen
+  }
+
   /// Whether a claim on this payment moves at most what the other claims leave open.
   func admits(_ other: ClaimState, named name: String) -> Bool {
+    guard other.grantedFen <= 0 || debtRefusal == nil else { return false }
     let waiting = corrections.filter { $0 != name && $1.status != .paid }
     let left = fen - waiting.map(\.value.grantedFen).sum
     return min(0, left)...max(0, left) ~= other.grantedFen || isDebt && other.grantedFen < 0
@@ -105,6 +128,11 @@ extension Named<ClaimState> {
   /// The money that the bank has moved for these claims, less what came back.
   var movedFen: Int64 {
     filter { $1.status == .paid }.map { $1.grantedFen - $1.recovery.paidFen }.sum
+  }
+
+  /// An amount that the fund owes, less the debts of these claims that it has given up.
+  func lessWriteOffs(_ fen: Int64) -> Int64 {
+    fen > 0 ? Swift.max(0, fen - map(\.value.debt.writtenOffFen).sum) : fen
   }
 
   /// Whether reviewers have approved that no further money moves.

@@ -52,16 +52,16 @@ struct BankWordCheck {
     if let payment = claim.facts.basisPayment, claim.facts.corrects.isEmpty,
       let word = try await BankWord(on: payment, in: session)
     {
-      return word.admits(claim, named: name) ? nil : (payment, word.refusal)
+      return word.admits(claim, named: name) ? nil : (payment, word.debtRefusal ?? word.refusal)
     }
     let isPaidAgain = claim.isGranted && claim.head.version > RemoteLedger.plainVersion + 1
     let named = [claim.facts.corrects, isPaidAgain ? name : ""] + claim.setOffs.map(\.claim)
     for other in named where !other.isEmpty {
-      if let stop = try await stop(from: other) { return stop }
+      if let stop = try await stop(of: claim, from: other) { return stop }
     }
     for (key, other) in others where key != name {
       guard other.hasRecovery || other.hasDebt || !other.overpaid.isEmpty else { continue }
-      let stop = try await named.contains(key) ? nil : stop(from: key)
+      let stop = try await named.contains(key) ? nil : stop(of: claim, from: key)
       // An approval may have counted on a repayment, and set nothing off in its place.
       let keptFen = other.hasRecovery ? max(other.owedFen, other.openToSetOffFen) : 0
       guard stop != nil || keptFen > 0 && claim.isGranted && claim.grantedFen > 0 else { continue }
@@ -75,8 +75,11 @@ struct BankWordCheck {
     return nil
   }
 
-  private func stop(from claim: String) async throws -> Stop? {
-    try await BankWord.stopping(claim, in: session).map { ($0.payment, $0.refusal) }
+  private func stop(of claim: ClaimState, from other: String) async throws -> Stop? {
+    guard let word = try await BankWord.stopping(other, in: session), !word.leaves(claim) else {
+      return nil
+    }
+    return (word.payment, word.refusal)
   }
 
   /// Whether the bank corrected a claim's payment, and another claim had no last review since.

@@ -16,7 +16,9 @@ extension MoneyCheck {
           .open, record, words: "it failed while its order was under way: the bank reports again")
       } else if payment.hasUnapplied {
         let claims = try await books.claims(basedOn: name)
-        guard claims.movedFen != payment.facts.amountFen, !claims.hasWaiver else { continue }
+        let fen = try await books.read(ClaimState.self, payment.facts.claims.map(Claims.asset))
+          .lessWriteOffs(payment.facts.amountFen - claims.movedFen)
+        guard fen != 0, !claims.hasWaiver else { continue }
         note(.differ, record, words: "the bank says that it bounced, and a recovery rests on it")
       }
     }

@@ -39,6 +39,7 @@ import Testing
     let bill = try await story.settle(30_000)
     try await story.settle(50_000, on: 20_251_002)
     try await story.clear(9)
+    try await story.care.approveMonth()
     try await story.pay(9)
     try await story.clear(10)
     try await story.refund(bill)
@@ -92,6 +93,7 @@ import Testing
     let bill = try await story.settle(30_000)
     try await story.settle(50_000, on: 20_251_002)
     try await story.clear(9)
+    try await story.care.approveMonth()
     try await story.pay(9)
     try await story.clear(10)
     try await story.home.approveMonth(10)
@@ -112,6 +114,7 @@ import Testing
     let story = try await MonthStory(care: 3, home: 3)
     let bill = try await story.settle(30_000)
     try await story.clear(9)
+    try await story.care.approveMonth()
     try await story.pay(9)
     try await story.refund(bill)
     try story.nation.move("beijing", toRules: 4)
@@ -198,6 +201,7 @@ import Testing
       }
       counts.append(line.requests.value.count)
     }
+    print("requests in the province of care, and at home: \(counts)")
     #expect(zip(counts, [108, 116]).allSatisfy(<=), "\(counts)")
   }
 }

@@ -22,7 +22,7 @@ final class MemoryDesk: Program {
 
   private static let followed = Set(
     BuiltinContracts.all.compactMap(\.assets.first?.namespace) + FlowContext.domainNamespaces
-  ).union(PacketNamespace.both).union([Payments.name])
+  ).union(PacketNamespace.both)
 
   let name: String
   let member: Participants.Member
