@@ -129,10 +129,11 @@ private struct GateStory {
       trial.inMonth = (.refuses, .refuses)
       try await trial.expect(first: .warns, last: .warns)
     case "claim.settlement_noted":
-      try await settle(1)
+      try await settle(1) { $0.day = 20_250_707 }
+      // A settlement that names its invoice stays out of the claim until the origin answers.
       nation.router(of: "hainan").isAway = true
-      try await settle(2)
-      var trial = try await trial(claimMonth(), says: "settlement 460000:S2")
+      try await nation.settle(Visit(2))
+      var trial = try await trial(claimMonth(202_507), says: Visit(2).settlement.key)
       trial.inMonth = (.silent, .silent)
       try await trial.expect(first: .warns, last: .warns)
     case "claim.share_unknown":
@@ -143,8 +144,6 @@ private struct GateStory {
     case "claim.debt_unclaimed", "claim.recovery_repeated":
       let (month, isRecovered) = (try await payMonth(), cause == "claim.recovery_repeated")
       if isRecovered { try await approve(recovery(of: month)) }
-      // Version 2 of the rules keeps no debts.
-      if !isRecovered { nation.expectedFindings = [.noDebt] }
       try await refund()
       try await settle(2) { $0.day = 20_251_002 }
       try await trial(claimMonth(202_510), says: isRecovered ? "has already asked" : "owes 500.00")
@@ -156,7 +155,11 @@ private struct GateStory {
       try await settle(3) { $0.home = "110100" }
       try await bureau.approveMonth(of: Visit(1), 202_509)
       try await bureau.step("refund", Settlements.asset("460000:S2"), as: "insurance")
-      try await trial(claimMonth(), says: "no month paid").expect(first: .silent, last: .refuses)
+      // Version 3 of the rules records a debt for that settlement, which the gate keeps unpaid.
+      nation.expectedFindings = [.takenBack]
+      var trial = try await trial(claimMonth(), says: "no month paid")
+      trial.cause = "claim.cleared"
+      try await trial.expect(first: .silent, last: .refuses)
     case "claim.other_sum":
       try await settle(1) { $0.home = "110100" }
       _ = try await Bureau(nation["hainan"]).claimBetweenProvinces(9)

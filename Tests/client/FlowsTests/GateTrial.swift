@@ -20,7 +20,7 @@ struct GateTrial {
   let nation: Nation
   let bureau: Bureau
   let name: String
-  let cause: String
+  var cause: String
   /// A part of the refusal or warning.
   let words: String
   /// The effect of the reviews in a whole month, where the table has another one.

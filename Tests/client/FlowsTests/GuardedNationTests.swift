@@ -32,7 +32,7 @@ import Testing
     switch change {
     case .billEntries: try await story.lateExchange()
     case .oneMonth: try await story.clearingRevoked()
-    case .latestWord: try await story.recoveryBounced()
+    case .latestWord: try await story.repaymentBounced()
     case .keptApplications:
       nation.expectedFindings = [.otherPayee]
       try await story.flowAsFirstPerson(hasOlderClients: true)

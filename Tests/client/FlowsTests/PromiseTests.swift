@@ -43,7 +43,7 @@ import Testing
       "institution": treated.hospital, "period": 202_507, "totalFen": Visit.totalFen,
       "askedFen": Visit.shareFen,
     ]
-    try await unlessRefused {
+    try await expect("claim.no_basis") {
       try await hainan.importClaim(["name": name, "facts": facts], updates: true, as: "review-1")
       nation.pass(seconds: 3_600)
       try await nation.settle()
@@ -73,7 +73,7 @@ import Testing
     try await reimburse(nation.typePaper(of: visit, in: "beijing"), at: beijing)
     try await nation.recordExchange(of: visit)
     try await nation.settle()
-    try await unlessRefused { try await reimburse(visit.invoice.key, at: hainan) }
+    try await expect("claim.in_claim") { try await reimburse(visit.invoice.key, at: hainan) }
   }
 
   @Test("An exchange that comes after two provinces have paid makes one payment a debt")
@@ -92,7 +92,7 @@ import Testing
     try await nation.settle()
     try await hainan.pay([hainan.approveMonth(of: visit)], in: nation)
     let paper = try await nation.typePaper(of: visit, in: "beijing")
-    try await unlessRefused { try await reimburse(paper, at: beijing) }
+    try await expect("invoice.exceeds_remaining") { try await reimburse(paper, at: beijing) }
   }
 
   @Test("A paid printout stands on its late e-invoice, and a red invoice makes it a debt")
@@ -110,7 +110,7 @@ import Testing
     try await issue(visit.invoiceFile().replacing(visit.hospital, with: "12990100100000016E"))
     try await reimburse(visit.invoice.key, at: hainan)
     let paper = try await nation.typePaper(of: visit, in: "hainan")
-    try await unlessRefused { try await reimburse(paper, at: hainan) }
+    try await expect("claim.like_paper") { try await reimburse(paper, at: hainan) }
   }
 
   @Test("A duplicate is not paid as a further invoice of its own visit")
@@ -121,7 +121,7 @@ import Testing
     try await issue(visit.invoiceFile())
     let claim = try await reimburse(visit.invoice.key, at: hainan)
     try await issue(visit.reissued.invoiceFile())
-    try await unlessRefused {
+    try await expect("claim.like_invoice") {
       let made = try await hainan.makeCorrection(of: claim, invoice: visit.reissued.invoice.key)
       if let made { try await pay(made, at: hainan) }
     }
@@ -137,11 +137,12 @@ import Testing
   @Test("A province pays a visitor's share once, also if it is settled again in the next month")
   func clearingRenumbered() async throws {
     try await clearingRevoked()
-    try await unlessRefused { try await clear(visit.renumbered, month: 8) }
+    try await clear(visit.renumbered, month: 8)
+    #expect(try await beijing.chain["insurance"].debts().isEmpty)
   }
 
   @Test("A repayment that bounces is owed again")
-  func recoveryBounced() async throws {
+  func repaymentBounced() async throws {
     owe(Play.benefitFen)
     try await issue(visit.invoiceFile())
     let claim = try await reimburse(visit.invoice.key, at: hainan)
@@ -149,8 +150,15 @@ import Testing
     let recovery = try #require(try await hainan.makeCorrection(of: claim))
     try await pay(recovery, at: hainan)
     try await hainan.bouncePayment(of: recovery)
+  }
+
+  @Test("After a bounced repayment, the reissued invoice is not paid")
+  func recoveryBounced() async throws {
+    try await repaymentBounced()
     try await issue(visit.reissued.invoiceFile())
-    try await unlessRefused { try await reimburse(visit.reissued.invoice.key, at: hainan) }
+    try await expect("claim.same_visit") {
+      try await reimburse(visit.reissued.invoice.key, at: hainan)
+    }
   }
 
   @Test("A new index key between an invoice and its settlement strands no claim")
@@ -160,7 +168,7 @@ import Testing
     try await issue(settled.invoiceFile())
     try await nation.changeIndexKey(of: "hainan")
     try await nation.settle(settled)
-    try await unlessRefused { try await reimburse(settled.invoice.key, at: hainan) }
+    try await reimburse(settled.invoice.key, at: hainan)
   }
 
   @Test("No amount follows a policy that one person has changed")
@@ -209,7 +217,10 @@ import Testing
       try await nation.settle()
       try await bureau.claimBetweenProvinces(month)
     }
-    try await beijing.pay(beijing.approveMonth(month).rows.compactMap(\.claimName), in: nation)
+    try await nation.settle()
+    let rows = try await beijing.approveMonth(month).rows
+    #expect(rows.compactMap(\.refusal).map { "\($0)" } == [])
+    try await beijing.pay(rows.compactMap(\.claimName), in: nation)
   }
 
   private func issue(_ invoices: String...) async throws {
@@ -235,11 +246,17 @@ import Testing
       .review(confirming: entry, reason: nil, basedOn: nil)
     try await bureau.decide(claim)
     try await nation.settle()
+    if let cause = nation.causes(of: claim, at: "\(bureau.chain.name)/insurance").first,
+      try bureau.claim(claim)?.isGranted == false
+    {
+      throw LedgerClientFault.foreseen(cause, "claim", claim)
+    }
     try await bureau.pay([claim], in: nation)
   }
 
-  /// Any step may refuse the wrong payment.
-  private func unlessRefused(_ work: () async throws -> Void) async throws {
-    if let cause = try await Nation.refusal(of: work) { print("refused: \(cause)") }
+  /// Expects a refusal, unless the story runs without its guard.
+  private func expect(_ cause: String, _ work: () async throws -> Void) async throws {
+    let found = try await Nation.refusal(of: work)
+    #expect(found == (nation.expectedFindings.isEmpty ? cause : nil))
   }
 }

@@ -44,6 +44,8 @@ final class Nation {
   /// Whether both provinces enrol each patient whose first invoice is recorded.
   let enrols: Bool
   private var carriers: [Worker] = []
+  /// Of the chains that have moved.
+  private var versions: [String: UInt64] = [:]
   private let lifted: [Safeguard]
 
   /// Founds the chains, links them, and starts a desk for each member with flows.
@@ -110,10 +112,14 @@ final class Nation {
     }
   }
 
-  /// A chain moves to a later version by joint decision, and then turns on its safeguards.
+  /// A chain moves to a later version by joint decisions, and then turns on its safeguards.
   func move(_ chain: String, toRules version: UInt64) throws {
     let safeguards = Safeguard.all(in: version).filter { !lifted.contains($0) }.map(\.rawValue)
-    try self[chain].decide([.with { $0.setSettings.rulesVersion = version }])
+    let present = versions[chain] ?? self[chain].ledger.genesis.settings.rulesVersion
+    for next in stride(from: present + 1, through: version, by: 1) {
+      try self[chain].decide([.with { $0.setSettings.rulesVersion = next }])
+    }
+    versions[chain] = version
     try self[chain].decide([.with { $0.setSettings.safeguards = safeguards }])
     self[chain].backUp()
     history.append("\(chain) moves to version \(version)")

@@ -205,7 +205,9 @@ package struct ApplicationIntake: Sendable {
     }
     (assessing.parser, assessing.use) = (release.parser, use)
     (assessing.choosingFor, assessing.namesPolicy) = (region, stated.policy != nil)
-    (assessing.care, assessing.grade) = (stated.care, stated.grade)
+    (assessing.care, assessing.grade, assessing.distinct) = (
+      stated.care, stated.grade, stated.distinct
+    )
     return assessing
   }
 }
@@ -214,6 +216,8 @@ package struct ApplicationIntake: Sendable {
 package struct StatedFacts: Sendable {
   package var care: RecordCare = .unstated
   package var grade: String = ""
+  /// The reason why bills that nothing tells apart are different ones.
+  package var distinct: String = ""
   /// One of several policies that fit equally, as PLACE:NUMBER/CODE.
   package var policy: String?
   /// Typed figures in the place of the catalogues.

@@ -37,7 +37,7 @@ package struct Counter: Sendable {
     var work: AssessClaim?
   }
 
-  /// An amount in the place of the calculated one needs a reason, and so does a doubted bill.
+  /// An amount in the place of the calculated one needs a reason.
   package typealias Grant = (fen: Int64, reason: String?)
 
   let intake: ApplicationIntake
@@ -207,21 +207,21 @@ package struct Counter: Sendable {
   /// The handler's own amount; `nil` for the calculated one.
   /// - Throws: If another amount than the calculated one has no reason, or is too high.
   func own(_ grant: Grant, by papers: Papers) async throws -> (fen: Int64, reason: String)? {
-    try papers.calculation?.doubts.check(reason: grant.reason)
-    var assessment = papers.calculation?.assessment
+    var result = papers.calculation
     let tooHigh = LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
     if grant.reason != nil, papers.work != nil {
       let invoices = try await ledger.invoices(of: .with { $0.facts = papers.facts })
       let roomFen = invoices.map { InvoiceRoom($0).fen(for: [name]) }.sum
       guard 0...max(0, min(roomFen, papers.facts.askedFen)) ~= grant.fen else { throw tooHigh }
     }
-    if assessment == nil, var work = papers.work, let reason = grant.reason {
+    if result == nil, var work = papers.work, let reason = grant.reason {
       work.decide(by: intake.person, basedOn: 0, own: (grant.fen, reason))
-      assessment = try await work.withFallbacks {
-        try await $0.calculate(papers.facts, in: session).assessment
+      result = try await work.withFallbacks {
+        try await $0.calculate(papers.facts, in: session)
       }
     }
-    guard let assessment else {
+    try result?.doubts.check(distinct: intake.stated.distinct, typed: grant.reason)
+    guard let assessment = result?.assessment else {
       throw papers.obstacle ?? LedgerClientFault(ApplicationCause.malformed, "invoices", "0")
     }
     guard let reason = grant.reason else {

@@ -80,11 +80,11 @@ package enum BenefitCause {
     "claim.like_paper",
     "the named record may be of the same visit, and one of the two is a typed paper: refuse the "
       + "claim, or add a further invoice by 'claim correct'. If the visits differ, a handler "
-      + "assesses it with a reason")
+      + "gives the reason with --distinct")
   static let likeInvoice: Refusal.Code = Refusal.Code(
     "claim.like_invoice",
     "the named invoice is claimed or settled, and nothing tells the two bills apart: refuse a "
-      + "duplicate. If they differ, a handler assesses the claim with a reason")
+      + "duplicate. If they differ, a handler gives the reason with --distinct")
   static let statedDistinct: Refusal.Code = Refusal.Code(
     "claim.stated_distinct",
     "the named record may be of the same visit, and the handler gave this reason: compare both "

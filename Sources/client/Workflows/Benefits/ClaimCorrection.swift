@@ -109,7 +109,7 @@ package struct ClaimCorrection: Sendable {
       assessing.costs, assessing.parser, assessing.policies
     )
     (work.care, work.grade, work.decision) = (assessing.care, assessing.grade, assessing.decision)
-    work.opens = assessing.opens
+    (work.opens, work.distinct) = (assessing.opens, assessing.distinct)
     guard work.policies.isEmpty else { return work }
     let lines = year.visits.flatMap(\.lines).filter { $0.root == root.name }
     guard !lines.isEmpty, !lines.contains(where: \.policy.isEmpty) else {
@@ -128,7 +128,7 @@ package struct ClaimCorrection: Sendable {
       .map(\.facts.amountFen).sum
     let result = try await work(for: root.name + AssessClaim.probeEnding).calculateVisits(
       facts, in: session)
-    try result.doubts.check(reason: assessing.decision.reason)
+    try result.doubts.check(distinct: assessing.distinct)
     return result
   }
 

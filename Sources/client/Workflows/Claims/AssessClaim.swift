@@ -70,6 +70,8 @@ package struct AssessClaim: Sendable {
   /// The handler's word on facts that the papers and the ledger lack.
   package var care: RecordCare = .unstated
   package var grade: String = ""
+  /// The reason why bills that nothing tells apart are different ones.
+  package var distinct: String = ""
   /// Parts of the grant, by item of the budget.
   package var items: [(item: String, fen: Int64)] = []
   package var decision: Decision = Decision()
@@ -93,19 +95,13 @@ package struct AssessClaim: Sendable {
   package func prepare(in session: Session) async throws -> (plan: Plan, result: AssessedClaim) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
     let result = try await calculate(state.facts, in: session)
-    // At the counter a reason comes with an amount, which is not typed if it is the calculated one.
-    if choosingFor != nil, typedFen != nil, !policies.isEmpty, !result.doubts.isEmpty {
-      var calculated = self
-      calculated.typedFen = nil
-      if try await calculated.calculate(state.facts, in: session).assessment.grantedFen == typedFen
-      {
-        return try await calculated.prepare(in: session)
-      }
-    }
-    let reason = try await session.reason(decision.reason, covering: result.doubts, in: claim)
+    let distinct = try result.doubts.check(
+      distinct: distinct, typed: typedFen == nil ? nil : decision.reason)
+    let reason = try await session.reason(
+      distinct, after: decision.reason, covering: result.doubts, in: claim)
     let keepsVisits = try await session.ledger.standing().settings.has(.benefits)
     session.show(result.setOffs)
-    session.show(result.notes + result.doubts.notes(reason: decision.reason))
+    session.show(result.notes + result.doubts.notes(reason: distinct))
     var plan = ClaimMethods.assess {
       decision.fill(&$0, claim, state.head)
       ($0.assessment, $0.setOffs, $0.reason) = (result.assessment, result.setOffs, reason)

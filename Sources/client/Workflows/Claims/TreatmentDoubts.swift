@@ -29,9 +29,15 @@ struct TreatmentDoubt: Sendable {
 }
 
 extension [TreatmentDoubt] {
-  /// Refuses an assessment that has doubts and no reason.
-  func check(reason: String?) throws {
-    if let first, reason?.allSatisfy(\.isWhitespace) ?? true { throw first.fault }
+  /// The reason by which an assessment goes on. A remark on the amount or on a correction lifts no
+  /// doubt, as its writer may never have seen the rival.
+  /// - Parameter typed: The reason for a typed amount, which serves for papers too.
+  @discardableResult
+  func check(distinct: String, typed: String? = nil) throws -> String {
+    guard distinct.allSatisfy(\.isWhitespace) else { return distinct }
+    let isTyped = typed?.allSatisfy(\.isWhitespace) == false
+    if let open = first(where: { !$0.isOfPaper || !isTyped }) { throw open.fault }
+    return typed ?? ""
   }
 
   /// The reason beside each rival.
@@ -45,12 +51,14 @@ extension [TreatmentDoubt] {
 extension Session {
   private static let marksPrefix: String = "; distinct "
 
-  /// The handler's reason as the assessment keeps it.
-  func reason(_ reason: String, covering doubts: [TreatmentDoubt], in claim: String) async throws
+  /// The handler's remark and reason as the assessment keeps them.
+  func reason(
+    _ reason: String, after remark: String, covering doubts: [TreatmentDoubt], in claim: String
+  ) async throws
     -> String
   {
-    try doubts.check(reason: reason)
-    guard !doubts.isEmpty else { return reason }
+    guard !doubts.isEmpty else { return remark }
+    let reason = remark.isEmpty || remark == reason ? reason : "\(remark); \(reason)"
     let index = try await ledger.blindIndex(for: identity)
     let marks = Set(doubts.map { $0.mark(in: claim, under: index) }).sorted()
     return reason + Self.marksPrefix + marks.joined(separator: " ")
@@ -58,15 +66,19 @@ extension Session {
 
   /// Completes an assessment whose figures a program gave: it covers the doubts by its reason, and
   /// lets reviewers read the compared files.
-  package func comparing(assessment plan: Plan, by person: String?) async throws -> Plan {
+  package func comparing(assessment plan: Plan, distinct: String, by person: String?) async throws
+    -> Plan
+  {
     guard var call = ClaimAssess(stored: plan.calls.first?.arguments),
       let claim = try await ledger.record(Claims.asset(call.record)).record as? ClaimState,
       !claim.facts.invoices.isEmpty
     else { return plan }
     let found = try await replacements(
       by: claim.facts, named: call.record, by: person, isAssessing: true)
+    let doubts = found.doubts(billed: call.calculation.bills)
     call.reason = try await reason(
-      call.reason, covering: found.doubts(billed: call.calculation.bills), in: call.record)
+      doubts.check(distinct: distinct, typed: call.reason), after: call.reason, covering: doubts,
+      in: call.record)
     var plan = ClaimMethods.assess { $0 = call }
     plan.forReviewers = found.forReviewers
     return plan
@@ -102,7 +114,7 @@ extension Session {
     where !indexes.contains(where: { marks.contains(doubt.mark(in: claim, under: $0)) }) {
       throw doubt.closed.first.map(notCompared) ?? doubt.fault
     }
-    try doubts.check(reason: reason)
+    try doubts.check(distinct: reason)
     return doubts.notes(reason: reason)
   }
 }

@@ -52,6 +52,7 @@ extension Step {
         step.fields.append(("despiteDifferences", .boolean))
       }
     }
+    if method.name == "assess" { step.fields.append(("distinct", .string)) }
     guard method.name == "namePayee" else { return step }
     step.fields.removeAll { !["version", "reason"].contains($0.name) }
     step.fields += [

@@ -41,7 +41,7 @@ extension Desk {
       method: "POST", path: "/v1/claim/{key}/correct", name: "claimCorrect",
       summary: "Calculates a paid claim again, and makes the claim that moves the difference.",
       roles: [[AccountContract.handler]] + .only(.opener), parameters: ["rehearse": .boolean],
-      body: .fields(termFields + ["invoice": .string, "reason": .string]),
+      body: .fields(termFields + ["invoice": .string, "reason": .string, "distinct": .string]),
       answer: .shape(
         differenceFields + ["correction": .string, "receipts": .array(.shape(receiptFields))]),
       once: .answer
@@ -141,6 +141,7 @@ extension Desk {
     (work.policies, work.parser, work.decision) = try (
       call.names("policies"), invoices, call.reasoned()
     )
+    work.distinct = try call.fields.word("distinct") ?? ""
     return work
   }
 

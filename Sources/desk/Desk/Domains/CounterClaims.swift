@@ -113,7 +113,8 @@ extension Desk {
   ]
   private static let makeFields: JSON =
     applicationFields + grantFields + ["relation": Call.relation, "version": .whole]
-  private static let grantFields: JSON = statedFields + ["grantedFen": .whole, "reason": .string]
+  private static let grantFields: JSON =
+    statedFields + ["grantedFen": .whole, "reason": .string, "distinct": .string]
   private static let changeFields: JSON = .shape(["receipts": .array(.shape(receiptFields))])
   private static let papersFields: JSON = [
     "payers": .array(.string), "payee": .shape(["name": .string, "account": .string]),
@@ -142,6 +143,7 @@ extension Desk {
       call.fields.word("grade") ?? "", call.fields.word("policy")
     )
     (stated.deductions, stated.relation) = try (call.deductions(), call.statedRelation())
+    stated.distinct = try call.fields.word("distinct") ?? ""
     return Counter(
       flows.intake(at: position, in: session), claim: call.key, by: call.user.person,
       stating: stated)

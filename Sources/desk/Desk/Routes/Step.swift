@@ -115,7 +115,9 @@ struct Step: Sendable {
       if let assessment = plan, method.arguments == ClaimAssess.self {
         var session = desk.session(for: call)
         if try call.flag("rehearse") { session = session.rehearsing(.recordsReadings) }
-        plan = try await session.comparing(assessment: assessment, by: call.user.person)
+        plan = try await session.comparing(
+          assessment: assessment, distinct: call.fields.word("distinct") ?? "",
+          by: call.user.person)
       }
     }
     let bytes = plan?.calls.map(\.arguments.count).max() ?? 0

@@ -16,6 +16,8 @@ struct CalculationOptions: ParsableArguments {
   var care: String?
   @Option(help: "The institution's grade (医院等级), if the ledger has none.")
   var grade: String = ""
+  @Option(help: "The reason why a bill is no duplicate of a like one. Both reviewers see it.")
+  var distinct: String = ""
   @OptionGroup var dialects: DialectOptions
 
   func assessing(_ claim: String) throws -> AssessClaim {
@@ -23,6 +25,7 @@ struct CalculationOptions: ParsableArguments {
     if !catalogue.isEmpty { work.costs = .catalogues(catalogue, codes: codes) }
     (work.policies, work.grade, work.parser) = (policy, grade, try dialects.parser())
     work.care = try care.map(RecordCare.init(typed:)) ?? .unstated
+    work.distinct = distinct
     return work
   }
 }

@@ -101,9 +101,16 @@ import Testing
     let papers = try await counter.inspect()
     #expect(papers.obstacle?.refusalCode == "claim.like_invoice")
     #expect(papers.calculation?.assessment.grantedFen == Visit.benefitFen)
-    for reason in [nil, " ", Self.reason] {
+    let typed = await code { try await counter.assess(granting: (100, "手工核定"), basedOn: nil) }
+    #expect(typed == "claim.like_invoice")
+    for reason in ["", " ", Self.reason] {
+      var stated = StatedFacts()
+      stated.distinct = reason
       let refusal = await code {
-        try await counter.assess(granting: (Visit.benefitFen, reason), basedOn: nil)
+        try await Counter(
+          counter.intake, claim: name, by: Bureau.staff("insurance"), stating: stated
+        )
+        .assess(granting: (Visit.benefitFen, nil), basedOn: nil)
       }
       #expect(refusal == (reason == Self.reason ? nil : "claim.like_invoice"))
     }
@@ -133,7 +140,7 @@ import Testing
     let first = try await province.bill(100_000)
     var correction = try await ClaimCorrection(of: province.pay(first), in: province.handler)
     correction.invoice = try await province.bill(100_000) { $0.visit = first.number }.key
-    correction.assessing.decision = Decision(reason: Self.reason, by: Bureau.staff("insurance"))
+    (correction.assessing.decision, correction.assessing.distinct) = (.of("insurance"), Self.reason)
     let outcome = try await correction.make()
     #expect(outcome.differenceFen == 80_000)
     try await province.approve(#require(outcome.correction))
@@ -150,7 +157,7 @@ import Testing
         ($0.assessment.eligibleFen, $0.assessment.grantedFen) = (100_000, 80_000)
       }
       let refusal = await code {
-        try await handler.submit(handler.comparing(assessment: plan, by: nil))
+        try await handler.submit(handler.comparing(assessment: plan, distinct: "", by: nil))
       }
       #expect(refusal == (reason == nil ? "claim.like_paper" : nil))
     }
@@ -163,7 +170,9 @@ import Testing
     let name = try await bureau.submit(paper(90, fen: 100_000))
     try await assess(name, because: Self.reason, typing: 80_000)
     try await bureau.namePayee(of: name)
-    try await province.bill(100_000)
+    let later = InvoiceRelease.asset(try await province.bill(100_000).key)
+    try #require(await code { try await take("review", name) } == "claim.not_compared")
+    try await province.handler.submit(province.handler.addReader("review-1", to: later))
     try #require(await code { try await take("review", name) } == "claim.like_paper")
     try await assess(name, because: Self.reason, typing: 80_000)
     try await take("review", name)
@@ -270,7 +279,7 @@ import Testing
   {
     try await bureau.assess(name) {
       ($0.costs, $0.typedFen) = (.whole, fen)
-      $0.decision = Decision(reason: reason, by: Bureau.staff("insurance"))
+      $0.distinct = reason ?? ""
     }
   }
 

@@ -74,9 +74,10 @@ extension Play {
         try await end(request.claim, at: bureau(request.province))
       }
       for bureau in bureaus {
-        let month = try bureau.monthlyClaim(for: matter.visit.settlement(in: bureau.chain.name))
-        for name in try corrections(of: matter, at: bureau).map(\.name)
-          + (matter.meets(.meddler) ? [month] : [])
+        let months = try [matter.visit, matter.visit.renumbered].map {
+          try bureau.monthlyClaim(for: $0.settlement(in: bureau.chain.name))
+        }
+        for name in try corrections(of: matter, at: bureau).map(\.name) + months
         where refusals[name] != nil {
           try await end(name, at: bureau)
         }

@@ -214,9 +214,9 @@ function grantButton(record, { calculation, problem }, stated, isMain) {
   const controls = () => [
     control({ name: 'grantedFen', type: 'sint64', title: t('核定支付', 'Granted'), required: true },
       grantedFen),
-    calculation && problem ? doubtControl(true) : control({
-      name: 'reason', type: 'string', required: isByHand,
+    control({ name: 'reason', type: 'string', required: isByHand,
       title: isByHand ? t('理由', 'Reason') : t('改金额的理由', 'Reason for a change') }, ''),
+    ...(problem ? [doubtControl(!isByHand)] : []),
   ];
   const question = isByHand ? t('算不出金额。审核岗会看到提示。', 'Nothing is calculated. The reviewers see a mark.')
     : t(`按目录和政策应付 ${yuan(grantedFen)}。`, `Catalogue and policy give ${yuan(grantedFen)}.`);

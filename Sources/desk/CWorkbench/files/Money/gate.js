@@ -24,13 +24,23 @@ export async function gateVerdict({ kind, key, value }, step) {
 }
 
 /**
+ * The desk's own sentences for these needs name commands.
+ * @param {string} text
+ */
+const needOfBatch = (text) => (text.includes('confirm-basis')
+  ? t('另一名经办人确认依据后，才能列入批次。见“其他办理”。',
+    'No batch takes the claim until a second handler confirms its basis. See "Other steps".')
+  : t('两人录入收款账户后，才能列入批次。见“其他办理”。',
+    'No batch takes the claim without a payee that two people entered. See "Other steps".'));
+
+/**
  * @param {Verdict} verdict
  * @param {{ code: string }[]} [notes] The notes that the calculation shows.
  */
 export const gateMessages = ({ warnings = [], problem }, notes = []) => [
   warnings.filter(({ cause }) => !notes.some(({ code }) => code === cause))
-    .map(({ cause, text, overridden }) => message(overridden ? 'bad' : 'wait', text,
-      cause === 'fund.unconfirmed' && t('。可在“其他办理”里办。', '. See "Other steps".'))),
+    .map(({ cause, text, overridden }) => message(overridden ? 'bad' : 'wait',
+      cause === 'fund.unconfirmed' ? needOfBatch(text) : text)),
   problem && refusal(problem),
 ];
 

@@ -17,7 +17,7 @@ export const BY_HAND = [
  * The handler's reason where another bill may be of the same visit.
  * @param {boolean} required
  */
-export const doubtControl = (required) => control({ name: 'reason', type: 'string', required,
+export const doubtControl = (required) => control({ name: 'distinct', type: 'string', required,
   title: t('不是重复票据的理由', 'Why the bills are different') }, undefined);
 
 /**
@@ -25,29 +25,27 @@ export const doubtControl = (required) => control({ name: 'reason', type: 'strin
  * @param {number | undefined} calculatedFen Without it the amount must be typed.
  * @param {string} action
  * @param {Send} send
- * @param {boolean} [isDoubted] The calculated amount needs a reason too.
+ * @param {boolean} [isDoubted] Another bill may be of the same visit.
  */
 export function grantForm(calculatedFen, action, send, isDoubted = false) {
   const isByHand = calculatedFen === undefined;
   const own = [
     control({ name: 'grantedFen', type: 'sint64', required: isByHand,
       title: isByHand ? t('核定支付', 'Granted') : t('改为', 'Grant instead') }, undefined),
-    isDoubted ? doubtControl(true)
-      : control({ name: 'reason', type: 'string', title: t('理由', 'Reason'), required: isByHand }, undefined),
+    control({ name: 'reason', type: 'string', title: t('理由', 'Reason'), required: isByHand }, undefined),
   ];
   const label = (/** @type {number | undefined} */ fen) =>
     (fen === undefined ? action : `${action}${t(' ', ': ')}${yuan(fen)}`);
-  const sending = form(own, label(calculatedFen), (/** @type {any} */ values, /** @type {any} */ say) =>
+  const all = isDoubted || isByHand ? [...own, doubtControl(isDoubted)] : own;
+  const sending = form(all, label(calculatedFen), (/** @type {any} */ values, /** @type {any} */ say) =>
     send({ grantedFen: calculatedFen, ...values }, say));
   sending.prepend(isByHand
     ? note(t('手工核定：写明金额和理由，审核岗会看到提示。',
       'Assess by hand: give the amount and a reason. The reviewers see a mark.'))
-    : h('details', h('summary', t('改金额', 'Change the amount')),
-      own.slice(0, isDoubted ? 1 : 2).map(({ element }) => element)));
+    : h('details', h('summary', t('改金额', 'Change the amount')), own.map(({ element }) => element)));
   sending.addEventListener('input', () => {
     const fen = own[0].read();
-    own[1].element.querySelector('input')
-      ?.toggleAttribute('required', isByHand || isDoubted || fen !== undefined);
+    own[1].element.querySelector('input')?.toggleAttribute('required', isByHand || fen !== undefined);
     fill(sending.querySelector('.main'), label(Number.isInteger(fen) ? fen : calculatedFen));
   });
   return sending;
