@@ -62,6 +62,10 @@ extension ClaimContract {
     }
     if !claim.facts.invoices.isEmpty { try assessment.checkGranted(atMost: unpaid, "unpaid") }
     claim.facts.assessment = assessment
+    // CL11. The caller becomes a maker of the claim, so another member must confirm its payee.
+    if scope.needsOutsiders, claim.payee.confirmedBy == scope.caller.id {
+      claim.payee.confirmedBy = ""
+    }
   }
 
   /// The account that a tag names, or leads to.

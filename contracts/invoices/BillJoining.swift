@@ -140,8 +140,13 @@ extension CallScope {
   /// Writes an invoice with a new status, which reaches its claims (CL16) and replacements (I36).
   mutating func store(joined invoice: InvoiceState, details: RecordListed) throws(Refusal) {
     let asset = InvoiceContract.invoices.asset(invoice.facts.name)
-    guard invoice != value(of: asset, as: InvoiceState.self) else { return }
-    try write(invoice, of: InvoiceContract.invoices, at: asset, "join", details: details)
+    guard let before = value(of: asset, as: InvoiceState.self), invoice != before else { return }
+    // One call is one event of the invoice's trail, unless its lists change.
+    if before.status == invoice.status, pending.contains(where: { $0.asset == asset }) {
+      try revise(asset) { (known: inout InvoiceState) in known = invoice }
+    } else {
+      try write(invoice, of: InvoiceContract.invoices, at: asset, "join", details: details)
+    }
     if invoice.status == .reversed, !invoice.postings.isEmpty,
       let tag = subjects(of: asset).personTag
     {

@@ -28,7 +28,8 @@ extension InvoiceContract {
       // First: others learn nothing of the invoice.
       try scope.checkRegister(name, "\(call.code):\(call.number)", field: "number")
       var (asset, state) = try scope.ownInvoice(call.code, call.number)
-      try state.checkUsable()
+      // I40. Only the exchange lets an invoice's end reach the claims on its paper.
+      if state.isRed || !scope.has(.billEntries) { try state.checkUsable() }
       try scope.checkRegion(state.facts.region, field: "facts.region")
       guard !state.hasPaper else {
         throw Refusal(

@@ -190,7 +190,9 @@ private struct PaperStory {
     try await story.beijing.step("refuse", Claims.asset(claim), as: "review-2")
     // The status does not say which funds paid, so the handler types the rest.
     let rest = try await story.beijing.submit(story.paper)
-    try await story.beijing.assess(rest) { ($0.costs, $0.typedFen) = (.whole, 50_000) }
+    try await story.beijing.assess(rest) {
+      ($0.costs, $0.policies, $0.typedFen) = (.whole, [], 50_000)
+    }
     try await story.beijing.pass(rest)
     try await story.beijing.decide(rest)
     try await story.nation.settle()
@@ -335,6 +337,16 @@ private struct PaperStory {
     if isOtherPerson { other.person = Visit(2).person } else { other.totalFen = 50_000 }
     try await story.issue(other.file)
     #expect(try story.state(claim).owedFen == (isOtherPerson ? 80_000 : 30_000), story.trace)
+  }
+
+  @Test("An exchange that comes after the red invoice makes the paper's payment a debt")
+  func exchangeAfterRed() async throws {
+    let story = try await PaperStory()
+    try await story.nation.record(story.file)
+    let claim = try await story.pay(story.paper, at: story.beijing)
+    try await story.reverse()
+    try await story.exchange()
+    #expect(try story.state(claim).owedFen == 80_000, story.trace)
   }
 
   @Test("A printout's settlement stays with its e-invoice, whatever the hospital's code")

@@ -5,7 +5,7 @@ import Testing
 @testable import MemoryNation
 
 /// The requests of a hub's desk and lanes, while two of its provinces work.
-@Suite struct HubCostTests {
+@Suite(.judged) struct HubCostTests {
   /// The region codes of the provinces beside Beijing and Hainan.
   private static let others = [12...15, 21...23, 31...37, 41...45, 50...54, 61...65].joined()
 

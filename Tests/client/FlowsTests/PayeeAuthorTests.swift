@@ -82,6 +82,24 @@ import Testing
       try await marks(ofApproved: name, in: office) == (isGuarded ? [] : ["confirmedByMaker"]))
   }
 
+  @Test("A member who confirms a payee and then assesses the claim ends that confirmation")
+  func laterMaker() async throws {
+    let (office, name) = (try await Office(rules: 4), "460000:M1")
+    try await office.record(Visit(1, isSettled: true))
+    let handler = office.chain["insurance"]
+    try await handler.submit(ClaimMethods.submit { ($0.draft.name, $0.facts) = (name, month) })
+    for member in ["insurance", "review-1"] {
+      try await enterPayee(of: name, as: member, in: office)
+    }
+    #expect(try office.bureau.claim(name)?.payee.confirmedBy == "review-1")
+    for step in ["accept", "assess"] {
+      _ = try await office.chain["review-1"].step(step, withClaims: [name], .of("review-1")) {
+        Issue.record("\($0) is refused: \($1)")
+      }
+    }
+    #expect(try office.bureau.claim(name)?.payee.confirmedBy == "")
+  }
+
   @Test("A patient's payment is marked if the last one went to another account")
   func recurringPatient() async throws {
     let office = try await Office(approving: visit)

@@ -115,7 +115,8 @@ struct NaiveInvoices {
       }
     case .exchangePaper(let number):
       return change(number) { invoice in
-        guard member == "hospital", invoice.isInForce, !invoice.isOnPaper else { return false }
+        let counts = TestRules.current >= 4 ? invoice.amount > 0 : invoice.isInForce
+        guard member == "hospital", counts, !invoice.isOnPaper else { return false }
         invoice.isOnPaper = true
         return true
       }

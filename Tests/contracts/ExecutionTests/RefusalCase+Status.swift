@@ -67,7 +67,8 @@ extension RefusalCase {
         try $0.given("hospital", $0.blue("1"))
         try $0.given("hospital", $0.red("2", of: "1"))
       },
-      when: { $0.exchangePaper("1") }),
+      when: { $0.exchangePaper("1") }
+    ).accepted(from: 4) { try $0.invoice("1").hasPaper },
     RefusalCase(
       "A red invoice is not exchanged for paper", InvoiceContract.isRed,
       field: "amount_fen", value: "-10000", by: "hospital",

@@ -109,6 +109,28 @@ import Testing
     #expect(story.home.lines.map(\.fen) == [30_000, 20_000])
   }
 
+  @Test("A red invoice stops the hospital's and the province's payment while the desk is away")
+  func redInvoice() async throws {
+    let story = try await MonthStory(care: 4, home: 4)
+    let bill = try await story.settle(30_000)
+    try await story.claim()
+    try await story.clear(9)
+    try await story.home.approveMonth()
+    for bureau in [story.care, story.home] {
+      try await bureau.pick(story.approved(in: bureau))
+      try await story.nation.settle()
+      for _ in 1...3 { try #require(try await bureau.carryOn()) }
+    }
+    story.nation.absentee = "hainan/insurance"
+    try await story.nation.record(invoice: bill.redFile)
+    try await story.nation.settle()
+    for bureau in [story.care, story.home] {
+      let payments = try bureau.chain.records(FundPaymentState.self, Payments.name)
+      #expect(payments.map(\.state.status) == [.stopped], "\(bureau.chain.name)")
+    }
+    story.nation.absentee = nil
+  }
+
   @Test("A debt from before the move is listed once, and netted")
   func move() async throws {
     let story = try await MonthStory(care: 3, home: 3)

@@ -152,7 +152,8 @@ extension Play {
       var payee = matter.visit
       payee.hospital = claim.facts.institution
       switch claim.status {
-      case .assessed: try await attempt(name) { try await bureau.reviewMonth(name, of: payee) }
+      case .assessed:
+        try await attempt(name) { try await bureau.checkAndReviewMonth(name, of: payee) }
       case .reviewed: try await attempt(name) { try await bureau.approve(name) }
       default: break
       }

@@ -63,7 +63,11 @@ extension Play {
         case nil where settlement.isInForce && !settlement.isLeftOut:
           try await attempt(name) { try await bureau.claimMonth(of: visit, period, as: name) }
         case .submitted, .accepted: try await attempt(name) { try await bureau.assessAsAsked(name) }
-        case .assessed: try await attempt(name) { try await bureau.reviewMonth(name, of: visit) }
+        // Contracts guard only a share that names its invoice; the first reviewer guards the others.
+        case .assessed where matter.cheat == .uncheckedMonth && matter.share?.namesInvoice == true:
+          try await attempt(name) { try await bureau.reviewMonth(name, of: visit) }
+        case .assessed:
+          try await attempt(name) { try await bureau.checkAndReviewMonth(name, of: visit) }
         case .reviewed where matter.cheat == .uncheckedMonth:
           try await attempt(name) {
             try await bureau.step("approve", Claims.asset(name), as: "review-2")
@@ -147,7 +151,7 @@ extension Play {
     }
     guard !matter.isMisreported || mistaken?.state.status == .failed,
       kind != .paidAfterWithdrawal || matter.deeds.contains("a withdrawal"),
-      try moment(of: matter) >= due
+      try hasRested || moment(of: matter) >= due
     else { return false }
     matter.isCorrected = true
     nation.history.append("\(kind) of visit \(matter.visit.number)")
@@ -173,6 +177,12 @@ extension Play {
 }
 
 extension Bureau {
+  func checkAndReviewMonth(_ name: String, of visit: Visit) async throws {
+    try await chain["review-1"].check(
+      claim(name) ?? ClaimState(), named: name, before: "review", by: Self.staff("review-1"))
+    try await reviewMonth(name, of: visit)
+  }
+
   /// It has the settlement's name, with a letter more for each claim that has ended unpaid.
   func monthlyClaim(for settlement: AssetID) throws -> String {
     var name = settlement.key

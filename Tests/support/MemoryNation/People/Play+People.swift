@@ -69,7 +69,9 @@ extension Play {
       }
     }
     for matter in matters where matter.mayBeHeld {
-      if try await advanceEvents(of: matter) { continue }
+      // What has waited for its moment goes first.
+      _ = try await advanceEvents(of: matter)
+      if try await correct(matter) || nation.revision != before.0 && rests == 1 { continue }
       for request in matter.requests where matter.meets(.meddler) || !causes(of: request).isEmpty {
         try await end(request.claim, at: bureau(request.province))
       }
