@@ -12,7 +12,7 @@ import Testing
 @testable import Workflows
 
 /// A bill of 1,000 yuan, of which each province grants 800.
-private struct PaperStory {
+struct PaperStory {
   let nation: Nation
   let beijing: Bureau
   let hainan: Bureau

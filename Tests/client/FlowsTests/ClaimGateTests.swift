@@ -147,7 +147,7 @@ private struct GateStory {
       try await refund()
       try await settle(2) { $0.day = 20_251_002 }
       try await trial(claimMonth(202_510), says: isRecovered ? "has already asked" : "owes 500.00")
-        .expect(first: .silent, last: isRecovered ? .overridable : .refuses)
+        .expect(first: .warns, last: isRecovered ? .overridable : .refuses)
     case "claim.never_paid":
       _ = try await payMonth()
       try await approve(clearing(askedFen: 10_000))
@@ -159,13 +159,13 @@ private struct GateStory {
       nation.expectedFindings = [.takenBack]
       var trial = try await trial(claimMonth(), says: "no month paid")
       trial.cause = "claim.cleared"
-      try await trial.expect(first: .silent, last: .refuses)
+      try await trial.expect(first: .refuses, last: .refuses)
     case "claim.other_sum":
       try await settle(1) { $0.home = "110100" }
       _ = try await Bureau(nation["hainan"]).claimBetweenProvinces(9)
       try await settle(2) { $0.home = "110100" }
       let name = try #require(try await bureau.claimBetweenProvinces(9).rows.first?.claimName)
-      try await trial(name, says: "this side asks").expect(first: .silent, last: .overridable)
+      try await trial(name, says: "this side asks").expect(first: .warns, last: .overridable)
     case "claim.settlements_differ":
       try await settle(1)
       var bill = Bill(2, of: Visit(2).person, fen: 100_000) { $0.funds = ["310100": 50_000] }
@@ -174,8 +174,8 @@ private struct GateStory {
       bill.totalFen += 100
       try await nation.recordSettlement(of: bill)
       var trial = try await trial(claimMonth(), says: "1 settlements differ")
-      trial.inMonth = (.silent, .overridable)
-      try await trial.expect(first: .silent, last: hasAuthors ? .overridable : .warns)
+      trial.inMonth = (.warns, .overridable)
+      try await trial.expect(first: .warns, last: hasAuthors ? .overridable : .warns)
     case "fund.unconfirmed":
       try await settle(1)
       let name = try await claimMonth()

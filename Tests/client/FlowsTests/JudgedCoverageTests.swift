@@ -4,6 +4,7 @@ import LedgerClient
 import LedgerModel
 import TestSupport
 import Testing
+import Wire
 
 @testable import MemoryNation
 @testable import Workflows
@@ -16,20 +17,20 @@ import Testing
     governance: withdraw reportEquivocation
     relay: skip giveUp decide open lapse blame recognise revoke dispute
     account: attach openForRecord addTag endTag checkIdentity endStanding moveEnrolment
-    account: shareStanding adoptFiling close annul addReader removeReader
+    account: shareStanding adoptFiling close annul
     authorisation: request issueCode approve accept refuse hit revoke
     invoice: putDetail print lock unlock reportPayment ask reply removeReader matchPayer
     invoice: confirmPayer confirmEvidence
     settlement: attach confirm addReader removeReader
-    publication: withdraw annul addReader removeReader
+    publication: discard adopt
     statement: confirm dispute withdraw annul addReader removeReader attribute
     archive: put update check transfer revoke annul adopt addReader removeReader attribute
-    claim: removeReader attribute
+    claim: adopt removeReader attribute
     fund: reconcile setBudget annul removeReader
     message: notice notice.confirmed identity.revoke invoice.refuse invoice.check invoice.feedback
     message: invoice.compare invoice.lock invoice.unlock invoice.authorise invoice.revoke
     message: policy.query catalogue.query standing.share authorisation.put authorisation.revoke
-    message: archive.put archive.revoke
+    message: archive.put archive.revoke invoice.request voucher.query voucher.report
     """
 
   /// These can move money, but only with a gateway, a legacy chain or a recognised member, which
@@ -82,6 +83,10 @@ import Testing
       #expect(play.findings == [], "\(play.story)")
     }
     try await rareBusinesses()
+    try await rareEnds()
+    try await CorrectionTests().furtherInvoice()
+    try await PolicyChangeTests().alone()
+    try await GroundTests().reusedNumber()
     try await PromiseTests().refundAfterClearing()
     try await LateFactTests().repaid()
     try await LateFactTests().redAfterOrder()
@@ -91,6 +96,34 @@ import Testing
     try await CounterCorrectionTests().takenOut(rules: TestRules.version)
     try await OriginReservationTests().upload(isOlderOrigin: true)
     try await OriginReservationTests().moved()
+  }
+
+  /// Under version 3, a paper is paid after its first two claims and a settlement have ended.
+  private func rareEnds() async throws {
+    let (office, visit) = (try await Office(rules: 3), Visit(1))
+    let (nation, bureau, governor) = (office.nation, office.bureau, office.chain["governor"])
+    let settled = Visit(2, isSettled: true, otherFundsFen: 30_000)
+    try await nation.publish(in: ["hainan"])
+    try await office.record(settled)
+    try await office.issue(settled.redFile())
+    try await nation.settle(Visit(3), namesInvoice: false)
+    let paper = try await nation.typePaper(of: visit, in: "hainan")
+    let claims = (1...3).map { Claims.asset("460000:C\($0)") }
+    try await nation.claimAtCounter(paper, of: visit, as: claims[0].key, in: "hainan")
+    try await bureau.step("return", claims[0], as: "review-1")
+    try await bureau.step("withdraw", claims[0], as: "insurance")
+    try await nation.claimAtCounter(paper, of: visit, as: claims[1].key, in: "hainan")
+    for record in [claims[1], Visit(3).settlement] {
+      try office.chain.decide([WireChange(.annulRecord("\(record)"))])
+      try await governor.submit(governor.annul(record))
+    }
+    try await nation.claimAtCounter(paper, of: visit, as: claims[2].key, in: "hainan")
+    try await bureau.namePayee(of: claims[2].key, account: visit.account)
+    try await bureau.step("review", claims[2], as: "review-1")
+    try await bureau.decide(claims[2].key)
+    try await nation.settle()
+    try await office.pay(claims[2].key)
+    #expect(office.paid(to: visit.account) == Visit.benefitFen)
   }
 
   /// Each is paid once, although its first two batches end.
@@ -119,7 +152,9 @@ import Testing
       names.append(name)
     }
     for (member, step) in [("review-1", "return"), ("treasurer", "revoke")] {
-      try await chain[member].end(batch: bureau.pick(names), with: step, .of(member))
+      let batch = try await bureau.pick(names)
+      try await chain[member].override(["\(batch)-1"], of: batch, .of(member))
+      try await chain[member].end(batch: batch, with: step, .of(member))
     }
     try await bureau.pay(names, in: province.nation)
     #expect(province.paidFen == 1_500)

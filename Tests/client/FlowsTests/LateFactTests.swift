@@ -250,9 +250,7 @@ import Testing
     let suspension = AccountChange.set(
       (.suspension, "S1"), region: "460000", from: 20_250_101, until: 0, scope: "",
       institution: "", isChosen: false)
-    for change in [.open(region: "460000", insurance: "310"), suspension] {
-      try await handler.submit(handler.change(accountOf: .person(visit.person), change))
-    }
+    try await handler.submit(handler.change(accountOf: .person(visit.person), suspension))
     try await office.bureau.recover(20_000, of: office.claim, from: visit.person, as: "460000:Z1")
     try await office.collect("460000:Z1", from: visit)
     #expect(try office.bureau.claim(office.claim)?.recovery.paidFen == 20_000)

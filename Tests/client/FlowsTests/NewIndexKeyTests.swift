@@ -212,8 +212,7 @@ import Testing
 
 extension Nation {
   fileprivate func replaceIndexKey(on name: String) async throws {
-    let keeper = self[name][name == "finance" ? "finance" : "insurance"]
-    try await self[name].decide([keeper.ledger.newIndexKey(after: [], by: keeper.identity)])
+    try await changeIndexKey(of: name)
     try await settle()
   }
 }

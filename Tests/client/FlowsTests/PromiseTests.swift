@@ -218,6 +218,7 @@ import Testing
       try await bureau.claimBetweenProvinces(month)
     }
     try await nation.settle()
+    try await hainan.approveMonth(month)
     let rows = try await beijing.approveMonth(month).rows
     #expect(rows.compactMap(\.refusal).map { "\($0)" } == [])
     try await beijing.pay(rows.compactMap(\.claimName), in: nation)

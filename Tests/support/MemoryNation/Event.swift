@@ -115,6 +115,10 @@ extension Matter {
         moments[event] = draw(Moment.allCases)
       }
     }
+    // No red invoice reaches a settlement that names none, in a province that collects none.
+    if share?.namesInvoice == false, [.redInvoice, .reissue].contains(correction?.kind) {
+      share?.provinces = ["hainan"]
+    }
     // A hospital's month needs no patient.
     if has(.correction(.renumbering)), moments.isEmpty, cheat == nil, random.chance(60) {
       provinces = []

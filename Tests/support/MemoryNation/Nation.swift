@@ -53,7 +53,7 @@ final class Nation {
   ///   - rules: The version with which a chain begins, by its name. The default is the newest.
   ///   - disabled: A change that the contracts of all chains lack. Clients still count on it.
   ///   - lifting: These safeguards stay off. A chain has all others of its rules.
-  ///   - needsEnrolments: Without it `enrolments` stays off too: most patients have no account.
+  ///   - needsEnrolments: The story enrols its patients. Otherwise the nation does that.
   init(
     seed: UInt64 = 1, rules: [String: UInt64] = [:], without disabled: RuleChange? = nil,
     lifting: [Safeguard] = [], needsEnrolments: Bool = false,
@@ -63,17 +63,14 @@ final class Nation {
     var manifest = try Self.shipped.get()
     try change(&manifest)
     random = SeededGenerator(seed: seed)
-    let isNine = ProcessInfo.processInfo.environment["YILIAN_TEST_ENROLS"] != nil
-    let lifted = lifting + (needsEnrolments || isNine ? [] : [.enrolments])
-    enrols = !needsEnrolments && !lifted.contains(.enrolments)
-    self.lifted = lifted
+    (lifted, enrols) = (lifting, !needsEnrolments && !lifting.contains(.enrolments))
     let book = disabled.map(BuiltinContracts.rules.without)
     chains = try manifest.chains.map { [time] chain in
       // A hub needs version 2.
       let version = rules[chain.name] ?? chain.rulesVersion ?? TestRules.atLeast(2)
       let founded = try MemoryChain(
         chain.name, of: chain.participants ?? .province, rules: version,
-        safeguards: Safeguard.all(in: version).filter { !lifted.contains($0) },
+        safeguards: Safeguard.all(in: version).filter { !lifting.contains($0) },
         providers: version > 1 ? [Provider.record()] : [],
         suite: SuiteID(name: chain.suite) ?? .intl, time: time)
       return try book.map(founded.copy) ?? founded

@@ -108,7 +108,9 @@ final class Play {
   var story: String {
     let verdict = findings.isEmpty ? ["no finding"] : findings.map(\.description)
     let todos = nation.desks.flatMap { desk in
-      desk.todos.map { "to-do of \(desk.name): \($0.job.records) \($0.failure?.code ?? "")" }
+      desk.todos.map {
+        "to-do of \(desk.name): \($0.job.rule) \($0.job.records) \($0.failure?.code ?? "")"
+      }
     }
     return (nation.history + todos + bureaus.flatMap(\.lines).map { "\($0)" } + verdict)
       .joined(separator: "\n")

@@ -52,6 +52,11 @@ extension Matter {
 
   /// The oldest version of the rules with which a chain withstands its events.
   fileprivate func leastRules(of chain: String) -> UInt64 {
+    // Before version 4, a flow holds back the share of a reversed invoice, and may come too late.
+    if share?.provinces.contains(chain) == true, [.redInvoice, .reissue].contains(correction?.kind)
+    {
+      return 4
+    }
     let pays = payers.contains(chain)
     if hasPaper || pays && meets(.bouncedRepayment, .bounce, .policyAlone, .meddler) { return 4 }
     return meets(.clearing) || pays && !moments.isEmpty || guardingChains.contains(chain) ? 3 : 2

@@ -204,6 +204,8 @@ package struct ApplicationIntake: Sendable {
       }
     }
     (assessing.parser, assessing.use) = (release.parser, use)
+    // A correction also opens the corrected claim's invoices, which this use does not cover.
+    if !facts.corrects.isEmpty { (assessing.use, assessing.decision) = (nil, Decision(by: person)) }
     (assessing.choosingFor, assessing.namesPolicy) = (region, stated.policy != nil)
     (assessing.care, assessing.grade, assessing.distinct) = (
       stated.care, stated.grade, stated.distinct

@@ -52,7 +52,7 @@ extension ClaimGate {
     },
     Row(
       "claim.recovery_undone", "CL9", at: ClaimStep.reviews, .overridable,
-      when: { $0.step != .review && $0.has(.authors) }, check: { try await $0.undoneRecoveries() }),
+      when: { $0.has(.authors) }, check: { try await $0.undoneRecoveries() }),
 
     // Months.
     Row(
@@ -71,22 +71,22 @@ extension ClaimGate {
     Row(
       "claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses, when: { $0.checksShares },
       check: { [$0.month?.unknownShares] }),
-    Row("claim.debt_unclaimed", "CL19", at: ClaimStep.lastReviews, .refuses) {
-      [$0.month?.unclaimedDebt]
-    },
-    Row("claim.never_paid", "CL9", at: ClaimStep.lastReviews, .overridable) {
+    Row(
+      "claim.debt_unclaimed", "CL19", at: ClaimStep.reviews, .refuses, when: { $0.step != .review },
+      check: { [$0.month?.unclaimedDebt] }),
+    Row("claim.never_paid", "CL9", at: ClaimStep.reviews, .overridable) {
       guard let (reason, isOverridable) = $0.month?.neverPaid else { return [] }
       guard isOverridable else { throw Objection(reason, cause: "claim.never_paid") }
       return [reason]
     },
-    Row("claim.recovery_repeated", "CL19", at: ClaimStep.lastReviews, .overridable) {
+    Row("claim.recovery_repeated", "CL19", at: ClaimStep.reviews, .overridable) {
       [$0.month?.repeatedRecovery]
     },
-    Row("claim.other_sum", "CL23", at: ClaimStep.lastReviews, .overridable) {
+    Row("claim.other_sum", "CL23", at: ClaimStep.reviews, .overridable) {
       [$0.month?.otherSum]
     },
     Row(
-      "claim.settlements_differ", "Z8", at: ClaimStep.lastReviews, .overridable,
+      "claim.settlements_differ", "Z8", at: ClaimStep.reviews, .overridable,
       when: { $0.isWholeMonth || $0.has(.authors) }, check: { [$0.month?.differingPairs] }),
 
     // The needs of a batch.

@@ -11,7 +11,7 @@ internal import Wording
 struct ClaimGate {
   /// One check of the table.
   struct Row: Sendable {
-    /// `Decision.despiteDifferences` turns an overridable refusal into a warning.
+    /// An overridable refusal is a warning in the first review, and despite differences.
     enum Effect { case refuses, overridable, warns }
     /// A dry run opens no file. It skips a check that needs files, and makes a check that uses
     /// them on the ledger's values alone. It names both.
@@ -164,7 +164,8 @@ struct ClaimGate {
           if row.files == .needed { continue }
         }
         for case let finding? in try await row.check(&candidate) {
-          let binds = try await row.condition?(candidate.terms()) ?? true
+          var binds = step != .review || row.effect != .overridable
+          if binds, let condition = row.condition { binds = try await condition(candidate.terms()) }
           warnings.append(try warning(of: finding, row.cause, binds ? row.effect : .warns))
         }
       }

@@ -66,6 +66,9 @@ import Testing
     let first = try await province.bill(100_000)
     let name = try await province.pay(first)
     let further = try await province.bill(30_000) { $0.visit = first.number }
+    let made = try await province.correct(name, invoice: further.key).correction ?? ""
+    let seen = try await province.nation.counter(made, in: "hainan", as: "review-1").inspect()
+    #expect(seen.calculation?.assessment.grantedFen == 24_000 && seen.obstacle == nil)
     #expect(try await province.settleDifference(of: name, invoice: further.key) == 24_000)
     #expect(try readers(of: further).contains("review-1"))
     let again = try await province.bill(30_050) { $0.visit = first.number }

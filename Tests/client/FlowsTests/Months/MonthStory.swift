@@ -58,7 +58,11 @@ struct MonthStory {
   func claim(_ month: Int = 9) async throws -> (fen: Int64, refusals: [String]) {
     let made = try await care.month(month, as: "insurance").claim(in: "460000", .of("insurance"))
     let approved = try await care.approveMonth(month)
-    return (approved.changedFen, (made.rows + approved.rows).compactMap(\.refusal).map { "\($0)" })
+    // A claim that the first review refused still waits for it.
+    let left = try await care.month(month, as: "review-1").decide(
+      .review, .of("review-1"), despiteDifferences: false, totalFen: nil)
+    let rows = made.rows + left.rows + approved.rows
+    return (approved.changedFen, rows.compactMap(\.refusal).map { "\($0)" })
   }
 
   func approved(in bureau: Bureau) throws -> [String] {

@@ -56,7 +56,12 @@ final class Judge {
     var payments = try chain.records(FundPaymentState.self, Payments.name)
       .filter { $1.facts.batch == batch && $1.status != .stopped }
     for line in lines {
-      guard let place = payments.firstIndex(where: { $1.facts.amountFen == line.fen }) else {
+      // A file has its own order of lines.
+      let equal = payments.indices.filter { payments[$0].state.facts.amountFen == line.fen }
+      let own = equal.first {
+        payments[$0].state.facts.claims.allSatisfy { before.isPayee(line, of: $0) }
+      }
+      guard let place = own ?? equal.first else {
         if line.isPaid { note(.overpaid, "\(line) is no payment of \(batch)") }
         continue
       }

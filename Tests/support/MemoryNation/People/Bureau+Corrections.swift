@@ -34,7 +34,8 @@ extension Bureau {
     return try await month.clear(in: String(chain.recordName("").prefix(6)), .of("insurance"))
   }
 
-  /// States what a hospital is due for 2025, and upholds that when its time to object is over.
+  /// States what a hospital is due for 2025. The hospital disputes a first sum, and lets the time
+  /// for the second pass.
   /// - Returns: The basis of a CLEARING.
   func stateYear(of hospital: String, dueFen: Int64, in nation: Nation) async throws -> String {
     let (handler, asset) = (chain["insurance"], Statements.asset(chain.recordName("G")))
@@ -46,9 +47,14 @@ extension Bureau {
     (call.facts.recipient, call.facts.insurance) = (hospital, "310")
     (call.facts.date, call.facts.period) = (handler.today.number, 202_512)
     call.facts.dueMs = handler.clock.nowMs() + 4 * 86_400_000
-    call.facts.lines = [StatementLine("DRG", fen: dueFen)]
+    call.facts.lines = [StatementLine("DRG", fen: dueFen - 1)]
     let issue = MethodHandle<StatementIssue>(StatementContract.contract, "issue")
     try await handler.submit(issue { $0 = call })
+    try await step("dispute", asset, as: "bank")
+    call.facts.lines = [StatementLine("DRG", fen: dueFen)]
+    call.draft.version = try chain.value(StatementState.self, asset)?.head.version ?? 0
+    let update = MethodHandle<StatementIssue>(StatementContract.contract, "update")
+    try await handler.submit(update { $0 = call })
     nation.pass(seconds: 4 * 86_400)
     try await nation.settle()
     try await step("uphold", asset, as: "review-1")

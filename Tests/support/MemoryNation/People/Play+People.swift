@@ -89,6 +89,8 @@ extension Play {
         try await nation.settle()
         try await retrySettlements(of: matter)
       }
+      // The postings of an ended claim leave no room until their origin has revoked them.
+      if nation.revision != before.0 { try await nation.settle() }
       if matter.isOwed, try receipts(of: matter).patient <= 0,
         try claims(of: matter).allSatisfy({
           [.refused, .withdrawn, .recovered].contains($0.status)
