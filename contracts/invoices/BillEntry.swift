@@ -84,7 +84,10 @@ package struct BillEntry {
   func status(for party: Party) -> InvoiceBillStatus {
     var status = InvoiceBillStatus()
     status.fundFen = fundFen
-    status.paidElsewhere = postings.contains { $0.posting.isOwed && $0.party != party }
+    // A posting does not say whether the bank has paid, so the oldest claim waits for a newer one.
+    status.paidElsewhere = postings.contains {
+      $0.party != party && ($0.posting.isOwed || $0.posting.countsAsClaim)
+    }
     if let invoice, invoice.status == .reversed {
       (status.redCode, status.redNumber) = (invoice.relatedCode, invoice.relatedNumber)
     }

@@ -58,7 +58,16 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
       records.tableNoted = { Terminal.error("note: \($0): \($1)") }
       records.progress = { Terminal.progress("\($0)") }
       records.readsNamedFiles = true
+      var published: Set<String> = []
+      if Kind.name == Publications.name, !options.rehearse {
+        records.judged = { _, name, verdict in
+          if case .recorded = verdict, let name { published.insert(name) }
+        }
+      }
       outcome = try await records.run(list, reading: flags.reading)
+      for name in published.sorted() {
+        if let note = try await ledger.approvalNote(for: name) { Terminal.error(note) }
+      }
     }
     if json { try Terminal.json(outcome) }
     let summary: Words =

@@ -37,7 +37,7 @@ struct PaperStory {
     async throws
   {
     let rules = Nation.everywhere(4).merging(older.map { ($0, 3) }) { $1 }
-    nation = try await Nation(rules: rules, changing: change)
+    nation = try await Nation(rules: rules, needsEnrolments: true, changing: change)
     (beijing, hainan) = (Bureau(nation["beijing"]), Bureau(nation["hainan"]))
     for (bureau, region) in [(beijing, "110100"), (hainan, "460100")] {
       try await nation.publish(rows: ["统筹,310,,,,,每次,0,,,80%"], in: bureau.chain.name)

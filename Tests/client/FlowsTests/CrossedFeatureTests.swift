@@ -39,7 +39,9 @@ import Testing
     for (percent, fen) in [(90, 10_000), (70, -20_000)] as [(Int64, Int64)] {
       try await story.nation.publish(rows: ["统筹,310,,,,,每次,0,,,\(percent)%"], in: bureau.chain.name)
       try await story.correct(claim, by: fen, at: bureau)
-      #expect(try story.postedFen() == percent * 1_000, story.trace)
+      // CL22. A repayment lowers no posting on a copy.
+      let postedFen = sequel == .eInvoice ? 90_000 : percent * 1_000
+      #expect(try story.postedFen() == postedFen, story.trace)
     }
   }
 
@@ -51,6 +53,10 @@ import Testing
     try await story.nation.settle()
     try await story.beijing.namePayee(of: "110000:R1")
     try await story.beijing.pay(["110000:R1"], in: story.nation)
+    let handler = story.beijing.chain["insurance"]
+    let number = ("46060125", String(story.paper.key.suffix(10)))
+    try await handler.submit(handler.act(.unpost(posting: first), on: number, over: nil))
+    try await story.nation.settle()
     let second = try await story.claim(story.paper, at: story.hainan)
     try #require(try story.state(second).status == .approved, story.trace)
     try await story.beijing.bouncePayment(of: "110000:R1")

@@ -95,6 +95,38 @@ import Testing
     try await expect("invoice.exceeds_remaining") { try await reimburse(paper, at: beijing) }
   }
 
+  @Test("A share that is linked to a paper is paid only after the origin has reserved it")
+  func shareOfPaper() async throws {
+    let paper = try await nation.typePaper(of: visit, in: "hainan")
+    nation.isolated = "finance"
+    try await nation.settle(visit, namesInvoice: false)
+    try #require(try nation.pair(visit).invoice == paper)
+    let cause = try await Nation.refusal { try await hainan.approveMonth(of: visit) }
+    #expect(cause?.contains("does not know the fund's share") == true)
+    nation.isolated = nil
+    nation.pass(seconds: 3_600)
+    try await nation.settle()
+    try await hainan.approve("460000:M1")
+  }
+
+  @Test("A claim that a withdrawn one's posting has limited is not paid short")
+  func limitedByEndedClaim() async throws {
+    owe(Play.benefitFen)
+    try await issue(visit.invoiceFile())
+    let (first, second) = (try await nation.apply(visit, in: "hainan"), "460000:C2")
+    try await hainan.review(first)
+    try await hainan.decide(first)
+    try await nation.settle()
+    try await hainan.withdraw(first)
+    try await nation.claimAtCounter(visit.invoice.key, of: visit, as: second, in: "hainan")
+    try #require(try hainan.claim(second)?.grantedFen == Visit.totalFen - Play.benefitFen)
+    try await nation.settle()
+    try await expect("claim.year_changed") { try await pay(second, at: hainan) }
+    try await nation.counter(second, in: "hainan", as: "insurance").assess(
+      granting: (Play.benefitFen, nil), basedOn: nil)
+    try await pay(second, at: hainan)
+  }
+
   @Test("A paid printout stands on its late e-invoice, and a red invoice makes it a debt")
   func printoutThenRed() async throws {
     owe(Play.benefitFen)

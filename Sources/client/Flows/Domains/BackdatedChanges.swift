@@ -24,14 +24,32 @@ extension FlowContext {
       let events = own.filter { $0.event.asset == asset }
       guard let last = events.last else { continue }
       let day = try await changes(madeBy: events.map(\.event)).map(\.fromDate).firstStatedDay
-      let today = CalendarDate(atMs: last.event.timeMs).number
-      guard day != 0, day <= today, try await hasGrantedClaims(at: last.position) else { continue }
-      let years = Set([day / 10_000, today / 10_000]).sorted().map { "\($0)" }.joined(
-        separator: "–")
-      try await leave(
-        Job(.correctYear, [asset], details: ["years": years]),
-        because: Obstacle(fault: LedgerClientFault(BenefitCause.backdated, "years", years)))
+      try await noteChange(of: asset, from: day, by: last.event, at: last.position)
     }
+    let copied = events.filter { _, event in
+      event.asset.namespace == PublicationContract.items && event.operation == "receive"
+        && event.sequence > 0
+    }
+    let copies = Dictionary(grouping: copied) {
+      $0.event.asset.key.split(separator: ":").prefix(2).joined(separator: ":")
+    }
+    for (name, events) in copies.sorted(by: { $0.key < $1.key }) {
+      guard let last = events.last else { continue }
+      let day = try await ledger.firstDay(ofCopy: name, changedBy: events.map(\.event))
+      try await noteChange(
+        of: Publications.asset(name), from: day, by: last.event, at: last.position)
+    }
+  }
+
+  private func noteChange(
+    of asset: AssetID, from day: UInt32, by event: AssetEvent, at position: UInt64
+  ) async throws {
+    let today = CalendarDate(atMs: event.timeMs).number
+    guard day != 0, day <= today, try await hasGrantedClaims(at: position) else { return }
+    let years = Set([day / 10_000, today / 10_000]).sorted().map { "\($0)" }.joined(separator: "–")
+    try await leave(
+      Job(.correctYear, [asset], details: ["years": years]),
+      because: Obstacle(fault: LedgerClientFault(BenefitCause.backdated, "years", years)))
   }
 
   /// The changes that some events of one publication have put in force.

@@ -37,8 +37,8 @@ extension FlowContext {
 
   /// Keeps one to-do for each patient's claim to correct next, and gives copies their funds.
   var comparingYears: Follower {
-    follower("compare-years", of: Set(Self.changes.keys).union([Publications.asset("").namespace]))
-    { events in
+    let published = [Publications.asset("").namespace, PublicationContract.items]
+    return follower("compare-years", of: Set(Self.changes.keys).union(published)) { events in
       guard try await ledger.standing().settings.has(.benefits) else { return }
       try await noteBackdatedChanges(among: events)
       let returned = events.filter {

@@ -326,7 +326,9 @@ extension AssessClaim {
         let line = setting.root == nil ? nil : setting.books.year.line(of: bill.invoice)
         let own = stored?.bills.first { $0.invoice == bill.invoice }
         let held = (line?.bill.granted.fen ?? 0) + (own?.granted.fen ?? 0)
-        papers.bills[place].roomFen = own?.limited == true ? held : nil
+        // The posting that limited the assessment may have been revoked since.
+        let free = setting.root == nil ? papers.certainRoomFen(at: place, for: claim) : 0
+        papers.bills[place].roomFen = own?.limited == true ? max(held, free) : nil
         continue
       }
       papers.bills[place].roomFen = room.fen(for: Set(family + [claim]))

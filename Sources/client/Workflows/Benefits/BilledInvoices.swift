@@ -77,6 +77,14 @@ struct BilledInvoices: Sendable {
   /// Whether every invoice's file is at hand.
   var isOpen: Bool { files.count == bills.count }
 
+  /// The least that a claim can get of an invoice; 0 if its file, which may state funds, is closed.
+  func certainRoomFen(at place: Int, for claim: String) -> Int64 {
+    var room = counted[place]
+    guard let file = files[room.invoice.asset.key] else { return 0 }
+    room.count(fundsOf: file.invoice)
+    return room.fen(for: [claim])
+  }
+
   /// Gives each bill its visit, day and kind of care.
   /// - Parameters:
   ///   - known: Earlier results, which stand in for files that are not open.

@@ -118,11 +118,10 @@ struct PersonRecords {
   }
 
   /// Refuses a paper that was given for an e-invoice (换开).
-  func checkNotExchanged() throws {
-    for other in others + own where other.hasPaper {
-      let paper = InvoiceContract.tenDigitSpelling(of: "\(other.paper.code):\(other.paper.number)")
-      guard paper != other.asset.key, own.contains(where: { $0.hasTyped && $0.asset.key == paper })
-      else { continue }
+  /// - Parameter corrected: This claim keeps a paper whose origin counts both numbers together.
+  func checkNotExchanged(except corrected: String) throws {
+    let papers = own.filter { !$0.hasBill || $0.postedFen(for: corrected) == 0 }
+    for other in others + own where papers.contains(where: other.isExchanged) {
       throw LedgerClientFault(InvoiceContract.notPaper, "invoice", other.asset.key)
     }
   }
@@ -236,7 +235,7 @@ extension Session {
     try await checkNotBarred(records.otherTags, inClaim: name)
     let family = [name, facts.corrects].filter { !$0.isEmpty }
     try records.checkNotCounted(except: family)
-    try records.checkNotExchanged()
+    try records.checkNotExchanged(except: facts.corrects)
     var found = Replacements()
     found.claims = records.claims
     (found.otherTags, found.isKeeper) = (records.otherTags, !records.own.isEmpty)
@@ -265,6 +264,7 @@ extension Session {
       return own.mayReplace(other) && (other.anyPostedFen > known || isNamedTwice)
     }
     found.pairs = try await records.pairs { own, other in
+      if other.isExchanged(for: own) { return nil }
       if isUsedOtherwise(own, other) || !rivals(on: other).isEmpty { return .visit }
       let isClaimed =
         other.anyPostedFen > 0 || facts.invoices.contains(other.asset.key)
@@ -288,8 +288,14 @@ extension Session {
       found.pairs.flatMap(\.closed)
       + records.naming.filter { $0.head.contents(readableBy: identity.member).isEmpty }
     var (debts, order, seen) = ([String: Int64](), [String](), Set<AssetID>())
-    for pair in found.pairs where pair.verdict == .same {
-      let (own, other) = (pair.own.invoice, pair.other.invoice)
+    let same = found.pairs.filter { $0.verdict == .same }.map { ($0.own.invoice, $0.other.invoice) }
+    for (own, other) in same {
+      // I40. An e-invoice shows the postings of its paper, whose own pair sets them off.
+      let showsPaper = same.contains { _, paper in
+        other.isExchanged(for: paper) && paper.hasBill && other.postings.isEmpty
+          && other.anyPostedFen == paper.postedFen
+      }
+      if showsPaper, !other.counts { continue }
       guard !isUsedOtherwise(own, other) else { throw Self.sameVisit(own, as: other.asset) }
       guard seen.insert(other.asset).inserted else { continue }
       for (rival, claim) in rivals(on: other) where claim.hasMoney || claim.status == .reviewed {
@@ -374,6 +380,11 @@ extension Session {
 
 extension InvoiceState {
   fileprivate var anyPostedFen: Int64 { max(postedFen, postedAtOriginFen) }
+
+  fileprivate func isExchanged(for typed: InvoiceState) -> Bool {
+    hasPaper && typed.hasTyped && typed.asset != asset
+      && typed.asset.key == InvoiceContract.tenDigitSpelling(of: "\(paper.code):\(paper.number)")
+  }
 
   /// Whether it has a settlement, unless the other invoice states its own of another day.
   fileprivate func isSettled(unlike other: InvoiceState) -> Bool {

@@ -9,7 +9,7 @@ struct SettlementPairing: Sendable {
   let settlement: SettlementState
   /// `nil` if this chain has none.
   var invoice: InvoiceState?
-  /// Whether it has no invoice here, and another chain must reserve its share or its number.
+  /// Whether it has no e-invoice here, and another chain must reserve its share or its number.
   var isOfOtherChain: Bool = false
 
   /// The invoice that it names or was compared with; empty if there is none.
@@ -40,8 +40,9 @@ struct SettlementPairing: Sendable {
   /// Whether the invoice's own chain may still let others post the fund's share.
   var isUnknownAtOrigin: Bool {
     settlement.pair.awaitsOrigin
-      || (invoice?.head.hasOrigin ?? isOfOtherChain)
-        && settlement.lacksReservation(of: settlement.uploadedFen, on: invoice)
+      || (invoice?.head.hasOrigin == true || isOfOtherChain)
+        && settlement.lacksReservation(
+          of: settlement.uploadedFen, on: isOfOtherChain ? nil : invoice)
   }
 
   /// The differences that a settler and a reviewer accepted.
@@ -81,18 +82,18 @@ extension Books {
   }
 
   private func findOrigins(of pairs: inout [SettlementPairing]) async throws {
-    guard pairs.contains(where: { $0.invoice == nil }),
+    guard pairs.contains(where: { $0.invoice?.hasTyped ?? true }),
       let bytes = try await bytes(of: [Registers.asset]).first ?? nil
     else { return }
     let registers = try Registers(decoding: bytes)
     var routed: [[UInt8]: Bool] = [:]
-    for index in pairs.indices where pairs[index].invoice == nil {
+    for index in pairs.indices where pairs[index].invoice?.hasTyped ?? true {
       let (settlement, pair) = (pairs[index].settlement, pairs[index].settlement.pair)
       guard let origin = registers.origin(of: settlement) else { continue }
       let neighbour = origin.source
       // An older origin keeps no numbers, so only the institution's own province goes on.
       let isAtHome = pairs[index].name.hasPrefix(origin.prefix.prefix(2))
-      if !settlement.paidInvoice.isEmpty {
+      if !settlement.paidInvoice.isEmpty, pairs[index].invoice == nil {
         pairs[index].isOfOtherChain = true
       } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin || !isAtHome {
         if routed[neighbour] == nil {

@@ -213,6 +213,7 @@ extension Play {
     case .approved
     where matter.correction?.kind == .paidAfterWithdrawal && !claim.payment.isEmpty
       && claim.facts.corrects.isEmpty:
+      guard try bureau.mistakenPayment(to: visit.account) != nil else { fallthrough }
       return { [nation] in
         try await bureau.withdraw(name)
         guard matter.deeds.insert("a withdrawal").inserted else { return }
