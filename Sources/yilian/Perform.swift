@@ -86,6 +86,7 @@ struct CallOptions: ParsableArguments {
       Terminal.print("the contract would accept it; nothing was submitted")
     }
     guard !plan.skipped.isEmpty else { return }
-    Terminal.print("only the real step opens files to check: \(plan.skipped.joined(separator: ", "))")
+    Terminal.print(
+      "only the real step opens files to check: \(plan.skipped.joined(separator: ", "))")
   }
 }

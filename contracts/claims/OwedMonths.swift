@@ -45,45 +45,7 @@ extension Method {
     @Sendable func months(_ lists: [AssetID]) -> [ClaimFacts] {
       lists.distinct.flatMap(ClaimFacts.months(atHomeOf:))
     }
-    @Sendable func linked(_ packets: [RelayPacket], _ state: AssetLookup) -> [AssetID] {
-      packets.compactMap { packet in
-        guard [StatusMessage.name, ShareMessage.name].contains(packet.messageType),
-          InvoiceUse(stored: packet.told.octets)?.redNumber.isEmpty == false,
-          let asset = RelayContract.messageType(packet.messageType)?.delivery(packet),
-          let name = InvoiceState(at: asset, state)?.link.settlement, !name.isEmpty
-        else { return nil }
-        return SettlementContract.settlements.asset(name)
-      }
-    }
-    @Sendable func claimed(_ settlement: AssetID, _ state: AssetLookup) -> [ClaimFacts] {
-      SettlementState(stored: state(settlement)?.value)?.facts.months ?? []
-    }
-    return amended(
-      in: RuleChange.oneMonth.since, PacketArrival.self,
-      derives: { call, state in
-        linked(call.packets, state).flatMap { asset -> [AssetID] in
-          [asset] + SettlementContract.assets(comparing: asset.key, state)
-            + claimed(asset, state).flatMap { $0.assetsToNote(state) }
-        }.distinct
-      },
-      perform: { (call, scope, receive) throws(Refusal) in
-        try receive(&scope)
-        for asset in linked(call.packets, scope.declared) where scope.has(.oneMonth) {
-          let needed = [asset] + SettlementContract.assets(comparing: asset.key, scope.declared)
-          guard needed.allSatisfy(scope.declares) else { continue }
-          // No refusal may stop a channel: the flow `compare` makes up for it.
-          var trial = scope
-          do throws(Refusal) {
-            try trial.compare(asset.key)
-            for month in claimed(asset, trial.declared)
-            where month.isClaimed(trial.declared) && month.debtAssets.allSatisfy(trial.declares) {
-              try trial.noteDebt(of: month)
-            }
-            scope = trial
-          } catch {}
-        }
-      }
-    ).followed(
+    return followed(
       under: .oneMonth,
       derives: { assets, state in
         let lists = assets.filter { $0.namespace == SettlementContract.name }

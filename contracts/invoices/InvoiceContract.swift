@@ -49,10 +49,12 @@ public enum InvoiceContract {
     methods: [
       reservingPutBlue.replacingPrintout.joiningBills,
       namingPutRed.listingUnderNewKey.listingReversed.reachingClaims.joiningBills, putDetail,
-      print, exchangePaper.notingPaper.joiningBills, lock, unlock, enterPaper, putPaper.joiningBills,
+      print, exchangePaper.notingPaper.joiningBills, lock, unlock, enterPaper,
+      putPaper.joiningBills,
       post.postingCompared.postingWithKin(InvoicePost.self) { [$0] }.joiningBills,
       unpost.joiningBills, annul.reachingClaims.joiningBills,
-      ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply, stateFunds.joiningBills,
+      ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply,
+      stateFunds.joiningBills,
     ] + invoices.common,
     codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown, sameTreatment]
       + [notPaper, paperDiffers, paperTaken, paperWaits],

@@ -152,7 +152,8 @@ extension CallScope {
     invoice.revokedByUnit = known?.revokedByUnit ?? false
     if let known, known.hasUpload { invoice.upload = known.upload }
     if let known, isPrintout {
-      let isSamePerson = subjects.subjects.isEmpty || subjects.mayBeSame(as: self.subjects(of: asset))
+      let isSamePerson =
+        subjects.subjects.isEmpty || subjects.mayBeSame(as: self.subjects(of: asset))
       invoice.inherit(from: known, isSamePerson: isSamePerson)
     }
     invoice.head.owner = owner.id

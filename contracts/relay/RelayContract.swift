@@ -68,7 +68,8 @@ public enum RelayContract {
       receive.reservingArrivals.passingOn.receivingReservations.clearingCopies
         .arrivingCompared { (call: PacketArrival) in call.packets }
         .postingWithKin(PacketArrival.self) { $0.packets.flatMap(\.posts) }
-        .listingReversed.reachingClaims.notingProvinces.receivingBills,
+        .listingReversed.reachingClaims.holdingReversed { (call: PacketArrival) in call.packets }
+        .notingProvinces.receivingBills,
       skip,
       acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares
         .answeringPapers
@@ -76,7 +77,8 @@ public enum RelayContract {
       timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
       deposit.reservingDeposits.postingWithKin(RelayDeposit.self) { $0.packet.posts }
         .listingReversed.reachingClaims
-        .arrivingCompared { (call: RelayDeposit) in [call.packet] }.joiningBills,
+        .arrivingCompared { (call: RelayDeposit) in [call.packet] }
+        .holdingReversed { (call: RelayDeposit) in [call.packet] }.joiningBills,
       settle.answeringUploads.countingPostedShares.reachingClaims, giveUp, open, dispute,
     ], codes: codes + messageCodes,
     assets: assets.showingOrders,

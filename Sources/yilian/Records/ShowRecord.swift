@@ -45,7 +45,8 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
       if !facts, files != nil {
         // Proposed documents follow those in force.
         var head = record.head
-        head.contents += (record.proposedContents ?? []).filter { !record.head.contents.contains($0) }
+        let proposed = record.proposedContents ?? []
+        head.contents += proposed.filter { !record.head.contents.contains($0) }
         try save(await ledger.documents(of: name.asset, head))
       }
     } else if connection.namesMember, !facts, !record.head.contents.isEmpty {
@@ -247,7 +248,8 @@ struct ShowRecordTrail<Kind: RecordDomain>: LedgerCommand {
       let parts = name.record.split(separator: "/", maxSplits: 1).map(String.init)
       asset = Kind.asset(parts[0])
       if try await ledger.record(asset).record != nil {
-        changes = try await PublicationHistory(of: parts[0], code: parts.dropFirst().first, on: ledger)
+        changes = try await PublicationHistory(
+          of: parts[0], code: parts.dropFirst().first, on: ledger)
       }
     }
     try await trail.show(asset, called: "\(asset)", on: ledger, changes: changes)

@@ -17,13 +17,13 @@ struct PaperStory {
   let beijing: Bureau
   let hainan: Bureau
   let file = Bill(1, of: Visit(1).person, fen: 100_000)
-  let paper = Bill(2, of: Visit(1).person, fen: 100_000) { $0.visit = 1 }
+  var paper = Bill(2, of: Visit(1).person, fen: 100_000) { $0.visit = 1 }
 
   private var origin = (chain: "finance", issuer: "finance")
 
   /// Hainan records its own invoices.
-  static func atHainan() async throws -> PaperStory {
-    var story = try await PaperStory { manifest in
+  static func atHainan(older: [String] = []) async throws -> PaperStory {
+    var story = try await PaperStory(older: older) { manifest in
       manifest.chains[2].participants?.registers?[0].prefix = "47"
       manifest.chains[0].participants?.members[0].roles.append("issuer")
       manifest.chains[0].participants?.registers?.append(
@@ -88,7 +88,7 @@ struct PaperStory {
 
   func exchange() async throws {
     let (finance, numbers) = (
-      issuer, [file, paper].map { ("46060125", String($0.key.suffix(10))) }
+      issuer, [file, paper].map { ($0.code, String($0.key.suffix(10))) }
     )
     try await finance.submit(finance.exchange(numbers[0], forPaper: numbers[1]))
     try await nation.settle()
@@ -208,6 +208,51 @@ struct PaperStory {
     let share = try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))
     #expect(try story.state(claim).isGranted == !isFirst, story.trace)
     #expect(share?.isHeld == !isFirst, story.trace)
+  }
+
+  @Test("The origin's own share without an invoice meets a paper too", arguments: [true, false])
+  func ownUnpairedShare(isFirst: Bool) async throws {
+    let story = try await PaperStory.atHainan()
+    if isFirst { try await story.share(namesPaper: false) }
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    if !isFirst { try await story.share(namesPaper: false) }
+    let share = try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))
+    #expect(try story.state(claim).isGranted == !isFirst, story.trace)
+    #expect(share?.isHeld == !isFirst, story.trace)
+  }
+
+  @Test("An exchange for another origin's paper stops the file's claim", arguments: [true, false])
+  func otherOrigin(isFirst: Bool) async throws {
+    var story = try await PaperStory()
+    story.paper.code = "99060125"
+    try await story.nation.record(story.file)
+    try await story.pay(story.paper, at: story.beijing)
+    if isFirst { try await story.exchange() }
+    let claim = try await story.claim(story.file, at: story.hainan, isTyped: false)
+    if !isFirst { try await story.exchange() }
+    #expect(try !story.state(claim).isGranted || story.state(claim).stopCause != nil, story.trace)
+  }
+
+  @Test("An origin's own paper that was exchanged under version 3 is joined after the move")
+  func ownEarlierExchange() async throws {
+    let story = try await PaperStory.atHainan(older: ["hainan"])
+    try await story.pay(story.paper, at: story.hainan)
+    try await story.issue(story.file.file)
+    try await story.exchange()
+    let todos = { story.nation.causes(of: story.paper.key, at: "hainan/insurance") }
+    #expect(todos() == ["invoice.paper_met"], story.trace)
+    try await story.move(["hainan"])
+    #expect(try story.postedFen() == 80_000, story.trace)
+    #expect(todos().isEmpty, story.trace)
+  }
+
+  @Test("An e-invoice is recorded although it spells its printout's number otherwise")
+  func otherZeros() async throws {
+    let story = try await PaperStory.atHainan()
+    try await story.pay(story.file, at: story.hainan)
+    try await story.issue(story.file.file.replacing(">6000000001<", with: ">06000000001<"))
+    let asset = InvoiceRelease.asset("46060125:06000000001")
+    #expect(try story.hainan.chain.value(InvoiceState.self, asset)?.postedFen == 80_000)
   }
 
   @Test("An ended claim gives its number back, also after the move", arguments: [false, true])

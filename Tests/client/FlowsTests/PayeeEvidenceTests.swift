@@ -237,6 +237,7 @@ import Testing
       invoice: taken.invoiceFile().replacing(taken.person, with: "110101********1023"))
     try await nation.settle()
     taken.person = Visit(3).person
+    try await nation.enrol(taken.person)
     let handler = nation["hainan"]["insurance"]
     try await handler.submit(
       handler.attribute(

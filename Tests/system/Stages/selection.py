@@ -83,6 +83,10 @@ SWIFT = {
         " LateFact/recoveredMonth LateFact/newNumber MonthFund/clearedDebt MonthFund/deposit"
         " MonthFund/movedMoney PersonYear/cap Application/citysPair",
     ),
+    # The neighbours of the stories in PromiseTests.
+    "nation-bills": suites("Flows", "BillEntry LikeBill CrossedFeature"),
+    "nation-debts": suites("Flows", "BankWord ClearedYear ProvinceMonth"),
+    "nation-authors": suites("Flows", "PayeeAuthor PolicyChange"),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
     "unit": [""],
@@ -129,7 +133,7 @@ RELEASED = {
     ],
     **{
         f"released-{part}": [part]
-        for part in ("nation", "rules-nation", "demo-nation", "nation-3", "rules-nation-3", "demo-3")
+        for part in "nation rules-nation demo-nation nation-3 rules-nation-3 demo-3".split()
     },
 }
 

@@ -189,8 +189,10 @@ class Tiers:
             self.in_memory("histories"),
             self.in_memory("guarded-money", "YILIAN_TEST_SAFEGUARDS=all", tests=money),
             self.search("history-seeds", suites("Workflows", "History/guarded"), 20),
-            self.in_memory("nation-variants"),
-            self.in_memory("nation-faults"),
+            *(
+                self.in_memory(f"nation-{part}")
+                for part in ("variants", "bills", "debts", "authors", "faults")
+            ),
             self.search("nation-seeds", suites("Flows", "FaultyNation/faults"), 20),
         )
         _, *nations = selection.RELEASED.items()

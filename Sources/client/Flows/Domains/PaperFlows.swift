@@ -42,8 +42,8 @@ extension FlowContext {
     }
   }
 
-  /// The entries of other chains' papers that these events may concern. Version 3 notes no e-invoice
-  /// or share in an entry, so a chain that has given a number under it looks each one up.
+  /// The entries of other chains' papers that these events may concern. Version 3 notes no
+  /// e-invoice or share in an entry, so a chain that has given a number under it looks each one up.
   private func givenNumbers(in events: LogEvents) async throws -> [AssetID] {
     func given(_ assets: [AssetID]) async throws -> [(asset: AssetID, entry: InvoicePaperState)] {
       try await session.visible(assets).values.compactMap { value in

@@ -24,7 +24,8 @@ extension Forwarder {
         return lane(
           for: ground, copies: copies,
           belongings: (
-            PublicationContract.items, { @Sendable in codes($0.assets, at: $0.position, on: ground) }
+            PublicationContract.items,
+            { @Sendable in codes($0.assets, at: $0.position, on: ground) }
           )
         ).map { followingApprovals($0, on: ground) }
       }

@@ -58,9 +58,8 @@ extension Session {
       plans.append((posting.postingID, plan))
     }
     guard plans.isEmpty else { return plans }
-    return try await BillReports(in: self, over: [crossing], insists: overpaid).plans(for: [invoice]
-    )
-    .map { (invoice.asset.key, $0) }
+    let reports = BillReports(in: self, over: [crossing], insists: overpaid)
+    return try await reports.plans(for: [invoice]).map { (invoice.asset.key, $0) }
   }
 }
 

@@ -129,11 +129,8 @@ extension Session {
       guard let entry, !entry.hasPassage, let reserver = registers.reserver(ofPaper: name) else {
         continue
       }
-      if [InvoiceContract.notPaper, InvoiceContract.paperTaken, FundContract.notCompared].map(
-        \.name
-      ).contains(entry.refusal),
-        !insists
-      {
+      let lasting = [InvoiceContract.notPaper, InvoiceContract.paperTaken, FundContract.notCompared]
+      if lasting.map(\.name).contains(entry.refusal), !insists {
         throw LedgerClientFault.foreseen(entry.refusal, "invoice", name)
       }
       var body = InvoicePaperReservation()

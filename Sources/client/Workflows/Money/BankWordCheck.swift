@@ -99,7 +99,7 @@ struct BankWordCheck {
 
   /// Whether two claims may be for one month, basis or treatment. A treasurer opens no invoice, so
   /// the days of care in the reviewed calculations stand in for the files.
-  /// - Parameter isWary: Takes invoices that nothing tells apart for one visit, whatever their totals.
+  /// - Parameter isWary: Takes invoices that nothing tells apart for one visit, at any total.
   private func repeats(
     _ own: (name: String, facts: ClaimFacts), _ other: (name: String, facts: ClaimFacts),
     isWary: Bool

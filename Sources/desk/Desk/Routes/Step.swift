@@ -52,7 +52,8 @@ struct Step: Sendable {
       name: kind.name + method.name.capitalised,
       summary: "Calls `\(kind.name).\(method.name)`, and answers with the proven receipt.",
       roles: roles, parameters: ["rehearse": .boolean], body: .fields(JSON(fields)),
-      answer: .shape(Desk.receiptFields + ["already": .boolean, "accepted": .boolean] + furtherAnswer),
+      answer: .shape(
+        Desk.receiptFields + ["already": .boolean, "accepted": .boolean] + furtherAnswer),
       once: .answer
     ) { desk, call in
       do {

@@ -12,6 +12,7 @@ struct Bill {
   /// Of any patient.
   static let account = "9900000000000201"
 
+  var code = "46060125"
   var number: Int
   var person: String
   var totalFen: Int64
@@ -35,7 +36,7 @@ struct Bill {
     change(&self)
   }
 
-  var key: String { "46060125:\(6_000_000_000 + number)" }
+  var key: String { "\(code):\(6_000_000_000 + number)" }
   var settlement: String { isSettled ? "460000:S\(visit ?? number)" : "" }
   var isSettled: Bool { !funds.isEmpty || accountFen > 0 }
   var cashFen: Int64 { totalFen - fundsFen - accountFen }
@@ -96,7 +97,7 @@ struct Bill {
       "RelatedInvoiceNumber": blue?.key.suffix(10),
     ])
     let main = tags([
-      "EInvoiceName": "医疗\(care)收费票据(电子)", "EInvoiceCode": "46060125",
+      "EInvoiceName": "医疗\(care)收费票据(电子)", "EInvoiceCode": code,
       "EInvoiceNumber": key.suffix(10),
       "RandomNumber": "a1b2c3", "SupervisorAreaCode": "460000", "TotalAmount": yuan(totalFen),
       "IssueDate": issued ?? day,

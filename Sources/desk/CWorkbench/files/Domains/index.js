@@ -19,6 +19,7 @@
 //   waitsAs(record)          the status that says whose turn it is, if not the record's own
 //   repeats                  operations of which the history shows one person's run only once
 //   decisions                for each rule: its question to a person, and the words for yes and no
+//   jobActions(job, words)   further buttons on the page of a to-do
 //   isDue(step, record)      whether it belongs in the to-do list
 //   recognise(text), hint    what to do with a text from the search field, if it is this kind's
 //   query(text)              filters for other texts

@@ -3,6 +3,7 @@
 import { desk } from '../api.js';
 import * as batch from '../Money/batch.js';
 import * as claims from '../Money/claim.js';
+import { evenOutButton } from '../Money/corrections.js';
 import { causesOf, debtsPage } from '../Money/debts.js';
 import { monthPage } from '../Money/month.js';
 import { paperPage } from '../Money/papers.js';
@@ -55,6 +56,7 @@ export const claim = {
     reviewer: ['ASSESSED', 'REVIEWED', 'APPROVED'], treasurer: ['APPROVED'],
   }),
   taskOf: claimTask,
+  jobActions: evenOutButton,
   recordPage: claims.claimPage,
   verdict: claims.verdict,
   keys: { return: 'R', namePayee: 'S' },

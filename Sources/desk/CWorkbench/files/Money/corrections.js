@@ -2,7 +2,7 @@
 
 import { call, pathOf } from '../api.js';
 import { control } from '../forms.js';
-import { addressOf } from '../kinds.js';
+import { addressOf, kindNamed } from '../kinds.js';
 import { announce, badge, closeDialogs } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
@@ -30,4 +30,18 @@ export function correctButton(record) {
     }, { controls: [invoice, doubtControl(false)], above: visitTables(visits) });
   }
   return status === 'PAID' && !facts.corrects && worksAs('handler') && button(title, propose);
+}
+
+/**
+ * Makes the claim that moves the difference which a word of the bank has left.
+ * @type {(job: any, question: string) => unknown}
+ */
+export function evenOutButton({ problem }, question) {
+  const [title, kind] = [t('轧平差额', 'Even out'), kindNamed('claim')];
+  return problem?.code === 'claim.bank_word' && worksAs('handler')
+    && button(title, () => ask(title, question, async (_, say) => {
+      const key = problem.field.slice('claim/'.length);
+      const { correction } = await run({ kind, key }, 'correct', {}, 'assess', say);
+      await go(addressOf({ kind, key: correction ?? key }));
+    }));
 }

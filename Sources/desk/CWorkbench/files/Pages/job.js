@@ -3,14 +3,10 @@
 import { call, desk, Problem } from '../api.js';
 import { h, joined } from '../dom.js';
 import { form } from '../forms.js';
-import {
-  addressOf, kindNamed, linkTo, member, organisation, purposeOf, titleOf,
-} from '../kinds.js';
-import { ask, run } from '../Money/work.js';
+import { kindNamed, linkTo, member, organisation, purposeOf, titleOf } from '../kinds.js';
 import {
   announce, badge, button, dialog, failure, heading, link, note, pairs, recorded, section,
 } from '../parts.js';
-import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { duration, t, time, word } from '../words.js';
 
@@ -50,17 +46,6 @@ function wordsOf({ rule, details, problem }) {
     ?? [word(rule), t('办理', 'Do it'), drop];
 }
 
-/** Makes the claim that moves the difference which a word of the bank has left. */
-function evenOutButton({ problem }, question) {
-  const [title, kind] = [t('轧平差额', 'Even out'), kindNamed('claim')];
-  return problem?.code === 'claim.bank_word' && worksAs('handler')
-    && button(title, () => ask(title, question, async (_, say) => {
-      const key = problem.field.slice('claim/'.length);
-      const { correction } = await run({ kind, key }, 'correct', {}, 'assess', say);
-      await go(addressOf({ kind, key: correction ?? key }));
-    }));
-}
-
 export const taskOf = (job) => ({
   address: `/todo/${job.id}`, act: word(job.rule), grade: 'reported',
   about: [
@@ -93,7 +78,8 @@ export async function jobPage({ key }) {
       above: word(job.rule), title: question,
       below: job.retried && job.rule !== 'corrections'
         && t('工作台会自己重试。', 'The desk tries again by itself.'),
-      actions: [no && button(no, decide(no, 'decline'), { key: 'R' }), evenOutButton(job, question),
+      actions: [no && button(no, decide(no, 'decline'), { key: 'R' }),
+        desk.kinds.map((kind) => kind.jobActions?.(job, question)),
         button(yes, decide(yes, 'perform'), { key: 'A', look: 'main' })],
     }),
     job.problem && failure(new Problem(job.problem)),

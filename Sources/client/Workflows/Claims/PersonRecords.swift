@@ -1,0 +1,178 @@
+internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+/// A person's invoices and claims around the time of some invoices, proven to be complete.
+struct PersonRecords {
+  /// Years of claims that are read.
+  private static let yearsMax: UInt32 = 30
+
+  private(set) var own: [InvoiceState] = []
+  private(set) var others: [InvoiceState] = []
+  private(set) var claims: Named<ClaimState> = []
+  private(set) var tags: [Digest] = []
+  /// The person's tags under other index keys than that of the own invoices.
+  private(set) var otherTags: [Digest] = []
+  /// The visits of the claims that were calculated, by claim.
+  private(set) var bills: [String: [ClaimBill]] = [:]
+  /// An own invoice that is linked under another index key than the first one.
+  private(set) var underOtherKey: String?
+  /// The own invoice whose file names the person, if the chain has several index keys.
+  private(set) var naming: [InvoiceState] = []
+  private let session: Session
+  private let purpose: String
+  private let person: String?
+
+  /// A member without the index key finds nothing.
+  init(around names: [String], for purpose: String, by person: String?, in session: Session)
+    async throws
+  {
+    (self.session, self.purpose, self.person) = (session, purpose, person)
+    let ledger = session.ledger
+    guard !names.isEmpty, try await !session.member().wrappedIndexKey.isEmpty else { return }
+    let values = try await ledger.allValues(of: names.map(InvoiceRelease.asset)).compactMap(\.self)
+    own = values.compactMap { InvoiceState(stored: $0.value) }
+    tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
+    underOtherKey =
+      values.first { value in
+        value.subjects?.subjects.contains { $0.tag.first != tags.first?.bytes.first } ?? false
+      }?.asset.key
+    let indexes = try await ledger.blindIndexes(for: session.identity)
+    if indexes.count > 1 { naming = own.prefix(1).filter(\.hasFile) }
+    if let file = try await files(of: naming).values.first,
+      let payer = try? file.invoice(readBy: InvoiceParser()).payer.identifier
+    {
+      otherTags = indexes.map { $0.person(payer) }.filter { !tags.contains($0) }
+      tags += otherTags
+    }
+    let issued = own.map { $0.facts.issueDate / 10_000 }
+    let last = max(session.today.number / 10_000, issued.max() ?? 0)
+    let first = max(last - Self.yearsMax, max(1, issued.min() ?? last) - 1)
+    for value in try await ledger.records(
+      of: [InvoiceContract.name, Claims.name], in: first...last,
+      concerning: Set(tags).sorted { $0.hex < $1.hex })
+    {
+      if value.asset.namespace == Claims.name {
+        if let claim = ClaimState(own: value.value) { claims.append((value.asset.key, claim)) }
+        bills[value.asset.key] = value.calculation.bills
+      } else if !names.contains(value.asset.key), let invoice = InvoiceState(stored: value.value) {
+        others.append(invoice)
+      }
+    }
+  }
+
+  /// Each own invoice beside the person's other ones, first those whose files name one visit. Only
+  /// the files that can change a verdict are opened.
+  /// - Parameter scope: `nil` for a pair that does not matter.
+  func pairs(by scope: (_ own: InvoiceState, _ other: InvoiceState) -> Treatment.Scope?)
+    async throws -> [TreatmentPair]
+  {
+    var pairs = own.enumerated().flatMap { index, invoice in
+      (others + own.prefix(index)).compactMap { other in
+        scope(invoice, other).map {
+          TreatmentPair(own: Treatment(invoice), other: Treatment(other), scope: $0)
+        }
+      }
+    }
+    // The own file's first day rules earlier invoices out, so their files stay closed.
+    for side in [\TreatmentPair.own, \.other] {
+      let visits = try await visits(
+        of: pairs.filter(\.needsFiles).map { $0[keyPath: side].invoice })
+      for index in pairs.indices {
+        let asset = pairs[index][keyPath: side].invoice.asset
+        pairs[index][keyPath: side].visit = visits[asset]
+      }
+    }
+    return pairs.filter(\.isCertain) + pairs.filter { !$0.isCertain }
+  }
+
+  /// Whether an own invoice is, or may be, of one visit with one of these.
+  func mayRepeat(_ invoices: [String]) async throws -> Bool {
+    try await pairs { invoices.contains($1.asset.key) ? .visit : nil }
+      .contains { $0.verdict != .different }
+  }
+
+  /// The settlements that may be of one visit with an own paper that has none.
+  func settlementsLikePapers() async throws -> [TreatmentDoubt] {
+    var doubts: [TreatmentDoubt] = []
+    for paper in own where paper.hasTyped && !paper.hasLink {
+      let lists = try await session.ledger.records(
+        SettlementState.self, of: Settlements.name,
+        near: Set(tags).sorted { $0.hex < $1.hex }.map { ($0.bytes, paper.facts.issueDate) })
+      for (name, settlement) in lists.joined()
+      where settlement.isInForce && Treatment(paper).compare(with: settlement) != .different {
+        doubts.append(
+          TreatmentDoubt(invoice: paper.asset.key, rival: Settlements.asset(name), isOfPaper: true))
+      }
+    }
+    return doubts
+  }
+
+  /// Refuses a paper that was given for an e-invoice (换开).
+  /// - Parameter corrected: This claim keeps a paper whose origin counts both numbers together.
+  func checkNotExchanged(except corrected: String) throws {
+    let papers = own.filter { !$0.hasBill || $0.postedFen(for: corrected) == 0 }
+    for other in others + own where papers.contains(where: other.isExchanged) {
+      throw LedgerClientFault(InvoiceContract.notPaper, "invoice", other.asset.key)
+    }
+  }
+
+  /// Refuses an invoice for which the bank paid a claim that had ended.
+  func checkNotPaid(except name: String) async throws {
+    for (other, claim) in claims where other != name && claim.isPaidWithoutGrant {
+      guard let invoice = own.first(where: { claim.facts.invoices.contains($0.asset.key) }),
+        try await session.ledger.checked(claim: other)?.isPaidWithoutGrant == true
+      else { continue }
+      throw LedgerClientFault.refused(
+        code: "claim.in_claim", field: invoice.asset.key, value: other,
+        remedy: "the bank paid the named claim after all: refuse this one, or recover that "
+          + "payment first")
+    }
+  }
+
+  /// An invoice that was granted nothing has no posting, and has used up deductible nevertheless.
+  func checkNotCounted(except family: [String]) throws {
+    for (other, claim) in claims where claim.isGranted && claim.status != .recovered {
+      guard !family.contains(other), !family.contains(claim.facts.corrects),
+        let invoice = own.map(\.asset.key).first(where: {
+          claim.facts.invoices.contains($0) && !claim.postedInvoices.contains($0)
+        })
+      else { continue }
+      throw LedgerClientFault.foreseen("claim.in_claim", invoice, other)
+    }
+  }
+
+  private func visits(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceVisit] {
+    let files = try await files(of: invoices)
+    guard !files.isEmpty else { return [:] }
+    return await onThread { files.mapValues { InvoiceVisit(of: $0.original) } }
+  }
+
+  /// The files that the member may open. One person's looks on one day are one reading.
+  private func files(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceFiles] {
+    let (ledger, identity) = (session.ledger, session.identity)
+    let readable = invoices.filter { !$0.head.contents(readableBy: identity.member).isEmpty }
+    let assets = Set(readable.filter { !$0.isAnnulled }.map(\.asset)).sorted { $0.key < $1.key }
+    var files: [AssetID: InvoiceFiles] = [:]
+    for part in assets.chunks(of: ClaimContract.Limit.records) {
+      let reader = person ?? identity.member
+      // The blinding is secret, so no stranger can use the name up beforehand.
+      let secret = try await ledger.blindIndex(for: identity).payeeBlinding(ofClaim: purpose).hex
+      let lines = [identity.member, reader, secret, "\(session.today.number)"] + part.map(\.key)
+      let use = try await ledger.open(
+        part, because: AuthorisationReason(purpose, by: reader),
+        named: String(Digest(ofLines: lines).hex.prefix(32)), by: identity)
+      for asset in part {
+        files[asset] = try await ledger.invoiceFiles(
+          of: asset, under: use, by: identity, timeMs: session.clock.nowMs())
+      }
+    }
+    return files
+  }
+}
