@@ -1,11 +1,15 @@
 import Foundation
+import LedgerClient
 import LedgerModel
 import NetworkLayout
+import SwiftProtobuf
 import TestSupport
 import Testing
 import Wire
 import Wording
 import Workflows
+
+@testable import MemoryNation
 
 @Suite("Safeguards in files and proposals")
 struct StartingRulesTests {
@@ -58,6 +62,18 @@ struct StartingRulesTests {
       #expect(words.contains("--set \(gap.safeguard.rawValue)=on"))
       #expect(words.contains("Move to version \(since)") == (version < since))
     }
+  }
+
+  @Test("One decision moves a chain across several versions")
+  func severalVersions() async throws {
+    let chain = try MemoryChain("province", of: .province, rules: 2, safeguards: [])
+    var shown: [WireChange] = []
+    _ = try await chain[chain.governors[0].id].propose(
+      "p", [.with { $0.setSettings.rulesVersion = 4 }], because: "", hours: 1, onStandstill: .refuse
+    ) { shown.append($0) }
+    #expect(shown.map(\.setSettings.rulesVersion) == [3, 4])
+    try chain.decide(shown)
+    #expect(try await chain.ledger.standing().settings.rulesVersion == 4)
   }
 
   @Test("Version 1 writes no settings, and says that the safeguards are left out")

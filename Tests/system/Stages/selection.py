@@ -86,7 +86,7 @@ SWIFT = {
     # The neighbours of the stories in PromiseTests.
     "nation-bills": suites("Flows", "BillEntry LikeBill CrossedFeature"),
     "nation-debts": suites("Flows", "BankWord ClearedYear ProvinceMonth"),
-    "nation-authors": suites("Flows", "PayeeAuthor PolicyChange"),
+    "nation-authors": suites("Flows", "PayeeAuthor PolicyChange ClaimGate/withoutAuthors"),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
     "unit": [""],

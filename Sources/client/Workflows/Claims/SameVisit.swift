@@ -212,7 +212,7 @@ extension Session {
 extension InvoiceState {
   fileprivate var anyPostedFen: Int64 { max(postedFen, postedAtOriginFen) }
 
-  fileprivate func isExchanged(for typed: InvoiceState) -> Bool {
+  func isExchanged(for typed: InvoiceState) -> Bool {
     hasPaper && typed.hasTyped && typed.asset != asset
       && typed.asset.key == InvoiceContract.tenDigitSpelling(of: "\(paper.code):\(paper.number)")
   }

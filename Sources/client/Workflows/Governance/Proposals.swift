@@ -20,6 +20,7 @@ extension Session {
   ) async throws -> Plan {
     try await ledger.checkRules(of: changes)
     try await ledger.checkSafeguards(of: changes)
+    let changes = try await ledger.skippedVersions(before: changes) + changes
     changes.forEach(show)
     try await check(changes, onStandstill)
     return proposal(id, changes, because: reason, hours: hours)

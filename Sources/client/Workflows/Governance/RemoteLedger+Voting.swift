@@ -19,6 +19,19 @@ extension RemoteLedger {
     }
   }
 
+  /// One change raises the rules by one version, so a proposal also needs the versions in between.
+  func skippedVersions(before changes: [WireChange]) async throws -> [WireChange] {
+    guard let first = changes.map(\.setSettings.rulesVersion).first(where: { $0 > 0 }) else {
+      return []
+    }
+    let next = try await standing().settings.rulesVersion + 1
+    return stride(from: next, to: first, by: 1).map { version in
+      var change = WireChange()
+      change.setSettings.rulesVersion = version
+      return change
+    }
+  }
+
   /// Explains what a chain of version 1 would only call malformed, and finds misspelt custodians.
   func checkSafeguards(of changes: [WireChange]) async throws {
     guard changes.contains(where: \.setSettings.namesSafeguards) else { return }

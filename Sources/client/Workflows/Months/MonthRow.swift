@@ -178,7 +178,7 @@ package struct MonthRow: Sendable {
       + "if neither helps, two people waive or release it with 'settlement decide'"
   }
 
-  mutating func leaveOut(_ settlement: KeptSettlement, because reason: Words) {
+  mutating func leaveOut(_ settlement: KeptSettlement, explaining reason: Words) {
     leftOutCount += 1
     guard leftOut.count < Self.listedMax else { return }
     let fen = settlement.state.facts.pooledFen
@@ -188,7 +188,7 @@ package struct MonthRow: Sendable {
   mutating func take(_ cleared: ClearedMonth?) {
     (self.cleared, neverPaid) = (cleared, cleared?.objection(isSetOff: false))
     let reason: Words = "its year is cleared, so only a CLEARING pays its pooled share"
-    for settlement in cleared?.late ?? [] { leaveOut(settlement, because: reason) }
+    for settlement in cleared?.late ?? [] { leaveOut(settlement, explaining: reason) }
   }
 
   /// Counts a settlement in force.

@@ -119,7 +119,7 @@ extension MonthRow {
     guard counts else {
       let held: Words =
         settlement.state.isHeld ? "it is held back" : "the province of care holds it back"
-      return leaveOut(settlement, because: settlement.state.wait(named: settlement.name) ?? held)
+      return leaveOut(settlement, explaining: settlement.state.wait(named: settlement.name) ?? held)
     }
     for fund in RecordFund.allCases where settlement.fen(of: fund) != 0 {
       settled[fund, default: RegionSums()].add(settlement, fund)

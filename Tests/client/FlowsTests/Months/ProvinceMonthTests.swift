@@ -223,7 +223,6 @@ import Testing
       }
       counts.append(line.requests.value.count)
     }
-    print("requests in the province of care, and at home: \(counts)")
     #expect(zip(counts, [108, 116]).allSatisfy(<=), "\(counts)")
   }
 }
