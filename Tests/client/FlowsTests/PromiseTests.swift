@@ -127,6 +127,17 @@ import Testing
     try await pay(second, at: hainan)
   }
 
+  @Test("Another province's share without an invoice counts against a reissued one")
+  func reissueBesideUnnamedShare() async throws {
+    try await issue(visit.invoiceFile())
+    try await nation.settle(visit, in: "beijing", namesInvoice: false)
+    try await beijing.pay([beijing.approveMonth(of: visit)], in: nation)
+    try await issue(visit.redFile(), visit.reissued.invoiceFile())
+    try await expect("invoice.same_treatment") {
+      try await reimburse(visit.reissued.invoice.key, at: hainan)
+    }
+  }
+
   @Test("A paid printout stands on its late e-invoice, and a red invoice makes it a debt")
   func printoutThenRed() async throws {
     owe(Play.benefitFen)

@@ -116,7 +116,7 @@ extension Matter {
       }
     }
     // No red invoice reaches a settlement that names none, in a province that collects none.
-    if share?.namesInvoice == false, [.redInvoice, .reissue].contains(correction?.kind) {
+    if share?.namesInvoice == false, correction?.kind == .redInvoice {
       share?.provinces = ["hainan"]
     }
     // A hospital's month needs no patient.

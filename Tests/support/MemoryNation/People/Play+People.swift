@@ -73,6 +73,7 @@ extension Play {
       _ = try await advanceEvents(of: matter)
       if try await correct(matter) || nation.revision != before.0 && rests == 1 { continue }
       for request in matter.requests where matter.meets(.meddler) || !causes(of: request).isEmpty {
+        if try await explainShare(beside: request, of: matter) { continue }
         try await end(request.claim, at: bureau(request.province))
       }
       for bureau in bureaus {
@@ -102,6 +103,23 @@ extension Play {
       }
     }
     return rests == 1 || before != (nation.revision, matters.flatMap(\.requests).count)
+  }
+
+  /// A printout is never linked to another province's settlement, so its handler gives a reason.
+  private func explainShare(beside request: Matter.Request, of matter: Matter) async throws -> Bool
+  {
+    guard matter.meets(.printout), !request.settlements.isEmpty,
+      causes(of: request) == ["claim.like_paper"]
+    else { return false }
+    var stated = StatedFacts()
+    stated.distinct = "已扣除该结算"
+    let intake = nation.counter(request.claim, in: request.province, as: "insurance").intake
+    let counter = Counter(
+      intake, claim: request.claim, by: Bureau.staff("insurance"), stating: stated)
+    return try await attempt(request.claim) {
+      let fen = try await counter.inspect().calculation?.assessment.grantedFen ?? 0
+      try await counter.assess(granting: (fen, nil), basedOn: nil)
+    }
   }
 
   private func end(_ name: String, at bureau: Bureau) async throws {
