@@ -44,5 +44,7 @@ enum NumberedMethods {
     settlement-confirmDecision settlement-compareCopy settlement-attach claim-namePayee
     claim-confirmBasis claim-decide claim-complete fund-setTerms fund-override fund-write
     fund-receive
+    invoice-enterPaper invoice-putPaper invoice-stateFunds settlement-supply settlement-route
+    claim-checkDebt claim-writeOff claim-checkYear fund-hold fund-compare
     """
 }

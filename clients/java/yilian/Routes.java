@@ -1152,8 +1152,8 @@ public final class Routes {
   }
 
   /**
-   * GET /v1/claim/{key}/calculation. Each step of a calculated claim, by today's ledger. Opens
-   * nothing.
+   * GET /v1/claim/{key}/calculation. Each step of a calculated claim; of a granted one, by its
+   * policy's version then.
    */
   public JsonObject claimCalculation(String key)
       throws NotProven, Refused, Unanswered {
@@ -3188,6 +3188,42 @@ public final class Routes {
   public byte[] publicationCertificate(String key)
       throws NotProven, Refused, Unanswered {
     return caller.file("GET", "publication/{key}/certificate", key, null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/publication/{key}/changes. The changed cells of the open proposal, and who changed
+   * what before.
+   */
+  public JsonObject publicationChanges(String key)
+      throws NotProven, Refused, Unanswered {
+    return publicationChanges(key, Map.of());
+  }
+
+  /**
+   * GET /v1/publication/{key}/changes. The changed cells of the open proposal, and who changed
+   * what before.
+   */
+  public JsonObject publicationChanges(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "publication/{key}/changes", key, null, parameters, null);
+  }
+
+  /**
+   * POST /v1/publication/{key}/discard. Calls `publication.discard`, and answers with the
+   * proven receipt.
+   */
+  public JsonObject publicationDiscard(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return publicationDiscard(key, fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/publication/{key}/discard. Calls `publication.discard`, and answers with the
+   * proven receipt.
+   */
+  public JsonObject publicationDiscard(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "publication/{key}/discard", key, fields, parameters, Caller.once(idempotencyKey));
   }
 
   /**

@@ -345,7 +345,7 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/accept. Calls `claim.accept`, and answers with the proven receipt.
    */
-  claimAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/addReader. Calls `claim.addReader`, and answers with the proven
    * receipt.
@@ -359,23 +359,23 @@ export class Routes {
    * POST /v1/claim/{key}/annulReview. Calls `claim.annulReview`, and answers with the proven
    * receipt.
    */
-  claimAnnulReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAnnulReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/approve. Calls `claim.approve`, and answers with the proven receipt.
    */
-  claimApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt.
    */
-  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'sharesFen'?: Array<number>; 'version'?: number; 'yearly'?: boolean }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'distinct'?: string; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'sharesFen'?: Array<number>; 'version'?: number; 'yearly'?: boolean }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
    */
   claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number }): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean; 'withoutPatient'?: boolean }>;
   /**
-   * GET /v1/claim/{key}/calculation. Each step of a calculated claim, by today's ledger. Opens
-   * nothing.
+   * GET /v1/claim/{key}/calculation. Each step of a calculated claim; of a granted one, by its
+   * policy's version then.
    */
   claimCalculation(key: string): Promise<{ 'notes'?: Array<Problem>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }>;
   /**
@@ -392,11 +392,11 @@ export class Routes {
    * POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
    * receipt.
    */
-  claimCheckDebt(key: string, fields: { 'fund'?: RecordsFund; 'institution'?: string; 'insurance'?: string; 'period'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimCheckDebt(key: string, fields: { 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<ClaimsLeftOut>; 'period'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
-  claimComplete(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimComplete(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/claim/{key}/confirmBasis. Calls `claim.confirmBasis`, and answers with the proven
    * receipt.
@@ -406,11 +406,11 @@ export class Routes {
    * POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that moves
    * the difference.
    */
-  claimCorrect(key: string, fields: { 'catalogues'?: Array<string>; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'claim'?: string; 'correction'?: string; 'differenceFen'?: number; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }>;
+  claimCorrect(key: string, fields: { 'catalogues'?: Array<string>; 'distinct'?: string; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'claim'?: string; 'correction'?: string; 'differenceFen'?: number; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'usedFen'?: number }> }> }>;
   /**
    * POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt.
    */
-  claimDecide(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimDecide(key: string, fields: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/differences. The calculated claims of a year of care that are due another amount
    * today.
@@ -425,7 +425,7 @@ export class Routes {
    * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
    * and policy.
    */
-  claimGrant(key: string, fields: { 'care'?: string; 'classBFen'?: number; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'uncoveredFen'?: number; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimGrant(key: string, fields: { 'care'?: string; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'uncoveredFen'?: number; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -449,7 +449,7 @@ export class Routes {
    * POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
    * returned one. Then enters its payee, accepts and assesses it.
    */
-  claimMake(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimMake(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
@@ -469,7 +469,7 @@ export class Routes {
    * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
    * reviews the claim.
    */
-  claimPass(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimPass(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/claim/{key}/payer. Opens a person's invoices for a new claim, and gives their name
    * and insurance.
@@ -483,7 +483,7 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/refuse. Calls `claim.refuse`, and answers with the proven receipt.
    */
-  claimRefuse(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimRefuse(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/removeReader. Calls `claim.removeReader`, and answers with the proven
    * receipt.
@@ -492,11 +492,11 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/return. Calls `claim.return`, and answers with the proven receipt.
    */
-  claimReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/review. Calls `claim.review`, and answers with the proven receipt.
    */
-  claimReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -523,7 +523,7 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven receipt.
    */
-  claimWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven receipt.
    */
@@ -581,7 +581,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/accept. Calls `fund.accept`, and answers with the proven receipt.
    */
-  fundAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/add. Calls `fund.add`, and answers with the proven receipt.
    */
@@ -601,7 +601,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt.
    */
-  fundApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/fund/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -646,7 +646,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt.
    */
-  fundOrder(key: string, fields: { 'despiteSuspensions'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundOrder(key: string, fields: { 'despiteSuspensions'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/orderFile. Orders a batch if it is approved, and gives the bank's file
    * until the bank answers.
@@ -678,7 +678,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/recheck. Calls `fund.recheck`, and answers with the proven receipt.
    */
-  fundRecheck(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundRecheck(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/reconcile. Calls `fund.reconcile`, and answers with the proven receipt.
    */
@@ -699,15 +699,15 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/return. Calls `fund.return`, and answers with the proven receipt.
    */
-  fundReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/review. Calls `fund.review`, and answers with the proven receipt.
    */
-  fundReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/revoke. Calls `fund.revoke`, and answers with the proven receipt.
    */
-  fundRevoke(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundRevoke(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/fund. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -890,38 +890,38 @@ export class Routes {
    * POST /v1/months/{key}/approve. Approves each reviewed claim of a month, but for those with
    * differences.
    */
-  monthApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions and
    * insurances.
    */
-  monthClaim(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthClaim(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces.
    */
-  monthClear(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthClear(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
    * table of institutions.
    */
-  monthPayees(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthPayees(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month.
    */
-  monthRefuse(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthRefuse(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
    * settlements changed.
    */
-  monthReturn(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthReturn(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/review. Reviews each assessed claim of a month.
    */
-  monthReview(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthReview(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ.
    */
-  monthShow(key: string, parameters?: { 'fund'?: string; 'institution'?: string; 'insurance'?: string }): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number }>; 'unknownAtOrigin'?: number }>;
+  monthShow(key: string, parameters?: { 'fund'?: string; 'institution'?: string; 'insurance'?: string }): Promise<{ 'changed'?: number; 'changedFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * GET /v1/network. The status that the nodes report, now and each minute of the last day. Not
    * proven.
@@ -1047,6 +1047,16 @@ export class Routes {
    */
   publicationCertificate(key: string): Promise<Uint8Array>;
   /**
+   * GET /v1/publication/{key}/changes. The changed cells of the open proposal, and who changed
+   * what before.
+   */
+  publicationChanges(key: string, parameters?: { 'code'?: string; 'offset'?: number }): Promise<{ 'history'?: { 'entries'?: Array<{ 'member'?: string; 'operator'?: string; 'outcome'?: 'direct' | 'waiting' | 'approved' | 'discarded'; 'rows'?: Array<{ 'cells'?: Array<{ 'column'?: string; 'new'?: string; 'old'?: string }>; 'code'?: string; 'example'?: { 'eligibleFen'?: number; 'newFen'?: number; 'oldFen'?: number; 'second'?: boolean }; 'fromDate'?: number; 'title'?: string; 'untilDate'?: number }>; 'timeMs'?: number }>; 'partial'?: boolean }; 'proposal'?: { 'authors'?: Array<string>; 'codes'?: number; 'fromDate'?: number; 'next'?: number; 'rows'?: Array<{ 'cells'?: Array<{ 'column'?: string; 'new'?: string; 'old'?: string }>; 'code'?: string; 'example'?: { 'eligibleFen'?: number; 'newFen'?: number; 'oldFen'?: number; 'second'?: boolean }; 'fromDate'?: number; 'title'?: string; 'untilDate'?: number }>; 'version'?: number } }>;
+  /**
+   * POST /v1/publication/{key}/discard. Calls `publication.discard`, and answers with the
+   * proven receipt.
+   */
+  publicationDiscard(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  /**
    * GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
    */
@@ -1060,7 +1070,7 @@ export class Routes {
    * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
    * 1319), or a policy's table. Repeating is safe.
    */
-  publicationItems(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'class'?: string; 'classBPercent'?: number; 'column'?: string; 'fromDate'?: number; 'name'?: string; 'only'?: string }, idempotencyKey?: string): Promise<{ 'entries'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  publicationItems(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'class'?: string; 'classBPercent'?: number; 'column'?: string; 'fromDate'?: number; 'name'?: string; 'only'?: string }, idempotencyKey?: string): Promise<{ 'entries'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'waitsForApproval'?: boolean }>;
   /**
    * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
@@ -1383,7 +1393,7 @@ export class Routes {
   /**
    * GET /v1/todos. The to-do entries of this desk user, the oldest first. Not proven.
    */
-  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'askBank' | 'attribute' | 'compare' | 'reserveShare' | 'correctClaim' | 'linkBar' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
+  todos(): Promise<{ 'todos'?: Array<{ 'details'?: Record<string, any>; 'id'?: string; 'problem'?: Problem; 'records'?: Array<{ 'key'?: string; 'kind'?: string }>; 'retried'?: boolean; 'rule'?: 'adopt' | 'answerUses' | 'linkLate' | 'feedback' | 'transferPostings' | 'recordRed' | 'askBank' | 'reportPaper' | 'tellPaper' | 'attribute' | 'compare' | 'reserveShare' | 'correctClaim' | 'correctYear' | 'linkBar' | 'sync' | 'answerQuery' | 'sendFiling' | 'adoptFiling' | 'passDocument' | 'application' | 'release' | 'postings' | 'corrections' | 'batches' | 'results' | 'index'; 'sinceMs'?: number }> }>;
   /**
    * GET /v1/transactions/{key}. The first receipts of a transaction, and its first events of
    * records, proven.
@@ -1459,7 +1469,7 @@ export type ClaimsBill = { 'care'?: RecordsCare; 'careDate'?: number; 'eligibleF
 export type ClaimsBillSource = 'ISSUE' | 'DISCHARGE' | 'VISIT' | 'SETTLEMENT';
 export type ClaimsCalculation = { 'bills'?: Array<ClaimsBill>; 'care'?: RecordsCare; 'catalogues'?: Array<string>; 'codes'?: Array<string>; 'grade'?: string; 'insurance'?: string; 'policies'?: Array<ClaimsCalculationPolicy>; 'tags'?: Array<string>; 'typed'?: boolean; 'yearFen'?: number };
 export type ClaimsCalculationPolicy = { 'name'?: string; 'version'?: number };
-export type ClaimsCheckDebt = { 'fund'?: RecordsFund; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'record'?: string };
+export type ClaimsCheckDebt = { 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<ClaimsLeftOut>; 'period'?: number; 'record'?: string };
 export type ClaimsCheckYear = { 'lists'?: Array<ClaimsCheckYearList> };
 export type ClaimsCheckYearList = { 'kind'?: string; 'tag'?: string; 'totals'?: RecordsTotals; 'year'?: number };
 export type ClaimsConfirmBasis = { 'operator'?: string; 'reason'?: string; 'record'?: string; 'version'?: number };
@@ -1468,6 +1478,7 @@ export type ClaimsDebtor = { 'months'?: Array<ClaimsSetOff> };
 export type ClaimsDecision = { 'invoices'?: Array<string>; 'operator'?: string; 'reviewer'?: string; 'timeMs'?: number; 'version'?: number };
 export type ClaimsFacts = { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'assessment'?: ClaimsAssessment; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'careRegion'?: string; 'corrects'?: string; 'date'?: number; 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'period'?: number; 'settlements'?: Array<string>; 'totalFen'?: number };
 export type ClaimsFactsBusiness = 'REMOTE' | 'SCATTERED' | 'MATERNITY' | 'ALLOWANCE' | 'SPECIAL' | 'MAKE_UP' | 'MONTH' | 'CLEARING' | 'PREPAYMENT' | 'REFUND' | 'TRANSFER' | 'ALLOCATION' | 'MANUAL' | 'RECOVERY' | 'BETWEEN';
+export type ClaimsLeftOut = { 'fen'?: number; 'period'?: number; 'settlement'?: string };
 export type ClaimsNamePayee = { 'commitment'?: string; 'operator'?: string; 'reason'?: string; 'record'?: string; 'sealed'?: RecordsContent; 'treasurers'?: Array<RecordsWrappedKey>; 'version'?: number };
 export type ClaimsPayee = { 'commitment'?: string; 'confirmedBy'?: string; 'enteredBy'?: string; 'late'?: boolean };
 export type ClaimsPayeeState = { 'facts'?: ClaimsPayee; 'head'?: RecordsHead; 'status'?: ClaimsPayeeStateStatus };
@@ -1480,7 +1491,7 @@ export type ClaimsStateStatus = 'SUBMITTED' | 'ACCEPTED' | 'ASSESSED' | 'REVIEWE
 export type ClaimsSubmit = { 'draft'?: RecordsDraft; 'facts'?: ClaimsFacts };
 export type ClaimsWorker = { 'member'?: string; 'reviews'?: boolean; 'staff'?: string };
 export type ClaimsWriteOff = { 'amountFen'?: number; 'operator'?: string; 'reason'?: string; 'record'?: string };
-export type ClaimsYear = { 'approved'?: Array<ClaimsSetOff>; 'claimedFen'?: Array<number>; 'cleared'?: Array<ClaimsSetOff>; 'clearings'?: Array<string>; 'outsideFen'?: number; 'setOffFen'?: number; 'withFunds'?: Array<number> };
+export type ClaimsYear = { 'approved'?: Array<ClaimsSetOff>; 'claimedFen'?: Array<number>; 'cleared'?: Array<ClaimsSetOff>; 'clearings'?: Array<string>; 'leftOut'?: Array<ClaimsLeftOut>; 'outsideFen'?: number; 'setOffFen'?: number; 'withFunds'?: Array<number> };
 export type FundsAdd = { 'payments'?: Array<FundsAddEntry>; 'record'?: string };
 export type FundsAddEntry = { 'amountFen'?: number; 'claims'?: Array<string>; 'name'?: string; 'replaces'?: string };
 export type FundsBudget = { 'leastFen'?: number; 'mostFen'?: number; 'quarterFen'?: Array<number>; 'totalFen'?: number };
@@ -1513,6 +1524,9 @@ export type FundsSummary = { 'ordered'?: string; 'returned'?: string };
 export type FundsTally = { 'count'?: number; 'fen'?: number };
 export type FundsWarnings = { 'corrections'?: number; 'outOfRange'?: number; 'overBudget'?: Array<string>; 'overrides'?: number; 'recalled'?: number; 'suspended'?: number };
 export type InvoicesAsk = { 'checkCode'?: string; 'keeper'?: string; 'name'?: string; 'record'?: string };
+export type InvoicesBillListener = { 'chain'?: string; 'isOlder'?: boolean; 'recipient'?: string; 'round'?: number; 'status'?: InvoicesBillStatus; 'toldVersion'?: number };
+export type InvoicesBillReport = { 'after'?: number; 'asked'?: Array<InvoicesPosting>; 'facts'?: InvoicesFacts; 'origin'?: string; 'postings'?: Array<InvoicesPosting>; 'recipient'?: string; 'round'?: number };
+export type InvoicesBillStatus = { 'fundFen'?: number; 'limitFen'?: number; 'paidElsewhere'?: boolean; 'redCode'?: string; 'redNumber'?: string; 'version'?: number };
 export type InvoicesConfirmEvidence = { 'code'?: string; 'number'?: string; 'sequence'?: number };
 export type InvoicesConfirmPayer = { 'operator'?: string; 'record'?: string };
 export type InvoicesEnterPaper = { 'digest'?: string; 'name'?: string; 'operator'?: string };
@@ -1526,7 +1540,7 @@ export type InvoicesKinEntry = { 'claimedAgain'?: boolean; 'count'?: number; 'da
 export type InvoicesLink = { 'accepted'?: Array<string>; 'differing'?: Array<string>; 'ended'?: boolean; 'otherFundsFen'?: number; 'pooledFen'?: number; 'reserved'?: boolean; 'settlement'?: string };
 export type InvoicesLock = { 'code'?: string; 'expiresMs'?: number; 'number'?: string; 'purpose'?: string };
 export type InvoicesPaper = { 'code'?: string; 'number'?: string; 'timeMs'?: number };
-export type InvoicesPaperState = { 'chain'?: string; 'digest'?: string; 'givenFor'?: string; 'member'?: string; 'passage'?: InvoicesPassage; 'person'?: RecordsPerson; 'refusal'?: string; 'round'?: number };
+export type InvoicesPaperState = { 'chain'?: string; 'digest'?: string; 'facts'?: InvoicesFacts; 'givenFor'?: string; 'listeners'?: Array<InvoicesBillListener>; 'member'?: string; 'passage'?: InvoicesPassage; 'person'?: RecordsPerson; 'postings'?: Array<InvoicesPosting>; 'refusal'?: string; 'reported'?: InvoicesBillReport; 'round'?: number };
 export type InvoicesPassage = { 'channel'?: string; 'ending'?: boolean; 'sequence'?: number };
 export type InvoicesPayment = { 'amountFen'?: number; 'timeMs'?: number; 'transaction'?: string };
 export type InvoicesPhoneMatch = { 'after'?: number; 'confirmer'?: string; 'former'?: RecordsSubjects; 'payer'?: RecordsSubjects };
@@ -1534,7 +1548,7 @@ export type InvoicesPlace = { 'name'?: string; 'passage'?: InvoicesPassage; 'pay
 export type InvoicesPlaceStatus = 'WAITING' | 'ACKNOWLEDGED' | 'REFUSED' | 'DISPUTED';
 export type InvoicesPost = { 'amountFen'?: number; 'code'?: string; 'number'?: string; 'postingId'?: string };
 export type InvoicesPostedShare = { 'fen'?: number; 'passage'?: InvoicesPassage; 'settlement'?: string; 'unit'?: string };
-export type InvoicesPosting = { 'amountFen'?: number; 'chain'?: string; 'claim'?: string; 'member'?: string; 'passage'?: InvoicesPassage; 'payment'?: InvoicesPayment; 'place'?: InvoicesPlace; 'postingId'?: string; 'retriedAt'?: number; 'timeMs'?: number; 'transfer'?: InvoicesPostingTransfer; 'unit'?: string };
+export type InvoicesPosting = { 'amountFen'?: number; 'chain'?: string; 'claim'?: string; 'member'?: string; 'ofPaper'?: boolean; 'owed'?: boolean; 'passage'?: InvoicesPassage; 'payment'?: InvoicesPayment; 'place'?: InvoicesPlace; 'postingId'?: string; 'retriedAt'?: number; 'timeMs'?: number; 'transfer'?: InvoicesPostingTransfer; 'unit'?: string };
 export type InvoicesPostingTransfer = 'NONE' | 'DUE' | 'OVERPAID';
 export type InvoicesPrint = { 'code'?: string; 'number'?: string };
 export type InvoicesPutBlue = { 'content'?: RecordsContent; 'facts'?: InvoicesFacts; 'owner'?: string; 'subjects'?: RecordsSubjects };
@@ -1546,18 +1560,18 @@ export type InvoicesQuestionVerdict = 'OPEN' | 'AGREES' | 'DIFFERS' | 'UNKNOWN';
 export type InvoicesReply = { 'name'?: string; 'verdict'?: InvoicesQuestionVerdict };
 export type InvoicesReportPayment = { 'code'?: string; 'number'?: string; 'payment'?: InvoicesPayment; 'postingId'?: string };
 export type InvoicesSettled = { 'date'?: number; 'id'?: string; 'pooledFen'?: number; 'selfPaidFen'?: number };
-export type InvoicesSharedName = { 'settlements'?: Array<string>; 'spelling'?: string; 'upload'?: InvoicesUpload };
-export type InvoicesState = { 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postedShare'?: InvoicesPostedShare; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'releasedOver'?: Array<string>; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'typed'?: InvoicesTyped; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
+export type InvoicesSharedName = { 'joined'?: boolean; 'settlements'?: Array<string>; 'spelling'?: string; 'upload'?: InvoicesUpload };
+export type InvoicesState = { 'awaitsReport'?: boolean; 'bill'?: InvoicesBillStatus; 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postedShare'?: InvoicesPostedShare; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'releasedOver'?: Array<string>; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'typed'?: InvoicesTyped; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
 export type InvoicesStateFunds = { 'facts'?: InvoicesFacts; 'otherFundsFen'?: number };
 export type InvoicesStateStatus = 'RECORDED' | 'REVERSED' | 'ANNULLED';
 export type InvoicesSupply = { 'facts'?: InvoicesFacts; 'subjects'?: RecordsSubjects };
 export type InvoicesTurn = { 'chain'?: string; 'count'?: number; 'lockedMs'?: number; 'unit'?: string };
-export type InvoicesTyped = { 'reserved'?: boolean };
+export type InvoicesTyped = { 'reports'?: boolean; 'reserved'?: boolean };
 export type InvoicesUnlock = { 'code'?: string; 'number'?: string };
 export type InvoicesUnpost = { 'code'?: string; 'number'?: string; 'postingId'?: string };
 export type InvoicesUpload = { 'chain'?: string; 'id'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number };
 export type InvoicesUse = { 'after'?: number; 'annulled'?: boolean; 'events'?: number; 'lockedUntilMs'?: number; 'postedFen'?: number; 'redCode'?: string; 'redNumber'?: string };
-export type Problem = { 'code'?: string; 'field'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
+export type Problem = { 'cause'?: string; 'code'?: string; 'field'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
 export type PublicationsAgain = { 'deductibleFen'?: number };
 export type PublicationsBenefit = { 'capFen'?: number; 'deductibleFen'?: number; 'tiers'?: Array<PublicationsTier> };
 export type PublicationsCharge = { 'firstSelfPaidBp'?: number; 'grade'?: PublicationsChargeGrade; 'limit'?: number; 'name'?: string };
@@ -1565,8 +1579,10 @@ export type PublicationsChargeGrade = 'NONE' | 'A' | 'B';
 export type PublicationsFacts = { 'document'?: string; 'fromDate'?: number; 'published'?: number; 'sort'?: PublicationsFactsSort; 'title'?: string; 'untilDate'?: number };
 export type PublicationsFactsSort = 'POLICY' | 'CATALOGUE' | 'STYLE' | 'RULE' | 'CODES' | 'PLAN';
 export type PublicationsItem = { 'code'?: string; 'endedDate'?: number; 'sources'?: PublicationsSources; 'term'?: PublicationsTerm };
-export type PublicationsItemState = { 'code'?: string; 'publication'?: string; 'sources'?: PublicationsSources; 'terms'?: Array<PublicationsTerm>; 'version'?: number };
+export type PublicationsItemState = { 'code'?: string; 'proposal'?: PublicationsProposedTerms; 'publication'?: string; 'sources'?: PublicationsSources; 'terms'?: Array<PublicationsTerm>; 'version'?: number };
 export type PublicationsMapping = { 'code'?: string };
+export type PublicationsProposal = { 'contents'?: Array<RecordsContent>; 'facts'?: PublicationsFacts; 'fromDate'?: number; 'number'?: number; 'owner'?: string; 'version'?: number; 'withdraws'?: boolean };
+export type PublicationsProposedTerms = { 'number'?: number; 'sources'?: PublicationsSources; 'terms'?: Array<PublicationsTerm> };
 export type PublicationsPut = { 'draft'?: RecordsDraft; 'facts'?: PublicationsFacts };
 export type PublicationsRow = { 'again'?: PublicationsAgain; 'benefit'?: PublicationsBenefit; 'care'?: Array<RecordsCare>; 'fund'?: RecordsFund; 'grade'?: string; 'group'?: string; 'place'?: PublicationsRowPlace; 'yearly'?: boolean };
 export type PublicationsRowPlace = 'ANYWHERE' | 'LOCAL' | 'FILED' | 'UNFILED';
@@ -1575,7 +1591,7 @@ export type PublicationsSetItems = { 'items'?: Array<PublicationsItem>; 'operato
 export type PublicationsSource = { 'classBBp'?: number; 'fromDate'?: number; 'group'?: string; 'id'?: string; 'property'?: PublicationsSourceProperty; 'region'?: string; 'sort'?: string; 'untilDate'?: number; 'updated'?: number; 'value'?: number; 'withdrawn'?: boolean };
 export type PublicationsSourceProperty = 'LISTED' | 'GRADE' | 'LIMIT' | 'SHARE';
 export type PublicationsSources = { 'rows'?: Array<PublicationsSource> };
-export type PublicationsState = { 'facts'?: PublicationsFacts; 'head'?: RecordsHead; 'status'?: PublicationsStateStatus };
+export type PublicationsState = { 'approvals'?: Array<number>; 'backdatedMs'?: number; 'facts'?: PublicationsFacts; 'head'?: RecordsHead; 'proposal'?: PublicationsProposal; 'status'?: PublicationsStateStatus };
 export type PublicationsStateStatus = 'PROPOSED' | 'IN_FORCE' | 'WITHDRAWN' | 'ANNULLED';
 export type PublicationsTerm = { 'benefit'?: PublicationsBenefit; 'charge'?: PublicationsCharge; 'fromDate'?: number; 'mapping'?: PublicationsMapping; 'scheme'?: PublicationsScheme; 'threshold'?: PublicationsThreshold; 'untilDate'?: number };
 export type PublicationsThreshold = { 'least'?: number; 'most'?: number };

@@ -908,6 +908,14 @@ export class Routes {
     return this.#caller.file('GET', 'publication/{key}/certificate', { key });
   }
 
+  publicationChanges(key, parameters) {
+    return this.#caller.json('GET', 'publication/{key}/changes', { key, parameters });
+  }
+
+  publicationDiscard(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/discard', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
   publicationExport(parameters) {
     return this.#caller.file('GET', 'exports/publication', { parameters });
   }

@@ -389,8 +389,8 @@ class Routes:
         return self._caller.json("POST", "claim/{key}/calculate", key=key, fields=fields)
 
     def claim_calculation(self, key: str) -> dict:
-        """GET /v1/claim/{key}/calculation. Each step of a calculated claim, by today's ledger.
-        Opens nothing."""
+        """GET /v1/claim/{key}/calculation. Each step of a calculated claim; of a granted one, by
+        its policy's version then."""
         return self._caller.json("GET", "claim/{key}/calculation", key=key)
 
     def claim_certificate(self, key: str) -> bytes:
@@ -1075,6 +1075,16 @@ class Routes:
         """GET /v1/publication/{key}/certificate. The record's facts and trail as PDF, with their
         proof attached."""
         return self._caller.file("GET", "publication/{key}/certificate", key=key)
+
+    def publication_changes(self, key: str, parameters: dict | None = None) -> dict:
+        """GET /v1/publication/{key}/changes. The changed cells of the open proposal, and who
+        changed what before."""
+        return self._caller.json("GET", "publication/{key}/changes", key=key, parameters=parameters)
+
+    def publication_discard(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/discard. Calls `publication.discard`, and answers with the
+        proven receipt."""
+        return self._caller.json("POST", "publication/{key}/discard", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def publication_export(self, parameters: dict | None = None) -> bytes:
         """GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
