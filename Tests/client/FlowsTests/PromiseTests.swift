@@ -138,6 +138,17 @@ import Testing
     }
   }
 
+  @Test("After its printout is refused, an application fetches the e-invoice")
+  func refusedPrintout() async throws {
+    owe(Play.benefitFen)
+    try await issue(visit.invoiceFile())
+    let printout = try await nation.typePaper(of: visit, in: "beijing", isPrintout: true)
+    try await expect("invoice.not_paper") { try await reimburse(printout, at: beijing) }
+    try await beijing.withdraw(beijing.chain.names(in: Claims.name)[0])
+    try await nation.settle()
+    try await pay(nation.apply(visit), at: beijing)
+  }
+
   @Test("A paid printout stands on its late e-invoice, and a red invoice makes it a debt")
   func printoutThenRed() async throws {
     owe(Play.benefitFen)

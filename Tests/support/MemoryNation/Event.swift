@@ -115,10 +115,6 @@ extension Matter {
         moments[event] = draw(Moment.allCases)
       }
     }
-    // No red invoice reaches a settlement that names none, in a province that collects none.
-    if share?.namesInvoice == false, correction?.kind == .redInvoice {
-      share?.provinces = ["hainan"]
-    }
     // A hospital's month needs no patient.
     if has(.correction(.renumbering)), moments.isEmpty, cheat == nil, random.chance(60) {
       provinces = []

@@ -24,8 +24,10 @@ extension Play {
         note(.overpaid, "\(words), and a posting of \(posted)")
       }
     }
-    // A share that no longer fits the bill stays held.
-    let fits = paid.patient + Visit.shareFen + matter.visit.otherFundsFen <= Visit.totalFen
+    // A share that no longer fits the bill stays held. A partial recovery frees no room on a copy
+    // (CL22).
+    let postedFen = paid.patient > 0 ? max(paid.patient, paidLines(of: matter).last?.fen ?? 0) : 0
+    let fits = postedFen + Visit.shareFen + matter.visit.otherFundsFen <= Visit.totalFen
     if paid.hospital < Visit.shareFen, matter.isHospitalOwed, fits {
       note(.unfinished, "\(words): the hospital waits")
     }

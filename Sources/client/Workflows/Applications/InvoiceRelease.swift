@@ -71,7 +71,8 @@ package struct InvoiceRelease: Sendable {
     var missing: [String] = []
     let values = try await ledger.allValues(of: names.map(Self.asset))
     for (name, value) in zip(names, values) {
-      guard let value, case let invoice = try ledger.invoiceState(value.value), !invoice.isAnnulled
+      guard let value, case let invoice = try ledger.invoiceState(value.value), !invoice.isAnnulled,
+        try await !isPrintout(invoice) || summary.check == nil
       else {
         missing.append(name)
         continue
@@ -126,6 +127,14 @@ package struct InvoiceRelease: Sendable {
     guard subjects.names(summary.identityNumber, under: indexes) else {
       throw RecordWait(ApplicationCause.otherPayer, invoice: invoice.asset.key)
     }
+  }
+
+  /// Whether the origin has refused a typed invoice as an e-invoice. Its share replaces it (I32).
+  private func isPrintout(_ invoice: InvoiceState) async throws -> Bool {
+    guard invoice.hasTyped else { return false }
+    let entry = try await ledger.message(
+      InvoicePaperState.self, of: InvoiceContract.paper(invoice.asset.key))
+    return entry.message?.refusal == InvoiceContract.notPaper.name
   }
 
   /// Asks the next chain on the way to the invoice's origin, unless that was done.

@@ -193,7 +193,12 @@ struct Balances {
     let billFen = bills(of: one?.names ?? [settlement.treatment])?.map(\.totalFen).sum
     let keptFen = one.map(balance).map { max(0, $0.paidFen - $0.owedFen) } ?? 0
     let takenFen = keptFen + (purse == .pooled ? settlement[.otherFunds] : 0)
-    return max(0, min(settlement[purse], (billFen ?? settlement.totalFen) - takenFen))
+    // A settler is believed about a settlement that has no invoice, so no red one ends it.
+    let standsAlone = papers.settlements.contains {
+      $0.treatment == settlement.treatment && isInForce($0) && states[$0.name]?.paidInvoice == ""
+    }
+    let totalFen = standsAlone && billFen == 0 ? nil : billFen
+    return max(0, min(settlement[purse], (totalFen ?? settlement.totalFen) - takenFen))
   }
 
   /// A hospital is due its settlements, and a province those of its visitors.

@@ -72,8 +72,16 @@ extension Play {
       // What has waited for its moment goes first.
       _ = try await advanceEvents(of: matter)
       if try await correct(matter) || nation.revision != before.0 && rests == 1 { continue }
-      for request in matter.requests where matter.meets(.meddler) || !causes(of: request).isEmpty {
+      for request in matter.requests
+      where matter.meets(.meddler, .lowerBenefit, .higherBenefit) || !causes(of: request).isEmpty {
         if try await explainShare(beside: request, of: matter) { continue }
+        if causes(of: request) == ["claim.differs"],
+          try receipts(of: matter).patient < matter.dueFen
+        {
+          try await attempt("the rest of \(request.number)") {
+            _ = try await bureau(request.province).makeCorrection(of: request.claim)
+          }
+        }
         try await end(request.claim, at: bureau(request.province))
       }
       for bureau in bureaus {
