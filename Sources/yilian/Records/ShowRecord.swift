@@ -66,8 +66,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
     if Kind.name == Publications.name, !facts {
       view.proposal = try await ProposedChanges(of: name.record, most: .max, on: ledger)
       if view.proposal == nil {
-        view.lastChange = try await PublicationHistory(of: name.record, on: ledger).entries
-          .first { $0.outcome != .discarded }
+        view.lastChanges = try await PublicationHistory(of: name.record, on: ledger).newest
       }
     }
     if json { try Terminal.json(view) } else { view.show(Kind.name) }
@@ -146,9 +145,9 @@ struct RecordView: Encodable {
   var provenBy: ForeignGrade?
   /// A claim's calculation, for a member with the index key.
   var visits: [ExplainedVisit]?
-  /// A publication's changes that wait for approval, or else its newest change.
+  /// A publication's changes that wait for approval, or else its newest changes.
   var proposal: ProposedChanges?
-  var lastChange: PublicationHistory.Entry?
+  var lastChanges: [PublicationHistory.Entry]?
 
   init(
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
@@ -183,7 +182,7 @@ struct RecordView: Encodable {
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
-    case contents, table, through, provenBy, visits, proposal, lastChange
+    case contents, table, through, provenBy, visits, proposal, lastChanges
   }
 
   func show(_ kind: String) {
@@ -204,7 +203,7 @@ struct RecordView: Encodable {
       Terminal.print("\(line)")
     }
     Terminal.explain(visits ?? [])
-    for line in proposal?.lines ?? lastChange?.lines ?? [] { Terminal.print(line) }
+    for line in proposal?.lines ?? lastChanges?.flatMap(\.lines) ?? [] { Terminal.print(line) }
     Terminal.print("proven", proven.words)
     if let provenBy { Terminal.print("proven by", provenBy.words) }
     for outline in table.map({ [$0] }) ?? contents ?? [] {

@@ -44,7 +44,8 @@ private struct GateStory {
     let isOld = ["claim.exceeds_unfunded", "claim.debt_unclaimed"].contains(cause)
     nation = try await Nation(
       rules: Nation.everywhere(isOld ? 2 : cause == "claim.never_paid" ? 3 : 4),
-      lifting: hasAuthors ? [] : [.authors]
+      // A reviewer without the index key cannot confirm an enrolment.
+      lifting: (hasAuthors ? [] : [.authors]) + (cause == "claim.month_unread" ? [.enrolments] : [])
     ) { manifest in
       guard cause == "claim.month_unread" else { return }
       for (index, member) in (manifest.chains[0].participants?.members ?? []).enumerated()

@@ -194,7 +194,9 @@ class Proposals(Office):
             home=self.home,
         )
         author = self.person("insurance", "en", PHONE)
-        self.imports_policy(author, (FILES / "policy.csv").read_text().replace("85%", "95%"))
+        changed = (FILES / "policy.csv").read_text().replace("85%", "95%")
+        # Each insurance makes an event.
+        self.imports_policy(author, changed + "统筹,390,门诊,,年度,100,,2000,50%,,\n")
         author.sees("A change waits for approval", "another one must take this step", "95%")
         author.inspect("proposal")
         reviewer = self.person("review-1", "zh", WIDE)

@@ -61,7 +61,13 @@ extension Session {
     let reason = remark.isEmpty || remark == reason ? reason : "\(remark); \(reason)"
     let index = try await ledger.blindIndex(for: identity)
     let marks = Set(doubts.map { $0.mark(in: claim, under: index) }).sorted()
-    return reason + Self.marksPrefix + marks.joined(separator: " ")
+    let kept = reason + Self.marksPrefix + marks.joined(separator: " ")
+    guard case let excess = kept.utf8.count - Records.Limit.reasonBytes, excess > 0 else {
+      return kept
+    }
+    throw Objection(
+      "distinct is \(reason.utf8.count) bytes long: shorten it by \(excess) bytes",
+      cause: "record.malformed")
   }
 
   /// Completes an assessment whose figures a program gave: it covers the doubts by its reason, and

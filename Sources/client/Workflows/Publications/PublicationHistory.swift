@@ -62,6 +62,12 @@ package struct PublicationHistory: Encodable, Sendable {
     entries = entries.sorted { $0.timeMs < $1.timeMs }.suffix(Self.entriesMax).reversed()
   }
 
+  /// The last minute of changes that were not discarded: an import makes an entry for each code.
+  package var newest: [Entry] {
+    let kept = entries.filter { $0.outcome != .discarded }
+    return kept.filter { $0.timeMs + 60_000 > kept[0].timeMs }
+  }
+
   package var lines: [Words] {
     let rest: [Words] = [
       "other codes may have changed too: 'publication trail NAME/CODE' shows one"

@@ -19,7 +19,8 @@ enum OpenAPI {
       (kind.contract.assets.compactMap(\.value) + kind.contract.methods.map(\.arguments))
         .map { $0.protoMessageName }
     }
-    left += [RecordListed.protoMessageName] + Packets.both.map(\.message)
+    left += [RecordListed.protoMessageName, PublicationChange.protoMessageName]
+    left += Packets.both.map(\.message)
     var found: Set<String> = []
     while let next = left.popLast() {
       let fields = Schema.fields(of: next)

@@ -16,7 +16,7 @@ struct CalculationOptions: ParsableArguments {
   var care: String?
   @Option(help: "The institution's grade (医院等级), if the ledger has none.")
   var grade: String = ""
-  @Option(help: "The reason why a bill is no duplicate of a like one. Both reviewers see it.")
+  @Option(help: "Why a bill is no duplicate of a like one. It is kept for ever: name no person.")
   var distinct: String = ""
   @OptionGroup var dialects: DialectOptions
 
