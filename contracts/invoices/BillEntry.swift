@@ -27,8 +27,11 @@ package struct BillEntry {
   let numbers: [Number]
   /// The assets that were read, as far as those at hand name them.
   package let assets: [AssetID]
+  /// I44. Whether a claim on its paper would stay unseen, because this chain lacks that number.
+  private let lacksPaper: Bool
 
-  package init(_ name: String, _ bytes: (AssetID) -> [UInt8]?) {
+  /// - Parameter registers: `nil` if only the assets are wanted.
+  package init(_ name: String, under registers: Registers? = nil, _ bytes: (AssetID) -> [UInt8]?) {
     var assets: [AssetID] = []
     let own = Number(name, bytes, &assets)
     var numbers = [own]
@@ -40,6 +43,29 @@ package struct BillEntry {
       if own.isExchanged(for: paper) { numbers = [own, paper] }
     }
     (self.numbers, self.assets) = (numbers, assets.distinct)
+    lacksPaper =
+      numbers.count > 1 && registers?.gives(paper: numbers[1].name) == false
+      && !numbers[1].isReservedForFile
+  }
+
+  /// The entry of the paper whose number its e-invoice has yet to get from another origin.
+  package var unreservedPaper: InvoicePaperState? {
+    lacksPaper && numbers[1].isUntyped ? numbers[1].paper : nil
+  }
+
+  /// The e-invoice whose exchange has yet to be joined under the present rules and registers.
+  package var unjoinedFile: String? {
+    guard numbers.count > 1, let invoice, case let paper = numbers[1] else { return nil }
+    let isDue =
+      paper.shared.joined
+      ? invoice.awaitsReport != meetsUnknownAmount
+      : lacksPaper || paper.invoice != nil || paper.fundFen > 0
+    return isDue ? invoice.facts.name : nil
+  }
+
+  /// The claims that are posted under either number.
+  package var claims: [String] {
+    postings.map(\.posting.postingID).filter(\.namesClaim).map(ClaimContract.claim(ofPosting:))
   }
 
   /// The invoice whose amount and status count.
@@ -88,6 +114,7 @@ package struct BillEntry {
     status.paidElsewhere = postings.contains {
       $0.party != party && ($0.posting.isOwed || $0.posting.countsAsClaim)
     }
+    if lacksPaper, party.number == numbers[0].name { status.paidElsewhere = true }
     if let invoice, invoice.status == .reversed {
       (status.redCode, status.redNumber) = (invoice.relatedCode, invoice.relatedNumber)
     }
@@ -105,9 +132,9 @@ package struct BillEntry {
     return fen > status.limitFen || fen > 0 && status.paidElsewhere
   }
 
-  /// Whether a file or a share has met a reservation without an amount.
+  /// Whether a file or a share has met a reservation without an amount, or another origin's paper.
   package var meetsUnknownAmount: Bool {
-    (invoice != nil || fundFen > 0) && numbers.contains(where: \.lacksAmount)
+    lacksPaper || (invoice != nil || fundFen > 0) && numbers.contains(where: \.lacksAmount)
   }
 
   /// Whether a chain has claimed too much, and has not acknowledged its status.
@@ -124,6 +151,9 @@ package struct BillEntry {
   /// - Parameter totalFen: The bill's amount as the party has it.
   func check(_ new: [InvoicePosting], by party: Party, totalFen: Int64) throws(Refusal) {
     try invoice?.checkUsable()
+    if lacksPaper, party.number == numbers[0].name {
+      throw Refusal(InvoiceContract.paperTaken, field: "invoice", value: numbers[1].name)
+    }
     for number in numbers
     where number.lacksAmount
       && party != Party(number: number.name, chain: number.paper.chain.octets)
@@ -189,7 +219,17 @@ extension BillEntry.Number {
   }
 
   fileprivate var fundFen: Int64 {
-    invoice?.paidFundFen ?? max(waitingFen, shared.upload.pooledFen + shared.upload.otherFundsFen)
+    let toldFen = isReservedForFile ? paper.facts.settled.pooledFen : 0
+    return invoice?.paidFundFen
+      ?? max(waitingFen, toldFen, shared.upload.pooledFen + shared.upload.otherFundsFen)
+  }
+
+  /// A typed paper reserves its number for its own claims, and gives it back by a report.
+  fileprivate var isUntyped: Bool { invoice == nil && !paper.hasReported }
+
+  /// Whether another origin has given the number to this chain, for the e-invoice.
+  fileprivate var isReservedForFile: Bool {
+    isUntyped && paper.round > 0 && !paper.hasPassage && paper.refusal.isEmpty
   }
 
   /// Whether a chain has the number, and has not said what it has posted.
@@ -200,6 +240,15 @@ extension BillEntry.Number {
   fileprivate func isExchanged(for other: Self) -> Bool {
     invoice?.paperName == other.name && name != other.name
       && ["", name].contains(InvoiceContract.tenDigitSpelling(of: other.paper.givenFor))
+  }
+}
+
+extension Registers {
+  /// Whether every chain that pays a paper asks this one for its number.
+  fileprivate func gives(paper name: String) -> Bool {
+    reserver(ofPaper: name) == nil
+      && (isHub || register(InvoiceContract.name, for: name) != nil
+        || records.allSatisfy(\.chain.isEmpty))
   }
 }
 

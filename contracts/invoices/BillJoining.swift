@@ -91,7 +91,7 @@ extension CallScope {
     guard has(.billEntries), declares(InvoiceContract.nameAsset(name)),
       declares(InvoiceContract.paper(name))
     else { return nil }
-    let bill = BillEntry(name) { declared($0)?.value }
+    let bill = BillEntry(name, under: standing.registers) { declared($0)?.value }
     return bill.assets.allSatisfy(declares) && bill.isJoined(under: standing.registers) ? bill : nil
   }
 

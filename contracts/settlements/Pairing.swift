@@ -93,6 +93,7 @@ extension CallScope {
       settlement.state.pair.needsOrigin = true
       settlement.state.pair.numberTaken = !taken.copy.isEmpty || !taken.chain.isEmpty
     }
+    try meetPapers(&settlement)
     try findInvoice(for: &settlement, offered: offered)
     // The share is paid once, but nobody knows yet of which invoice.
     if let second = recordedInvoice(offered), settlement.state.partner != offered,

@@ -108,6 +108,7 @@ extension CallScope {
         try compare(linked, offering: call.invoice)
         try reserve(for: invoice.facts)
       }
+      try join(bill: call.invoice)
     }
     try compare(call.record, offering: call.invoice)
   }

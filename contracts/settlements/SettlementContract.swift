@@ -33,14 +33,16 @@ public enum SettlementContract {
           SettlementPut.self, by: settler, to: .settled, effect: checkPayer,
           check: { facts throws(Refusal) in try facts.check() })
       ).listingUnpaired(SettlementPut.self) { ($0.draft.name, $0.facts, $0.draft.subjects) }
-        .listingReversed.withParticulars,
+        .listingReversed.withParticulars
+        .meetingPapers(SettlementPut.self) { ($0.draft.name, $0.facts) },
       settlements.step("confirm", by: .role(settler), [.settled], to: .confirmed),
       end("void", [.settled], to: .void),
       end("revoke", valid, to: .revoked),
       end("refund", valid, to: .refunded),
-      reservingLink, waivedReserve, decide,
-      waivingDecision.listingUnpaired(SettlementDecide.self) { ($0.record, nil, nil) },
-      compareCopy, supply, route,
+      reservingLink, waivedReserve.meetingPapers(SettlementLink.self) { ($0.record, nil) }, decide,
+      waivingDecision.listingUnpaired(SettlementDecide.self) { ($0.record, nil, nil) }
+        .meetingPapers(SettlementDecide.self) { ($0.record, nil) },
+      compareCopy, supply.meetingPapers(SettlementSupply.self) { ($0.record, nil) }, route,
       releasing(
         settlements.annul(besides: { _, state, _ in invoice(of: state) }, effect: freeInvoice),
         RecordAnnul.self

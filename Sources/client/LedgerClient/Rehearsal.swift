@@ -15,7 +15,9 @@ public struct Rehearsal: Sendable {
   private static let somebody = RecordSubjects.with { $0.subjects = [RecordSubject()] }.encoded
 
   /// Only keepers may read these, and the calls of other members are rehearsed without them.
-  private static let ofKeepers: [String] = ["invoice.paper", "settlement.between"]
+  private static let ofKeepers: [String] = [
+    "invoice.paper", "settlement.between", "settlement.alike",
+  ]
 
   private let ledger: RemoteLedger
   private let caller: Member

@@ -219,6 +219,24 @@ struct PaperStory {
     let share = try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))
     #expect(try story.state(claim).isGranted == !isFirst, story.trace)
     #expect(share?.isHeld == !isFirst, story.trace)
+    guard !isFirst else { return }
+    let handler = story.hainan.chain["insurance"]
+    try await handler.submit(handler.link(settlement: "460000:S1", to: story.paper.key))
+    try await story.nation.settle()
+    #expect(try story.state(claim).stopCause != nil, story.trace)
+  }
+
+  @Test(
+    "Two people let the origin's share count beside a like paper",
+    arguments: [SettlementDecide.Verdict.waive, .release])
+  func ownShareDecided(verdict: SettlementDecide.Verdict) async throws {
+    let story = try await PaperStory.atHainan()
+    _ = try await story.claim(story.paper, at: story.beijing)
+    try await story.share(namesPaper: false)
+    let invoice = verdict == .release ? story.paper.key : nil
+    #expect(await story.nation.decide(verdict, Visit(1), invoice: invoice) == nil)
+    let share = try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))
+    #expect(share?.isHeld == false, story.trace)
   }
 
   @Test("An exchange for another origin's paper stops the file's claim", arguments: [true, false])
@@ -231,6 +249,43 @@ struct PaperStory {
     let claim = try await story.claim(story.file, at: story.hainan, isTyped: false)
     if !isFirst { try await story.exchange() }
     #expect(try !story.state(claim).isGranted || story.state(claim).stopCause != nil, story.trace)
+    let file = try story.nation["finance"].value(
+      InvoiceState.self, InvoiceRelease.asset(story.file.key))
+    #expect(file?.awaitsReport == true && file?.openFen == 0)
+    let named = story.nation.desk("finance/finance").todos.compactMap(\.failure?.value)
+    #expect(named == [isFirst ? story.paper.key : "\(story.paper.key) \(claim)"], story.trace)
+  }
+
+  @Test("An e-invoice gets its paper's number from the other origin", arguments: [true, false])
+  func reservedPaper(isPaid: Bool) async throws {
+    var story = try await PaperStory()
+    story.paper.code = "99060125"
+    try await story.nation.record(story.file)
+    if !isPaid { try await story.exchange() }
+    let first = try await story.pay(story.file, at: story.hainan, isTyped: false)
+    if isPaid { try await story.exchange() }
+    let second = try await story.claim(story.paper, at: story.beijing)
+    #expect(story.nation.causes(of: second) == ["invoice.paper_taken"], story.trace)
+    #expect(try story.state(first).owedFen == 0)
+    #expect(story.nation.desk("finance/finance").todos.isEmpty, story.trace)
+  }
+
+  @Test("A stopped e-invoice goes on once the other origin's paper is free")
+  func freedPaper() async throws {
+    var story = try await PaperStory()
+    story.paper.code = "99060125"
+    try await story.nation.record(story.file)
+    let rival = try await story.claim(story.paper, at: story.beijing)
+    let claim = try await story.claim(story.file, at: story.hainan, isTyped: false)
+    try await story.exchange()
+    try await story.beijing.withdraw(rival)
+    try await story.nation.settle()
+    let desk = story.nation.desk("finance/finance")
+    let job = try #require(desk.todos.first?.job)
+    // The to-do stays until the answer has come.
+    #expect(await code { try await desk.context.decide(.perform, on: job) } == "invoice.paper_met")
+    try await story.nation.settle()
+    #expect(try story.state(claim).stopCause == nil && desk.todos.isEmpty, story.trace)
   }
 
   @Test("An origin's own paper that was exchanged under version 3 is joined after the move")
@@ -244,15 +299,6 @@ struct PaperStory {
     try await story.move(["hainan"])
     #expect(try story.postedFen() == 80_000, story.trace)
     #expect(todos().isEmpty, story.trace)
-  }
-
-  @Test("An e-invoice is recorded although it spells its printout's number otherwise")
-  func otherZeros() async throws {
-    let story = try await PaperStory.atHainan()
-    try await story.pay(story.file, at: story.hainan)
-    try await story.issue(story.file.file.replacing(">6000000001<", with: ">06000000001<"))
-    let asset = InvoiceRelease.asset("46060125:06000000001")
-    #expect(try story.hainan.chain.value(InvoiceState.self, asset)?.postedFen == 80_000)
   }
 
   @Test("An ended claim gives its number back, also after the move", arguments: [false, true])

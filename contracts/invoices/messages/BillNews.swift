@@ -45,9 +45,13 @@ enum BillStatusMessage: PassedMessage, PlainMessage {
       way.neighbour == packet.sourceChain.octets, way.chain == packet.asFirstSent.sourceChain.octets
     else { throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: news.name) }
     var entry = before ?? InvoicePaperState()
+    guard var invoice = scope.invoice(spelt: news.name) else {
+      // I44. A share under the paper's number counts for this chain's e-invoice.
+      if !entry.givenFor.isEmpty { entry.facts.settled.pooledFen = news.status.fundFen }
+      return entry
+    }
     // The way is open, and the cause of a refusal may have ended.
     entry.refusal = ""
-    guard var invoice = scope.invoice(spelt: news.name) else { return entry }
     if news.status.version > invoice.bill.version { invoice.follow(news.status) }
     if invoice.hasTyped { invoice.typed.reports = try scope.terms(packet.channel).carriesBills }
     try scope.store(joined: invoice, details: RecordListed(news.name))

@@ -170,6 +170,7 @@ extension CallScope {
       let party = BillEntry.Party(number: asset.key, chain: chain.octets)
       try bill.check(report.asked, by: party, totalFen: report.facts.amountFen)
       if let paper = bill.invoiceOrPaper { try checkUnpaired(of: paper, posting: report.asked.fen) }
+      try checkOwnShares(beside: bill, posting: report.asked.fen)
       try revise(asset) { (entry: inout InvoicePaperState) in
         entry.postings += report.asked.map(own)
       }
@@ -177,6 +178,7 @@ extension CallScope {
     guard let paper = bill.invoiceOrPaper, paper.lacksSettlement else { return }
     let day = paper.facts.issueDate
     add(invoice: paper.facts.name, of: day, to: paper.alikeList(of: day / 100))
+    for list in paper.ownShareLists { add(invoice: paper.facts.name, of: day, to: list) }
   }
 
   /// The source takes the origin's answer. Beside an older hub the reservation alone lets it pay.

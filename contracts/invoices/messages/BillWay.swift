@@ -64,6 +64,7 @@ extension RelayPacket {
     var paper = InvoiceState()
     paper.facts = report.facts
     return [shareBack(of: report), FundContract.comparison] + paper.alikeLists
+      + paper.ownShareLists + (report.asked.isEmpty ? [] : paper.ownShares(state))
   }
 }
 

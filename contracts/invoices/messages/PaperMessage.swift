@@ -32,10 +32,14 @@ enum PaperMessage: PassedMessage {
     _ packet: RelayPacket, _ body: InvoicePaperReservation, _ before: InvoicePaperState?,
     _ scope: CallScope
   ) throws(Refusal) -> InvoicePaperState {
-    try scope.check(InvoiceContract.reimburser)
+    // I44. An e-invoice's origin reserves the paper that was given for it.
+    let isForFile =
+      before?.givenFor.isEmpty == false && scope.bill(body.name)?.unreservedPaper != nil
+    if !isForFile { try scope.check(InvoiceContract.reimburser) }
     let registers = scope.standing.registers
-    guard var entry = before, let invoice = scope.invoice(spelt: body.name),
-      registers.awaitsNumber(invoice), body.round == entry.round + 1
+    guard var entry = before,
+      isForFile || scope.invoice(spelt: body.name).map(registers.awaitsNumber) == true,
+      body.round == entry.round + 1
     else { throw Refusal(RelayContract.noDecision, field: "packet.body", value: body.name) }
     guard !entry.hasPassage else { throw entry.passage.isUnderWay }
     guard let way = registers.reserver(ofPaper: body.name), way.chain == body.origin.octets,
@@ -134,6 +138,15 @@ extension Method {
           packet.isNamed(by: asked.passage)
         else { return try acknowledge(&scope) }
         try acknowledge(&scope)
+        if scope.has(.billEntries), scope.invoice(spelt: name) == nil,
+          let outcome = scope.outcome(of: packet), outcome.failure == .none,
+          let status = InvoiceBillStatus(stored: outcome.result.octets), status.isWellFormed,
+          status.fundFen > 0
+        {
+          try scope.revise(asset) { (entry: inout InvoicePaperState) in
+            entry.facts.settled.pooledFen = status.fundFen
+          }
+        }
         guard let entry = scope.value(of: asset, as: InvoicePaperState.self), !entry.hasPassage,
           entry.refusal.isEmpty, var invoice = scope.invoice(spelt: name), invoice.hasTyped
         else { return }

@@ -91,3 +91,105 @@ extension CallScope {
     try append(to: asset, "reserve", value: kin, details: RecordListed(share.record))
   }
 }
+
+// I43. An origin's own settlements without an invoice meet other chains' papers in one list.
+
+extension InvoiceKin {
+  /// A month's own settlements without an invoice, and the papers that are near that month.
+  fileprivate static func own(beside alike: AssetID) -> AssetID {
+    AssetID(namespace: alike.namespace, key: "\(alike.key):own")
+  }
+}
+
+extension SettlementFacts {
+  fileprivate var paperList: AssetID {
+    InvoiceKin.own(beside: InvoiceKin.alike(at: institution, totalFen: totalFen, month: date / 100))
+  }
+}
+
+extension InvoiceState {
+  var ownShareLists: [AssetID] { alikeLists.map(InvoiceKin.own) }
+
+  func ownShares(_ state: AssetLookup) -> [AssetID] {
+    ownShareLists.flatMap { InvoiceKin($0, state).settlements }
+      .map(SettlementContract.settlements.asset)
+  }
+}
+
+extension SettlementState {
+  /// Whether its share may be of a paper, and has no room beside that paper's postings.
+  fileprivate func exceeds(_ bill: BillEntry, posting fen: Int64 = 0) -> Bool {
+    guard bill.invoice == nil, bill.fundFen == 0, let paper = bill.invoiceOrPaper else {
+      return false
+    }
+    return paper.lacksSettlement && paidInvoice.isEmpty && !isReleased(from: paper.facts.name)
+      && TreatmentDays.near(paper.facts.issueDate) ~= facts.date
+      && paper.facts.amountFen == facts.totalFen
+      && fundsFen + paper.postedFen + fen > facts.totalFen
+  }
+}
+
+extension Registers {
+  /// Whether other chains report an institution's papers to this one.
+  func takesPapers(of institution: String, in carePlace: String) -> Bool {
+    guard !records.allSatisfy(\.chain.isEmpty) else { return false }
+    var settlement = SettlementState()
+    (settlement.facts.institution, settlement.facts.carePlace) = (institution, carePlace)
+    return origin(of: settlement) == nil
+  }
+}
+
+extension Method {
+  /// A method that compares a settlement, with the papers that one without an invoice may meet.
+  /// - Parameter subject: The settlement's name, and its facts if the call brings them.
+  func meetingPapers<Call: Sendable>(
+    _ type: Call.Type, subject: @escaping @Sendable (Call) -> (String, SettlementFacts?)
+  ) -> Method {
+    amended(
+      in: RuleChange.billEntries.since, type, bulk: bulk,
+      derives: { call, state in
+        let (name, new) = subject(call)
+        let known = SettlementState(
+          stored: state(SettlementContract.settlements.asset(name))?.value)
+        // A decision may take the invoice away.
+        guard call is SettlementDecide || (new?.invoice ?? known?.paidInvoice) == "",
+          let list = (new ?? known?.facts)?.paperList
+        else { return [] }
+        return [list] + InvoiceKin(list, state).invoices.map { InvoiceContract.paper($0.record) }
+      }, perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+  }
+}
+
+extension CallScope {
+  /// Refuses postings on another chain's paper for which an own settlement leaves no room.
+  func checkOwnShares(beside bill: BillEntry, posting fen: Int64) throws(Refusal) {
+    for asset in bill.invoiceOrPaper?.ownShares(declared) ?? [] where declares(asset) {
+      guard let share = settlementInForce(asset.key), share.exceeds(bill, posting: fen) else {
+        continue
+      }
+      throw Refusal(InvoiceContract.sameTreatment, field: "\(asset)", value: "\(fen)")
+    }
+  }
+
+  /// Lists a settlement without an invoice, and refuses its share as Z14 refuses another chain's.
+  mutating func meetPapers(_ settlement: inout Settling) throws(Refusal) {
+    let state = settlement.state
+    guard has(.billEntries), state.partner.isEmpty,
+      state.paidInvoice.isEmpty || state.pair.refusedAtOrigin,
+      standing.registers.takesPapers(of: state.facts.institution, in: state.facts.carePlace),
+      standing.registers.origin(of: state) == nil
+    else { return }
+    guard state.paidInvoice.isEmpty, state.fundsFen > 0 else {
+      settlement.state.pair.refusedAtOrigin = false
+      return
+    }
+    guard case let list = state.facts.paperList, declares(list) else { return }
+    var kin = InvoiceKin(list, declared)
+    settlement.state.pair.refusedAtOrigin =
+      !state.pair.waived
+      && kin.invoices.compactMap { bill($0.record) }.contains { state.exceeds($0) }
+    guard !kin.settlements.contains(settlement.name) else { return }
+    kin.settlements = (kin.settlements + [settlement.name]).suffix(InvoiceKin.settlementsMax)
+    try append(to: list, "reserve", value: kin, details: RecordListed(settlement.name))
+  }
+}

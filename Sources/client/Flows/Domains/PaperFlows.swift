@@ -14,9 +14,10 @@ extension Rule {
 
   /// At an origin: a fact has met a paper, and a chain that pays has not been told.
   static let tellPaper: Rule = Rule(
-    name: "tellPaper", role: .clerk, retries: false, isAutomatic: { _ in true },
+    name: "tellPaper", role: .clerk, retries: true, isAutomatic: { _ in true },
     isDue: { try await $0.untoldFact(of: $1) != nil },
-    perform: { if let fact = try await $0.untoldFact(of: $1) { throw fact } })
+    perform: { try await $0.join($1, insists: false) },
+    insist: { try await $0.join($1, insists: true) })
 }
 
 extension FlowContext {
@@ -42,17 +43,17 @@ extension FlowContext {
     }
   }
 
-  /// The entries of other chains' papers that these events may concern. Version 3 notes no
-  /// e-invoice or share in an entry, so a chain that has given a number under it looks each one up.
+  /// The entries of exchanged or other chains' papers that these events may concern. Version 3
+  /// notes no e-invoice or share in an entry, so a chain that gave a number under it looks each up.
   private func givenNumbers(in events: LogEvents) async throws -> [AssetID] {
     func given(_ assets: [AssetID]) async throws -> [(asset: AssetID, entry: InvoicePaperState)] {
       try await session.visible(assets).values.compactMap { value in
         InvoicePaperState(stored: value.value).map { (asset: value.asset, entry: $0) }
-      }.filter { !$0.entry.news(of: $0.asset.key).isEmpty }
+      }.filter { !$0.entry.news(of: $0.asset.key).isEmpty || !$0.entry.givenFor.isEmpty }
     }
     var found = try await given(
       events.assets.filter { $0.namespace == InvoiceContract.paperEntries })
-    if found.contains(where: \.entry.listeners.isEmpty) {
+    if found.contains(where: { $0.entry.listeners.isEmpty && !$0.entry.chain.isEmpty }) {
       try await places.store(LogPlace(position: 1), of: Self.earlierPapers)
     }
     let facts = events.filter { ["putBlue", "reverse", "reserve"].contains($0.event.operation) }
@@ -67,6 +68,12 @@ extension FlowContext {
     for invoice in job.assets {
       try await BillReports(in: session, over: waysToPartners, insists: insists).send(of: invoice)
     }
+  }
+
+  fileprivate func join(_ job: Job, insists: Bool) async throws {
+    try await BillReports(in: session, over: waysToPartners, insists: insists)
+      .join(paper: job.assets.first?.key ?? "", speaker: Profile.speaker)
+    if let fact = try await untoldFact(of: job) { throw fact }
   }
 
   fileprivate func untoldFact(of job: Job) async throws -> LedgerClientFault? {

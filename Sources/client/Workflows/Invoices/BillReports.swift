@@ -27,6 +27,29 @@ package struct BillReports: Sendable {
     for plan in try await plans(for: [invoice]) { try await session.submit(plan) }
   }
 
+  /// I44. At an e-invoice's origin: joins an earlier exchange, and asks the paper's origin for its
+  /// number.
+  /// - Parameter speaker: The hub's recipient, if none of the ways leads there.
+  package func join(paper name: String, speaker: String) async throws {
+    let standing = try await session.ledger.standing()
+    guard standing.settings.has(.billEntries) else { return }
+    let bill = try await session.ledger.entry(ofBill: name)
+    if let file = bill.unjoinedFile {
+      try await session.submit(session.reserve(settlement: "", invoice: file))
+    }
+    guard let entry = bill.unreservedPaper, !entry.hasPassage, insists || entry.refusal.isEmpty,
+      let origin = standing.registers.reserver(ofPaper: name)
+    else { return }
+    let hub = standing.registers.records.filter { $0.hub.octets == origin.neighbour }.prefix(1)
+      .map { Crossing(over: $0.through, to: speaker) }
+    let type = InvoiceContract.paperType
+    guard let way = try await session.way(to: origin.neighbour, among: ways + hub, carrying: type)
+    else { return }
+    var body = InvoicePaperReservation()
+    (body.name, body.origin, body.round) = (name, origin.chain.data, entry.round + 1)
+    try await session.submit(session.packet(type, body, over: way))
+  }
+
   /// The reports that are due; none for an invoice whose answer is awaited.
   /// - Throws: The origin's recent refusal of the same report.
   func plans(for invoices: [InvoiceState]) async throws -> [Plan] {
@@ -96,13 +119,20 @@ extension InvoiceState {
 }
 
 extension RemoteLedger {
+  fileprivate func entry(ofBill name: String) async throws -> BillEntry {
+    let known = try await values { BillEntry(name, $0).assets }
+    return try await BillEntry(name, under: standing().registers) { known[$0] }
+  }
+
   /// At an origin: why a person must tell another chain about a bill; `nil` if nobody must.
   package func untoldFact(ofBill name: String) async throws -> LedgerClientFault? {
-    let known = try await values { BillEntry(name, $0).assets }
-    let bill = BillEntry(name) { known[$0] }
-    guard bill.meetsUnknownAmount || bill.hasUntoldExcess else { return nil }
+    let bill = try await entry(ofBill: name)
+    guard bill.meetsUnknownAmount || bill.hasUntoldExcess || bill.unjoinedFile != nil else {
+      return nil
+    }
     return .refused(
-      code: "invoice.paper_met", field: "invoice", value: name,
+      code: "invoice.paper_met", field: "invoice",
+      value: ([name] + bill.claims).joined(separator: " "),
       remedy: "a province has this number as a paper, and an e-invoice, an exchange or a fund's "
         + "share has met it: ask the provinces that claim the bill to stop or recover the excess. "
         + "With version 4 of the rules and the types bill.report and bill.status, the chains do so")

@@ -97,7 +97,7 @@ package struct MoneySummary: Encodable, Sendable {
       lines.append("The paper \(invoice.paper.code):\(invoice.paper.number) was given for it.")
     }
     if invoice.awaitsReport {
-      lines.append("A province has its number as a paper, and has not reported the amount.")
+      lines.append("A province may have claimed it as a paper, for an unknown amount.")
     }
     if invoice.head.hasOrigin {
       let chain = invoice.head.origin.chain.octets.prefix(4).hex
