@@ -61,7 +61,7 @@ extension MemberFeed {
   }
 }
 
-@Suite("The feed of a process") struct LogFeedTests {
+@Suite("The feed of a process", .judged) struct LogFeedTests {
   @Test("Members with different rights share the header, and no page or value")
   func rights() async throws {
     let rig = try await Rig()
