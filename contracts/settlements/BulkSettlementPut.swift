@@ -81,7 +81,7 @@ struct BulkSettlementPut: Sendable {
       call.caller.scope.otherPayer(of: facts.institution.text, than: draft.name.text) == nil,
       !needsOrigin || facts.invoice.isEmpty
         || call.caller.scope.standing.registers.origin(ofInvoice: facts.invoice.text) == nil,
-      !facts.invoice.isEmpty || !call.caller.scope.has(.billEntries)
+      !facts.invoice.isEmpty || !call.caller.scope.standing.settings.has(.billEntries)
         || !call.caller.scope.standing.registers.takesPapers(
           of: facts.institution.text, in: facts.carePlace.text),
       call.brings(draft, owner: owner, in: table)

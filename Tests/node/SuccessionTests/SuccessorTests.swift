@@ -117,7 +117,8 @@ struct SuccessorTests {
       for change in changes {
         var call = WireCastVote()
         call.changes = [change]
-        #expect(forms.map { (try? $0.prepare(call.encoded)) != nil } == [false, true, true])
+        let isRead = forms.map { (try? $0.prepare(call.encoded)) != nil }
+        #expect(isRead == [false, true, true, true])
       }
     }
   }

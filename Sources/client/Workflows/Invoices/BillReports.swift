@@ -127,6 +127,8 @@ extension RemoteLedger {
   /// At an origin: why a person must tell another chain about a bill; `nil` if nobody must.
   package func untoldFact(ofBill name: String) async throws -> LedgerClientFault? {
     let bill = try await entry(ofBill: name)
+    // The paper's to-do speaks for both numbers.
+    if bill.unreservedPaper?.givenFor == name { return nil }
     guard bill.meetsUnknownAmount || bill.hasUntoldExcess || bill.unjoinedFile != nil else {
       return nil
     }

@@ -63,7 +63,7 @@ extension Play {
         case nil where settlement.isInForce && !settlement.isLeftOut:
           try await attempt(name) { try await bureau.claimMonth(of: visit, period, as: name) }
         case .submitted, .accepted: try await attempt(name) { try await bureau.assessAsAsked(name) }
-        // Contracts guard only a share that names its invoice; the first reviewer guards the others.
+        // Contracts guard only a share that names its invoice; the first reviewer guards the rest.
         case .assessed where matter.cheat == .uncheckedMonth && matter.share?.namesInvoice == true:
           try await attempt(name) { try await bureau.reviewMonth(name, of: visit) }
         case .assessed:
