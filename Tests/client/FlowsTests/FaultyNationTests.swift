@@ -48,12 +48,16 @@ import Testing
 
   @Test("A seed repeats its history")
   func repeated() async throws {
-    let first = try await Play.played(Self.plot(Fault.allCases)).nation.history
-    let second = try await Play.played(Self.plot(Fault.allCases)).nation.history
-    let parting = zip(first, second).first { $0 != $1 }.map { "\($0), but then \($1)" }
-    #expect(parting == nil && first.count == second.count)
     let marks = ["has crashed", "notices the restore", "relay.timeOut done", "relay.window_full"]
-    #expect(marks.filter { mark in !first.contains { $0.hasSuffix(mark) } } == [])
+    for seed: UInt64 in 1...20 {
+      let first = try await Play.played(Self.plot(Fault.allCases), seed: seed).nation.history
+      guard marks.allSatisfy({ mark in first.contains { $0.hasSuffix(mark) } }) else { continue }
+      let second = try await Play.played(Self.plot(Fault.allCases), seed: seed).nation.history
+      let parting = zip(first, second).first { $0 != $1 }.map { "\($0), but then \($1)" }
+      #expect(parting == nil && first.count == second.count)
+      return
+    }
+    Issue.record("no history has all of \(marks)")
   }
 
   /// A change of the flows gives each seed another history. The search then takes longer, and
@@ -61,7 +65,7 @@ import Testing
   @Test(
     "Each planted defect is found",
     arguments: [
-      (.placeBeforeWork, .crash, 1), (.timeoutNotResent, .timeout, 3), (.droppedTodo, .crash, 1),
+      (.placeBeforeWork, .crash, 3), (.timeoutNotResent, .timeout, 4), (.droppedTodo, .crash, 2),
     ] as [(Plant, Fault, UInt64)])
   func planted(_ plant: Plant, under fault: Fault, from first: UInt64) async throws {
     for seed in first..<first + 20 {

@@ -178,6 +178,7 @@ import Testing
     for member in ["insurance", "review-1"] {
       _ = try await chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
     }
+    try await story.nation.admit(Visit(1).person)
     let name = try await home.submit(bill)
     try await home.assess(name) { ($0.costs, $0.policies, $0.typedFen) = (.whole, [], 48_000) }
     try await home.pass(name)

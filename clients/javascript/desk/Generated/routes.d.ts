@@ -1574,6 +1574,7 @@ export type InvoicesUse = { 'after'?: number; 'annulled'?: boolean; 'events'?: n
 export type Problem = { 'cause'?: string; 'code'?: string; 'field'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
 export type PublicationsAgain = { 'deductibleFen'?: number };
 export type PublicationsBenefit = { 'capFen'?: number; 'deductibleFen'?: number; 'tiers'?: Array<PublicationsTier> };
+export type PublicationsChange = { 'codes'?: Array<string>; 'facts'?: PublicationsFacts; 'fromDate'?: number; 'operator'?: string; 'reason'?: string; 'record'?: string; 'withdraws'?: boolean };
 export type PublicationsCharge = { 'firstSelfPaidBp'?: number; 'grade'?: PublicationsChargeGrade; 'limit'?: number; 'name'?: string };
 export type PublicationsChargeGrade = 'NONE' | 'A' | 'B';
 export type PublicationsFacts = { 'document'?: string; 'fromDate'?: number; 'published'?: number; 'sort'?: PublicationsFactsSort; 'title'?: string; 'untilDate'?: number };
