@@ -1,9 +1,22 @@
 internal import BuiltinContracts
 internal import Foundation
 internal import LedgerModel
+internal import LightVerifier
 internal import Wire
 
 extension Forwarder {
+  /// How long a visitor's settlement waits for its reservation before it travels as held back.
+  private static let reservationMs: UInt64 = 10_000
+
+  /// Z17. Most reservations come within moments, and the settlement then needs only one packet.
+  func awaitsReservation(_ value: ProvenValue?, after change: LogChange) -> Bool {
+    guard value?.asset.namespace == SettlementContract.name,
+      let settlement = SettlementState(stored: value?.value)
+    else { return false }
+    return settlement.pair.awaitsOrigin && settlement.heldAtOrigin
+      && nowMs() < change.timeMs + Self.reservationMs
+  }
+
   /// I42. Each chain on this channel that has a part in a bill gets the bill's status. The lane
   /// begins with the log, so it also asks for the reports of papers that version 3 reserved.
   var billStatus: Lane {

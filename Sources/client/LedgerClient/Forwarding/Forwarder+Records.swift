@@ -13,9 +13,6 @@ extension Forwarder {
   /// Events of a copy after which a hub has nothing new to pass on.
   private static let idleCopy: Set<String> = idle.subtracting(["receive", "adopt"])
 
-  /// How long a visitor's settlement waits for its reservation before it travels as held back.
-  private static let reservationMs: UInt64 = 10_000
-
   /// The records that a ground releases; `nil` if their kind is not forwarded.
   /// - Parameters:
   ///   - copies: Whether it is the lane of the copies that a hub passes on.
@@ -59,15 +56,6 @@ extension Forwarder {
         else { return try await deliver(dispatches) }
         return try await deliver(withoutContents(dispatches))
       }, joinedNamespace: belongings?.namespace)
-  }
-
-  /// Z17. Most reservations come within moments, and the settlement then needs only one packet.
-  private func awaitsReservation(_ value: ProvenValue?, after change: LogChange) -> Bool {
-    guard value?.asset.namespace == SettlementContract.name,
-      let settlement = SettlementState(stored: value?.value)
-    else { return false }
-    return settlement.pair.awaitsOrigin && settlement.heldAtOrigin
-      && nowMs() < change.timeMs + Self.reservationMs
   }
 
   /// The ends of records that the other chain has, also where no ground releases them any more.

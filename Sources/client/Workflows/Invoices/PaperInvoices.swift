@@ -129,7 +129,9 @@ extension Session {
       guard let entry, !entry.hasPassage, let reserver = registers.reserver(ofPaper: name) else {
         continue
       }
-      let lasting = [InvoiceContract.notPaper, InvoiceContract.paperTaken, FundContract.notCompared]
+      let lasting = [
+        InvoiceContract.notPaper, InvoiceContract.paperTaken, FundContract.notCompared,
+      ]
       if lasting.map(\.name).contains(entry.refusal), !insists {
         throw LedgerClientFault.foreseen(entry.refusal, "invoice", name)
       }
