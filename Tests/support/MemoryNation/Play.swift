@@ -93,7 +93,11 @@ final class Play {
 
   /// Lets all work come to rest, and judges the end.
   func finish(repeatingLog: Bool = true) async throws {
-    try await nation.settle()
+    do {
+      try await nation.settle()
+    } catch is Nation.Restless where nation.absentee == "national/insurance" {
+      // A desk repeats a paper's reservation until the hub's desk passes it on.
+    }
     if let absentee = nation.absentee.take() { nation.history.append("\(absentee) is back") }
     try await rest()
     for _ in 0..<6 {

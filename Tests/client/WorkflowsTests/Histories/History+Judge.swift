@@ -124,7 +124,12 @@ extension History {
       ? claims.reduce(0) { $0 + Int64($1.overpaid.count) * $1.grantedFen }
       : records(ClaimState.self, Claims.name).map(\.state)
         .filter { Holder(of: $0.facts) == holder }.reduce(0) { $0 + $1.owedFen }
-    guard !isByBank || excess > marked else { return }
+    // A recalled replacement that the bank has paid becomes a debt only with the bank's report.
+    let unreported = claims.filter { claim in
+      rules >= 3 && claim.status == .paying && !claim.overpaid.isEmpty
+        && world.lines.contains { $0.payment == claim.payment && $0.isPaid }
+    }.reduce(0) { $0 + $1.grantedFen }
+    guard !isByBank || excess > marked + unreported else { return }
     note(isByBank ? .unmarked : .paidTwice, "\(holder.name) has \(excess) too much")
   }
 
