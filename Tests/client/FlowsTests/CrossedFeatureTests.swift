@@ -170,6 +170,25 @@ import Testing
     #expect(refusal == (percent < 90 ? "fund.due_less" : nil))
   }
 
+  @Test("A MAKE_UP is not paid beside a second payment of its claim", arguments: [false, true])
+  func makeUpOfClaimPaidTwice(isApproved: Bool) async throws {
+    let story = try await PolicyStory()
+    story.bureau.mistakenAccounts = [Bill.account]
+    let claim = try await story.paid()
+    try await story.bureau.pay([claim], in: story.nation)
+    try await story.set(percent: 90)
+    try await story.approve()
+    let makeUp = try #require(try await story.bureau.makeCorrection(of: claim))
+    if isApproved { try await story.grant(makeUp) }
+    try await story.bureau.correctToPaid("460000:B1-1", in: "460000:B1")
+    let refusal = await code {
+      if !isApproved { try await story.grant(makeUp) }
+      try await story.bureau.pay([makeUp], in: story.nation)
+    }
+    #expect(isApproved ? refusal != nil : refusal == "claim.repay_first")
+    #expect(story.bureau.lines.map(\.fen) == [60_000, 60_000])
+  }
+
   @Test("A backdated change to a copied catalogue is a to-do")
   func copiedCatalogue() async throws {
     let story = try await PaperStory()

@@ -20,6 +20,10 @@ struct BankWord: Sendable {
     "the ledger shows a debt of this treatment, and the bank's word covers the named yuan of it: "
       + "collect only the rest by a RECOVERY, and end this part with 'claim write-off'. 'claim "
       + "correct' then pays what is left")
+  static let repayFirst: Refusal.Code = Refusal.Code(
+    "claim.repay_first",
+    "the bank paid the named claim twice, and its payee keeps the named yuan: collect them by a "
+      + "RECOVERY with that payment as its basis, or refuse this MAKE_UP")
 
   let payment: AssetID
   /// The payment's first claim.

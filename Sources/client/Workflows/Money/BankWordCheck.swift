@@ -54,6 +54,7 @@ struct BankWordCheck {
     {
       return word.admits(claim, named: name) ? nil : (payment, word.debtRefusal ?? word.refusal)
     }
+    if let stop = try await paidTwice(beside: claim, named: name, among: others) { return stop }
     let isPaidAgain = claim.isGranted && claim.head.version > RemoteLedger.plainVersion + 1
     let named = [claim.facts.corrects, isPaidAgain ? name : ""] + claim.setOffs.map(\.claim)
     for other in named where !other.isEmpty {
@@ -71,6 +72,28 @@ struct BankWordCheck {
       else { continue }
       let (asset, yuan) = (Claims.asset(key), Fen(rawValue: keptFen))
       return stop ?? (asset, .foreseen("claim.other_debt", "\(asset)", "\(yuan)"))
+    }
+    return nil
+  }
+
+  /// A MAKE_UP waits while its payee keeps a second payment of the corrected claim, or of another
+  /// correction of that claim.
+  private func paidTwice(
+    beside claim: ClaimState, named name: String, among others: Named<ClaimState>
+  )
+    async throws -> Stop?
+  {
+    guard case let root = claim.facts.corrects, !root.isEmpty, claim.grantedFen > 0 else {
+      return nil
+    }
+    let siblings = others.filter { $0 != name && $1.facts.corrects == root && !$1.overpaid.isEmpty }
+    for key in [root] + siblings.map(\.name) {
+      guard let other = try await session.visible([Claims.asset(key)]).values.first,
+        ClaimState(own: other.value)?.overpaid.isEmpty == false,
+        let debtor = try await session.ledger.checked(claim: key), debtor.paidTwiceFen > 0
+      else { continue }
+      let yuan = Fen(rawValue: debtor.paidTwiceFen)
+      return (other.asset, LedgerClientFault(BankWord.repayFirst, "\(other.asset)", "\(yuan)"))
     }
     return nil
   }
