@@ -268,7 +268,9 @@ extension EndToEnd {
       try await office.done("claim import @claims.jsonl")
       try await office.done("claim each accept @claims")
       for name in ["S", "T"] {
-        try await office.done("claim assess 460000:\(name) --uncovered 97.20 --granted 700")
+        let assess = "claim assess 460000:\(name) --uncovered 97.20 --granted 700"
+        try await office.refused(assess, says: "claim.like_invoice")
+        try await office.done("\(assess) --distinct 两次就诊")
       }
       try await office.done("claim each review @claims --as review-1")
       // Had its postings stayed, too little would be left for the right person.
