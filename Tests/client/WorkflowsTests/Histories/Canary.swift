@@ -1,6 +1,7 @@
 import BuiltinContracts
+import TestSupport
 
-/// The newest rules with one guard taken out. The histories must notice each.
+/// The rules with one guard taken out. The histories must notice each.
 enum Canary: CaseIterable {
   /// Reviewers take their step without opening the table.
   case reviewersSkipTable
@@ -24,6 +25,9 @@ enum Canary: CaseIterable {
     case .noReservations: BuiltinContracts.rules.without(.reservations)
     }
   }
+
+  /// Under version 4 with all safeguards, missing reservations alone lead to no wrong payment.
+  var version: UInt64 { self == .noReservations ? 3 : UInt64(TestRules.newest) }
 
   /// What goes wrong without the guard, and the first seed that shows it.
   var expected: (kind: Finding.Kind, seed: UInt64) {
