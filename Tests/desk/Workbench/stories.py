@@ -428,7 +428,7 @@ class Stories(Story):
             return f"/publication/{name}"
 
         clerk = self.clerk("insurance", "zh").logs_in(publish("460000:R2", "insurance-review"))
-        clerk.sees("发布岗（您）", "A7")
+        clerk.sees("发布岗、审核岗（您）", "A7")
         clerk.inspect("eyes")
         clerk.presses("审批")
         clerk.fills(reason="同意")
@@ -504,7 +504,7 @@ class Stories(Story):
         for name, texts in [
             ("No. 1 to government", ["Delivered to government.", "Acknowledged", "its block"]),
             ("No. 2 to government", ["Returned. No such recipient.", "Undone"]),
-            ("No. 1 from government", ["Sent by government", "sealed it anew", "Received here"]),
+            ("No. 1 from government", ["Sent by government", "re-encrypted it", "Received here"]),
         ]:
             clerk.front.get_by_role("link", name=name).click()
             clerk.sees(*texts)
