@@ -854,7 +854,7 @@ public nonisolated struct InvoicePaperState: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// What a bill leaves for the claims of one chain under one number.
+/// The amount that a bill leaves for the claims of one chain under one number.
 public nonisolated struct InvoiceBillStatus: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for

@@ -3,7 +3,7 @@ package import LedgerClient
 internal import LedgerModel
 package import Wording
 
-/// What an approver sees of a publication's open proposal (P8).
+/// The changes of a publication's open proposal, as an approver sees them (P8).
 package struct ProposedChanges: Encodable, Sendable {
   /// The codes of one page.
   package static let pageCodes: Int = 200

@@ -6,7 +6,7 @@ internal import LightVerifier
 internal import Wire
 package import Wording
 
-/// Who changed what in a publication, from its own trail and those of its codes (P9).
+/// A publication's changes and their authors, from its own trail and those of its codes (P9).
 package struct PublicationHistory: Encodable, Sendable {
   package enum Outcome: String, Encodable, Sendable, CaseIterable {
     case direct, waiting, approved, discarded

@@ -55,7 +55,7 @@ package protocol RecordDomain: Sendable {
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan?
-  /// What a step will make of this record; `nil` if it gives the declared status.
+  /// The result of a step for this record; `nil` if it gives the declared status.
   static func result(
     of step: String, with name: String, _ record: any Recorded, on ledger: RemoteLedger
   ) async throws -> Words?

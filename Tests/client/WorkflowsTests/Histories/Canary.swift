@@ -26,7 +26,7 @@ enum Canary: CaseIterable {
     }
   }
 
-  /// Under version 4 with all safeguards, missing reservations alone lead to no wrong payment.
+  /// The histories of version 4 find no wrong payment if only the reservations are missing.
   var version: UInt64 { self == .noReservations ? 3 : UInt64(TestRules.newest) }
 
   /// What goes wrong without the guard, and the first seed that shows it.
