@@ -56,7 +56,7 @@ struct VerifyCommand: ParsableCommand {
       } catch _ where (try? LightVerifier(legacy: document)?.verify(bundle)) != nil {
         throw Failure.refused(
           "NOT PROVEN: it does not show the absence in today's format. Give --legacy only if the "
-            + "chain's operators say that it runs the programs of commit 4ac7929")
+            + "chain's administrators say that it runs the programs of commit 4ac7929")
       } catch ProofFault.otherChain(_, let id) where id == document.predecessor?.chainID.hex {
         throw Failure.refused(
           "NOT PROVEN: it is of this chain's predecessor: give genesis-\(id.prefix(8)).json")

@@ -38,7 +38,7 @@ extension AccountContract {
     "the provider's registered key did not sign this outcome: check again, or register its new key")
   static let standIn: Refusal.Code = Refusal.Code(
     "account.stand_in",
-    "a stand-in checks nobody, and counts only on a chain for trials: use a real provider")
+    "a mock provider checks nobody, and counts only on a chain for trials: use a real provider")
   /// An outcome is about something else than it is used for.
   package static let otherCheck: Refusal.Code = Refusal.Code(
     "account.other_check",

@@ -7,7 +7,7 @@ public import Wire
 public struct Contract: Sendable {
   /// What calls name, e.g. `invoice`.
   public let name: String
-  /// In the order of the contract's README.
+  /// In the order of the generated reference.
   public let methods: [Method]
   /// What it refuses with.
   public let codes: [Refusal.Code]

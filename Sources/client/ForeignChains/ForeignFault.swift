@@ -68,7 +68,7 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
         + "since the committee of rPBFT rotates"
     case .unsignedPayload:
       "the event may be forged: compare authors in the trust root with the payload's signer"
-    case .nodesDisagree: "one of these nodes lies: have their operators compare the receipt"
+    case .nodesDisagree: "one of these nodes lies: have their administrators compare the receipt"
     case .otherFacts: "do not use the record, and have the gateway member replaced"
     case .unknownRefusal: "remove the cause there, or name it under refusals in the trust root"
     case .unknownResult: "declare what the value means under result in the trust root"

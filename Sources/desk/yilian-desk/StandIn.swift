@@ -37,7 +37,7 @@ struct StandIn: AsyncParsableCommand {
     let rotation = await LogRotation(logger)
     do {
       guard flock(open(home.url.path, O_RDONLY | O_CLOEXEC), LOCK_EX | LOCK_NB) == 0 else {
-        throw LayoutFault.unwritable(path: home.url.path, reason: "another stand-in runs there")
+        throw LayoutFault.unwritable(path: home.url.path, reason: "another mock runs there")
       }
       let provider = try StandInProvider(home: home, logger: logger, clock: .system)
       let pidFile = home.url.appending(path: "provider.pid")

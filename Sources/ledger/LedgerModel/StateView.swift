@@ -21,8 +21,8 @@ extension StateFault: CustomStringConvertible {
     switch self {
     case .unavailable(let reason): reason
     case .unknownRules(let version, let known):
-      "the chain has version \(version) of the rules from here on, and this program knows them up "
-        + "to version \(known): install a release that has them and start the node again; its data "
+      "the chain has protocol version \(version) from here on, and this program knows those up "
+        + "to version \(known): install a newer release and start the node again; its data "
         + "is whole"
     }
   }

@@ -40,8 +40,8 @@ package struct FirstStateFile {
     guard let handle = try? FileHandle(forReadingFrom: url) else {
       throw LayoutFault.unreadable(
         path: url.path,
-        reason: "a successor chain begins with this file: copy it from another operator, and let "
-          + "the node's user read it")
+        reason: "a successor chain begins with this file: copy it from another administrator, and "
+          + "let the node's user read it")
     }
     defer { try? handle.close() }
     let size = try handle.seekToEnd()
@@ -59,7 +59,7 @@ package struct FirstStateFile {
       throw LayoutFault.malformed(
         path: url.path,
         reason: "it is not the first state that the genesis document names: copy it again from "
-          + "another operator")
+          + "another administrator")
     }
     try loader.finish(options: options)
   }

@@ -210,7 +210,7 @@ public struct NodeHome: Sendable {
       guard ledger.tip?.header.hash == block else {
         throw BackupFault.refused(
           reason: "the node's newest block, at height \(ledger.executed.height), is another one: "
-            + "let the node catch up, and compare the hash with the other operators")
+            + "let the node catch up, and compare the hash with the other administrators")
       }
       try NeverVoted(home: url).write()
       return ledger.executed.height

@@ -286,7 +286,7 @@ extension Problem {
     default:
       self.init(
         "node.storage", status: 503, field: "storage", value: "",
-        remedy: "the node's storage failed: its operator finds the reason in its log",
+        remedy: "the node's storage failed: its administrator finds the reason in its log",
         retryAfter: 5)
     }
   }

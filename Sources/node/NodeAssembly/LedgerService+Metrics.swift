@@ -64,8 +64,8 @@ extension LedgerService {
     page.gauge("yilian_log_records", "Records in the operation log.", status.logSize)
     page.gauge("yilian_epoch", "The current epoch of the validator set.", status.epoch)
     page.gauge("yilian_validators", "Validators of the epoch.", status.validators)
-    page.gauge("yilian_rules_version", "Version of the rules in force.", status.rulesVersion)
-    page.gauge("yilian_rules_known", "Newest rules that this program has.", status.rulesKnown)
+    page.gauge("yilian_rules_version", "Protocol version in force.", status.rulesVersion)
+    page.gauge("yilian_rules_known", "Newest protocol version known.", status.rulesKnown)
   }
 
   private func addWork(_ status: WireStatusResponse, to page: inout Exposition) {
@@ -168,7 +168,7 @@ extension LedgerService {
       "yilian_peer_clock_ahead_seconds", "A validator's clock less this node's.",
       samples { $0.clockAheadMs.map { Duration.milliseconds($0) } })
     page.gauge(
-      "yilian_peer_rules_known", "Newest rules that a peer's program has.",
+      "yilian_peer_rules_known", "Newest protocol version that a peer's program has.",
       samples { $0.status?.rulesKnown })
     page.gauge(
       "yilian_peer_info", "The version that a peer reports.",

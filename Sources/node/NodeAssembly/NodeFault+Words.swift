@@ -64,7 +64,7 @@ extension NodeFault {
       "the chain has two histories: \(names.joined(separator: ", ")) signed both, at \(place), "
       + "in view \(second.subject.view) of epoch \(second.subject.epoch). An old copy of their "
       + "data was put back, or they equivocated. Keep the data directories of all validators. "
-      + "Let their operators agree on one history ('yilian network status' shows each node's "
+      + "Let their administrators agree on one history ('yilian network status' shows each node's "
       + "height); nodes that have the other one start again without their data directory"
   }
 

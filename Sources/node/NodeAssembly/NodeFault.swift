@@ -42,7 +42,7 @@ extension NodeFault: CustomStringConvertible {
     case .key(let path, let reason): "cannot open the key file \(path): \(reason)"
     case .api(let reason): "the client API cannot be served: \(reason)"
     case .links(let reason): "links to other nodes cannot be served: \(reason)"
-    case .operators(let reason): "the operators' listener cannot be served: \(reason)"
+    case .operators(let reason): "the monitoring port cannot be served: \(reason)"
     case .core(let fault): Self.words(fault)
     case .forked(let reason), .stopped(let reason): reason
     }

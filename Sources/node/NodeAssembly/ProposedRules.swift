@@ -60,7 +60,7 @@ final class ProposedRules: Sendable {
     }
     guard let first = open.min(by: { ($0.value.version, $0.key) < ($1.value.version, $1.key) })
     else { return nil }
-    return "proposal \(first.key) is for version \(first.value.version) of the rules, which this "
+    return "proposal \(first.key) is for protocol version \(first.value.version), which this "
       + "program lacks: once it is in force the node stops, install a newer release before"
   }
 }

@@ -51,7 +51,7 @@ struct CreateConnector: ParsableCommand {
     try folder.create(
       name: name, genesis: URL(filePath: genesis), router: URL(filePath: router), host: host,
       port: port)
-    print("created \(home): give \(folder.publicKeys.relativePath) to the router's operator")
+    print("created \(home): give \(folder.publicKeys.relativePath) to the router's administrator")
     fflush(nil)
   }
 }

@@ -54,7 +54,7 @@ extension Bucket {
   private func cannotPage(_ prefix: String) -> StorageFault {
     .cannotOpen(
       path: location(of: prefix),
-      reason: "the store does not give the next page of a listing: tell its operator, or use "
+      reason: "the store does not give the next page of a listing: tell its administrator, or use "
         + "another store")
   }
 }

@@ -55,7 +55,7 @@ struct BucketAnswer {
     case (_, Self.wrongClock): "set the clock of this machine"
     case (401, _), (403, _): "check accessKey, secretKey and region, and the rights of that key"
     case (300...405, _): "check url and region in the bucket file"
-    default: "try again later, and tell the store's operator"
+    default: "try again later, and tell the store's administrator"
     }
   }
 }

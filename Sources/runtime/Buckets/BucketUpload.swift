@@ -75,6 +75,7 @@ package final class BucketUpload {
 extension StorageFault {
   package static func notKept(at location: String) -> StorageFault {
     .cannotOpen(
-      path: location, reason: "the object store did not keep what was written: tell its operator")
+      path: location,
+      reason: "the object store did not keep what was written: tell its administrator")
   }
 }

@@ -59,7 +59,7 @@ extension ChainsManifest {
         + "'-', '_' and '.', a letter or digit first"
     }
     guard chain(Self.providersName) == nil else {
-      return "chain '\(Self.providersName)' has the name of the stand-in's folder: use another"
+      return "chain '\(Self.providersName)' has the name of the mock's folder: use another"
     }
     return chains.first { $0.participants?.trial != true }.map {
       "chain \($0.name) is no trial, and standInProvider checks nobody: give its participants "

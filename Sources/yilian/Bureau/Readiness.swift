@@ -160,8 +160,8 @@ struct Readiness {
     let days = try await session.daysOfTrust(over: terms)
     var all = [
       Condition(
-        terms.carriers.count >= 2, "channel \(id) has \(terms.carriers.count) carriers",
-        else: "channel \(id) has one carrier: add a router, and 'yilian channel open --carriers'"),
+        terms.carriers.count >= 2, "channel \(id) has \(terms.carriers.count) routers",
+        else: "channel \(id) has one router: add another, and 'yilian channel open --carriers'"),
       Condition(
         days >= 7, "the chain behind \(id) is trusted for \(days) more days",
         else: "the chain behind \(id) is trusted for \(days) more days: let the routers link, or "

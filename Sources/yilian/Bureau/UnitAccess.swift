@@ -38,7 +38,7 @@ struct UnitAccess {
     homes.map { home, files, posts in
       let outside = isOfServices ? posts.first { !Self.lies($0, in: home) } : nil
       let fault: Words? =
-        outside.map { "the unit cannot write to the post \($0.path): move it into the home" }
+        outside.map { "the unit cannot write to the position \($0.path): move it into the home" }
         ?? files.lazy.compactMap { obstacle(to: $0, of: home) }.first
       let name = home.lastPathComponent
       return Condition(

@@ -52,7 +52,7 @@ extension FoundCommand {
     @Option(help: "Cryptography: sm, intl or nist; all founders choose the same.")
     var suite = "sm"
 
-    @Option(help: "The version of the rules that the chain begins with. (default: the newest)")
+    @Option(help: "The protocol version that the chain begins with. (default: the newest)")
     var rulesVersion: UInt64?
 
     func validate() throws {
@@ -141,7 +141,7 @@ extension FoundCommand {
 
     @Option(
       help: """
-        The version of the rules; all founders choose the same. (default: the lowest that a part \
+        The protocol version; all founders choose the same. (default: the lowest that a part \
         names)
         """)
     var rulesVersion: UInt64?

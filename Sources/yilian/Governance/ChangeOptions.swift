@@ -63,7 +63,7 @@ struct ChangeOptions: ParsableArguments {
   var liveFace: Bool = false
   @Option(help: "NAME of a provider whose identity checks stop counting.")
   var withdrawProvider: [String] = []
-  @Option(help: "VERSION of the chain's rules: the next after the one in force.")
+  @Option(help: "The protocol VERSION: the next after the one in force.")
   var rulesVersion: UInt64?
   @Option(
     parsing: .upToNextOption,

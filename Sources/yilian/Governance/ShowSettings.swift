@@ -61,7 +61,7 @@ struct ShowSettings: LedgerCommand {
     rows += custodians.map { ["custodian \($0.organisation)", $0.words] }
     rows += providers.map { ["provider \($0)", "\($1)"] }
     rows += live.map { ["provider \($0)", "its face checks are live"] }
-    if settings.providers.isTrial { rows.append(["trial", "a stand-in provider counts"]) }
+    if settings.providers.isTrial { rows.append(["trial", "a mock provider counts"]) }
     Terminal.print(table: rows)
   }
 }

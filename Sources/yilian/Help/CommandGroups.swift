@@ -66,7 +66,7 @@ enum CommandGroups {
       "'yilian help COMMAND' explains a command, and has examples of the daily ones.",
       "'yilian --help-hidden' describes each command in a line.",
       "Name the chain with --dir or YILIAN_DIR, or see 'yilian help connecting'.",
-      "Name an invoice as CODE:NUMBER, and any other record as PLACE:NUMBER.",
+      "Name an invoice as CODE:NUMBER, and any other record as REGION:NUMBER.",
       "Exit codes: 0 done and proven, 1 refused, 2 wrong usage, 3 no node answers.",
       "--lang en or --lang zh chooses the language; else YILIAN_LANG or the locale.",
     ]

@@ -60,7 +60,7 @@ extension NetworkCommand {
 
     @Option(
       help: """
-        The version of the rules; with --manifest, of each chain that names none. (default: the \
+        The protocol version; with --manifest, of each chain that names none. (default: the \
         newest)
         """)
     var rulesVersion: UInt64?

@@ -13,8 +13,8 @@ struct StandInProcess {
 
     var words: Words {
       up
-        ? "provider \(name) is up at \(url): it is a stand-in, and checks nobody"
-        : "provider \(name) is down at \(url): it is a stand-in, and checks nobody"
+        ? "provider \(name) is up at \(url): it is a mock, and checks nobody"
+        : "provider \(name) is down at \(url): it is a mock, and checks nobody"
     }
   }
 

@@ -41,7 +41,7 @@ struct AdoptRecord<Kind: RecordDomain>: AsyncParsableCommand {
         """)
   }
 
-  @Argument(help: "The packet as CHANNEL:SEQUENCE, or the record as PLACE:NUMBER.")
+  @Argument(help: "The packet as CHANNEL:SEQUENCE, or the record as REGION:NUMBER.")
   var name: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var opening: OpeningOptions

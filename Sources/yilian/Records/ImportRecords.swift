@@ -10,7 +10,7 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
       commandName: "import",
       abstract: "Imports records from files: standard business formats, tables, or lines of JSON.",
       discussion: """
-        A line of JSON is one record: {"name": "PLACE:NUMBER", "facts": {…}, "person": "…", \
+        A line of JSON is one record: {"name": "REGION:NUMBER", "facts": {…}, "person": "…", \
         "unit": "…", "files": ["…"]}. 'show --json' prints facts in the same form. Bad records are \
         listed with the reason, the others recorded. Repeating is safe. "applicant" and "payee" \
         name further persons. "content": {…} carries JSON in the place of a first file.

@@ -34,7 +34,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
   var recipient: String?
   @Option(help: Self.shown(for: "bank", help: "The bank's organisation."))
   var bank: String?
-  @Option(help: Self.shown(for: "batch", help: "The batch, as PLACE:NUMBER."))
+  @Option(help: Self.shown(for: "batch", help: "The batch, as REGION:NUMBER."))
   var batch: String?
   @Option(help: "The year of the records.")
   var year: UInt32?

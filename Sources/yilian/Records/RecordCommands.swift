@@ -45,7 +45,7 @@ extension ImportedDomain {
 
 /// The argument that names a record.
 struct RecordName<Kind: RecordDomain>: ParsableArguments {
-  @Argument(help: "The record's name: PLACE:NUMBER.")
+  @Argument(help: "The record's name: REGION:NUMBER.")
   var record: String
 
   var asset: AssetID { Kind.asset(record) }
@@ -53,7 +53,7 @@ struct RecordName<Kind: RecordDomain>: ParsableArguments {
   mutating func validate() throws {
     record.trimPrefix("\(Kind.asset("").namespace)/")
     guard record.contains(":") || Kind.isNamedByTag else {
-      throw ValidationError("'\(record)' lacks its region code: write PLACE:NUMBER.")
+      throw ValidationError("'\(record)' lacks its region code: write REGION:NUMBER.")
     }
   }
 }

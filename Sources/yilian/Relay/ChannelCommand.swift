@@ -86,8 +86,8 @@ struct OpenChannel: AsyncParsableCommand {
       try await ledger.hasReservations()
         ? "\(ceded.count) invoices of this chain are in the other chain's ranges: they cannot be "
           + "reimbursed here until that chain shares them"
-        : "\(ceded.count) invoices of this chain are in the other chain's ranges: version 1 of "
-          + "the rules lets both chains reimburse them")
+        : "\(ceded.count) invoices of this chain are in the other chain's ranges: protocol "
+          + "version 1 lets both chains reimburse them")
     return ceded
   }
 

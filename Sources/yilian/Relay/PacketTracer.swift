@@ -42,7 +42,7 @@ struct PacketTracer {
     for event in origin.trail.events.dropFirst() {
       guard event.operation != "giveUp" else {
         trace.add(
-          "given up", event, on: source.genesis.name, "this carrier cannot carry the content")
+          "given up", event, on: source.genesis.name, "this router cannot carry the content")
         continue
       }
       let outcome = try message(RelayAcknowledgement.self, event.details)

@@ -30,7 +30,7 @@ struct TrialCommand: AsyncParsableCommand {
   @Option(help: "The month's visits to hospitals: 25 to 5000.")
   var visits: Int = 200
 
-  @Option(help: "The version of the rules of each new chain. (default: the newest)")
+  @Option(help: "The protocol version of each new chain. (default: the newest)")
   var rulesVersion: UInt64?
 
   @Flag(help: "Turns on all safeguards on every new chain; authors needs --rules-version 4.")

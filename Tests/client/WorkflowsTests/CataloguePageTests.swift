@@ -94,7 +94,7 @@ struct CataloguePageTests {
   func earlierRules() async throws {
     let earlier = try await CataloguePageTests(MemoryChain(rules: 2))
     for file in ["1318", "1319", "1312", "1312"] {
-      #expect(try await earlier.run("offices/\(file).json").contains("keep no rows"))
+      #expect(try await earlier.run("offices/\(file).json").contains("keeps no rows"))
     }
     #expect(try await earlier.covered() == "62.88")
     let item = PublicationItem.with { ($0.code, $0.sources) = ("X1", PublicationSources()) }

@@ -60,7 +60,7 @@ struct StartingRulesTests {
     for gap in gaps {
       let (words, since) = (gap.words.description, gap.safeguard.since)
       #expect(words.contains("--set \(gap.safeguard.rawValue)=on"))
-      #expect(words.contains("Move to version \(since)") == (version < since))
+      #expect(words.contains("Move to protocol version \(since)") == (version < since))
     }
   }
 

@@ -120,7 +120,7 @@ class Checks(unittest.TestCase):
             self.assertEqual((answer["verified"], answer["standIn"]), (True, True))
             self.assertIn("checks nobody", answer["notice"])
         self.assertIn(
-            "a stand-in that checks nobody",
+            "a mock that checks nobody",
             self.yilian("account", "show", "--person", PERSON),
         )
         traces = (MARK, picture["picture"][:40].encode(), PERSON.encode())
@@ -212,7 +212,7 @@ class Checks(unittest.TestCase):
             "--name",
         )
         for options, shown in (
-            ((*by_provider, "周伟"), "a stand-in that checks nobody"),
+            ((*by_provider, "周伟"), "a mock that checks nobody"),
             (
                 ("--provider", "公安", "--grantee", "commercial-insurer"),
                 "at the counter",

@@ -21,7 +21,7 @@ HOME = network.FOLDER / "patients"
 CHAIN = HOME / "province"
 INVOICE = "46060225:7766385917"
 OTHER_PERSON = "460106201101199865"
-STAND_IN = "模拟核验，不核验任何人|The stand-in checks nobody"
+STAND_IN = "模拟核验，不核验任何人|The mock provider checks nobody"
 TAP_TWICE = "(button) => { button.click(); button.click(); }"
 
 

@@ -11,7 +11,7 @@ extension EndToEnd {
   struct UnknownRules {
     private static let newest = BuiltinContracts.rules.newest
     private static let unknown = newest + 1
-    private static let remedy = "install a release that has them and start the node again"
+    private static let remedy = "install a newer release and start the node again"
 
     @Test("A node that lacks proposed rules warns, and stops with the reason once they are decided")
     func stops() async throws {
@@ -24,14 +24,14 @@ extension EndToEnd {
           "governance", "propose", "p", "--rules-version", "\(Self.unknown)", "--as", governors[0])
         #expect(
           careful.status == 1
-            && careful.error.contains("knows the rules up to version \(Self.newest)"),
+            && careful.error.contains("knows protocol versions up to \(Self.newest)"),
           "\(careful)")
 
         // Another client may not ask.
         try await propose(network, by: governors[0])
         let status = try await network.connection.status()
         #expect(status.rulesVersion == Self.newest && status.rulesKnown == Self.newest)
-        #expect(status.why.contains("version \(Self.unknown) of the rules"), "\(status.why)")
+        #expect(status.why.contains("protocol version \(Self.unknown)"), "\(status.why)")
 
         for governor in governors { await vote(network, by: governor) }
         try await expectReason(network)

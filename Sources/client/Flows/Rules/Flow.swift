@@ -55,7 +55,7 @@ extension Obstacle {
   static func turnedOff(_ field: String, _ value: String) -> Obstacle {
     Obstacle(
       "desk.turned_off", status: 409, field: field, value: value,
-      remedy: "the desk's rules do not name it: add it to them again, or decline this entry")
+      remedy: "the automation settings do not name it: add it again, or decline this entry")
   }
 
   var isTurnedOff: Bool { code == "desk.turned_off" }

@@ -56,7 +56,7 @@ package enum ApplicationCause {
     "the record is under way, and the desk goes on by itself: if this lasts, see 'router status'")
   static let noChannel: Refusal.Code = Refusal.Code(
     "application.no_channel",
-    "no partner in the desk's rules leads to the chain of this name: add one to 'partners'")
+    "no partner in the automation settings leads to the chain of this name: add one to 'partners'")
   static let undelivered: Refusal.Code = Refusal.Code(
     "application.undelivered",
     "the other chain did not take the packet: see 'yilian packet show', and send it again")

@@ -114,8 +114,8 @@ package struct ClaimCorrection: Sendable {
     let lines = year.visits.flatMap(\.lines).filter { $0.root == root.name }
     guard !lines.isEmpty, !lines.contains(where: \.policy.isEmpty) else {
       throw Objection.usage(
-        "the ledger has no policy of \(root.name), as its amount was typed or is of earlier rules: "
-          + "name one with --policy")
+        "the ledger has no policy of \(root.name), as its amount was typed or predates "
+          + "calculations: name one with --policy")
     }
     work.policies = Set(lines.map(\.policy)).sorted()
     return work

@@ -107,7 +107,7 @@ extension Session {
     let standing = try await ledger.standing()
     guard standing.settings.rulesVersion > 1 else {
       throw Objection(
-        "this needs version 2 of the rules, and the chain has version 1: "
+        "this needs protocol version 2, and the chain has version 1: "
           + "'yilian governance propose --rules-version 2'")
     }
     return standing

@@ -124,7 +124,7 @@ extension Session {
       try await !ledger.standing().settings.has(.oneMonth)
     {
       throw Objection(
-        "claim.other_debt: a province's debt is written off from version 4 of the rules on")
+        "claim.other_debt: a province's debt is written off from protocol version 4 on")
     }
     guard !state.awaitsRecovery else {
       throw Objection(

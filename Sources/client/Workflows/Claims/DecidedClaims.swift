@@ -193,7 +193,8 @@ package struct DecidedClaim: Sendable {
     if let code = try await refusal(of: plan, since: refusedSince) {
       throw LedgerClientFault.refused(
         code: code, field: "invoice", value: invoice.asset.key,
-        remedy: "the invoice's origin keeps the posting: ask its operator, then retry this entry")
+        remedy:
+          "the invoice's origin keeps the posting: ask its administrator, then retry this entry")
     }
     return plan
   }
@@ -239,7 +240,7 @@ package struct DecidedClaim: Sendable {
     .refused(
       code: code, field: "invoice", value: invoices,
       remedy: "the granted amount cannot be posted: a reviewer returns the claim for a new "
-        + "assessment, or refuses it; retry this entry if the cause has ended")
+        + "assessment, or refuses it; retry this entry if the cause is gone")
   }
 }
 

@@ -125,9 +125,9 @@ extension ClaimState {
     if status == .approved, !cause.isEmpty {
       return .refused(
         code: "claim.stopped", field: "record", value: cause,
-        remedy: "the named record has ended, is disputed or was paid, so the claim is not paid: a "
-          + "reviewer who has not worked on it annuls its review, and a new claim takes the "
-          + "invoices that count")
+        remedy: "the named record was cancelled, is disputed or was paid, so the claim is not "
+          + "paid: a reviewer who has not worked on it annuls its review, and a new claim takes "
+          + "the invoices that count")
     }
     guard owedFen > 0 else { return nil }
     if waitingWriteOffFen > 0 {
@@ -152,9 +152,9 @@ extension ClaimState {
     }
     return .refused(
       code: "claim.owed", field: cause, value: yuan,
-      remedy: "the named amount is still owed, because this record has ended, or other funds paid "
-        + "a part of it: a claim on a reissued invoice sets it off. Else submit a RECOVERY, or "
-        + "have two people write it off")
+      remedy: "the named amount is still owed, because this record was cancelled, or other funds "
+        + "paid a part of it: a claim on a reissued invoice sets it off. Else submit a RECOVERY, "
+        + "or have two people write it off")
   }
 }
 
@@ -169,7 +169,7 @@ extension InvoicePosting {
   fileprivate var lapse: LedgerClientFault {
     .refused(
       code: "invoice.posting_lapsed", field: "posting", value: postingID,
-      remedy: "the invoice was reversed, or its settlement has ended: stop or recover the named "
+      remedy: "the invoice was reversed, or its settlement was revoked: stop or recover the named "
         + "posting's payment, then revoke it with 'invoice unpost'")
   }
 }

@@ -8,7 +8,7 @@ package import Wording
 private func originOfCheck(provider: String, isStandIn: Bool) -> Words {
   guard !provider.isEmpty else { return "at the counter" }
   return isStandIn
-    ? "by \(provider), a stand-in that checks nobody" : "by \(provider), with its signature"
+    ? "by \(provider), a mock that checks nobody" : "by \(provider), with its signature"
 }
 
 extension AccountSignedCheck {

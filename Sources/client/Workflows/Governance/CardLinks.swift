@@ -19,14 +19,14 @@ package struct CardLinks {
   /// - Throws: If the card is not a hub's, or the hub has another chain for the province.
   package static func channel(of own: Genesis, toHubOf card: ChainCard) throws -> String {
     guard let behind = card.behind, card.chain.id != own.lineageID.hex else {
-      throw Objection.usage("\(card.name) is no hub: ask the hub for its card")
+      throw Objection.usage("\(card.name) is no hub: ask the hub for its connection profile")
     }
     let region = ChainCard(own, routers: []).chain.region
     let rival = (behind + [card.chain]).first {
       $0.id != own.lineageID.hex && ($0.name == own.name || region != nil && $0.region == region)
     }
     if let rival {
-      throw Objection("the nation has \(rival.name) with this name or region code already")
+      throw Objection("the network has \(rival.name) with this name or region code already")
     }
     return "\(own.name)-\(card.name)"
   }
@@ -56,7 +56,7 @@ package struct CardLinks {
     let (own, registers) = (ledger.genesis.name, try await ledger.registers().registers)
     let region = try Self.region(of: card.chain)
     guard card.name != own, card.chain.id != ledger.genesis.lineageID.hex else {
-      throw Objection.usage("this is a card of \(own) itself: its governors use 'network join'")
+      throw Objection.usage("this is a profile of \(own) itself: its governors use 'network join'")
     }
     if let range = card.chain.ranges.first(where: { !$0.prefix.hasPrefix(region.prefix(2)) }) {
       throw Objection(
@@ -110,8 +110,8 @@ extension ChainCard {
       {
         guard now - min(now, record.timeMs) < ChainTrust.standardMs else {
           throw Objection(
-            "the card of \(name) is older than \(ChainTrust.standardDays) days: ask for a new one "
-              + "('yilian network card')")
+            "the profile of \(name) is older than \(ChainTrust.standardDays) days: ask for a new "
+              + "one ('yilian network card')")
         }
         return record
       }

@@ -31,7 +31,7 @@ extension RemoteLedger {
   func checkMayTrust(_ other: Genesis) async throws {
     guard other.predecessor != nil, try await settings().rulesVersion == 1 else { return }
     throw Objection(
-      "\(other.name) is a successor chain, and \(genesis.name) needs version 2 of the rules to "
+      "\(other.name) is a successor chain, and \(genesis.name) needs protocol version 2 to "
         + "trust it: 'yilian governance propose rules-2 --rules-version 2'")
   }
 }

@@ -153,7 +153,7 @@ package struct ManifestLinks {
       guard let hub = manifest.hub, registers.contains(where: \.namesHub) else { continue }
       for name in [chain, hub] where documents[name]?.settings.rulesVersion == 1 {
         throw Objection.usage(
-          "chain \(name) begins with version 1 of the rules, and a hub needs version 2: raise "
+          "chain \(name) begins with protocol version 1, and a hub needs version 2: raise "
             + "its rulesVersion, or leave \"hub\" out")
       }
     }

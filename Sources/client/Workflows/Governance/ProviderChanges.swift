@@ -56,7 +56,7 @@ extension ChainSettings {
   func check(_ changes: [WireProvider]) throws {
     guard changes.isEmpty || rulesVersion > 1 else {
       throw Objection(
-        "the chain has version 1 of the rules, which has no providers: first propose "
+        "the chain has protocol version 1, which has no providers: first propose "
           + "--rules-version 2 alone, and propose the provider when that is in force")
     }
     for change in changes where change.signingKey.isEmpty && providers[change.name] == nil {

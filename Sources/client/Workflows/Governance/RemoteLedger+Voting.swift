@@ -13,7 +13,7 @@ extension RemoteLedger {
     let status = try await connection.status()
     guard version <= status.rulesKnown else {
       throw Objection(
-        "\(status.node) knows the rules up to version \(status.rulesKnown), not version "
+        "\(status.node) knows protocol versions up to \(status.rulesKnown), not version "
           + "\(version): first install a newer release on every node ('yilian network status' "
           + "shows what each has)")
     }
@@ -39,7 +39,7 @@ extension RemoteLedger {
     try standing.settings.check(changes.flatMap(\.setSettings.providers))
     guard standing.settings.rulesVersion > 1 else {
       throw Objection(
-        "the chain has version 1 of the rules, which has no safeguards and no custodians: first "
+        "the chain has protocol version 1, which has no safeguards and no custodians: first "
           + "propose --rules-version 2 alone, and propose these when it is in force")
     }
     let rules = standing.settings.rulesVersion
@@ -48,7 +48,7 @@ extension RemoteLedger {
       let needed = named.map(\.since).reduce(change.rulesNeeded, max)
       guard needed <= rules else {
         throw Objection(
-          "this setting needs version \(needed) of the rules, and the chain has version \(rules): "
+          "this setting needs protocol version \(needed), and the chain has version \(rules): "
             + "first propose --rules-version \(rules + 1) alone")
       }
     }

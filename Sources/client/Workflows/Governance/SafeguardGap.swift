@@ -33,6 +33,6 @@ package struct SafeguardGap: Sendable {
   private var remedy: Words {
     let command = "yilian governance propose NAME --set \(safeguard.rawValue)=on"
     guard rulesVersion < safeguard.since else { return "Turn it on with '\(command)'" }
-    return "Move to version \(safeguard.since) of the rules, and then run '\(command)'"
+    return "Move to protocol version \(safeguard.since), and then run '\(command)'"
   }
 }

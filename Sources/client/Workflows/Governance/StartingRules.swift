@@ -22,7 +22,7 @@ package struct StartingRules {
     let newest = BuiltinContracts.rules.newest
     self.version = version ?? newest
     guard 1...newest ~= self.version else {
-      throw Objection.usage("the version of the rules is \(self.version): use 1 to \(newest)")
+      throw Objection.usage("the protocol version is \(self.version): use 1 to \(newest)")
     }
     let all = allSafeguards ? Safeguard.all(in: max(2, version ?? 3)).map(\.rawValue) : []
     safeguards = participants.flatMap { $0.safeguards ?? [] } + all
@@ -39,7 +39,7 @@ package struct StartingRules {
   package func note(chain: String) -> Words? {
     guard version > 1 else {
       guard !safeguards.isEmpty || !custodians.isEmpty else { return nil }
-      return "note: \(chain) has version 1 of the rules: its safeguards and custodians are left out"
+      return "note: \(chain) has protocol version 1: its safeguards and custodians are left out"
     }
     let off = Safeguard.all(in: version).map(\.rawValue).filter { !safeguards.contains($0) }
     guard !off.isEmpty else { return nil }

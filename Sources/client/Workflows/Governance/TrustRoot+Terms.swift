@@ -37,7 +37,7 @@ extension RemoteLedger {
   {
     guard try await standing().settings.rulesVersion > 1 else {
       throw Objection(
-        "a foreign chain needs version 2 of the rules: see docs/operating/upgrading.md")
+        "a foreign chain needs protocol version 2: see docs/operating/upgrading.md")
     }
     guard try await value(of: Member.asset(root.recipient)).fact != nil else {
       throw Objection.usage("recipient is '\(root.recipient)': name a member of this chain")
@@ -84,7 +84,7 @@ extension ForeignGrade {
     case .nodes:
       """
       \(chain), block \(block): sealed by \(all). That it is an event rests on restricted \
-      deployment, and on the gateway's word that several nodes agree
+      deployment, and on the gateway's report that several nodes agree
       """
     }
   }

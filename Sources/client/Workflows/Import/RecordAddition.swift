@@ -30,7 +30,7 @@ extension RemoteLedger {
   ) async throws -> PreparedCall {
     guard try await standing().settings.rulesVersion > 1 else {
       throw Objection(
-        "this chain's rules are version 1, which adds no file to a record: raise them to version 2")
+        "this chain has protocol version 1, which adds no file to a record: move it to version 2")
     }
     var call = RecordAttach()
     call.draft.name = record.key

@@ -17,7 +17,7 @@ struct BankWord: Sendable {
       + "stays, 'claim correct' for that claim makes the claim that moves exactly this amount")
   static let debtFirst: Refusal.Code = Refusal.Code(
     "claim.debt_first",
-    "the ledger shows a debt of this treatment, and the bank's word covers the named yuan of it: "
+    "the ledger shows a debt of this treatment, and the bank's report covers the named yuan of it: "
       + "collect only the rest by a RECOVERY, and end this part with 'claim write-off'. 'claim "
       + "correct' then pays what is left")
   static let repayFirst: Refusal.Code = Refusal.Code(

@@ -20,7 +20,7 @@ package struct ChainComparison {
     let standing = try await decision.ledger.standing()
     guard standing.settings.has(.successorChecks) else {
       throw Objection(
-        "a comparison needs version 3 of the rules: 'yilian governance propose rules-3 "
+        "a comparison needs protocol version 3: 'yilian governance propose rules-3 "
           + "--rules-version 3'")
     }
     let holder = governors.first { standing.registers.letHold($0.member.organisation) }

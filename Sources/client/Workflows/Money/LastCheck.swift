@@ -33,8 +33,8 @@ extension Session {
     throw LedgerClientFault.refused(
       code: "fund.not_approved", field: "payments",
       value: named.prefix(Self.namedMax).joined(separator: " "),
-      remedy: "the record in brackets has ended, or is money that one side owes: use 'fund stop' "
-        + "for these payments, or have the bank report them as failed if they are ordered")
+      remedy: "the record in brackets was cancelled, or is money that one side owes: use 'fund "
+        + "stop' for these payments, or have the bank report them as failed if they are ordered")
   }
 
   /// Refuses, as the bank, an order that repeats a payment which was made after all.

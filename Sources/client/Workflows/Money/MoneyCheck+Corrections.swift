@@ -27,7 +27,7 @@ extension MoneyCheck {
   mutating func checkLapse(of claim: ClaimState, named name: String) {
     guard claim.owedFen > 0, let cause = claim.debt.causes.first else { return }
     let yuan = Fen(rawValue: claim.owedFen)
-    note(.differ, "claim/\(name)", words: "\(yuan) yuan are owed, since \(cause) has ended")
+    note(.differ, "claim/\(name)", words: "\(yuan) yuan are owed, since \(cause) was cancelled")
   }
 
   /// The amount that the claims of an institution's other months have set off against this one.

@@ -102,6 +102,6 @@ extension Objection {
   /// - Parameter feature: A clause, such as "provinces clear".
   static func needsThirdRules(_ feature: Words) -> Objection {
     Objection(
-      "\(feature) from version 3 of the rules on: 'yilian governance propose --rules-version 3'")
+      "\(feature) from protocol version 3 on: 'yilian governance propose --rules-version 3'")
   }
 }

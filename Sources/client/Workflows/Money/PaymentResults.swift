@@ -197,7 +197,7 @@ package struct PaymentResults: Sendable {
         ?? .refused(
           code: code, field: "packet", value: "\(fate.channel):\(fate.sequence)",
           remedy: "the other chain refused \(letters[place].key): correct the partner in the "
-            + "desk's rules or the channel's terms, then retry this entry")
+            + "automation settings or the channel's terms, then retry this entry")
       return false
     }
     try await submit(due.map { (packets[$0.0], letters[$0.0].content) }, over: crossing.channel)

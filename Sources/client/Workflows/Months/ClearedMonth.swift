@@ -156,7 +156,7 @@ extension Session {
     guard cleared?.uncleared.contains(settlement.key) == true else { return nil }
     return .refused(
       code: "claim.cleared", field: "\(settlement)", value: month.clearing ?? "",
-      remedy: "this settlement has ended since the named clearing, and no month puts its money "
+      remedy: "this settlement was revoked since the named clearing, and no month puts its money "
         + "right: make a further CLEARING")
   }
 

@@ -20,7 +20,7 @@ extension WholeMonth {
     if left.sum != 0, try await !ledger.standing().settings.has(.benefits) {
       session.notify(
         "warning: accounts and other funds paid up to \(Fen(rawValue: left.sum)) yuan, which "
-          + "months claim from version 3 of the rules on")
+          + "months claim from protocol version 3 on")
     }
     return report
   }

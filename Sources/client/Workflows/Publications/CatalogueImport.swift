@@ -231,8 +231,8 @@ package struct CatalogueImport {
     }
     if !keepsRows {
       noted(
-        "this chain's rules keep no rows of pages, so an older page replaces a newer one: "
-          + "import all in one command"
+        "this chain's protocol version keeps no rows of pages, so an older page replaces a newer "
+          + "one: import all in one command"
       )
     } else if mark != pagesMark {
       changes.insert(

@@ -165,7 +165,7 @@ extension SettlementFacts {
       switch PairFault(rawValue: name) {
       case .otherInvoice: "the settlement belongs to another invoice"
       case .otherSettlement: "another settlement has the invoice"
-      case .invoiceEnded: "the invoice is reversed, or its settlement has ended"
+      case .invoiceEnded: "the invoice is reversed, or its settlement was revoked"
       case .numberTwice: "another settlement of the institution has its number"
       case .refusedAtOrigin: "the invoice's origin refused its upload"
       case .shares: "a share lies outside the total"

@@ -82,8 +82,8 @@ function forClerks({ code, field, value, remedy }) {
   }
   switch (code) {
     case 'record.same_member':
-      return [t('本岗位已经办过这一件。', 'Your post handled this already.'),
-        t('请另一个岗位办理这一步。', 'Another post must take this step.')];
+      return [t('本岗位已经办过这一件。', 'Your position handled this already.'),
+        t('请另一个岗位办理这一步。', 'Another position must take this step.')];
     case 'record.no_staff':
       return [t('这一步需要工号，您还没有。', 'This step needs a staff number, and you have none.'),
         t('请管理员给您分配工号。', 'Ask a manager to assign you one.')];
@@ -97,7 +97,7 @@ function forClerks({ code, field, value, remedy }) {
       return [t('这一件的状态变了，不能再办这一步。', 'Its status has changed, and no longer allows this step.'),
         t('可能有同事刚办过。请看现在的状态。', 'A colleague may have been first. Look at it again.')];
     case 'record.not_reader':
-      return [t('本岗位没有获准调阅这一件。', 'Your post may not open this.'),
+      return [t('本岗位没有获准调阅这一件。', 'Your position may not open this.'),
         t('请保管方准许调阅，或请本人授权。', "Ask its owner for the right, or the person for consent.")];
     case 'invoice.posted_in_full':
       return [t('已全部报销，不能再报。', 'Reimbursed in full; nothing is left.'),
@@ -112,23 +112,24 @@ function forClerks({ code, field, value, remedy }) {
       return [t(`已在报销单 ${value} 中报销。`, `Claim ${value} has this already.`),
         t('不能重复报销。请查看那张报销单。', 'It cannot be claimed twice. Look at that claim.')];
     case 'claim.stopped':
-      return [t(`已止付：${value} 已失效、有争议或已支付。`, `Stopped: ${value} has ended, is disputed or was paid.`),
+      return [t(`已止付：${value} 已失效、有争议或已支付。`,
+        `Stopped: ${value} was cancelled, is disputed or was paid.`),
         t('请未经手此单的审核岗撤销审核，再按有效的票据重新申报。',
           'A reviewer who has not worked on it annuls the review. Claim the invoices that count.')];
     case 'claim.recalled':
       if (value.startsWith('claim.debtor/')) {
-        return [t('不应支付：该月有结算已失效。', 'It must not be paid: a settlement of its month has ended.'),
+        return [t('不应支付：该月有结算已失效。', 'It must not be paid: a settlement of its month was revoked.'),
           remedy];
       }
       return [t(`不应支付：${value} 已失效、有争议或已支付。`,
-        `It must not be paid: ${value} has ended, is disputed or was paid.`), remedy];
+        `It must not be paid: ${value} was cancelled, is disputed or was paid.`), remedy];
     case 'claim.write_off_waits':
       return [t(`核销 ${value} 元，待审核岗确认。`, `A write-off of ${value} yuan waits for a reviewer.`),
         remedy];
     case 'sync.share_owed':
       return [t(`结算 ${value} 的基金支付尚未退回。`, `The share of settlement ${value} is still owed.`), remedy];
     case 'invoice.posting_lapsed':
-      return [t(`入账 ${value} 的票据已失效。`, `The invoice of posting ${value} has ended.`), remedy];
+      return [t(`入账 ${value} 的票据已失效。`, `The invoice of posting ${value} was cancelled.`), remedy];
     case 'invoice.paper_met':
       return [t(`纸票 ${value} 可能重复报销。`, `Paper ${value} may be reimbursed twice.`), remedy];
     case 'invoice.red_waits':
@@ -182,13 +183,13 @@ function forClerks({ code, field, value, remedy }) {
       return [t('这条记录还没有归属人。', 'The record belongs to nobody yet.'),
         t('请先补归属。', 'Attribute it first.')];
     case 'authorisation.expired':
-      return [t('授权已撤回或已过期，不能再打开。', 'The consent was revoked or has ended.'),
+      return [t('授权已撤回或已过期，不能再打开。', 'The consent was revoked or has expired.'),
         t('请重新申请授权。', 'Ask for a new one.')];
     case 'authorisation.outside_scope':
       return [t('授权不包括这条记录。', 'The consent does not cover this record.'),
         t('请另行申请授权。', 'Ask for another one.')];
     case 'desk.not_permitted':
-      return [t('您的岗位不能办这件事。', 'Your post may not do this.'),
+      return [t('您的岗位不能办这件事。', 'Your position may not do this.'),
         remedy?.replace(/[a-z]+/g, (role) => t(glossary[role]?.[0], null) ?? role)];
     case 'registry.no_index_key':
       return [t('本单位不能按证件号查人。', 'Your unit cannot look up persons by their number.'),

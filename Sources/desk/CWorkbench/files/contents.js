@@ -59,7 +59,7 @@ function foreignNote(grade) {
     author: t(`由 ${author} 签名，由 ${signers} 出块。`, `signed by ${author}, sealed by ${signers}.`),
     nodes: t(`由 ${signers} 出块。它确为合约事件，依据是该链限制部署合约，且网关称多个节点一致。`,
       `sealed by ${signers}. That it is an event rests on restricted deployment, and on the `
-        + "gateway's word that several nodes agree."),
+        + "gateway's report that several nodes agree."),
   }[basis];
   return note(t(`外链证据已由工作台核验。${chain}，第 ${block} 块：`,
     `The desk checked a foreign chain's evidence. ${chain}, block ${block}: `), proof);
@@ -80,7 +80,7 @@ async function openDialog(record, given) {
   const [title, consents] = [t('打开原件', 'Open contents'), kindNamed('authorisation')];
   if (!hasRole('opener')) {
     return dialog(title,
-      note(t('您的岗位不能打开原件。查阅岗可以。', "Your post cannot open contents. The opener's can.")));
+      note(t('您的岗位不能打开原件。查阅岗可以。', "Your position cannot open contents. The opener's can.")));
   }
   const needsConsent = Boolean(given) || !hasOwnRight(record.value.head);
   const consent = needsConsent ? given ?? await consents?.covering(record) : null;

@@ -26,7 +26,7 @@ function turn(step, record) {
       h('small', t(`${since} 起等候`, `Waiting since ${since}`)));
   }
   return cell('yours', name, post + t('（您）', ' (you)'),
-    h('small', t('本岗位没有经手过，可以办理。', 'Your post has not handled it, so you may.')));
+    h('small', t('本岗位没有经手过，可以办理。', 'Your position has not handled it, so you may.')));
 }
 
 /** Nothing unless a second member is due, or has acted on the present version. */

@@ -89,7 +89,7 @@ function navigation() {
     note(t('人与授权', 'People')), entries(true),
     link('/readings', t('查阅记录', 'Reading log')), note(t('网络', 'Network')),
     ['clerk', 'keeper'].some(hasRole) && link('/packets', t('跨链', 'Packets')),
-    link('/votes', t('表决', 'Votes')), link('/rules', t('规则', 'Rules')),
+    link('/votes', t('表决', 'Votes')), link('/rules', t('规则', 'Automation')),
     link('/network', t('健康', 'Health')),
     hasRole('manager') && link('/staff', t('人员与岗位', 'Staff')),
     checkerLink(), link('/help/proof', t('证明说明', 'About proofs'))),

@@ -49,7 +49,7 @@ export function postChoice() {
     sessionStorage.post = /** @type {HTMLSelectElement} */ (target).value;
     location.reload();
   }
-  return h('select', { 'aria-label': t('当前岗位', 'Your post'), onchange },
+  return h('select', { 'aria-label': t('当前岗位', 'Your position'), onchange },
     us.posts.map((/** @type {string} */ value) =>
       h('option', { value, selected: value === us.member }, titleOfPost(value))));
 }

@@ -45,7 +45,7 @@ export async function redraw(state = visit.state) {
 async function contentOf(mine) {
   const [, name, key] = location.pathname.split('/').map(decodeURIComponent);
   if (!pages.has(name)) {
-    return heading({ title: t('您的岗位没有这个页面。', 'Your post has no such page.') });
+    return heading({ title: t('您的岗位没有这个页面。', 'Your position has no such page.') });
   }
   const every = (ms, look) => setTimeout(async () => {
     if (visit !== mine) return;

@@ -124,6 +124,6 @@ export function timeline(record) {
   return section(t('轨迹', 'History'), button(title, raw, { key: 'E', look: 'plain' }),
     h('ol.timeline', entries.reverse()),
     isReported && message('wait', t('这些事件是工作台所述。证明里有调阅用途，只给保管岗和审计岗。',
-      "These events are the desk's word: their proof has purposes, which your post does not see.")),
+      "These events are unverified: their proof has purposes, which your position does not see.")),
     !complete && message('wait', t('更早的事件不在这份证明里。', 'This proof lacks earlier events.')));
 }

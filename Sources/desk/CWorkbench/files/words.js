@@ -9,7 +9,7 @@ export const t = (chinese, english) => (isChinese() ? chinese : english);
  */
 export const glossary = {
   status: ['状态'], owner: ['保管方'], reason: ['理由'], purpose: ['用途'], member: ['成员'],
-  operator: ['经办人'], kind: ['类别'], number: ['编号'], date: ['日期'], institution: ['机构代码'],
+  operator: ['经办人', 'User'], kind: ['类别'], number: ['编号'], date: ['日期'], institution: ['机构代码'],
   person: ['身份证号', 'Identity number'], unit: ['单位代码', 'Unit code'], record: ['记录'],
   expiresMs: ['有效期至', 'Valid until'], put: ['上链', 'Recorded'], update: ['更新'],
   approve: ['审批', 'Approve', 'Approved'], withdraw: ['废止', 'Withdraw', 'Withdrawn'],
@@ -17,7 +17,8 @@ export const glossary = {
   annul: ['共同决定作废'], attribute: ['补归属'], use: ['调阅', 'Reading'], receive: ['收到'],
   addReader: ['添加长期授权单位'], removeReader: ['移除长期授权单位'], ANNULLED: ['已作废'],
   index: ['全文检索', 'Full text'], feedback: ['反馈入账情况', 'Report postings'], manager: ['管理岗'],
-  governor: ['治理岗'], clerk: ['经办岗'], opener: ['查阅岗'], keeper: ['保管岗'], issuer: ['开票岗'],
+  governor: ['治理岗'], clerk: ['经办岗'], opener: ['查阅岗'], issuer: ['开票岗'],
+  keeper: ['保管岗', 'Index-key holder'],
   reimburser: ['报销岗'], settler: ['结算岗'], publisher: ['发布岗'], registrar: ['登记岗'],
   handler: ['受理岗'], reviewer: ['审核岗'], archivist: ['档案岗'], auditor: ['审计岗'],
   sender: ['跨链发送岗'], router: ['跨链路由'], reader: ['查询岗'], application: ['报销申请'],

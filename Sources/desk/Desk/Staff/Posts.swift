@@ -26,7 +26,7 @@ extension Desk {
     guard let post = held.first(where: { named == nil || $0.identity.member == named }) else {
       throw Problem(
         "desk.other_post", status: 403, field: "yilian-post", value: named ?? "",
-        remedy: "you do not hold this post: ask a manager")
+        remedy: "you do not hold this staff position: ask a manager")
     }
     return post
   }
@@ -68,7 +68,7 @@ extension Desk {
     guard let other else { return }
     throw Problem(
       "desk.same_person", status: 409, field: "post", value: other.actor,
-      remedy: "you handled this record at another post: another person must take this step")
+      remedy: "you handled this record in another position: another person must take this step")
   }
 
   /// Refuses posts that are of another chain, or the same member twice.

@@ -114,7 +114,8 @@ extension Desk {
       // With a new number, one person could take a second step with the same record.
       throw Problem.invalid(
         "staff", .text(staff),
-        remedy: "at a desk with posts, use 'yilian-desk operator add --staff' on its machine")
+        remedy:
+          "at a desk with staff positions, use 'yilian-desk operator add --staff' on its machine")
     }
     let isFinal = try await ledger.standing().settings.safeguards.contains(.staff)
     try await changeLogins { rows, all in

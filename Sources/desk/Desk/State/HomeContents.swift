@@ -29,7 +29,7 @@ struct HomeContents {
       let path = post == home ? "." : post.path(fromHome: home)
       guard Self.isNear(path) else {
         throw LayoutFault.unreadable(
-          path: path, reason: "a restore could not bring this post back: move it into the home")
+          path: path, reason: "a restore could not bring this position back: move it into the home")
       }
       let configuration = try DeskConfiguration(home: post)
       states.append((path, try DeskState(home: post, configuration, orIn: own.postgresql)))

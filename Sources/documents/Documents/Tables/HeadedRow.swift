@@ -182,6 +182,6 @@ extension DocumentFault {
       place: place, value: text,
       allowed: CodeText.isShortened(text)
         ? "all of its digits, in a cell formatted as text: a spreadsheet has shortened it"
-        : "1 to 64 letters, digits and signs of ASCII without spaces")
+        : "1 to 64 letters, digits and symbols of ASCII without spaces")
   }
 }

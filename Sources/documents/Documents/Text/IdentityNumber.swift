@@ -9,7 +9,7 @@ package enum IdentityNumber {
       case .missing: "a filler, and no number"
       case .masked: "a masked number"
       case .cut: "a number that has lost digits"
-      case .signs: "a number with signs in it"
+      case .signs: "a number with symbols in it"
       }
     }
   }

@@ -18,7 +18,7 @@ extension Refusal.Code {
   public static let lastOrganisation = Self(
     "governance.last_organisation", "one organisation must stay to decide: reinstate another first")
   public static let otherRules = Self(
-    "governance.other_rules", "the version of the rules rises by one at a time and never falls")
+    "governance.other_rules", "the protocol version rises by one at a time and never falls")
 
   public static let otherOrigin = Self(
     "governance.other_origin",

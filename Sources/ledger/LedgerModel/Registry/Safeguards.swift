@@ -71,7 +71,7 @@ public struct Safeguards: Hashable, Sendable {
     guard wire.rulesVersion >= wire.rulesNeeded else {
       throw .invalid(
         field: "settings.rules_version", value: "\(wire.rulesVersion)",
-        remedy: "safeguards, providers and trials need version 2 of the rules")
+        remedy: "safeguards, providers and trials need protocol version 2")
     }
     self = try Safeguards().changed(by: wire, under: wire.rulesVersion)
   }

@@ -15,7 +15,7 @@ struct CheckAid: RegistrarCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The year, yyyy.")
   var year: Int
-  @Option(help: "The publication with the aid thresholds, as PLACE:NUMBER.")
+  @Option(help: "The publication with the aid thresholds, as REGION:NUMBER.")
   var thresholds: String
   @Option(help: "Only this person, by identity number; repeat it for several.")
   var person: [String] = []

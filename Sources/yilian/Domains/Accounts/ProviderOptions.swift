@@ -9,7 +9,7 @@ internal import Workflows
 struct ProviderOptions: ParsableArguments {
   @Option(help: "For a provider: the person's name.")
   var name: String?
-  @Option(help: "For a provider, by carrier or sms: the phone number.")
+  @Option(help: "For a provider, by 'carrier' or 'sms': the phone number.")
   var phone: String?
   @Option(help: "For a provider, by sms: the challenge that was printed when the code was sent.")
   var challenge: String?

@@ -17,7 +17,7 @@ struct ShowYear: RegistrarCommand {
   var person: String
   @Option(help: "The year of care, yyyy.")
   var year: Int
-  @Option(help: "A policy, as PLACE:NUMBER, beside those of the person's claims.")
+  @Option(help: "A policy, as REGION:NUMBER, beside those of the person's claims.")
   var policy: [String] = []
   @Flag(help: .json) var json: Bool = false
 

@@ -47,7 +47,7 @@ struct TransferArchive: AsyncParsableCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The member who owns it from now on.")
   var to: String
-  @Option(help: "The confirmed statement, as PLACE:NUMBER.")
+  @Option(help: "The confirmed statement, as REGION:NUMBER.")
   var statement: String
   @OptionGroup var decision: StepOptions
   @OptionGroup var options: CallOptions

@@ -94,7 +94,7 @@ struct AuditView: Encodable {
       "The signer chose the state. Nothing after height \(height) is shown.",
       "A read is a declared access to sealed content. Queries of unsealed facts, copies made "
         + "afterwards and direct access to a node's disk leave no entry.",
-      "Purposes, reasons and operators are what members declared.",
+      "Purposes, reasons and user names are what members declared.",
       "Reads and changes on other chains are recorded there.",
     ]
     if !scope.isOfLog {
@@ -122,7 +122,7 @@ struct AuditView: Encodable {
     }
     if findings.incident != nil {
       caveats.append(
-        "The operator adds the facts that the ledger cannot know: grade, cause, damage, and "
+        "The administrator adds the facts that the ledger cannot know: grade, cause, damage, and "
           + "evidence from hosts and networks.")
     }
     return caveats

@@ -188,7 +188,7 @@ struct InvoiceView: Encodable {
     for posting in postings {
       rows.append(["", "\(posting.yuan) yuan by \(posting.unit), \(posting.posting)"])
       if let settled = posting.settled {
-        let cause: Words = posting.obstacle ?? "the invoice or its settlement has ended"
+        let cause: Words = posting.obstacle ?? "the invoice or its settlement was revoked"
         let status: Words = settled ? "settled" : "not settled: \(cause)"
         rows.append(["", "  \(status)"])
       }

@@ -6,11 +6,11 @@ internal import Workflows
 
 /// The publications and facts by which a claim is calculated.
 struct CalculationOptions: ParsableArguments {
-  @Option(help: "A catalogue of the enrolment region, as PLACE:NUMBER; repeat it for several.")
+  @Option(help: "A catalogue of the enrolment region, as REGION:NUMBER; repeat it for several.")
   var catalogue: [String] = []
-  @Option(help: "The publication with the meanings of the institution's own codes: PLACE:NUMBER.")
+  @Option(help: "The publication with the meanings of the institution's own codes: REGION:NUMBER.")
   var codes: [String] = []
-  @Option(help: "The policy: PLACE:NUMBER and the code of its benefit, separated by a slash.")
+  @Option(help: "The policy: REGION:NUMBER and the code of its benefit, separated by a slash.")
   var policy: [String] = []
   @Option(help: "The kind of care (医疗类别), if the papers name none: 门诊, 住院, 慢特病, 购药 or 生育.")
   var care: String?
@@ -41,7 +41,7 @@ struct CorrectClaim: SessionCommand {
       RECOVERY claim that evens this out.
       """)
 
-  @Argument(help: "The paid claim, as PLACE:NUMBER.")
+  @Argument(help: "The paid claim, as REGION:NUMBER.")
   var name: String?
   @Option(help: "Instead of a claim: list the claims of this year of care that differ.")
   var year: Int?

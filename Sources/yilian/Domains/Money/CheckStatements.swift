@@ -23,7 +23,7 @@ struct CheckStatements: LedgerCommand {
   var institution: String?
   @Option(help: "The bank's organisation.")
   var bank: String?
-  @Option(help: "A payment form (支付审批表) that should have the bank's sums, as PLACE:NUMBER.")
+  @Option(help: "A payment form (支付审批表) that should have the bank's sums, as REGION:NUMBER.")
   var form: String?
   @Flag(help: "Read every settlement, payment, claim and invoice as well.")
   var records = false

@@ -130,7 +130,7 @@ struct SetBudget: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "budget", abstract: "Sets the budget of an item for a year (预算).",
     discussion: """
-      Its name is PLACE:YEAR-INSURANCE-ITEM. A claim without items is paid from the item of its \
+      Its name is REGION:YEAR-INSURANCE-ITEM. A claim without items is paid from the item of its \
       business, such as 460000:2026-310-remote. A batch beyond a budget is marked, not refused.
       """)
 

@@ -99,9 +99,9 @@ struct ConfirmBasis: AsyncParsableCommand {
     commandName: "confirm-basis",
     abstract: "Confirms, as a second handler, the filing, task or payment that claims rest on.")
 
-  @Argument(help: "The claims, each as PLACE:NUMBER.")
+  @Argument(help: "The claims, each as REGION:NUMBER.")
   var names: [String] = []
-  @Option(help: "A file with one PLACE:NUMBER in each line.")
+  @Option(help: "A file with one REGION:NUMBER in each line.")
   var file: String?
   @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions

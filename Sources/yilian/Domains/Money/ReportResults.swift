@@ -89,7 +89,7 @@ struct CorrectResult: AsyncParsableCommand {
       let done: Words =
         try await session.proposesCorrections()
         ? "proposed to the bank that \(payment) is \(status)"
-        : "recorded the bank's word that \(payment) is \(status)"
+        : "recorded the bank's report that \(payment) is \(status)"
       try await options.run(
         session.correct(result, in: name.record, why.value), in: session, done: done)
       try await session.warnIfUnapplied(payment)

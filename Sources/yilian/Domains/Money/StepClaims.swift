@@ -16,7 +16,7 @@ struct StepClaims: AsyncParsableCommand {
 
   @Argument(help: "The step.")
   var step: String
-  @Argument(help: "A file with one PLACE:NUMBER in each line, or a table with a column 受理单号.")
+  @Argument(help: "A file with one REGION:NUMBER in each line, or a table with a column 受理单号.")
   var file: String
   @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions

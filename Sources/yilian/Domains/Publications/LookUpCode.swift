@@ -56,9 +56,9 @@ struct DivideInvoice: LedgerCommand {
   var file: String
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var dialects: DialectOptions
-  @Option(help: "The publication with the meanings of the institution's own codes: PLACE:NUMBER.")
+  @Option(help: "The publication with the meanings of the institution's own codes: REGION:NUMBER.")
   var codes: String?
-  @Option(help: "The policy: PLACE:NUMBER and the code of its benefit, separated by a slash.")
+  @Option(help: "The policy: REGION:NUMBER and the code of its benefit, separated by a slash.")
   var policy: String?
   @Option(help: "The kind of care (医疗类别). (default: the invoice's)")
   var care: String?

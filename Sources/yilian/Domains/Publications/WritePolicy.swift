@@ -8,7 +8,7 @@ struct WritePolicy: AsyncParsableCommand {
     abstract: "Writes the workbook of a policy's table (待遇政策): empty, or with a policy's rows.",
     discussion: "'publication items' reads it. Its second sheet says what to write in each column.")
 
-  @Argument(help: "The word 'policy' for an empty table, or a published policy as PLACE:NUMBER.")
+  @Argument(help: "The word 'policy' for an empty table, or a published policy as REGION:NUMBER.")
   var policy: String
   @Argument(help: "The new file, whose name ends with .xlsx.")
   var file: String = "policy.xlsx"

@@ -10,7 +10,7 @@ struct ReserveSettlement: RecordCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "reserve", abstract: "Has a settlement compared with its invoice again (票实核对).",
     discussion: """
-      Use it once a difference is gone, and for records of version 1 of the rules, which made no \
+      Use it once a difference is gone, and for records of protocol version 1, which made no \
       reservation. Any member may. Exit code 1: the settlement is held back.
       """)
 
@@ -102,7 +102,7 @@ struct UploadSettlement: RecordCommand {
   @OptionGroup var name: RecordName<Settlements>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
-  @Flag(help: "Free the share again, after the settlement has ended.")
+  @Flag(help: "Free the share again, after the settlement was revoked.")
   var revoke: Bool = false
   @Flag(help: .json) var json: Bool = false
 

@@ -77,7 +77,7 @@ export function moneyOf(record) {
   if (!record.value || !['invoice', 'claim'].includes(record.kind.name)) return null;
   if (!record.proof.legacy) return (record.kind.name === 'invoice' ? ofInvoice : ofClaim)(record);
   const line = t('这是旧格式的证明，本页读不出其中的报销情况。请向保管单位查询。',
-    "This page cannot read the reimbursements in a proof of the old format. Ask the invoice's keeper.");
+    "This page cannot read the reimbursements in a proof of the old format. Ask the invoice's owner.");
   return { figures: [], lines: [line], isWary: true };
 }
 

@@ -42,7 +42,7 @@ export const ofOtherChain = (name, id, takesGenesis) => verdict('wait',
 export const onlyIfLegacy = (name, asset) => verdict('wait',
   t('只有这条链仍用旧程序（4ac7929）时，证明才成立。', 'It holds only if the chain runs the programs of 4ac7929.'),
   named(name), t('请向链的运营方核实；否则它是伪造的。它声称不存在的记录：',
-    "Ask the chain's operators; otherwise it is forged. It claims the absence of "),
+    "Ask the chain's administrators; otherwise it is forged. It claims the absence of "),
   h('code', asset));
 
 /** @param {string} name */
@@ -84,7 +84,7 @@ export const noSheet = (scanned) => verdict('wait',
   t('这不是存证证明的二维码，什么也没有核验。', 'This is no code of a certificate; nothing was checked.'),
   /^\s*CZ-EI/i.test(scanned)
     ? t('这是票据自己的二维码，不含证明。请向保管单位索取存证证明。',
-      "It is an invoice's own code, which has no proof. Ask its keeper for a certificate.")
+      "It is an invoice's own code, which has no proof. Ask its owner for a certificate.")
     : t('请扫存证证明或打印页上的二维码。', 'Scan the code on a certificate or a printed page.'));
 
 /** @param {import('./sheet.js').Sheet} sheet @param {Checked | null} checked */

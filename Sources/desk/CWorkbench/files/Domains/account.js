@@ -141,7 +141,7 @@ async function readings(records) {
 /** Says whose word a check is: a provider's, a stand-in's, or without them a clerk's. */
 export function checkOrigin({ provider, standIn } = {}) {
   if (!provider) return t('柜台核验', 'At the counter');
-  return [recorded(provider), standIn ? t('：模拟核验，不核验任何人', ', a stand-in that checks nobody')
+  return [recorded(provider), standIn ? t('：模拟核验，不核验任何人', ', a mock that checks nobody')
     : t('，有其签名', ', with its signature')];
 }
 
@@ -185,7 +185,7 @@ function title(key) {
 export const account = {
   words: {
     account: ['账户'], 'account.open': ['开户', 'Opened'], close: ['注销', 'Close account'],
-    addTag: ['关联标识'], endTag: ['解除标识'], standing: ['身份与待遇'],
+    addTag: ['关联标识'], endTag: ['解除标识'], standing: ['身份与待遇', 'Status entry'],
     checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
     adoptFiling: ['接收异地备案', 'Enter a filing'], sendFiling: ['发送异地备案', 'Send a filing'],
     answerQuery: ['答复他链查询', 'Answer a query'], passDocument: ['转发文件', 'Pass a document on'],
@@ -207,6 +207,6 @@ export const account = {
     const person = text.replace(/^(\d{6})[\s-]+(\d{4}) ?(\d{4})[\s-]+/, '$1$2$3').toUpperCase();
     return isIdentityNumber(person) && hasCheckDigit(person) && (() => lookUp({ person }));
   },
-  hint: () => t('身份证号（保管岗）', 'An identity number (keepers only)'),
+  hint: () => t('身份证号（保管岗）', 'An identity number (index-key holders only)'),
   title, verdict, recordPage, listPage,
 };

@@ -51,10 +51,10 @@ export function searchForm(kind, asked) {
   const limits = [
     !isIndexed && [t('档案的全文检索没有开，不能按姓名、凭证号码和详情查。',
       'Full text is off for archives, so name, voucher number and details cannot be searched. '),
-    hasRole('manager') && link('/rules', t('到“规则”里打开', 'Turn it on in Rules'))],
+    hasRole('manager') && link('/rules', t('到“规则”里打开', 'Turn it on in Automation'))],
     isIndexed && !hasRole('opener')
       && t('按姓名、凭证号码和详情查需要查阅岗。', 'Only openers search by name, voucher number and details.'),
-    !hasRole('keeper') && t('按身份证号查需要保管岗。', 'Only keepers search by identity number.'),
+    !hasRole('keeper') && t('按身份证号查需要保管岗。', 'Only index-key holders search by identity number.'),
   ];
   const ask = (/** @type {Asked} */ typed) =>
     go(`/${kind.name}`, Object.keys(typed).length > 0 ? { asked: typed } : {});

@@ -21,7 +21,7 @@ export function leave(address) {
 }
 
 export const passwordControl = () => textControl('password',
-  t('经办人的口令', "The operator's password"), '', { type: 'password', autocomplete: 'new-password' });
+  t('经办人的口令', "The clerk's password"), '', { type: 'password', autocomplete: 'new-password' });
 
 /**
  * Logs in once more and out again. `call` would end the login after a wrong password.

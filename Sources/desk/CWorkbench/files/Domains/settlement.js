@@ -102,7 +102,7 @@ export const settlement = {
     ACCEPT: ['认可', 'Accept the pair'], RELEASE: ['解除', 'Release them'], verdict: ['处理意见'],
     otherInvoice: ['结算属于另一张票据', 'The settlement belongs to another invoice'],
     otherSettlement: ['票据已有另一笔结算', 'Another settlement has the invoice'],
-    invoiceEnded: ['票据已冲红或其结算已撤销', 'The invoice is reversed, or its settlement has ended'],
+    invoiceEnded: ['票据已冲红或其结算已撤销', 'The invoice is reversed, or its settlement was revoked'],
     refusedAtOrigin: ['票据来源链拒绝上传', "The invoice's origin refused its upload"],
     numberTwice: ['结算编号重复', 'Another settlement has its number'],
     WAIVE: ['免于预留', 'Waive the reservation'],
@@ -139,7 +139,7 @@ export const settlement = {
   decisions: {
     linkLate: () => [
       t('外地的结算指向本单位的票据。要关联吗？关联后，对方撤销结算会使票据不能再用。',
-        'Another place settled our invoice. Link them? If it then revokes, the invoice ends.'),
+        'Another region settled our invoice. Link them? If it then revokes, the invoice ends.'),
       t('关联', 'Link'), t('不关联', 'Do not link')],
   },
   verdict,

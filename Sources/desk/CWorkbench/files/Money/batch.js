@@ -119,7 +119,7 @@ async function orderDialog(record) {
   format.element.addEventListener('input', () => fill(warning, !['text', stored].includes(format.read())
     && message('wait', t('这个格式没有银行参数，银行可能拒收或当作代发工资。管理岗在“规则”页保存参数。',
       'This format has no bank profile: the bank may refuse the file, or take it for salaries. '
-      + 'A manager stores one on the page Rules.'))));
+      + 'A manager stores one on the page Automation.'))));
   const controls = [
     !account && control({ name: 'account', type: 'string', required: true,
       title: t('付款账号', 'Paying account') }, ''),

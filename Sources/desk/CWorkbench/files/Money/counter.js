@@ -56,7 +56,7 @@ async function accountOf(person) {
 /** @type {(kind: any, visit: import('./work.js').Visit, returned?: Returned) => unknown} */
 export function counterPage(kind, { state, query }, returned) {
   if (!worksAs('handler')) {
-    return heading({ title: t('新建报销由受理岗办理。', "The handler's post makes claims.") });
+    return heading({ title: t('新建报销由受理岗办理。', "The handler's position makes claims.") });
   }
   // In the visit's state, so that the entries outlast a change of language.
   const draft = draftOf(returned ? `${returned.key}@${returned.version}` : query.draft) ?? returned;

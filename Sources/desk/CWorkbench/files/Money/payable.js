@@ -55,7 +55,7 @@ function askForBanks(claims, pick) {
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
 export async function payablePage(kind, { query, state }) {
   if (!worksAs('treasurer')) {
-    return heading({ title: t('批次由基金财务岗生成。', "The treasurer's post makes batches.") });
+    return heading({ title: t('批次由基金财务岗生成。', "The treasurer's position makes batches.") });
   }
   const [found, terms] = await Promise.all([
     search(kindNamed('claim'), { status: 'APPROVED', limit: CLAIMS_MAX }), termControls(kind)]);

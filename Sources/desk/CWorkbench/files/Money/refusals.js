@@ -44,9 +44,10 @@ const sentences = () => ({
     t('重复的请不予支付；不是同一次的，由受理岗核定时写明理由。', 'Refuse a duplicate. If the visits differ, a handler assesses it with a reason.')],
   'claim.like_invoice': [t('这张票据与一张已报销或已结算的票据无法区分。', 'Nothing tells this invoice from a claimed or settled one.'),
     t('重复的请不予支付；不是重复的，由受理岗核定时写明理由。', 'Refuse a duplicate. If the bills differ, a handler assesses it with a reason.')],
-  'claim.not_compared': [t('本岗位打不开需要比对的票据。', 'Your post cannot open an invoice that must be compared.'),
+  'claim.not_compared': [t('本岗位打不开需要比对的票据。',
+    'Your position cannot open an invoice that must be compared.'),
     t('请退回重新核定，或请票据的保管方准许调阅。', 'Return the claim for a new assessment, or ask the owner for the right.')],
-  'record.not_reader': [t('本岗位没有获准调阅这些票据。', 'Your post may not open these invoices.'),
+  'record.not_reader': [t('本岗位没有获准调阅这些票据。', 'Your position may not open these invoices.'),
     t('请票据的保管方准许调阅。', 'Ask their owner for the right.')],
 });
 

@@ -34,7 +34,7 @@ export const hasHandled = ({ value }) => value.head.hands.includes(us.member)
 export const staffNote = ({ value }) =>
   value.workers.some((/** @type {any} */ one) => one.reviews && !one.staff)
   && message('wait', t('有一次审核没有工号：只知道岗位不同，不知道是不是同一个人。',
-    'A review has no staff number: the posts differ, but the person may be the same.'));
+    'A review has no staff number: the positions differ, but the person may be the same.'));
 
 /**
  * A name that no other counter draws, such as `110000:LX261227A41F09`.

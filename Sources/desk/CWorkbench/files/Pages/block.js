@@ -33,8 +33,8 @@ export function changesSection({ found, more }, namesTransactions) {
       transactionLink(event, digest(event.transactionId.subarray(0, 6))),
     ].slice(0, heads.length))),
     note(more && t('后面可能还有，这里只列开头的。', 'Only the first are listed; there may be more. '),
-      found.length > 0 ? t('只列您的岗位看得到的记录。', 'These are the records that your post sees.')
-        : t('没有您的岗位看得到的记录。', 'None that your post sees.')));
+      found.length > 0 ? t('只列您的岗位看得到的记录。', 'These are the records that your position sees.')
+        : t('没有您的岗位看得到的记录。', 'None that your position sees.')));
 }
 
 /** @param {{ key?: string }} visit */

@@ -124,7 +124,8 @@ async function blockOf(text) {
 export async function findPage({ state: { text, typed = text }, forward }) {
   if (!text) return guide(t('要找哪一条记录？', 'Which record do you need?'));
   if (/^\d{17}[\dX]$/i.test(text)) {
-    return guide(t('请核对号码。按身份证号查询需要保管岗。', 'Check the number. Only keepers look up persons.'));
+    return guide(t('请核对号码。按身份证号查询需要保管岗。',
+      'Check the number. Only index-key holders look up persons.'));
   }
   const kinds = desk.kinds.filter((kind) => !kind.isPersonal);
   const [block, ...found] =
@@ -175,13 +176,13 @@ function unsearched(found, text) {
       t(`至少要写 ${BEGINNING_MIN} 位。`, `They need at least ${BEGINNING_MIN} characters.`)],
     off && [t('姓名和原件内容', 'Names of persons, and contents'), h('p',
       t(`全文检索没有开：${off}。`, `Full text is off for: ${off}. `),
-      hasRole('manager') ? link('/rules', t('到“规则”里打开', 'Turn it on in Rules'))
+      hasRole('manager') ? link('/rules', t('到“规则”里打开', 'Turn it on in Automation'))
         : t('管理岗可以打开。', 'A manager can turn it on.'))],
     on && !hasRole('opener') && [t('全文检索', 'Full text'),
       t(`只有查阅岗能用：${on}。`, `Only openers may use it: ${on}.`)],
     [t('别的单位的记录', 'Records of other units'), t(
       '只查了您的岗位可以列出的记录。别的票据请写完整的代码和号码。',
-      'Only records that your post may list. For other invoices, type code and number.')],
+      'Only records that your position may list. For other invoices, type code and number.')],
     [t('别的链', 'Other chains'), t('只查了这条链。', 'Only this chain was searched.')],
   ]));
 }
@@ -196,7 +197,7 @@ const guide = (title, limits) => [
   section(t('可以输入什么', 'What the field takes'), null, pairs([
     ...desk.kinds.map((kind) => [pluralOf(kind), kind.hint?.()]),
     [t('任何记录', 'Any record'), t('编号、档号或它的开头；也可以写 地区:编号',
-      'Its number or the beginning of it, or PLACE:NUMBER')],
+      'Its number or the beginning of it, or REGION:NUMBER')],
     [t('机构', 'Institutions'), t('名称的一部分，如“人民医院”', 'A part of the name')],
     [t('区块与交易', 'Blocks and transactions'), t('区块号，或 64 位的交易号', 'The number, or the hash')],
     desk.kinds.some(searchesWords) && [t('文字', 'Words'), [

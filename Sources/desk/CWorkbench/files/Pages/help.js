@@ -30,8 +30,8 @@ export const helpPage = () => h('div.prose',
     [t('经办的是谁', 'Who acted'), t(
       '链证明的是岗位：哪个岗位的密钥签了字。当时坐在岗位上的是哪个人，由工作台担保，同一人不得两次经手也由工作台把关。'
       + '各岗位也可以分设工作台，各管各的密钥。',
-      'The chain proves posts: the key that signed. The desk vouches for persons, and refuses the '
-      + 'same person twice. Each post may also keep its key at a desk of its own.')],
+      'The ledger proves which position signed. The desk reports who was logged in, and '
+      + 'refuses the same person twice. Each position may also keep its key at a desk of its own.')],
     [t('是否齐全', 'Completeness'), t('搜索可能漏掉记录。只有个人和机构的清单能证明一条不缺。',
       'A search may miss records. Only lists of persons and institutions are proven complete.')],
     [t('工作台本身', 'The desk itself'), t(

@@ -272,7 +272,7 @@ function successes(kind, rows) {
 function listPage(list, isKept) {
   const { summary, rows } = list;
   const kind = kindNamed(summary.kind);
-  if (!kind) return heading({ title: t('您的岗位没有这个页面。', 'Your post has no such page.') });
+  if (!kind) return heading({ title: t('您的岗位没有这个页面。', 'Your position has no such page.') });
   const left = summary.recorded + summary.refused + summary.unknown
     - rows.filter((row) => isRecorded(row) || isOpen(row)).length;
   return [

@@ -15,7 +15,7 @@ export function showLogin(enter) {
   ];
   fill($('#frame'), h('header.apart', brand(), languages(() => showLogin(enter))), h('main.login',
     heading({ title: t('登录工作台', 'Log in to the desk') }),
-    sessionStorage.hasExpired && message('wait', t('登录已过期，请重新登录。', 'Your login has ended.')),
+    sessionStorage.hasExpired && message('wait', t('登录已过期，请重新登录。', 'Your login has expired.')),
     form(controls, t('登录', 'Log in'), async (values) => {
       const { token, idleSeconds } = await call('POST', '/sessions', values);
       Object.assign(sessionStorage, { token, idleSeconds });

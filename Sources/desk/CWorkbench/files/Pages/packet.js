@@ -187,7 +187,7 @@ export async function packetPage({ key, every }) {
           ? t('本链核对过对方的步骤，本浏览器核对过本链。',
             "This chain checked the other side's steps, and this browser checked this chain.")
           : t('对方没有链，它的步骤是网关所述。',
-            "The other side has no chain: its steps are the gateway's word."))),
+            "The other side has no chain: its steps are only reported by the gateway."))),
       section(t('内容', 'Facts'), null, pairs([
         ...await relatedRows(journey), [word('purpose'), purposeOf(journey.purpose)],
         [t('发件方', 'Sender'), (journey.isSent ? member : theirs)(journey.sender)],

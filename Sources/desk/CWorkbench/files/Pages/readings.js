@@ -65,7 +65,7 @@ export async function readingsPage({ query }) {
           time(event.timeMs),
         ])),
       withheld > 0 && note(t('调阅的用途只有保管岗和审计岗看得到。',
-        'Only keepers and auditors see readings with their purposes.')),
+        'Only index-key holders and auditors see readings with their purposes.')),
       h('div.foot', t(`${found.length} 条`, counted(found.length, 'event')), eachProven(),
         cursor && link(address(query, { cursor }), t(`后 ${ROWS} 条`, `Next ${ROWS}`)))));
 }

@@ -105,9 +105,9 @@ export async function rowsPage(query) {
       title: joined([period, title, ...groups.map((name) => groupValue(name, query[name]))]),
       below: isChecked
         ? t('每行的金额已与链上记录核对。归类和是否齐全由工作台统计。',
-          "Each amount is checked by proof. Groups and completeness are the desk's word.")
+          "Each amount is checked by proof. Groups and completeness are unverified.")
         : t('每条记录都已证明存在；本表的其余内容由工作台统计。',
-          "Each record is proven to exist. The rest of this table is the desk's word."),
+          "Each record is proven to exist. The rest of this table is unverified."),
       actions: printButton(),
     }),
     section(t('明细', 'Rows'), countedBadge(),

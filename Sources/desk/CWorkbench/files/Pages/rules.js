@@ -82,13 +82,14 @@ function controls() {
     desk.kinds.filter((kind) => kind[can]).map((kind) => [kind.name, pluralOf(kind)]));
   return [
     toggle('answerUses', t('本人同意后，准许对方调阅本单位的记录。关闭后每次调阅等保管岗决定。',
-      'Releases the keys of our records under a consent. If off, each use waits for a keeper.')),
+      'Releases the keys of our records under a consent. '
+      + 'If off, each use waits for an index-key holder.')),
     choice('registrars', word('registrars'),
       t('只认这些机构登记的同意，其余拒绝。都不选则全认。',
         'Only a consent that one of these registered counts. With none chosen, all do.'),
       desk.organisations),
     toggle('linkLate', t('票据与后到的结算核对。外地的结算总是由人决定。',
-      'Compares invoices with settlements. What another place settled always waits for a clerk.')),
+      'Compares invoices with settlements. What another region settled always waits for a clerk.')),
     choice('adopt', t('收录他链转来的记录', 'Adopt from other chains'),
       t('用本链的密钥重新加密。', "Seals them under this chain's keys."), kinds('adoptable')),
     choice('index', word('index'),
@@ -106,16 +107,16 @@ export async function rulesPage() {
     const changed = Object.entries(values)
       .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(shown[name]));
     await call('POST', '/rules', Object.fromEntries(changed));
-    announce(t('规则已生效。', 'The rules are in force.'));
+    announce(t('规则已生效。', 'The settings are in force.'));
     await redraw();
   }
   return h('div.prose.rules',
     heading({
-      title: t('工作台按这些规则替本单位办事。', 'The desk acts for you by these rules.'),
+      title: t('工作台按这些规则替本单位办事。', 'The desk acts for you by these settings.'),
       below: t('办不了的事会进入待办。', 'What it cannot do waits in the to-do list.'),
     }),
-    section(t('规则', 'Rules'), null, hasRole('manager')
+    section(t('规则', 'Automation'), null, hasRole('manager')
       ? form(controls(), t('保存', 'Save'), save)
-      : [rulesInWords(), note(t('管理岗可以修改。', "The manager's post can change them."))]),
+      : [rulesInWords(), note(t('管理岗可以修改。', "The manager's position can change them."))]),
     await profilesSection());
 }

@@ -100,14 +100,14 @@ function changeRow(change) {
 const restoredSection = ({ id, confirmedBy }) => section(t('恢复后的核对', 'After the restore'), null,
   message('wait', t('工作台已从备份恢复，登录已锁定。请先停用备份之后离职、调岗或换过密码的人，再由两位管理员确认名单。',
     'This desk was restored, and its logins are locked. Dismiss each person who has left, or whose '
-    + 'posts or password have changed, since the backup. Then two managers confirm the list.')),
+    + 'positions or password have changed, since the backup. Then two managers confirm the list.')),
   confirmedBy && note(recorded(confirmedBy), t('已确认。', ' has confirmed it.')),
   h('div.actions', button(t('确认名单', 'Confirm the list'), async () =>
     tell('', await call('POST', '/restore/confirm', { id })), { look: 'main' })));
 
 export async function staffPage() {
   if (!hasRole('manager')) {
-    return heading({ title: t('人员与岗位由管理岗维护。', "The manager's post keeps the staff.") });
+    return heading({ title: t('人员与岗位由管理岗维护。', "The manager's position keeps the staff.") });
   }
   /** @type {{ operators: Person[], changes: Change[], restored?: any }} */
   const { operators, changes, restored } = await call('GET', '/staff');
@@ -118,8 +118,8 @@ export async function staffPage() {
       title: t(`${count} 人在岗。`, `${counted(count, 'login')} in use.`) + (changes.length === 0 ? ''
         : t(`${changes.length} 项变更等复核。`, ` ${counted(changes.length, 'change')} to confirm.`)),
       below: t('链证明是哪个岗位办的；是哪个人，由本工作台担保。同一人不能换岗位办同一件。',
-        'The chain proves the post, and this desk vouches for the person. '
-        + 'Nobody handles one record at two posts.'),
+        'The ledger proves which position signed. This desk only reports who was logged in. '
+        + 'Nobody handles one record in two positions.'),
       actions: button(t('添加人员', 'Add a person'), () => personDialog(), { key: 'A', look: 'main' }),
     }),
     restored && restoredSection(restored),
@@ -132,7 +132,7 @@ export async function staffPage() {
       people.map((one) => [
         recorded(one.name) || '–', recorded(one.operator), !one.left && postsOf(one),
         one.loginMs ? time(one.loginMs) : '–',
-        one.left ? h('span.wait', t('已停用', 'Left')) : t('在岗', 'In post'),
+        one.left ? h('span.wait', t('已停用', 'Left')) : t('在岗', 'Active'),
         button(t('修改', 'Change'), () => personDialog(one), { look: 'plain' }),
       ]))),
   ];
@@ -140,7 +140,7 @@ export async function staffPage() {
 
 export const passwordDialog = () => dialog(t('更换密码', 'Change the password'),
   note(t('新密码由工作台随机生成，只有您看得到。更换后要重新登录。',
-    'The desk draws the new one, and only you see it. Then you log in again.')),
+    'The desk generates the new one, and only you see it. Then you log in again.')),
   form([textControl('password', t('现在的密码', 'Present password'), '',
     { type: 'password', autocomplete: 'current-password' })], t('更换', 'Change'),
   async (/** @type {object} */ values) => {

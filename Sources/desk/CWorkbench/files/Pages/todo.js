@@ -101,7 +101,7 @@ async function queue(tasks, { stage }) {
     tasks.length > 0 && h('div.tabs', tab(undefined, t('全部', 'All')), Object.entries(stages())
       .filter(([name]) => name === stage || inStage(name).length > 0).map((one) => tab(...one))),
     rows.length === 0 ? note(t('轮到您的岗位办理的事会列在这里，最久的排在最前。',
-      'Work appears here when it is the turn of your post, the oldest first.')) : [
+      'Work appears here when it is the turn of your position, the oldest first.')) : [
       table([t('要做什么', 'To do'), t('对象', 'About'), { right: t('金额（元）', 'Amount (¥)') },
         { right: t('已等', 'Waiting') }, t('证明', 'Proof')],
       rows.map((task) => [link(task.address, task.act), task.about,
@@ -153,7 +153,7 @@ export async function todoPage({ query, every }) {
         ? note(t('打开本页后还没有办理。', 'Nothing since this page was loaded.'))
         : pairs(done.slice(0, 8).map(({ record, step }) =>
           [badge('proven', stepWord({ name: step }, record.kind)), linkTo(record)]))),
-      section(t('工作台自己办的事', 'What the desk does by itself'), link('/rules', t('规则', 'Rules')),
+      section(t('工作台自己办的事', 'What the desk does by itself'), link('/rules', t('规则', 'Automation')),
         rulesInWords()),
     ]),
   ];

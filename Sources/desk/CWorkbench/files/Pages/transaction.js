@@ -73,6 +73,6 @@ export async function transactionPage({ key = '0' }) {
       receipts.length > 0 && table(
         [t('步骤', 'Call'), t('结果', 'Outcome'), { right: t('次数', 'Times') }], rows(receipts)),
       hidden > 0 && note(t(`另有 ${hidden} 步没有列出：您的岗位看不到，或超出了一页。`,
-        `${counted(hidden, 'call')} not listed: hidden from your post, or beyond this page.`))),
+        `${counted(hidden, 'call')} not listed: hidden from your position, or beyond this page.`))),
     changesSection(changes, false));
 }

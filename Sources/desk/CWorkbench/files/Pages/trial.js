@@ -129,7 +129,7 @@ export async function trialPage() {
       title: isDone ? t('这笔报销付了一次，也只能付一次。', 'The claim was paid once, and cannot be paid again.')
         : t('五分钟：从一张票据到银行付款。', "Five minutes, from an invoice to the bank's payment."),
       below: t(['海南的参保人', recorded(now.papers.name), '看病垫付了全款，现在来窗口报销。您依次担任每个岗位，每一步都记在各自的工号下。数据都是虚构的。'],
-        [recorded(now.papers.name), ', insured in Hainan, paid a hospital in full, and comes to the counter. You take each post in turn, '
+        [recorded(now.papers.name), ', insured in Hainan, paid a hospital in full, and comes to the counter. You take each position in turn, '
           + 'under its own staff number. All data is invented.']),
       actions: isDone ? button(t('再看最后两步', 'The last two steps again'), begin)
         : button(at > 0 ? t('继续', 'Go on') : t('开始', 'Begin'), begin, { key: 'A', look: 'main' }),

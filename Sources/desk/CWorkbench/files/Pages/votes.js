@@ -62,7 +62,7 @@ const settings = () => ({
   block_bytes: t('每个区块的字节数', 'bytes in a block'),
   pool_transactions_per_member: t('每个成员排队的笔数', 'waiting transactions of a member'),
   pool_bytes_per_member: t('每个成员排队的字节数', 'waiting bytes of a member'),
-  rules_version: t('规则版本', 'version of the rules'),
+  rules_version: t('规则版本', 'protocol version'),
   ...safeguards(),
 });
 

@@ -38,7 +38,7 @@ function wordsFor(code, field) {
       'You were not verified. Check name, number, phone and code.'),
     too_many_attempts: t('试的次数太多。请一小时后再试，或到窗口办理。',
       'Too many attempts. Try again in an hour, or go to a counter.'),
-    not_logged_in: t('登录已过期。请回到原来的页面重新登录。', 'The login has ended. Go back and log in again.'),
+    not_logged_in: t('登录已过期。请回到原来的页面重新登录。', 'The login has expired. Go back and log in again.'),
     unknown: t('没有找到给您的这份申请。', 'No such request was found for you.'),
     closed: t('这份申请已经答复过，或已过期。', 'This request was answered already, or has expired.'),
     unfit_records: t('您的记录有变化。请回到原来的页面再打开一次。', 'Your records changed. Go back and open it again.'),

@@ -37,7 +37,7 @@ function drawFrame(main) {
           h('bdi', t('EN', '中文'))),
         hasTabs && button(t('退出', 'Log out'), logOut, 'plain')),
       service?.standIn && h('p.trial', t('模拟核验，不核验任何人。请勿输入真实信息。',
-        'The stand-in checks nobody. Enter no real data.'))),
+        'The mock provider checks nobody. Enter no real data.'))),
     hasTabs && h('nav', tabs().map(({ title }, index) => h('button',
       { 'aria-current': index === place && 'page', onclick: then(() => { place = index; }) },
       title))),
