@@ -1,0 +1,127 @@
+import BuiltinContracts
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import Flows
+@testable import MemoryNation
+@testable import Workflows
+
+/// The hub gives the paper's number, and another chain knows its e-invoice or its share.
+@Suite(.judged) struct PaperOriginTests {
+  private static let unlinkedHospital = "H44010000012"
+
+  private func story(atHainan: Bool = false, older: [String] = []) async throws -> PaperStory {
+    var story = try await atHainan ? PaperStory.atHainan(older: older) : PaperStory(older: older)
+    story.paper.code = "99060125"
+    return story
+  }
+
+  private func isHeld(in story: PaperStory) throws -> Bool? {
+    try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))?.isHeld
+  }
+
+  @Test(
+    "An exchange makes the later payment a debt, and a red invoice the other",
+    arguments: [true, false], ["H46010000012", unlinkedHospital])
+  func bothPaid(paperFirst: Bool, hospital: String) async throws {
+    var story = try await story()
+    story.paper.hospital = hospital
+    try await story.nation.record(story.file)
+    var claims: [String] = []
+    for isPaper in [paperFirst, !paperFirst] {
+      let (bill, bureau) = isPaper ? (story.paper, story.beijing) : (story.file, story.hainan)
+      claims.append(try await story.pay(bill, at: bureau, isTyped: isPaper))
+    }
+    try await story.exchange()
+    #expect(try claims.map { try story.state($0).owedFen } == [0, 80_000], story.trace)
+    #expect(story.nation.desk("finance/finance").todos.isEmpty, story.trace)
+    try await story.reverse()
+    #expect(try claims.map { try story.state($0).owedFen } == [80_000, 80_000], story.trace)
+  }
+
+  @Test("An origin's red invoice reaches its own claim on the paper")
+  func ownClaim() async throws {
+    let story = try await story(atHainan: true)
+    let claim = try await story.pay(story.paper, at: story.hainan)
+    try await story.issue(story.file.file)
+    try await story.exchange()
+    try await story.reverse()
+    #expect(try story.state(claim).owedFen == 80_000, story.trace)
+  }
+
+  @Test("A share that names the paper limits its claim", arguments: [true, false], [true, false])
+  func namedShare(isFirst: Bool, atHainan: Bool) async throws {
+    let story = try await story(atHainan: atHainan)
+    if isFirst {
+      try await story.share()
+      let claim = try await story.claim(story.paper, at: story.beijing)
+      #expect(story.nation.causes(of: claim) == ["invoice.exceeds_remaining"], story.trace)
+    } else {
+      let claim = try await story.pay(story.paper, at: story.beijing)
+      try await story.share()
+      #expect(try story.state(claim).owedFen == 10_000, story.trace)
+    }
+  }
+
+  @Test("A share without an invoice meets the paper", arguments: [true, false], [true, false])
+  func unpairedShare(isFirst: Bool, atHainan: Bool) async throws {
+    let story = try await story(atHainan: atHainan)
+    if isFirst { try await story.share(namesPaper: false) }
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    if !isFirst { try await story.share(namesPaper: false) }
+    #expect(try story.state(claim).isGranted == !isFirst, story.trace)
+    #expect(try isHeld(in: story) == !isFirst, story.trace)
+  }
+
+  @Test("A province without an invoice range compares its hospitals' papers")
+  func withoutRange() async throws {
+    let story = try await PaperStory { $0.chains[2].participants?.registers?[0].prefix = "47" }
+    try await story.share(namesPaper: false)
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    #expect(story.nation.causes(of: claim) == ["invoice.same_treatment"], story.trace)
+  }
+
+  @Test("A share from before the move limits a later claim", arguments: [true, false])
+  func earlierShare(namesPaper: Bool) async throws {
+    let story = try await story(atHainan: !namesPaper, older: ["hainan"])
+    try await story.share(namesPaper: namesPaper)
+    try await story.move(["hainan"])
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    let cause = namesPaper ? "invoice.exceeds_remaining" : "invoice.same_treatment"
+    #expect(story.nation.causes(of: claim) == [cause], story.trace)
+  }
+
+  @Test("A claim from before the move stops beside a share without an invoice")
+  func earlierClaim() async throws {
+    let story = try await story(older: ["beijing"])
+    try await story.share(namesPaper: false)
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    try await story.move(["beijing"])
+    #expect(try story.state(claim).stopCause != nil, story.trace)
+    let causes = story.nation.causes(of: story.paper.key, at: "finance/finance")
+    #expect(causes == ["invoice.paper_met"], story.trace)
+  }
+
+  @Test("An ended claim frees the paper at both chains", arguments: [true, false])
+  func givenBack(atHainan: Bool) async throws {
+    let story = try await story(atHainan: atHainan)
+    try await story.type(story.paper, at: story.hainan)
+    try await story.beijing.withdraw(story.claim(story.paper, at: story.beijing))
+    try await story.nation.settle()
+    try await story.pay(story.paper, at: story.hainan, isTyped: false)
+  }
+
+  @Test(
+    "Beside an older chain the paper is paid, and an exchange after the move finds it",
+    arguments: ["finance", "national", "beijing"])
+  func olderChain(name: String) async throws {
+    let story = try await story(older: [name])
+    let claim = try await story.pay(story.paper, at: story.beijing)
+    try await story.move([name])
+    try await story.nation.record(story.file)
+    try await story.exchange()
+    try await story.reverse()
+    #expect(try story.state(claim).owedFen == 80_000, story.trace)
+  }
+}
