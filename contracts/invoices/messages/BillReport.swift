@@ -48,7 +48,7 @@ enum BillReportMessage: PassedMessage {
     guard let way = scope.standing.registers.reserver(ofPaper: name),
       way.neighbour == packet.destinationChain.octets
     else { throw Refusal(InvoiceContract.otherOrigin, field: "channel", value: packet.channel) }
-    var due = scope.recordedInvoice(name)?.dueReport(after: entry, to: way.chain)
+    var due = scope.recordedInvoice(name)?.dueReport(after: entry, to: way.chain, isRepaid: true)
     due?.recipient = packet.recipient
     guard due?.encoded == report.encoded else {
       throw Refusal(RelayContract.noDecision, field: "packet.body", value: name)
@@ -95,7 +95,10 @@ extension InvoicePosting {
 
 extension InvoiceState {
   /// The report that the origin lacks, without its recipient; `nil` if it lacks none.
-  package func dueReport(after entry: InvoicePaperState, to origin: [UInt8]) -> InvoiceBillReport? {
+  /// - Parameter isRepaid: Money has come back for a claim on this copy (CL22).
+  package func dueReport(after entry: InvoicePaperState, to origin: [UInt8], isRepaid: Bool)
+    -> InvoiceBillReport?
+  {
     guard !postings.contains(where: \.hasPassage) else { return nil }
     var report = InvoiceBillReport()
     (report.facts, report.origin) = (facts, origin.data)
@@ -108,10 +111,11 @@ extension InvoiceState {
       let isKnown = entry.hasReported && report.asked.isEmpty && report.postings == known
       return typed.reserved && typed.reports && !isKnown ? report : nil
     }
-    // A copy has `invoice.post`. It reports only for the paper that it has replaced, and for money
-    // that has left although the origin refused it.
+    // A copy has `invoice.post`. It reports only for the paper that it has replaced, for a
+    // repayment, and for money that has left although the origin refused it.
     let isDue =
       !known.allSatisfy(postings.map(\.reported).contains)
+      || isRepaid && postedShare.fen == 0 && report.postings != known
       || hasBill && entry.round > 0 && !entry.hasReported
       || postings.contains { $0.transfer == .overpaid && $0.isOwed && !known.contains($0.reported) }
     return isDue ? report : nil
@@ -150,9 +154,13 @@ extension CallScope {
       try append(to: record, "join", value: file, details: RecordListed(asset.key))
     }
     func own(_ posting: InvoicePosting) -> InvoicePosting {
-      var posting = posting
-      posting.chain = chain
-      return posting
+      // A posting that came by `invoice.post` keeps its member and its payment.
+      var own =
+        file?.postings.first {
+          isOwn($0) && $0.postingID == posting.postingID && $0.unit == posting.unit
+        } ?? posting
+      (own.chain, own.amountFen, own.owed) = (chain, posting.amountFen, posting.owed)
+      return own
     }
     entry.postings = entry.postings.filter { !isOwn($0) } + report.postings.map(own)
     if report.postings.isEmpty, report.asked.isEmpty {

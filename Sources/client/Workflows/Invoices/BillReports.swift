@@ -20,11 +20,17 @@ package struct BillReports: Sendable {
   package func send(of asset: AssetID) async throws {
     guard let invoice = InvoiceState(stored: try await session.visible([asset]).values.first?.value)
     else { return }
-    let asking = invoice.postings.filter { invoice.hasTyped && $0.transfer == .due }
+    let names = invoice.postings
+      .filter {
+        invoice.hasTyped ? $0.transfer == .due : invoice.head.hasOrigin && !$0.claim.isEmpty
+      }
       .map { Claims.asset(ClaimContract.claim(ofPosting: $0.postingID)) }
-    let claims = try await session.visible(asking).values.compactMap { ClaimState(own: $0.value) }
-    guard !claims.contains(where: \.isDecided) else { return }
-    for plan in try await plans(for: [invoice]) { try await session.submit(plan) }
+    let claims = try await session.visible(names).values.compactMap { ClaimState(own: $0.value) }
+    let isRepaid = invoice.counts && claims.contains { !$0.recovery.returned.isEmpty }
+    guard !invoice.hasTyped || !claims.contains(where: \.isDecided), invoice.mayReport || isRepaid,
+      let plan = try await plan(for: invoice, isRepaid: isRepaid)
+    else { return }
+    try await session.submit(plan)
   }
 
   /// I44. At an e-invoice's origin: joins an earlier exchange, and asks the paper's origin for its
@@ -60,7 +66,7 @@ package struct BillReports: Sendable {
     return plans
   }
 
-  private func plan(for invoice: InvoiceState) async throws -> Plan? {
+  private func plan(for invoice: InvoiceState, isRepaid: Bool = false) async throws -> Plan? {
     let (ledger, name) = (session.ledger, invoice.asset.key)
     let standing = try await ledger.standing()
     guard standing.settings.has(.billEntries),
@@ -69,7 +75,9 @@ package struct BillReports: Sendable {
     let entry =
       try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name)).message
       ?? InvoicePaperState()
-    guard !entry.hasPassage, var report = invoice.dueReport(after: entry, to: origin.chain) else {
+    guard !entry.hasPassage,
+      var report = invoice.dueReport(after: entry, to: origin.chain, isRepaid: isRepaid)
+    else {
       return nil
     }
     // A number that was just reserved stays with its claim.
