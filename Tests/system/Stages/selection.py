@@ -84,9 +84,11 @@ SWIFT = {
         " MonthFund/movedMoney PersonYear/cap Application/citysPair",
     ),
     # The neighbours of the stories in PromiseTests.
-    "nation-bills": suites("Flows", "BillEntry LikeBill CrossedFeature"),
-    "nation-debts": suites("Flows", "BankWord ClearedYear ProvinceMonth"),
-    "nation-authors": suites("Flows", "PayeeAuthor PolicyChange ClaimGate/withoutAuthors"),
+    "nation-bills": suites("Flows", "BillEntry LikeBill CrossedFeature PaperMonth PaperReading"),
+    "nation-debts": suites("Flows", "BankWord BouncedCorrection ClearedYear ProvinceMonth"),
+    "nation-authors": suites(
+        "Flows", "PayeeAuthor OneHandler PolicyChange ClaimGate/withoutAuthors"
+    ),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
     "unit": [""],

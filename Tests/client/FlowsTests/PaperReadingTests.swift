@@ -1,0 +1,93 @@
+import BuiltinContracts
+import Documents
+import LedgerClient
+import LedgerModel
+import LightVerifier
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// Who gets an invoice's plaintext where papers, e-invoices and their comparison meet.
+@Suite(.judged) struct PaperReadingTests {
+  private static let staff: [String] = ["insurance", "review-1", "review-2", "review-3"]
+
+  @Test("Only an assessment that counts opens a compared file", arguments: [true, false])
+  func compared(isEnded: Bool) async throws {
+    let story = try await PaperStory()
+    let stranger = Bill(3, of: Visit(2).person, fen: 100_000)
+    for bill in [story.file, stranger] { try await story.nation.record(bill) }
+    try await story.type(story.paper, at: story.hainan)
+    let name = try await story.hainan.submit(story.paper)
+    if isEnded { try await story.hainan.withdraw(name) }
+    let refusal = await code {
+      try await story.hainan.assess(name) { ($0.costs, $0.distinct) = (.whole, "两次住院") }
+    }
+    #expect(refusal == (isEnded ? "record.wrong_status" : nil))
+    #expect(
+      await readers(of: story.file.key, at: story.hainan) == (isEnded ? ["insurance"] : Self.staff))
+    #expect(await readers(of: stranger.key, at: story.hainan) == ["insurance"])
+  }
+
+  @Test("A printout's readers do not open another person's e-invoice", arguments: [true, false])
+  func replaced(atOrigin: Bool) async throws {
+    let story = try await atOrigin ? PaperStory.atHainan() : PaperStory()
+    let name = try await story.claim(story.file, at: story.hainan)
+    let (reviewer, asset) = (story.hainan.chain["review-2"], InvoiceRelease.asset(story.file.key))
+    let use = try await reviewer.open([asset], for: "复审", by: nil)
+    var other = story.file
+    other.person = Visit(2).person
+    try await story.issue(other.file)
+    #expect(await code { _ = try await reviewer.content(of: asset, under: use) } != nil)
+    #expect(await readers(of: other.key, at: story.hainan) == ["insurance"])
+    let tags = try await reviewer.tags(of: .person(other.person))
+    #expect(try await reviewer.visible([asset]).values.map(\.patient) == [tags.first])
+    #expect(try story.state(name).stopCause != nil)
+  }
+
+  @Test("A bill's report and status bring no file, and no outsider sees its entry")
+  func reported() async throws {
+    let story = try await PaperStory()
+    try await story.pay(story.paper, at: story.beijing)
+    try await story.nation.record(story.file)
+    try await story.exchange()
+    try await story.reverse()
+    for (bill, chains) in [(story.file, ["beijing"]), (story.paper, ["finance", "hainan"])] {
+      for chain in chains + ["national"] {
+        #expect(try !story.nation.holds(InvoiceRelease.asset(bill.key), on: chain), "\(chain)")
+      }
+    }
+    for chain in story.nation.chains {
+      for member in chain.ledger.genesis.members.map(\.id) {
+        let assets =
+          [InvoiceContract.paper(story.paper.key), InvoiceRelease.asset(story.paper.key)]
+          + ["relay.sent", "relay.received"].flatMap { space in
+            chain.names(in: space).map { AssetID(namespace: space, key: $0) }
+          }
+        var seen: [String] = []
+        for asset in assets {
+          for value in (try? await chain[member].visible([asset]).values) ?? [] {
+            let text = String(decoding: value.value, as: UTF8.self)
+            #expect(!text.contains(story.paper.person) && !text.contains(Visit.patientName))
+            if text.contains("110000:C1") { seen.append(asset.namespace) }
+          }
+        }
+        if !seen.isEmpty { print("TRY sees", chain.name, member, Set(seen).sorted()) }
+      }
+    }
+  }
+
+  /// The members who get the file.
+  private func readers(of invoice: String, at bureau: Bureau) async -> [String] {
+    let asset = InvoiceRelease.asset(invoice)
+    var found: [String] = []
+    for member in bureau.chain.ledger.genesis.members.map(\.id).sorted() {
+      let session = bureau.chain[member]
+      let refusal = await code {
+        _ = try await session.content(of: asset, under: session.open([asset], for: "核对", by: nil))
+      }
+      if refusal == nil { found.append(member) }
+    }
+    return found
+  }
+}
