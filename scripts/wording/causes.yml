@@ -1,0 +1,119 @@
+# Codes whose messages the programs compose from the case at hand, so that no catalogue has one
+# remedy for them. scripts/generate-reference lists them with these texts, in English and Chinese.
+attribute.no_person:
+  - "the file identifies no known person: run 'yilian KIND attribute --person', or run 'account tag' and retry"
+  - 文件无法对应到已知人员：请运行 'yilian KIND attribute --person'，或运行 'account tag' 后重试
+attribute.unconfirmed:
+  - "the payer is matched only by phone or code: another member runs 'invoice confirm-payer'"
+  - 仅凭手机号或人员编号匹配到交款人：请另一成员运行 'invoice confirm-payer'
+claim.debt_unclaimed:
+  - "an earlier month was overpaid: claim that month again first, with 'month claim' or 'month clear'"
+  - 以前月份有多付款：请先用 'month claim' 或 'month clear' 重新申报该月
+claim.month_changed:
+  - "settlements or debts changed after the claim: run 'month return', and then 'month claim'"
+  - 申报后结算或欠款有变动：请运行 'month return'，再运行 'month claim'
+claim.month_unread:
+  - "the reviewer cannot read the month's settlements: act as a member who has the index key"
+  - 审核人无法读取该月结算：请改用持有索引密钥的成员
+claim.never_paid:
+  - "the month takes back a late settlement that no month paid: make a further CLEARING. If that month's out-of-province settlements have changed too, first approve it with --despite-differences; the clearing then repays the hospital"
+  - 本月扣回的迟到结算从未经月结支付：请再次清算。如该月异地结算也有变动，请先加 --despite-differences 通过，再由清算补付医院
+claim.other_sum:
+  - "the other province claims a different sum: run 'month clear' again in both provinces"
+  - 对方省份申报的金额不同：请两省都重新运行 'month clear'
+claim.recovery_repeated:
+  - "an earlier RECOVERY without a basis may have collected the debt that this month deducts: unless both are due, annul that RECOVERY, or repay it by a MAKE_UP that has only a basis"
+  - 本月扣回的欠款可能已由一笔未写依据的追回收回：除非两笔都应收，否则请撤销该追回，或用只写依据的补差退还
+claim.recovery_undone:
+  - "the clearing pays a RECOVERY back: check that the year's statement deducts that amount, then approve with --despite-differences"
+  - 清算会退还已追回的款项：请核实年度对账单已扣除该金额，再加 --despite-differences 通过
+claim.settlement_noted:
+  - "a warning that a settlement differs, or is unknown to its invoice's chain: look at it before you approve"
+  - 提示某笔结算有差异，或票据来源链尚不知道该结算：请在终审前查看
+claim.settlements_differ:
+  - "settlements differ from their invoices: settle the difference, or approve with --despite-differences"
+  - 结算与票据不符：请处理差异，或加 --despite-differences 通过
+claim.share_unknown:
+  - "the invoice's chain has not reserved a fund's share: wait for its answer, or run 'settlement upload'"
+  - 票据来源链尚未预留基金支付额：请等待其答复，或运行 'settlement upload'
+compare.differs:
+  - "an invoice and its settlement differ: replace the wrong one, or have two people accept or release the pair"
+  - 票据与结算不符：请更换有误的一方，或由两人认可差异或解除关联
+compare.not_reserved:
+  - "the invoice's chain has not reserved a settlement's share: check the routers. If that chain cannot reserve, two people waive it with 'settlement decide' and 'confirm-decision'"
+  - 票据来源链尚未预留该结算的基金支付额：请检查跨链路由。如该链不支持预留，请由两人用 'settlement decide' 和 'confirm-decision' 豁免
+compare.unnamed:
+  - "an invoice has a settlement's person and total, but neither cites the other: run 'settlement link', or have two people accept or release the pair"
+  - 票据与结算的人员和总额相同，但互未引用：请运行 'settlement link'，或由两人认可或解除关联
+connector.busy:
+  - "the connector's mailbox cannot take the request: try again later"
+  - 连接器的信箱暂时无法受理：请稍后重试
+connector.envelope:
+  - "the envelope cannot be used: compare the keys of router and connector"
+  - 数字信封无法使用：请核对跨链路由与连接器的密钥
+connector.unknown_path:
+  - use one of the paths that the answer names
+  - 请使用答复中列出的路径
+desk.cannot_open:
+  - "the content cannot be decrypted: check that the desk has its member's former keys, or ask the record's owner"
+  - 内容无法解密：请确认工作台存有本成员的旧密钥，或联系记录所有者
+desk.no_database:
+  - "the desk cannot reach its database: check PostgreSQL, and repeat the request"
+  - 工作台连不上数据库：请检查 PostgreSQL 后重试
+desk.no_layout:
+  - "the layout file cannot be made: correct what the answer names"
+  - 无法生成版式文件：请按答复中的提示更正
+desk.not_proven:
+  - "a node's answer failed its proof: repeat the request, and tell the node's administrator if it fails again"
+  - 节点的答复未通过验证：请重试；如仍失败，请通知节点管理员
+desk.objection:
+  - "the desk refused the step itself: follow the answer's remedy, and look up its field 'cause' on this page"
+  - 工作台自行拒绝了这一步：请按答复中的处理办法办理，并在本页查找 cause 字段的错误码
+node.catching_up:
+  - "the node is fetching blocks: wait, or ask another node"
+  - 节点正在同步区块：请稍候，或改用其他节点
+node.chain_stands:
+  - "the chain makes no blocks: 'network status --why' says what it waits for"
+  - 链已停止出块：请用 'network status --why' 查看原因
+node.cut_off:
+  - "the node reaches too few validators: ask another node, and check this one's links"
+  - 节点连通的共识节点不足：请改用其他节点，并检查该节点的网络
+node.not_registered:
+  - "the chain does not register this node's key: have the governors add it, or ask another node"
+  - 链上未登记该节点的密钥：请治理代表表决添加，或改用其他节点
+packet.message_type:
+  - "the other chain's channel does not carry this message type: correct the channel's terms"
+  - 对方链的通道不支持此类报文：请更正通道条款
+packet.unknown_recipient:
+  - "the partner is no member of the other chain: correct rules.partners in desk.json"
+  - 接收方不是对方链的成员：请更正 desk.json 中的 rules.partners
+provider.away:
+  - "the identity provider cannot be reached, or answers 408, 429 or 5xx: try again later"
+  - 核验机构无法连接，或返回 408、429、5xx：请稍后重试
+provider.refused:
+  - "the identity provider answers another 4xx: check the desk's token and the request"
+  - 核验机构返回其他 4xx：请检查工作台的令牌和请求内容
+provider.slow:
+  - "the identity provider did not answer in time: try again, or raise timeoutSeconds"
+  - 核验机构答复超时：请重试，或调大 timeoutSeconds
+provider.wrong_answer:
+  - "the identity provider's answer is malformed, too long, or about another check: tell its administrator"
+  - 核验机构的答复格式有误、过长或不属于本次核验：请通知其管理员
+record.unusable_file:
+  - "the file was read, but is no record of this kind: the message says why"
+  - 文件已读取，但不能作为此类记录：原因见提示
+request.invalid_parameter:
+  - correct the named parameter as the answer says
+  - 请按答复更正所指的参数
+router.chain_unavailable:
+  - "the other router cannot read its own chain: tell its administrator if this lasts"
+  - 对方路由读不到其所在的链：如持续出现，请通知其管理员
+router.refused:
+  - "the other router refused the request: the value has its reason"
+  - 对方路由拒绝了请求：原因见字段值
+router.unknown_channel:
+  - "the other router does not serve this channel for you: compare both router.json files with the channel's terms"
+  - 对方路由未向本路由提供该通道：请对照通道条款核对双方的 router.json
+sync.refused:
+  - "the other chain refused the packet: 'packet trace' says why"
+  - 对方链拒绝了报文：请用 'packet trace' 查看原因
