@@ -5,6 +5,7 @@ import Testing
 
 @testable import Flows
 @testable import MemoryNation
+@testable import NetworkLayout
 @testable import Workflows
 
 /// The hub gives the paper's number, and another chain knows its e-invoice or its share.
@@ -101,6 +102,50 @@ import Testing
     #expect(try story.state(claim).stopCause != nil, story.trace)
     let causes = story.nation.causes(of: story.paper.key, at: "finance/finance")
     #expect(causes == ["invoice.paper_met"], story.trace)
+  }
+
+  @Test("A share that a full list has dropped still limits a paper")
+  func droppedShare() async throws {
+    let story = try await story(atHainan: true)
+    try await story.share(namesPaper: false)
+    story.nation.absentee = "hainan/insurance"
+    for number in 10..<266 {
+      let small = Bill(number, of: Visit(2).person, fen: 100_000) { $0.funds = ["310100": 1] }
+      try await story.nation.recordSettlement(of: small)
+    }
+    story.nation.absentee = nil
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    #expect(story.nation.causes(of: claim) == ["invoice.same_treatment"], story.trace)
+  }
+
+  @Test("A share is held once a full list may have dropped its paper", arguments: [true, false])
+  func droppedPaper(atHainan: Bool) async throws {
+    let story = try await atHainan ? PaperStory.atHainan() : PaperStory()
+    try await story.pay(story.paper, at: story.beijing)
+    let handler = story.beijing.chain["insurance"]
+    var papers: [InvoiceState] = []
+    for number in 10..<42 {
+      let bill = Bill(number, of: Visit(2).person, fen: 100_000)
+      story.nation.judge.papers.add(invoice: bill.file)
+      try await story.type(bill, at: story.beijing)
+      papers.append(
+        try await handler.ledger.existing(InvoiceState.self, InvoiceRelease.asset(bill.key)))
+    }
+    let ways = [Crossing(over: "beijing-national", to: "insurance")]
+    story.nation.absentee = "beijing/insurance"
+    for paper in papers {
+      let plans = try await handler.reservations(ofPapers: [paper], over: ways, insists: false)
+      try await handler.submit(try #require(plans?.first))
+    }
+    try await story.nation.settle()
+    for facts in papers.map(\.facts) {
+      try await handler.submit(
+        handler.act(.post(fen: 1, posting: "P"), on: (facts.code, facts.number), over: nil))
+    }
+    story.nation.absentee = nil
+    try await story.nation.settle()
+    try await story.share(namesPaper: false)
+    #expect(try isHeld(in: story) == true, story.trace)
   }
 
   @Test("An ended claim frees the paper at both chains", arguments: [true, false])
