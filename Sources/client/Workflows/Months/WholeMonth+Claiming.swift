@@ -107,8 +107,9 @@ extension WholeMonth {
   {
     guard let (name, claim) = row.open else {
       guard row.needsClaim else { return nil }
-      // A further claim would ask again for what the reviewers refused.
-      if let (name, claim) = row.claims.last, claim.status == .refused {
+      // A further claim would ask again for what the reviewers refused. A province's month has no
+      // other command.
+      if let (name, claim) = row.claims.last, claim.status == .refused, !row.isBetween {
         throw Objection("\(name) was refused: to claim the month again, run 'claim month'")
       }
       let name = newName(for: row, in: place)
