@@ -4,7 +4,7 @@ internal import Wire
 
 /// Who may read whose records, for which purpose and until when; and who did (统一授权).
 ///
-/// Rules U1 to U16 are in docs/spec/26-authorisations.md; README.md lists methods and codes.
+/// Rules U1 to U18 are in docs/spec/26-authorisations.md; README.md lists methods and codes.
 public enum AuthorisationContract {
   /// What calls name.
   public static let name = "authorisation"
@@ -22,12 +22,20 @@ public enum AuthorisationContract {
     public static let codeMs: UInt64 = 5 * 60_000
     /// Approvals at a custodian.
     static let levels: UInt32 = 4
+    /// A grantor's tags under other index keys than the account's.
+    package static let tags: Int = 15
   }
 
   public static let contract = Contract(
     name,
     methods: [
-      issueCode, requestByPerson, approveByPerson, acceptByPerson, grant,
+      issueCode, requestByPerson, approveByPerson,
+      acceptByPerson.widened(in: RuleChange.consentTags.since) { (call: AuthorisationAccept) in
+        !call.tags.isEmpty
+      },
+      grant.widened(in: RuleChange.consentTags.since) { (call: AuthorisationGrant) in
+        !call.tags.isEmpty
+      },
       refuse.withOperator(AuthorisationDecision.self), use, hit, answer,
       revoke.withOperator(AuthorisationDecision.self),
     ],

@@ -52,7 +52,7 @@ extension AuthorisationContract {
     derives: { call, state in
       state(asset(call.name))
         .flatMap { try? AuthorisationState(strict: $0.value, limit: Limits.valueBytes) }
-        .map { $0.facts.lists(of: call.account) } ?? []
+        .map { $0.facts.lists(of: call.account) + $0.facts.assets(of: call.tags) } ?? []
     },
     perform: { (call, scope) throws(Refusal) in
       var state = try scope.authorisation(call.name, in: [.requested])
@@ -64,7 +64,7 @@ extension AuthorisationContract {
         state.facts.records = call.records
         try state.facts.checkRecords()
       }
-      try scope.grant(call.name, state, for: call.account, "accept")
+      try scope.grant(call.name, state, for: call.account, tags: call.tags, "accept")
     })
 
   /// U5. A person consents to a reader who did not ask on the ledger, as at a counter.
@@ -73,7 +73,7 @@ extension AuthorisationContract {
     transition: Transition(from: [], to: "granted", needsAnother: false),
     touches: { call in
       [asset(call.name), AccountContract.accounts.asset(call.account)]
-        + call.facts.lists(of: call.account)
+        + call.facts.lists(of: call.account) + call.facts.assets(of: call.tags)
     },
     perform: { (call, scope) throws(Refusal) in
       guard call.facts.code.isEmpty else {
@@ -81,7 +81,7 @@ extension AuthorisationContract {
           Records.malformed, field: "facts.code", value: "\(call.facts.code.count) bytes")
       }
       let state = try scope.newAuthorisation(call.name, call.facts)
-      try scope.grant(call.name, state, for: call.account, "grant")
+      try scope.grant(call.name, state, for: call.account, tags: call.tags, "grant")
     })
 
   /// U5. The person or the custodian says no.
@@ -128,7 +128,8 @@ extension CallScope {
 
   /// Puts an authorisation in force, and on the person's list.
   fileprivate mutating func grant(
-    _ name: String, _ asked: AuthorisationState, for account: String, _ operation: String
+    _ name: String, _ asked: AuthorisationState, for account: String, tags: [String],
+    _ operation: String
   ) throws(Refusal) {
     var person = RecordSubjects()
     var state = asked
@@ -139,6 +140,7 @@ extension CallScope {
       person = try verified(account, for: name)
       if let signed { try rely(on: signed, for: &state) }
       if try ownAccount(account).1.facts.type != .unitCode { try checkPatientsAct(signed) }
+      if has(.consentTags) { person.subjects += try subjects(tags, beside: account) }
     } else {
       try checkNextReviewer(of: asked)
       let levels = levels(of: asked.facts)
@@ -160,7 +162,7 @@ extension CallScope {
     try append(
       to: AuthorisationContract.asset(name), operation, value: state, closed: person,
       details: state.facts)
-    for list in state.facts.lists(of: account) {
+    for list in person.subjects.flatMap({ state.facts.lists(of: $0.tag.octets.hex) }) {
       var totals = value(of: list, as: RecordTotals.self) ?? RecordTotals()
       totals.records += 1
       var listed = RecordListed()
@@ -180,6 +182,18 @@ extension CallScope {
       throw Refusal(AuthorisationContract.otherPerson, field: "name", value: name)
     }
     return person
+  }
+
+  /// U18. One tag for each other index key, without those of a closed or another registrar's account.
+  private func subjects(_ tags: [String], beside account: String) throws(Refusal) -> [RecordSubject] {
+    for tag in tags { try tag.checkTag("tags") }
+    let generations = Set(([account] + tags).map { $0.prefix(2) })
+    guard tags.count <= AuthorisationContract.Limit.tags, generations.count > tags.count else {
+      throw Refusal(Records.malformed, field: "tags", value: "\(tags.count)")
+    }
+    return tags.filter {
+      bytes(of: AccountContract.accounts.asset($0)) == nil || (try? ownAccount($0)) != nil
+    }.flatMap { grantor($0).subjects }
   }
 
   /// The holder of an account, as a closed part names them.
@@ -242,6 +256,13 @@ extension AuthorisationFacts {
     }
     let year = UInt32(dayAtMs: expiresMs) / 10_000
     return [Records.list(of: AuthorisationContract.name, tag: tag, year: year)]
+  }
+
+  /// The accounts and lists of a grantor's further tags.
+  fileprivate func assets(of tags: [String]) -> [AssetID] {
+    tags.prefix(AuthorisationContract.Limit.tags).flatMap {
+      [AccountContract.accounts.asset($0)] + lists(of: $0)
+    }
   }
 
   /// U5. What is asked for is bounded in kind, time and number.

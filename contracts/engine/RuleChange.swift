@@ -43,6 +43,8 @@ package enum RuleChange: CaseIterable, Sendable {
   case keptApplications
   /// Under the safeguard `authors`, a change to a publication waits for a second person's approval.
   case approvedPublications
+  /// A consent covers its grantor's records under every index key.
+  case consentTags
 
   /// The first version that has the change.
   package var since: UInt64 {
@@ -51,8 +53,8 @@ package enum RuleChange: CaseIterable, Sendable {
     case .allFunds, .originReservations, .lateFacts, .debts, .liveOrders, .successorChecks,
       .persons, .groundConditions, .benefits, .ownEnds:
       3
-    case .billEntries, .oneMonth, .latestWord, .keptApplications,
-      .approvedPublications:
+    case .billEntries, .oneMonth, .latestWord, .keptApplications, .approvedPublications,
+      .consentTags:
       4
     }
   }

@@ -39,6 +39,9 @@ import Testing
     case .approvedPublications:
       nation.expectedFindings = [.overpaid]
       try await story.policyAlone()
+    case .consentTags:
+      nation.expectedFindings = []
+      try await switchedOff(change, finds: .unfinished)
     default: Issue.record("no story shows \(change)")
     }
   }
@@ -89,6 +92,9 @@ import Testing
     case .persons: matter.cheat = .twoKeys
     case .groundConditions: matter.cheat = .noApplication
     case .successorChecks: matter.losesPayment = true
+    case .consentTags:
+      (matter.hasConsent, matter.moments[.indexKey]) = (true, .atOnce)
+      plot.absentee = "hospital"
     default: break
     }
     return plot

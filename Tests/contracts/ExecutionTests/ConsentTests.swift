@@ -28,13 +28,14 @@ extension TestChain {
     return request("request", call)
   }
 
-  func accept(_ person: UInt8 = 0x11, _ records: [String] = []) -> Request {
+  func accept(_ person: UInt8 = 0x11, _ records: [String] = [], tags: [UInt8] = []) -> Request {
     request(
       "accept",
       AuthorisationAccept.with {
         $0.name = Self.consent
         $0.account = Self.tag(person)
         $0.records = records
+        $0.tags = tags.map(Self.tag)
       })
   }
 
@@ -159,6 +160,24 @@ struct ConsentTests {
     }
     let list = Records.list(of: "authorisation", tag: tag, year: 2_026)
     #expect(try chain.totals(list).records == 1)
+  }
+
+  @Test("From version 4 on, a consent takes one tag of each other index key", arguments: [3, 4])
+  func otherKeys(rules: UInt64) throws {
+    var chain = try TestChain(rules: rules)
+    try chain.given("hospital", chain.blue("1"))
+    try chain.given("desk", chain.openAccount(0x22))
+    try chain.given("fund", chain.ask())
+    try chain.givenVerified(0x22)
+    let twice = try chain.submit("desk", chain.accept(0x22, tags: [0x11, 0x11])).first?.refused
+    #expect(twice?.code == (rules < 4 ? Refusal.Code.malformedArguments.name : "record.malformed"))
+
+    try chain.given("desk", chain.accept(0x22, tags: rules < 4 ? [] : [0x11]))
+
+    let use = try chain.submit("fund", chain.useConsent(["1"])).first?.refused
+    #expect(use?.code == (rules < 4 ? "authorisation.outside_scope" : nil))
+    let list = Records.list(of: "authorisation", tag: Array(repeating: 0x11, count: 32), year: 2_026)
+    #expect((chain.asset(list) != nil) == (rules == 4))
   }
 
   @Test("A code is good for one request")

@@ -34,6 +34,12 @@ extension Plot {
       let least = matters.map { $0.leastRules(of: chain) }.max() ?? 2
       older[chain] = TestRules.all.dropLast().filter { $0 >= least }.randomElement(using: &random)
     }
+    // Before version 4, a consent covers the records of one index key.
+    if matters.contains(where: \.hasConsent),
+      matters.contains(where: { $0.meets(.indexKey) && $0.rekeyedChain == "hainan" })
+    {
+      older["hainan"] = nil
+    }
     moving = older.keys.sorted().filter { _ in random.chance(50) }
   }
 

@@ -56,6 +56,7 @@ extension AuthorisationAccept: WireMessage {
     if let value = reader.string(2) { self.account = value }
     while let value = reader.string(3, evenEmpty: true) { self.records.append(value) }
     if let value = reader.string(4) { self.operator = value }
+    while let value = reader.string(5, evenEmpty: true) { self.tags.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -63,6 +64,7 @@ extension AuthorisationAccept: WireMessage {
     writer.string(2, self.account)
     for value in self.records { writer.string(3, value, evenEmpty: true) }
     writer.string(4, self.operator)
+    for value in self.tags { writer.string(5, value, evenEmpty: true) }
   }
 }
 
@@ -71,12 +73,14 @@ extension AuthorisationGrant: WireMessage {
     if let value = reader.string(1) { self.name = value }
     if let value = reader.message(2, AuthorisationFacts.self) { self.facts = value }
     if let value = reader.string(3) { self.account = value }
+    while let value = reader.string(4, evenEmpty: true) { self.tags.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.string(1, self.name)
     if self.hasFacts { writer.message(2, self.facts) }
     writer.string(3, self.account)
+    for value in self.tags { writer.string(4, value, evenEmpty: true) }
   }
 }
 

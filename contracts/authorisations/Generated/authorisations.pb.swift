@@ -174,6 +174,9 @@ public nonisolated struct AuthorisationAccept: Sendable {
   /// 经办人: from version 3 of the rules on
   public var `operator`: String = String()
 
+  /// the account holder's, under other index keys; from version 4 on
+  public var tags: [String] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -197,6 +200,9 @@ public nonisolated struct AuthorisationGrant: Sendable {
   public mutating func clearFacts() {self._facts = nil}
 
   public var account: String = String()
+
+  /// the account holder's, under other index keys; from version 4 on
+  public var tags: [String] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -751,7 +757,7 @@ nonisolated extension AuthorisationRequest: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Accept"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}records\0\u{1}operator\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}account\0\u{1}records\0\u{1}operator\0\u{1}tags\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -763,6 +769,7 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
       case 2: try { try decoder.decodeSingularStringField(value: &self.account) }()
       case 3: try { try decoder.decodeRepeatedStringField(value: &self.records) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.`operator`) }()
+      case 5: try { try decoder.decodeRepeatedStringField(value: &self.tags) }()
       default: break
       }
     }
@@ -781,6 +788,9 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.`operator`.isEmpty {
       try visitor.visitSingularStringField(value: self.`operator`, fieldNumber: 4)
     }
+    if !self.tags.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.tags, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -789,6 +799,7 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.account != rhs.account {return false}
     if lhs.records != rhs.records {return false}
     if lhs.`operator` != rhs.`operator` {return false}
+    if lhs.tags != rhs.tags {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -796,7 +807,7 @@ nonisolated extension AuthorisationAccept: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension AuthorisationGrant: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Grant"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}facts\0\u{1}account\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}facts\0\u{1}account\0\u{1}tags\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -807,6 +818,7 @@ nonisolated extension AuthorisationGrant: SwiftProtobuf.Message, SwiftProtobuf._
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._facts) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.account) }()
+      case 4: try { try decoder.decodeRepeatedStringField(value: &self.tags) }()
       default: break
       }
     }
@@ -826,6 +838,9 @@ nonisolated extension AuthorisationGrant: SwiftProtobuf.Message, SwiftProtobuf._
     if !self.account.isEmpty {
       try visitor.visitSingularStringField(value: self.account, fieldNumber: 3)
     }
+    if !self.tags.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.tags, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -833,6 +848,7 @@ nonisolated extension AuthorisationGrant: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.name != rhs.name {return false}
     if lhs._facts != rhs._facts {return false}
     if lhs.account != rhs.account {return false}
+    if lhs.tags != rhs.tags {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -218,10 +218,12 @@ extension Schema {
       2 account string of who consents; empty for a custodian
       3 records *string named instead of those that were asked for
       4 operator string 经办人: from version 3 of the rules on
+      5 tags *string the account holder's, under other index keys; from version 4 on
     message yilian.authorisations.v1.Grant
       1 name string
       2 facts yilian.authorisations.v1.Facts
       3 account string
+      4 tags *string the account holder's, under other index keys; from version 4 on
     message yilian.authorisations.v1.IssueCode
       1 name string hash of the hash of its secret, in hexadecimal
       2 account string

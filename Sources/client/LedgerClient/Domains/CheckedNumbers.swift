@@ -1,6 +1,7 @@
 package import BuiltinContracts
 package import Cryptography
 internal import LedgerModel
+internal import LightVerifier
 internal import Wire
 
 // U16. Neither a provider nor a contract has the index key, so only a keeper can tell whether the
@@ -18,8 +19,8 @@ extension BlindIndex {
       + suite.seal(text.span, key: key(of: check), nonce: nonce, authenticating: signed.span)
   }
 
-  /// Whether the provider checked the holder of the account that the outcome names.
-  package func isOfHolder(_ recorded: AccountRecordCheck) -> Bool {
+  /// The identity number that the provider checked, if the outcome names its holder's account.
+  fileprivate func holder(in recorded: AccountRecordCheck) -> String? {
     let nonce = Array(recorded.sealed.prefix(suite.nonceByteCount))
     let sealed = Array(recorded.sealed.dropFirst(suite.nonceByteCount))
     let signed = recorded.check.signedText
@@ -27,11 +28,11 @@ extension BlindIndex {
       let text = try? suite.open(
         sealed.span, key: key(of: recorded.check), nonce: nonce, authenticating: signed.span
       ).copyBytes(), let colon = text.firstIndex(of: UInt8(ascii: ":"))
-    else { return false }
+    else { return nil }
     let salt = String(decoding: text[..<colon], as: UTF8.self)
     let number = String(decoding: text[(colon + 1)...], as: UTF8.self)
     return AccountSignedCheck.person(number, salt: salt) == recorded.check.person
-      && person(number).hex == recorded.check.account
+      && person(number).hex == recorded.check.account ? number : nil
   }
 
   private func key(of check: AccountSignedCheck) -> SecretBytes {
@@ -59,11 +60,10 @@ extension RemoteLedger {
   func restsOnOtherCheck(
     _ consent: String, as identity: Identity
   ) async throws(LedgerClientFault) -> Bool {
-    guard !consent.isEmpty,
-      let state = try await message(
-        AuthorisationState.self, of: AuthorisationContract.asset(consent)
-      ).message, !state.check.isEmpty
-    else { return false }
+    guard !consent.isEmpty else { return false }
+    let (state, answer) = try await message(
+      AuthorisationState.self, of: AuthorisationContract.asset(consent))
+    guard let state, !state.check.isEmpty else { return false }
     let standing = try await standing()
     let (registrar, grantee) = (state.registrar, state.facts.grantee)
     let isDoubted =
@@ -76,6 +76,11 @@ extension RemoteLedger {
       return true
     }
     if isDoubted, recorded.check.means == .sms, !recorded.check.showedConsent { return true }
-    return try await !blindIndexes(for: identity).contains { $0.isOfHolder(recorded) }
+    let indexes = try await blindIndexes(for: identity)
+    guard let number = indexes.compactMap({ $0.holder(in: recorded) }).first,
+      let grantor = answer.fact?.subjects
+    else { return true }
+    let tags = indexes.map { $0.person(number).bytes }
+    return grantor.subjects.contains { !tags.contains($0.tag.octets) }
   }
 }

@@ -85,6 +85,7 @@ extension Session {
     if facts.custodian.isEmpty {
       let owner = try owner()
       call.account = try await account(of: owner)
+      call.tags = try await consentTags(of: owner, beside: call.account)
       if checksIdentityFirst,
         let refused = try await rehearse(AuthorisationMethods.accept { $0 = call }),
         !refused.isDoneAlready
@@ -160,15 +161,24 @@ extension Session {
     return try await document(owner.document(state), type, key: number, over: crossing)
   }
 
+  /// U18. The owner's tags under the other index keys, if the chain's rules take them.
+  func consentTags(of owner: AccountOwner, beside account: String) async throws -> [String] {
+    let others = try await tags(of: owner).map(\.hex).filter { $0 != account }
+    guard !others.isEmpty, try await ledger.standing().settings.has(.consentTags) else { return [] }
+    return Array(others.prefix(AuthorisationContract.Limit.tags))
+  }
+
   private func grant(
     _ number: String, _ facts: AuthorisationFacts, of owner: AccountOwner, to grantee: String,
     naming: ConsentNaming
   ) async throws -> Plan {
     let account = try await account(of: owner)
     let records = try await records(naming, of: owner, for: facts)
+    let tags = try await consentTags(of: owner, beside: account)
     return AuthorisationMethods.grant {
       $0.name = number
       $0.account = account
+      $0.tags = tags
       $0.facts = facts
       $0.facts.grantee = grantee
       $0.facts.records += records

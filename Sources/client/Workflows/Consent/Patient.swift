@@ -102,9 +102,11 @@ extension Session {
       throw PatientFault.notVerified
     }
     let (account, _) = try await openMissingAccount(of: patient.owner, name: patient.name)
+    let tags = try await consentTags(of: patient.owner, beside: account)
     let accept = AuthorisationMethods.accept {
       $0.name = number
       $0.account = account
+      $0.tags = tags
       if state.facts.records.isEmpty { $0.records = records }
     }
     // In one transaction, so that no other check becomes the account's latest in between.

@@ -26,6 +26,27 @@ extension Bureau {
     chain.backUp()
   }
 
+  /// Takes the RECOVERY of a payment that the bank made besides a claim's grant into a batch.
+  func collectSecondPayment(of claim: ClaimState, from visit: Visit) async throws {
+    let name = chain.recordName("Z\(chain.names(in: Claims.name).count)")
+    let facts: [String: Any] = [
+      "business": "RECOVERY", "agency": "bureau", "insurance": "310",
+      "date": chain["insurance"].today.number, "askedFen": -claim.paidTwiceFen,
+      "basis": "payment/\(claim.overpaid.first ?? "")",
+    ]
+    try await importClaim(["name": name, "person": visit.person, "facts": facts], updates: false)
+    try await assessAsAsked(name)
+    try await namePayee(of: name, account: visit.account)
+    try await step("review", Claims.asset(name), as: "review-1")
+    try await approve(name)
+    try await pick([name])
+  }
+
+  func claimsBetweenProvinces() throws -> [(name: String, state: ClaimState)] {
+    try chain.records(ClaimState.self, Claims.name)
+      .filter { $1.facts.business == .between && !$1.head.hasOrigin }
+  }
+
   /// Claims the pooled fund's month with other provinces (跨省清算).
   @discardableResult
   func claimBetweenProvinces(_ number: Int) async throws -> MonthReport {

@@ -1,4 +1,6 @@
 import BuiltinContracts
+import Clocks
+import Cryptography
 import LedgerClient
 import LedgerModel
 import Wording
@@ -47,6 +49,30 @@ extension Nation {
     let application = try visit.application(in: province, with: ["invoices": [key]])
     let fen = try await counter.calculate(application).calculation?.assessment.grantedFen
     try await counter.submit(application, granting: (fen ?? 0, nil))
+  }
+
+  /// A person lets Hainan's bank read their invoices.
+  /// - Parameter other: A dishonest registrar names this person's tags beside the account.
+  func grant(_ consent: String, by person: String, withTagsOf other: String? = nil) async throws {
+    let registrar = self["hainan"]["insurance"]
+    var terms = registrar.newTerms()
+    terms.account = try await registrar.account(of: .person(person))
+    (terms.grantee, terms.purpose, terms.authorisation) = ("bank", "理赔", consent)
+    let (outcome, request) = try Provider.verify(person, terms, atMs: time.nowMs)
+    for index in try await registrar.ledger.blindIndexes(for: registrar.identity)
+    where index.person(person).hex == terms.account {
+      try await registrar.submit(registrar.recording(outcome, of: request, sealedBy: index))
+    }
+    let owner = AccountOwner.person(other ?? person)
+    let tags = try await registrar.consentTags(of: owner, beside: registrar.account(of: owner))
+    try await registrar.submit(
+      AuthorisationMethods.grant {
+        ($0.name, $0.account, $0.tags) = (consent, terms.account, tags)
+        $0.facts = AuthorisationFacts(
+          kinds: [InvoiceContract.name], records: [], from: 20_250_101, until: 0, purpose: "理赔",
+          expiresMs: registrar.clock.timeMs(inSeconds: 30 * 86_400), uses: 0, outlet: .counter)
+        $0.facts.grantee = "bank"
+      })
   }
 
   func changeIndexKey(of chain: String) async throws {

@@ -146,8 +146,7 @@ extension Play {
         try await bureau.claimBetweenProvinces(month)
       }
     }
-    let claims = try bureau.chain.records(ClaimState.self, Claims.name)
-      .filter { $1.facts.business == .between && !$1.head.hasOrigin }
+    let claims = try bureau.claimsBetweenProvinces()
     for (name, claim) in claims {
       var payee = matter.visit
       payee.hospital = claim.facts.institution

@@ -67,6 +67,9 @@ extension Play {
       {
         try await bureau.chain["treasurer"].end(batch: name, with: "revoke", .of("treasurer"))
       }
+      for (name, _) in try bureau.claimsBetweenProvinces() where refusals[name] != nil {
+        try await end(name, at: bureau)
+      }
     }
     for matter in matters where matter.mayBeHeld {
       // What has waited for its moment goes first.
@@ -75,13 +78,7 @@ extension Play {
       for request in matter.requests
       where matter.meets(.meddler, .lowerBenefit, .higherBenefit) || !causes(of: request).isEmpty {
         if try await explainShare(beside: request, of: matter) { continue }
-        if causes(of: request) == ["claim.differs"],
-          try receipts(of: matter).patient < matter.dueFen
-        {
-          try await attempt("the rest of \(request.number)") {
-            _ = try await bureau(request.province).makeCorrection(of: request.claim)
-          }
-        }
+        if try receipts(of: matter).patient < matter.dueFen { try await seekRest(of: request) }
         try await end(request.claim, at: bureau(request.province))
       }
       for bureau in bureaus {
@@ -111,6 +108,23 @@ extension Play {
       }
     }
     return rests == 1 || before != (nation.revision, matters.flatMap(\.requests).count)
+  }
+
+  /// Staff follow the to-dos of a patient who has too little. Money that the bank paid besides a
+  /// grant comes back first.
+  private func seekRest(of request: Matter.Request) async throws {
+    let (bureau, causes) = (bureau(request.province), causes(of: request))
+    guard let claim = try bureau.claim(request.claim) else { return }
+    let isBackdated = nation.desk("\(request.province)/insurance").todos.contains {
+      $0.failure?.code == "claim.backdated"
+    }
+    try await attempt("the rest of \(request.number)") {
+      if causes.contains("claim.paid_twice") {
+        try await bureau.collectSecondPayment(of: claim, from: request.visit)
+      } else if causes == ["claim.differs"] || isBackdated && claim.status == .paid {
+        _ = try await bureau.makeCorrection(of: request.claim)
+      }
+    }
   }
 
   /// A printout is never linked to another province's settlement, so its handler gives a reason.
@@ -276,19 +290,23 @@ extension Play {
   private func read(_ matter: Matter) async throws -> Bool {
     let (chain, invoice) = (nation["hainan"], matter.visit.invoice)
     guard matter.hasConsent, !matter.wasRead,
-      try chain.stored.asset(invoice)?.closed.isEmpty == false
+      try chain.stored.asset(invoice)?.closed.isEmpty == false,
+      let content = try chain.value(InvoiceState.self, invoice)?.head.contents.first
     else { return false }
     func name(_ word: String) -> String {
       String(Digest(ofLines: [invoice.key, word]).hex.prefix(32))
     }
-    let consent = name("consent")
+    // A newer index key needs a new consent.
+    let keys = try await chain["insurance"].tags(of: .person(matter.visit.person)).count
+    let consent = name("consent \(keys)")
     guard chain.names(in: AuthorisationContract.name).contains(consent) else {
-      try await grant(consent, by: matter.visit.person)
+      try await nation.grant(consent, by: matter.visit.person)
       return true
     }
-    // A use lasts only so long.
+    // A use lasts only so long, and does not cover the file that replaces a printout.
+    let day = nation.time.nowMs / AuthorisationContract.Limit.useMs
     let use = AuthorisationContract.asset(
-      ofUse: name("\(nation.time.nowMs / AuthorisationContract.Limit.useMs)"))
+      ofUse: name("\(day) \(Array(content.attachment))"))
     switch try chain.value(AuthorisationUseState.self, use)?.status {
     case nil:
       _ = try await chain["bank"].ask(
@@ -299,24 +317,6 @@ extension Play {
     default: break
     }
     return false
-  }
-
-  private func grant(_ consent: String, by person: String) async throws {
-    let registrar = nation["hainan"]["insurance"]
-    var terms = registrar.newTerms()
-    terms.account = try await registrar.account(of: .person(person))
-    (terms.grantee, terms.purpose, terms.authorisation) = ("bank", "理赔", consent)
-    let (outcome, request) = try Provider.verify(person, terms, atMs: nation.time.nowMs)
-    let index = try await registrar.ledger.blindIndex(for: registrar.identity)
-    try await registrar.submit(registrar.recording(outcome, of: request, sealedBy: index))
-    try await registrar.submit(
-      AuthorisationMethods.grant {
-        ($0.name, $0.account) = (consent, terms.account)
-        $0.facts = AuthorisationFacts(
-          kinds: [InvoiceContract.name], records: [], from: 20_250_101, until: 0, purpose: "理赔",
-          expiresMs: registrar.clock.timeMs(inSeconds: 30 * 86_400), uses: 0, outlet: .counter)
-        $0.facts.grantee = "bank"
-      })
   }
 }
 

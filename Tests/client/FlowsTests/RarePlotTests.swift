@@ -1,0 +1,42 @@
+import BuiltinContracts
+import LedgerModel
+import TestSupport
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// Events that few seeds draw together.
+@Suite(.serialized, .judged) struct RarePlotTests {
+  @Test("A consent opens invoices under a newer index key, but only its grantor's")
+  func consentAfterNewKey() async throws {
+    let (nation, visit) = (try await Nation(needsEnrolments: true), Visit(1))
+    for person in [visit.person, Visit(2).person] { try await nation.enrol(person) }
+    try await nation.changeIndexKey(of: "hainan")
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle()
+    for grantor in [visit, Visit(2)] {
+      let name = String(repeating: "\(grantor.number)", count: 32)
+      try await nation.grant(name, by: grantor.person, withTagsOf: visit.person)
+      let (use, _) = try await nation["hainan"]["bank"].ask(
+        for: ["\(visit.invoice)"], under: name, purpose: "理赔", by: nil, named: name, waitSeconds: 0)
+      try await nation.settle()
+      let status = try nation["hainan"].value(AuthorisationUseState.self, use)?.status
+      #expect(status == (grantor.person == visit.person ? .answered : .denied))
+    }
+  }
+
+  @Test("A refused month between provinces is claimed again")
+  func refusedClearing() async throws {
+    let (nation, visit) = (try await Nation(), Visit(1, isSettled: true))
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.record(settlement: visit.settlementFile(insuredIn: "beijing"))
+    try await nation.settle()
+    let bureau = Bureau(nation["beijing"])
+    try await bureau.claimBetweenProvinces(7)
+    let first = try #require(try bureau.claimsBetweenProvinces().first?.name)
+    try await bureau.step("refuse", Claims.asset(first), as: "review-1")
+    try await bureau.claimBetweenProvinces(7)
+    #expect(try bureau.claimsBetweenProvinces().map(\.state.status) == [.refused, .assessed])
+  }
+}
