@@ -59,16 +59,18 @@ extension CallScope {
     }
   }
 
-  /// Only this chain's own postings shrink, each to one fen at least. Money that comes back for a
-  /// lapsed posting ends a debt, and frees nothing.
+  /// Postings shrink to one fen at least; on a copy only once a bill's status shows that the origin
+  /// takes reports (I41). Money that comes back for a lapsed posting ends a debt, and frees nothing.
   mutating func fitPostings(of held: Holding) throws(Refusal) {
     var claim = held.claim
     guard claim.status == .paid, !claim.recovery.returned.isEmpty else { return }
     var freed = claim.facts.invoices.indices.map { claim.recovery.freed[sum: $0] }
     for (place, asset) in claim.facts.invoices.map(InvoiceContract.invoices.asset).enumerated() {
-      guard var invoice = value(of: asset, as: InvoiceState.self), !invoice.head.hasOrigin,
+      guard var invoice = value(of: asset, as: InvoiceState.self),
+        !invoice.head.hasOrigin || invoice.bill.version > 0,
         let index = invoice.postings.firstIndex(where: {
           isPosting($0, of: held.name) && !$0.claim.isEmpty && !$0.hasPlace
+            && (!invoice.head.hasOrigin || $0.transfer == .none)
         })
       else { continue }
       // I42. An excess that is repaid makes room for the share that caused it.

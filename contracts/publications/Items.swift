@@ -24,7 +24,7 @@ extension PublicationContract {
   /// The type of packets that forward codes.
   public static let itemsMessage = "catalogue.items"
   /// How many codes of another chain's publication are here.
-  static let received = "public.publication.received"
+  package static let received = "public.publication.received"
 
   /// The publication of this name.
   package static func asset(_ name: String) -> AssetID { publications.asset(name) }

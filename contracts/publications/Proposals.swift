@@ -226,7 +226,7 @@ extension PublicationItemState {
 
 extension PublicationFacts {
   /// The first day that only one of the two periods has; 0 if they are equal.
-  fileprivate func firstDay(changedBy other: Self) -> UInt32 {
+  func firstDay(changedBy other: Self) -> UInt32 {
     guard fromDate == other.fromDate else { return min(fromDate, other.fromDate) }
     return untilDate == other.untilDate ? 0 : [untilDate, other.untilDate].firstStatedDay.dayAfter
   }

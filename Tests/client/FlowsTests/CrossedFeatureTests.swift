@@ -39,9 +39,7 @@ import Testing
     for (percent, fen) in [(90, 10_000), (70, -20_000)] as [(Int64, Int64)] {
       try await story.nation.publish(rows: ["统筹,310,,,,,每次,0,,,\(percent)%"], in: bureau.chain.name)
       try await story.correct(claim, by: fen, at: bureau)
-      // CL22. A repayment lowers no posting on a copy.
-      let postedFen = sequel == .eInvoice ? 90_000 : percent * 1_000
-      #expect(try story.postedFen() == postedFen, story.trace)
+      #expect(try story.postedFen() == percent * 1_000, story.trace)
     }
   }
 

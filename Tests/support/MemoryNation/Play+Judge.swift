@@ -43,10 +43,7 @@ extension Play {
     try await nation.settle()
     // A status has the version of the invoice's last event, also of one that sent none itself.
     let hasLateEvents = matters.contains { $0.share != nil || $0.correction != nil || $0.hasPaper }
-    // So has a policy with a change that waits.
-    let repeated: [String] =
-      (hasLateEvents ? ["invoice.status"] : [])
-      + (matters.contains { $0.meets(.policyAlone) } ? ["policy.share"] : [])
+    let repeated: [String] = hasLateEvents ? ["invoice.status"] : []
     for (chain, count) in zip(nation.chains, before) {
       for (_, sent) in try chain.records(RelaySentPacket.self, "relay.sent").dropFirst(count)
       where !repeated.contains(sent.packet.messageType) {

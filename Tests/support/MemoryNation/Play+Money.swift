@@ -24,9 +24,11 @@ extension Play {
         note(.overpaid, "\(words), and a posting of \(posted)")
       }
     }
-    // A share that no longer fits the bill stays held. A partial recovery frees no room on a copy
-    // (CL22).
-    let postedFen = paid.patient > 0 ? max(paid.patient, paidLines(of: matter).last?.fen ?? 0) : 0
+    // A share that does not fit the bill stays held. Before version 4 a partial recovery frees no
+    // room on a copy (CL22).
+    let keepsPosting =
+      paid.patient > 0 && nation.chains.contains { $0.ledger.genesis.settings.rulesVersion < 4 }
+    let postedFen = max(paid.patient, keepsPosting ? paidLines(of: matter).last?.fen ?? 0 : 0)
     let fits = postedFen + Visit.shareFen + matter.visit.otherFundsFen <= Visit.totalFen
     if paid.hospital < Visit.shareFen, matter.isHospitalOwed, fits {
       note(.unfinished, "\(words): the hospital waits")

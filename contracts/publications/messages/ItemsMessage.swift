@@ -10,7 +10,7 @@ enum ItemsMessage: PlainMessage {
     packet.key(body.record, "\(body.position)", "\(body.codes.count)")
   }
 
-  /// Counts the codes that came: the publication's own trail stays short.
+  /// Counts the codes that came.
   static func delivery(_ packet: RelayPacket) -> AssetID {
     AssetID(namespace: PublicationContract.received, key: body(of: packet)?.record ?? "")
   }
@@ -60,7 +60,7 @@ enum ItemsMessage: PlainMessage {
     let field = "packet.body.record"
     let path = try scope.path(
       PublicationContract.name, body.record, from: packet.sourceChain.octets, field: field)
-    let publication = try scope.record(body.record, of: PublicationContract.publications).1
+    var publication = try scope.record(body.record, of: PublicationContract.publications).1
     guard publication.head.origin.chain == path.chain else {
       throw Refusal(Records.conflict, field: field, value: body.record)
     }
@@ -71,7 +71,7 @@ enum ItemsMessage: PlainMessage {
     else {
       throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")
     }
-    var totals = before ?? RecordTotals()
+    var (totals, days) = (before ?? RecordTotals(), [UInt32]())
     for (code, var item) in zip(body.codes, items) {
       try item.checkTerms("packet.told", rules: scope.rules)
       (item.publication, item.code) = (body.record, code)
@@ -80,6 +80,11 @@ enum ItemsMessage: PlainMessage {
       guard item.version > known?.version ?? 0 else { continue }
       if known == nil { totals.records += 1 }
       try scope.append(to: asset, "receive", value: item, details: packet.name)
+      days += item.periods(differingFrom: known ?? PublicationItemState()).prefix(1).map(\.from)
+    }
+    // No claim rests on a copy without codes.
+    if before != nil {
+      try scope.noteChange(of: &publication, named: body.record, from: days.firstStatedDay)
     }
     return totals
   }

@@ -20,12 +20,19 @@ protocol ForwardedKind: Sendable {
   static func place(of record: State, named name: String) -> String
   /// Checks facts as `put` does: another chain may lie.
   static func check(_ facts: State.Facts) throws(Refusal)
+  /// Runs when a further packet of a copy has arrived.
+  static func changed(
+    _ copy: inout State, named name: String, from before: State, _ scope: inout CallScope
+  ) throws(Refusal)
 }
 
 extension ForwardedKind {
   static var since: UInt64 { 1 }
   static func tells(_ record: State) -> Bool { true }
   static func place(of record: State, named name: String) -> String { name.place }
+  static func changed(
+    _ copy: inout State, named name: String, from before: State, _ scope: inout CallScope
+  ) throws(Refusal) {}
 }
 
 /// J14, J15. The source's contract writes a record into the packet, and the destination's makes a
@@ -168,6 +175,7 @@ enum RecordMessage<Kind: ForwardedKind>: PlainMessage {
     let closed = scope.closedPart(of: asset)
     try scope.relist(
       asset, of: Kind.records, "receive", from: (known, closed), to: (copy, closed))
+    if let before { try Kind.changed(&copy, named: body.record, from: before, &scope) }
     return copy
   }
 

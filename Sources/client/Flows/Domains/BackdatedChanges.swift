@@ -3,6 +3,7 @@ internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
+internal import Synchronization
 internal import Workflows
 
 extension Rule {
@@ -13,31 +14,45 @@ extension Rule {
     isDue: { _, _ in true }, perform: { _, _ in })
 }
 
+/// The copies whose first codes came after the last approval of a claim, so that none rests on them.
+/// A copy that is forgotten, as by a restart, only makes a needless to-do.
+final class UnusedCopies: Sendable {
+  private static let namesMax: Int = 1_024
+
+  private let names: Mutex<Set<String>> = Mutex([])
+
+  /// Takes the log's next event.
+  /// - Returns: Whether it is of such a copy.
+  func follow(_ event: AssetEvent) -> Bool {
+    names.withLock { names in
+      switch event.asset.namespace {
+      case Claims.name where ClaimStep.approvals.contains(event.operation): names = []
+      case PublicationContract.received where event.sequence == 0 && names.count < Self.namesMax:
+        names.insert(event.asset.key)
+      default: break
+      }
+      return names.contains(event.asset.key)
+    }
+  }
+}
+
 extension FlowContext {
   /// Leaves a to-do for each publication that these events change for days up to their own.
-  func noteBackdatedChanges(among events: LogEvents) async throws {
-    let own = events.filter { _, event in
-      event.asset == Publications.asset(event.asset.key)
-        && ["approve", "setItems"].contains(event.operation)
+  func noteBackdatedChanges(among events: LogEvents, except unused: UnusedCopies) async throws {
+    let changes = events.filter { _, event in
+      !unused.follow(event) && event.asset == Publications.asset(event.asset.key)
+        && ["approve", "setItems", PublicationContract.backdating].contains(event.operation)
     }
-    for asset in own.assets {
-      let events = own.filter { $0.event.asset == asset }
-      guard let last = events.last else { continue }
-      let day = try await changes(madeBy: events.map(\.event)).map(\.fromDate).firstStatedDay
-      try await noteChange(of: asset, from: day, by: last.event, at: last.position)
-    }
-    let copied = events.filter { _, event in
-      event.asset.namespace == PublicationContract.items && event.operation == "receive"
-        && event.sequence > 0
-    }
-    let copies = Dictionary(grouping: copied) {
-      $0.event.asset.key.split(separator: ":").prefix(2).joined(separator: ":")
-    }
-    for (name, events) in copies.sorted(by: { $0.key < $1.key }) {
-      guard let last = events.last else { continue }
-      let day = try await ledger.firstDay(ofCopy: name, changedBy: events.map(\.event))
-      try await noteChange(
-        of: Publications.asset(name), from: day, by: last.event, at: last.position)
+    for asset in changes.assets {
+      let events = changes.filter { $0.event.asset == asset }
+      guard let first = events.first, let last = events.last else { continue }
+      var days: [UInt32] = []
+      for event in try await ledger.events(ofPublication: asset.key, from: first.event.sequence)
+      where event.sequence <= last.event.sequence {
+        days.append(try await ledger.firstDay(changedBy: event))
+        if event.operation == "setItems" { days.append(PublicationChange(event)?.fromDate ?? 0) }
+      }
+      try await noteChange(of: asset, from: days.firstStatedDay, by: last.event, at: last.position)
     }
   }
 
@@ -50,19 +65,6 @@ extension FlowContext {
     try await leave(
       Job(.correctYear, [asset], details: ["years": years]),
       because: Obstacle(fault: LedgerClientFault(BenefitCause.backdated, "years", years)))
-  }
-
-  /// The changes that some events of one publication have put in force.
-  private func changes(madeBy events: [AssetEvent]) async throws -> [PublicationChange] {
-    var changes: [PublicationChange] = []
-    for event in events where event.operation == "approve" {
-      changes += try await ledger.changes(of: event.asset.key, approvedAt: event.sequence)
-        .map(\.change)
-    }
-    guard let first = events.first(where: { $0.operation == "setItems" }) else { return changes }
-    return try await changes
-      + ledger.events(ofPublication: first.asset.key, from: first.sequence)
-      .filter { $0.operation == "setItems" }.compactMap { PublicationChange($0) }
   }
 
   private func hasGrantedClaims(at position: UInt64) async throws -> Bool {

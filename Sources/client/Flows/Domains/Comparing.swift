@@ -36,6 +36,13 @@ extension FlowContext {
       let records = try await session.visible(arrived.assets + naming).values
       try await session.compareCopies(among: records)
       try await session.compareReversed(among: records, naming: naming)
+      let freed = Set(
+        events.filter {
+          $0.event.asset.namespace == InvoiceContract.name && $0.event.sequence > 0
+            && ["receive", "unpost", "join"].contains($0.event.operation)
+        }.assets)
+      let unread = try await session.visible(Array(freed.subtracting(arrived.assets))).values
+      try await compareLimitedClaims(on: records.filter { freed.contains($0.asset) } + unread)
       let changed = events.withoutOpenings.filter {
         $0.event.asset.namespace == Settlements.name || $0.event.operation == "compareCopy"
       }

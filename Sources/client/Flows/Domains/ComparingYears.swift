@@ -37,28 +37,30 @@ extension FlowContext {
 
   /// Keeps one to-do for each patient's claim to correct next, and gives copies their funds.
   var comparingYears: Follower {
-    let published = [Publications.asset("").namespace, PublicationContract.items]
+    let published = [Publications.asset("").namespace, PublicationContract.received]
+    let unused = UnusedCopies()
     return follower("compare-years", of: Set(Self.changes.keys).union(published)) { events in
       guard try await ledger.standing().settings.has(.benefits) else { return }
-      try await noteBackdatedChanges(among: events)
+      try await noteBackdatedChanges(among: events, except: unused)
       let returned = events.filter {
         $0.event.asset.namespace == Claims.name && $0.event.operation == "recovery"
       }
       for value in try await session.visible(returned.assets).values {
         guard let claim = ClaimState(own: value.value) else { continue }
         try await session.fitPostings(of: claim, named: value.asset.key)
+        guard claim.status == .paid, !claim.recovery.returned.isEmpty, rules.runs("postings")
+        else { continue }
+        for name in claim.facts.invoices {
+          let invoice = AssetID(namespace: InvoiceContract.name, key: name)
+          try await follow(Job(.reportPaper, [invoice]))
+        }
       }
       let changed = events.filter {
         Self.changes[$0.event.asset.namespace]?.contains($0.event.operation) == true
       }
       let values = try await session.visible(changed.assets).values
       try await session.supply(copiesAmong: values)
-      for outcome in try await session.differences(after: values) {
-        let yuan = "\(Fen(rawValue: outcome.differenceFen))"
-        try await leave(
-          Job(.correctClaim, [Claims.asset(outcome.claim)]),
-          because: Obstacle(fault: LedgerClientFault(BenefitCause.differs, "difference", yuan)))
-      }
+      try await noteDifferences(after: values)
       let corrected = values.filter { $0.asset.namespace == Claims.name }.flatMap {
         [$0.asset.key, ClaimState(own: $0.value)?.facts.corrects ?? ""]
       }
@@ -66,6 +68,33 @@ extension FlowContext {
         let job = Job(.correctClaim, [Claims.asset(name)])
         if todos[job.id] != nil { try await follow(job) }
       }
+    }
+  }
+
+  /// Compares the claims that a revoked posting on one of these invoices may have limited.
+  func compareLimitedClaims(on values: [ProvenValue]) async throws {
+    var (unposted, names) = ([ProvenValue](), [String]())
+    for value in values {
+      guard let invoice = InvoiceState(stored: value.value), invoice.counts,
+        invoice.reimbursedFen + invoice.fundFen < invoice.facts.amountFen
+      else { continue }
+      // A claim has no posting on an invoice that had no room at all.
+      if invoice.postings.isEmpty { unposted.append(value) }
+      names += invoice.postings.filter { !$0.claim.isEmpty }
+        .map { ClaimContract.claim(ofPosting: $0.postingID) }
+    }
+    let limited = try await session.limitedClaims(among: names)
+    guard !(unposted + limited).isEmpty, try await ledger.standing().settings.has(.benefits)
+    else { return }
+    try await noteDifferences(after: unposted + limited)
+  }
+
+  private func noteDifferences(after values: [ProvenValue]) async throws {
+    for outcome in try await session.differences(after: values) {
+      let yuan = "\(Fen(rawValue: outcome.differenceFen))"
+      try await leave(
+        Job(.correctClaim, [Claims.asset(outcome.claim)]),
+        because: Obstacle(fault: LedgerClientFault(BenefitCause.differs, "difference", yuan)))
     }
   }
 

@@ -1,5 +1,6 @@
 internal import BuiltinContracts
 internal import LedgerModel
+internal import LightVerifier
 internal import Wire
 
 // P8. Proposed codes stay on their chain. Their approval is one event, which sends them all.
@@ -27,7 +28,8 @@ extension Forwarder {
         // Codes that count at once leave by their own events.
         let isList =
           event.operation == "setItems" && event.asset.namespace != PublicationContract.items
-        return !isList && event.operation != PublicationContract.proposing && lane.concerns(event)
+        let local = [PublicationContract.proposing, PublicationContract.backdating]
+        return !isList && !local.contains(event.operation) && lane.concerns(event)
       },
       handle: { changes in
         var outcomes = try await lane.handle(changes)
@@ -36,6 +38,23 @@ extension Forwarder {
         }
         return outcomes
       }, joinedNamespace: lane.joinedNamespace)
+  }
+
+  /// Leaves out a delivered publication whose version only an open proposal has raised since.
+  func withoutProposed(_ values: [ProvenValue?], on ground: WireGround) async throws
+    -> [ProvenValue?]
+  {
+    var values = values
+    for case (let index, let value?) in values.enumerated()
+    where value.asset == PublicationContract.asset(value.asset.key) {
+      guard let state = PublicationState(stored: value.value), state.hasProposal else { continue }
+      let packets = stride(from: state.proposal.version, through: state.head.version, by: 1)
+        .prefix(Self.packetsAtOnce).compactMap { dispatch(value, on: ground, version: $0)?.packet }
+      if try await fates(of: packets).contains(where: { $0?.status == .delivered }) {
+        values[index] = nil
+      }
+    }
+    return values
   }
 
   private func deliver(_ approval: LogChange, on ground: WireGround, _ backlog: Backlog)

@@ -67,6 +67,13 @@ extension RemoteLedger {
     }
   }
 
+  /// The first day that an approval, or a backdated arrival at a copy, has changed; otherwise 0.
+  package func firstDay(changedBy event: AssetEvent) async throws -> UInt32 {
+    guard event.operation == "approve" else { return event.backdatedDay }
+    return try await changes(of: event.asset.key, approvedAt: event.sequence)
+      .map(\.change.fromDate).firstStatedDay
+  }
+
   private static func decoded<Value: WireMessage>(_ value: ProvenValue?) throws(LedgerClientFault)
     -> Value?
   {

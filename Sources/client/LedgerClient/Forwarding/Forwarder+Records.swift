@@ -42,7 +42,7 @@ extension Forwarder {
           belongings != nil || values.contains { $0.flatMap { dispatch($0, on: ground) } != nil }
         }
         guard mayHaveWork else { return changes.map { _ in .done } }
-        let values = try await ledger.allValues(of: assets)
+        let values = try await withoutProposed(ledger.allValues(of: assets), on: ground)
         let dispatches = zip(changes, values).map { change, value in
           change.assets[0].namespace == namespace
             ? value.flatMap { dispatch($0, on: ground) } : belongings?.dispatch(change)
@@ -130,13 +130,14 @@ extension Forwarder {
     }
   }
 
-  private func dispatch(_ value: ProvenValue, on ground: WireGround) -> Dispatch? {
+  /// - Parameter version: An earlier one, whose packet is only looked up.
+  func dispatch(_ value: ProvenValue, on ground: WireGround, version: UInt32? = nil) -> Dispatch? {
     guard let record = BuiltinContracts.record(value.value, in: value.asset.namespace),
       let route = RecordRoute(record, named: value.asset.key, over: way.terms.messageTypes),
       ground.covers(region: route.place)
     else { return nil }
     var body = RecordForwarded.with {
-      ($0.record, $0.version) = (value.asset.key, record.head.version)
+      ($0.record, $0.version) = (value.asset.key, version ?? record.head.version)
     }
     let facts = packet(route.messageType, body, to: ground.recipient, for: ground.purpose)
     let canOpen = value.asset.isPublic || !record.head.contents(readableBy: identity.member).isEmpty

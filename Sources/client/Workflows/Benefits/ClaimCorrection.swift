@@ -270,6 +270,12 @@ extension Session {
     return found
   }
 
+  /// The claims whose amounts an invoice's room has limited.
+  package func limitedClaims(among names: [String]) async throws -> [ProvenValue] {
+    try await visible(names.map(Claims.asset)).values
+      .filter { $0.calculation.bills.contains(where: \.limited) }
+  }
+
   /// The years before this one whose claims a later record is compared with.
   private static let yearsCorrected: UInt32 = 2
 

@@ -111,7 +111,9 @@ extension Session {
     let (returned, freed) = (claim.recovery.returned, claim.recovery.freed)
     guard claim.status == .paid, returned.sum != freed.sum,
       try await member().roles.contains(AccountContract.handler),
-      try await ledger.invoices(of: claim).contains(where: { $0.counts && !$0.head.hasOrigin })
+      try await ledger.invoices(of: claim).contains(where: {
+        $0.counts && (!$0.head.hasOrigin || $0.hasBill)
+      })
     else { return }
     try await checkDebt(of: name)
   }

@@ -5,7 +5,7 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Wire
 
-/// The claims whose policies, catalogues or codes an approval has changed for their days of care,
+/// The claims whose policies, catalogues or codes have changed for their days of care,
 /// after their assessment (P9). A batch's last review calculates them again.
 struct BackdatedClaims {
   private struct Claim {
@@ -13,7 +13,7 @@ struct BackdatedClaims {
     let state: ClaimState
     let stored: ClaimCalculation
     let assessedMs: UInt64
-    /// The approvals that concern it.
+    /// The approvals and arrivals that concern it.
     var changes: [AssetEvent] = []
 
     /// Only the invoices' lines tell whether a change of this publication matters.
@@ -60,16 +60,14 @@ struct BackdatedClaims {
         Claim(name: value.asset.key, state: claim, stored: stored, assessedMs: assessed.timeMs))
     }
     for (name, _) in backdated where !claims.isEmpty {
-      try await addApprovals(of: name, since: height)
+      try await addChanges(of: name, since: height)
     }
     claims.removeAll(where: \.changes.isEmpty)
   }
 
-  private mutating func addApprovals(of name: String, since height: UInt64) async throws {
-    for event in try await session.ledger.events(of: Publications.asset(name), since: height)
-    where event.operation == "approve" {
-      let day = try await session.ledger.changes(of: name, approvedAt: event.sequence)
-        .map(\.change.fromDate).firstStatedDay
+  private mutating func addChanges(of name: String, since height: UInt64) async throws {
+    for event in try await session.ledger.events(of: Publications.asset(name), since: height) {
+      let day = try await session.ledger.firstDay(changedBy: event)
       for (index, claim) in claims.enumerated()
       where day != 0 && claim.assessedMs <= event.timeMs && claim.stored.publications.contains(name)
         && claim.stored.bills.contains(where: { day <= $0.careDate })

@@ -1,6 +1,6 @@
 internal import BuiltinContracts
-package import LedgerClient
-package import LedgerModel
+internal import LedgerClient
+internal import LedgerModel
 internal import Wire
 internal import Wording
 
@@ -44,24 +44,6 @@ extension RemoteLedger {
     try await steps(ofCode: code, in: name, publication).last {
       $0.new.version == version && $0.proposal.map(publication.approvals.contains) != false
     }?.new
-  }
-
-  /// The first day for which arrivals of a copy's codes change a meaning; 0 if there is none.
-  /// Changes that the member may not see, or that are too many to read, count from its first day.
-  package func firstDay(ofCopy name: String, changedBy events: [AssetEvent]) async throws -> UInt32
-  {
-    let copy = try await existing(PublicationState.self, Publications.asset(name))
-    guard events.count <= PublicationContract.Limit.items else { return copy.facts.fromDate }
-    var days: [UInt32] = []
-    for event in events {
-      let code = String(event.asset.key.dropFirst(name.count + 1))
-      let steps = try await steps(ofCode: code, in: name, copy)
-      guard let step = steps.first(where: { $0.event.sequence == event.sequence }) else {
-        return copy.facts.fromDate
-      }
-      days += step.new.periods(differingFrom: step.old).prefix(1).map(\.from)
-    }
-    return days.firstStatedDay
   }
 
   /// A copy's value is in the packet that brought it; `nil` if the member may not see that.
