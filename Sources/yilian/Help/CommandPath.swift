@@ -54,6 +54,15 @@ struct CommandPath {
       let title: Words = "STEPS, which are used like subcommands:"
       parts.append("\(title)\n  \(steps.map(Self.hyphenated).joined(separator: " "))")
     }
+    if names == ["publication", "approve"] {
+      let lines: [Words] = [
+        "'approve' prints the changed cells, and puts all waiting changes in force.",
+        "It needs a publisher or reviewer who made none of them.",
+        "Read them first with --rehearse; 'yilian publication discard' drops them.",
+        "After a change for past days, run 'yilian claim correct --year'.",
+      ]
+      parts.append(lines.map { "\($0)" }.joined(separator: "\n"))
+    }
     let examples = CommandExamples.of(names)
     if !examples.isEmpty {
       let title: Words = "EXAMPLES, with YILIAN_DIR set:"

@@ -201,6 +201,7 @@ class Proposals(Office):
         author.inspect("proposal")
         reviewer = self.person("review-1", "zh", WIDE)
         reviewer.page.goto("/?stage=review")
+        reviewer.sees("有修改待审核")
         reviewer.front.get_by_role("link", name="审批").click()
         reviewer.sees("待审核的修改", "支付比例85%95%", "7,395.00", "8,265.00")
         reviewer.inspect("proposal")

@@ -273,6 +273,7 @@ class Counter(Story):
         who, other = person(), person()
         handler = self.at_counter(who, [invoice(who, 700, has_lines=False)])
         handler.sees("手工核定")
+        expect(handler.front.locator('[name="distinct"]')).to_be_hidden()
         handler.inspect("by-hand")
         handler.fills(uncoveredFen="800")
         expect(handler.front.locator('[name="uncoveredFen"]')).to_have_attribute(

@@ -16,8 +16,12 @@ extension ClaimGate {
       try await $0.session.checkFunds(of: $0.claim, named: $0.name, by: $0.person)
       return []
     },
-    Row("claim.same_visit", "CL18", at: ClaimStep.reviews, .refuses, files: .needed) {
+    Row("claim.same_visit", "CL18", at: ClaimStep.reviews, .refuses, files: .used) {
       guard !$0.claim.facts.invoices.isEmpty else { return [] }
+      guard $0.session.dryRun == nil else {
+        $0.reasons = try await $0.session.statedReason(in: $0.name)
+        return []
+      }
       ($0.reasons, $0.patientClaims) = try await $0.session.checkTreatments(
         of: $0.claim, named: $0.name, by: $0.person)
       return []

@@ -90,6 +90,16 @@ extension Session {
     return plan
   }
 
+  /// The handler's reason for a dry run, which opens no file and so finds no rival.
+  func statedReason(in claim: String) async throws -> [LedgerClientFault] {
+    let asset = Claims.asset(claim)
+    let event = try await ledger.events(of: asset, since: 0).last { $0.operation == "assess" }
+    let whole = ClaimAssess(stored: event?.details)?.reason ?? ""
+    return whole.ranges(of: Self.marksPrefix).suffix(1).map {
+      LedgerClientFault(BenefitCause.statedDistinct, "\(asset)", String(whole[..<$0.lowerBound]))
+    }
+  }
+
   /// The handler's reason beside each rival, for a reviewer.
   /// - Throws: A doubt that the reason does not cover, or `claim.not_compared`.
   func reasons(for found: Replacements, in claim: String) async throws -> [LedgerClientFault] {

@@ -37,7 +37,11 @@ package struct PublicationHistory: Encodable, Sendable {
     let events = try await ledger.trail(of: asset, most: code == nil ? 1 : .max).fact?.events ?? []
     let calls = events.compactMap { event in PublicationChange(event).map { (event, $0) } }
     var codes = code.map { [RecordNumber.of($0)] } ?? calls.reversed().flatMap(\.1.codes)
-    if code == nil {
+    if let code {
+      guard try await ledger.codes(codes, of: name).approved != [nil] else {
+        throw LedgerClientFault.foreseen("record.not_found", "code", "\(name)/\(code)")
+      }
+    } else {
       addFacts(events)
       // Earlier rules and copies keep no list of a publication's codes.
       if state.facts.sort == .policy {

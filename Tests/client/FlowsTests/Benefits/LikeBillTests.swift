@@ -120,6 +120,11 @@ import Testing
     let seen = try await office.nation.counter(name, in: "hainan", as: "review-1").inspect()
     #expect(seen.obstacle == nil && !seen.isTyped)
     #expect(seen.calculation?.notes.contains { "\($0)".contains(Self.reason) } == true)
+    let rehearsed = try await ClaimGate.plan(
+      .review, with: office.nation.claim(name, on: "hainan"), named: name, .of("review-1"),
+      in: office.nation["hainan"]["review-1"].rehearsing())
+    #expect(rehearsed.skipped.contains("claim.same_visit"))
+    #expect(rehearsed.warnings.contains { "\($0.text)".contains(Self.reason) })
     try await office.approve(name)
     office.nation.pass(seconds: 600)
     try await office.nation.settle()

@@ -36,9 +36,15 @@ export function grantForm(calculatedFen, action, send, isDoubted = false) {
   ];
   const label = (/** @type {number | undefined} */ fen) =>
     (fen === undefined ? action : `${action}${t(' ', ': ')}${yuan(fen)}`);
-  const all = isDoubted || isByHand ? [...own, doubtControl(isDoubted)] : own;
-  const sending = form(all, label(calculatedFen), (/** @type {any} */ values, /** @type {any} */ say) =>
-    send({ grantedFen: calculatedFen, ...values }, say));
+  const doubt = doubtControl(isDoubted);
+  // Without a calculation, only the refusal shows a doubt.
+  doubt.element.hidden = !isDoubted;
+  const sending = form([...own, doubt], label(calculatedFen),
+    (/** @type {any} */ values, /** @type {any} */ say) =>
+      send({ grantedFen: calculatedFen, ...values }, say).catch((problem) => {
+        if (/^claim\.like_/.test(problem.code)) doubt.element.hidden = false;
+        throw problem;
+      }));
   sending.prepend(isByHand
     ? note(t('手工核定：写明金额和理由，审核岗会看到提示。',
       'Assess by hand: give the amount and a reason. The reviewers see a mark.'))

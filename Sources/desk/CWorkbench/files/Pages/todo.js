@@ -55,7 +55,8 @@ async function tasksIn(kind, status) {
     return task ? [{
       ...task, record, address: task.address ?? addressOf(record), grade: 'proven',
       day: record.value.facts?.date ?? 0,
-      about: [word(kind.name), ' ', recorded(titleOf(record)), h('small', statusOf(record))],
+      about: [word(kind.name), ' ', recorded(titleOf(record)),
+        h('small', kind.waitsAs && kind.verdict(record)?.brief || statusOf(record))],
     }] : [];
   });
 }
