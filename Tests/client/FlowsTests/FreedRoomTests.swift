@@ -11,7 +11,9 @@ import Testing
 @Suite(.judged) struct FreedRoomTests {
   @Test("A claim that a revoked posting has limited is made up", arguments: [false, true])
   func revokedPosting(isPaidFirst: Bool) async throws {
-    let story = try await PaperStory()
+    let story = try await PaperStory {
+      $0.chains[2].participants?.members[0].roles.append(InvoiceContract.reimburser)
+    }
     let (nation, bureau, unit) = (story.nation, story.hainan, story.nation["finance"]["finance"])
     let number = (story.file.code, String(story.file.key.suffix(10)))
     try await nation.record(story.file)
@@ -82,7 +84,6 @@ import Testing
   {
     let bureau = Bureau(nation[province])
     try await nation.publish(percent: 100)
-    try await nation.enrol(visit.person)
     try await nation.record(invoice: visit.invoiceFile())
     try await nation.settle()
     let claim = try await nation.apply(visit, in: province)
