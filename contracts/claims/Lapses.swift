@@ -78,7 +78,9 @@ extension ClaimState {
         invoice.link.settlement == $0.asset.key || invoice.names($0.asset.key)
           || $0.state.names(asset.key) || alike[asset.key] == $0.asset.key
       }
-      let isVoid = !invoice.counts || own.contains { $0.transfer == .overpaid }
+      let isVoid =
+        !invoice.counts
+        || own.contains { $0.transfer == .overpaid || $0.owed && bouncedRepayment == nil }
       if isRefunded || isVoid {
         debt.lapsedFen += own.reduce(0) { $0 + $1.amountFen }
         if !isRefunded { causes.append(asset) }

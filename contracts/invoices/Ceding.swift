@@ -40,10 +40,40 @@ extension CallScope {
       && own.facts.issueDate == copy.facts.issueDate
       && own.facts.institution.utf8.elementsEqual(copy.facts.institution.utf8)
     if isSame, own.hasLink, own.facts.settled == copy.facts.settled { copy.link = own.link }
-    // Another invoice under this name may concern somebody else.
+    // Another invoice under this name may concern somebody else, and so may a printout's file.
+    let keepsPerson = isSame && !(own.hasTyped && has(.billEntries))
     try write(
       copy, of: kind, at: asset, "replace", details: packet.name,
-      subjects: isSame ? subjects(of: asset) : RecordSubjects())
+      subjects: keepsPerson ? subjects(of: asset) : RecordSubjects())
+  }
+}
+
+extension Method {
+  /// `attribute`, after which another person's claim on a copy's printout stops, or is a debt.
+  var comparingClaimants: Method {
+    followed(
+      under: .billEntries, derives: { ClaimContract.assets(reachedFrom: $0, $1) },
+      by: { changed, scope in
+        for asset in changed where asset.namespace == InvoiceContract.name {
+          scope.markOthersPostings(on: asset)
+        }
+      })
+  }
+}
+
+extension CallScope {
+  fileprivate mutating func markOthersPostings(on asset: AssetID) {
+    guard let payer = subjects(of: asset).person?.tag else { return }
+    for (index, posting) in (value(of: asset, as: InvoiceState.self)?.postings ?? []).enumerated()
+    where !posting.claim.isEmpty {
+      let claim = ClaimContract.asset(ClaimContract.claim(ofPosting: posting.postingID))
+      // Tags under two index keys cannot be compared.
+      guard let patient = declared(claim).subjects.person?.tag, patient != payer,
+        patient.first == payer.first
+      else { continue }
+      try? revise(asset) { (invoice: inout InvoiceState) in invoice.postings[index].owed = true }
+    }
+    checkClaims(on: [asset])
   }
 }
 

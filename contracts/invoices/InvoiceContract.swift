@@ -55,7 +55,7 @@ public enum InvoiceContract {
       unpost.joiningBills, annul.reachingClaims.joiningBills,
       ask, reply, reportPayment, matchPayer, confirmPayer, confirmEvidence, supply,
       stateFunds.joiningBills,
-    ] + invoices.common,
+    ] + invoices.common.map { $0.name == "attribute" ? $0.comparingClaimants : $0 },
     codes: codes + relayedCodes + [notMatched, notVerified, shareUnknown, sameTreatment]
       + [notPaper, paperDiffers, paperTaken, paperWaits],
     assets: invoices.assets + messageAssets + [questions, names, papers] + matchAssets

@@ -99,7 +99,9 @@ extension RecordKind {
             try scope.checkRegister(name, call.record, field: "record")
           }
         }
-        if let (field, value) = fixesSubjects(record) {
+        // I32. A copy may inherit claims before it has a person.
+        let isFirst = scope.has(.billEntries) && record.head.hasOrigin && known.subjects.isEmpty
+        if !isFirst, let (field, value) = fixesSubjects(record) {
           throw Refusal(Records.inUse, field: field, value: value)
         }
         record.head.persons.forget(matter)

@@ -57,24 +57,36 @@ import Testing
         #expect(try !story.nation.holds(InvoiceRelease.asset(bill.key), on: chain), "\(chain)")
       }
     }
-    for chain in story.nation.chains {
-      for member in chain.ledger.genesis.members.map(\.id) {
-        let assets =
-          [InvoiceContract.paper(story.paper.key), InvoiceRelease.asset(story.paper.key)]
-          + ["relay.sent", "relay.received"].flatMap { space in
-            chain.names(in: space).map { AssetID(namespace: space, key: $0) }
-          }
-        var seen: [String] = []
-        for asset in assets {
-          for value in (try? await chain[member].visible([asset]).values) ?? [] {
-            let text = String(decoding: value.value, as: UTF8.self)
-            #expect(!text.contains(story.paper.person) && !text.contains(Visit.patientName))
-            if text.contains("110000:C1") { seen.append(asset.namespace) }
-          }
+    for (name, outsider) in [("beijing", "bank"), ("national", "trading")] {
+      let chain = story.nation[name]
+      let packets = ["relay.sent", "relay.received"].flatMap { namespace in
+        chain.names(in: namespace).map { AssetID(namespace: namespace, key: $0) }
+      }
+      for member in ["router", outsider] {
+        var text = ""
+        for asset in packets + [InvoiceContract.paper(story.paper.key)] {
+          let values = (try? await chain[member].visible([asset]).values) ?? []
+          text += String(decoding: values.flatMap(\.value), as: UTF8.self)
         }
-        if !seen.isEmpty { print("TRY sees", chain.name, member, Set(seen).sorted()) }
+        #expect(!text.contains(story.paper.person) && !text.contains(Visit.patientName))
+        #expect(text.contains("110000:C1") == (member != outsider))
       }
     }
+  }
+
+  @Test(
+    "A paid printout's e-invoice is compared, whatever it calls hospital and payer",
+    arguments: [false, true])
+  func stillCompared(isMasked: Bool) async throws {
+    let story = try await PaperStory()
+    let first = try await story.pay(story.file, at: story.hainan)
+    var (file, again) = (story.file, story.paper)
+    (file.hospital, again.hospital) = ("12990100100000016E", "12990100100000016E")
+    if isMasked { file.person = "110101********1015" }
+    for bill in [file, again] { try await story.issue(bill.file) }
+    let refusal = await code { _ = try await story.claim(again, at: story.hainan, isTyped: false) }
+    #expect(
+      try refusal == "claim.same_visit" && story.state(first).owedFen == 0, "\(refusal ?? "")")
   }
 
   /// The members who get the file.

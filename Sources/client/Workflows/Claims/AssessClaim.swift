@@ -113,7 +113,7 @@ package struct AssessClaim: Sendable {
       if !result.calculation.bills.isEmpty { $0.calculation = result.calculation }
       ($0.sharesFen, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
     }
-    plan.forReviewers = result.forReviewers
+    if state.takesAssessment { plan.forReviewers = result.forReviewers }
     return (plan, result)
   }
 
@@ -180,6 +180,11 @@ extension AssessedClaim {
     let whole = (own.isEmpty ? "" : own + "; ") + Self.reasonPrefix + policy
     return whole.utf8.count <= Records.Limit.reasonBytes ? whole : own
   }
+}
+
+extension ClaimState {
+  /// Whether its status allows `assess`. Otherwise no review follows, and no reviewer needs a file.
+  var takesAssessment: Bool { [.accepted, .assessed].contains(status) }
 }
 
 extension Session {

@@ -65,6 +65,12 @@ struct PersonRecords {
         others.append(invoice)
       }
     }
+    // I32. A copy that has replaced a claimed printout is in no list until it is linked again.
+    let unlisted = Set(claims.filter(\.value.isGranted).flatMap(\.value.facts.invoices))
+      .subtracting(names + others.map(\.asset.key))
+    guard !unlisted.isEmpty else { return }
+    others += try await session.visible(unlisted.sorted().map(InvoiceRelease.asset)).values
+      .filter { $0.patient == nil }.compactMap { InvoiceState(stored: $0.value) }
   }
 
   /// Each own invoice beside the person's other ones, first those whose files name one visit. Only

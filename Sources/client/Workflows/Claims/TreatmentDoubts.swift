@@ -86,7 +86,7 @@ extension Session {
       doubts.check(distinct: distinct, typed: call.reason), after: call.reason, covering: doubts,
       in: call.record)
     var plan = ClaimMethods.assess { $0 = call }
-    plan.forReviewers = found.forReviewers
+    if claim.takesAssessment { plan.forReviewers = found.forReviewers }
     return plan
   }
 
