@@ -80,6 +80,12 @@ extension CallScope {
       guard change != 0 else { continue }
       invoice.postings[index].amountFen -= change
       freed[place] += change
+      // A MAKE_UP or a share has taken the freed room. Under a limit, the newest claim yields (I42).
+      if has(.latestWord), change < 0, !invoice.hasBill, !invoice.hasTyped,
+        invoice.postedFen + invoice.fundFen > invoice.facts.amountFen
+      {
+        invoice.bill.limitFen = Records.Limit.amountFen
+      }
       try append(to: asset, "recovery", value: invoice, details: RecordListed(held.name))
     }
     guard freed.reduce(0, +) != claim.recovery.freed.reduce(0, +) else { return }

@@ -55,6 +55,7 @@ struct BankWordCheck {
       return word.admits(claim, named: name) ? nil : (payment, word.debtRefusal ?? word.refusal)
     }
     if let stop = try await paidTwice(beside: claim, named: name, among: others) { return stop }
+    if let stop = try await uncollected(before: claim, named: name, among: others) { return stop }
     let isPaidAgain = claim.isGranted && claim.head.version > RemoteLedger.plainVersion + 1
     let named = [claim.facts.corrects, isPaidAgain ? name : ""] + claim.setOffs.map(\.claim)
     for other in named where !other.isEmpty {
@@ -98,6 +99,37 @@ struct BankWordCheck {
     return nil
   }
 
+  /// A MAKE_UP's amount counts every earlier RECOVERY of its family as repaid. So it is ordered only
+  /// after that money or in one payment with it, and is calculated again if the RECOVERY has ended.
+  private func uncollected(
+    before claim: ClaimState, named name: String, among others: Named<ClaimState>
+  ) async throws -> Stop? {
+    let root = claim.facts.corrects
+    guard !root.isEmpty, !claim.facts.invoices.isEmpty, claim.isGranted else { return nil }
+    let family = [root] + others.filter { $1.facts.corrects == root }.map(\.name)
+    for (key, other) in others where other.grantedFen < 0 && family.contains(other.facts.corrects) {
+      let (own, asset) = (Claims.asset(name), Claims.asset(key))
+      var isMissing = false
+      if other.status == .withdrawn {
+        isMissing = try await !session.dueLess(among: session.visible([own]).values).isEmpty
+      } else if other.status == .approved
+        || other.status == .paying && other.payment != claim.payment
+      {
+        let asked = try await height(of: Array(ClaimStep.approvals), in: asset) ?? 0
+        isMissing = try await asked <= height(of: Array(ClaimStep.approvals), in: own) ?? .max
+      }
+      let yuan = Fen(rawValue: -other.grantedFen)
+      if isMissing { return (asset, .foreseen("claim.other_debt", "\(asset)", "\(yuan)")) }
+    }
+    return nil
+  }
+
+  /// The height of a record's last event with one of these operations.
+  private func height(of operations: [String], in asset: AssetID) async throws -> UInt64? {
+    try await session.ledger.trail(of: asset).fact?.events
+      .last { operations.contains($0.operation) }?.height
+  }
+
   private func stop(of claim: ClaimState, from other: String) async throws -> Stop? {
     guard let word = try await BankWord.stopping(other, in: session), !word.leaves(claim) else {
       return nil
@@ -107,10 +139,6 @@ struct BankWordCheck {
 
   /// Whether the bank corrected a claim's payment, and another claim had no last review since.
   private func hasWord(on claim: String, sinceApprovalOf name: String) async throws -> Bool {
-    func height(of operations: [String], in asset: AssetID) async throws -> UInt64? {
-      try await session.ledger.trail(of: asset).fact?.events
-        .last { operations.contains($0.operation) }?.height
-    }
     let approved = try await height(
       of: ClaimStep.lastReviews.map(\.rawValue), in: Claims.asset(name))
     for payment in try await BankWord.payments(of: claim, on: session.ledger) {

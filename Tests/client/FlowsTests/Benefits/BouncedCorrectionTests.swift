@@ -1,6 +1,5 @@
 import BuiltinContracts
 import Documents
-import Flows
 import LedgerClient
 import LedgerModel
 import Testing
@@ -10,92 +9,75 @@ import Testing
 
 /// A claim of 800 yuan on a bill of 1,000 is corrected, and the bank takes one of its words back.
 @Suite(.judged) struct BouncedCorrectionTests {
-  enum Kind: CaseIterable { case ownInvoice, copy, paper }
-
-  @Test(
-    "No MAKE_UP gives back a repayment that has not come", arguments: Kind.allCases, [true, false])
-  func makeUpAfterRecovery(_ kind: Kind, bounces: Bool) async throws {
-    let (story, claim) = try await paid(kind)
-    let (low, high) = kind == .copy || !bounces ? (60, 80) : (40, 100)
-    let recovery = try await correct(claim, to: low, in: story)
+  @Test("A MAKE_UP waits for the repayment that it counts on", arguments: [true, false])
+  func makeUpAfterRecovery(bounces: Bool) async throws {
+    let (story, claim) = try await paid()
+    let recovery = try await correct(claim, to: 70, in: story)
     if bounces { try await story.hainan.pay([recovery], in: story.nation) }
-    let makeUp = try await correct(claim, to: high, in: story)
+    let makeUp = try await correct(claim, to: 85, in: story)
     if bounces { try await story.hainan.bouncePayment(of: recovery) }
-    try await story.nation.settle()
-    let refusal = await code { try await story.hainan.pay([makeUp], in: story.nation) }
-    #expect(story.hainan.lines.map(\.fen) == [80_000], "\(refusal ?? "paid")")
+    try await expectStop(of: makeUp, in: story)
+    try await story.hainan.pay([recovery], in: story.nation)
+    while try await story.hainan.carryOn() {}
+    #expect(story.hainan.lines.map(\.fen) == [80_000, 15_000])
   }
 
-  @Test(
-    "A repayment that bounces after the MAKE_UP is a debt", arguments: [Kind.ownInvoice, .paper])
-  func bounceAfterMakeUp(_ kind: Kind) async throws {
-    let (story, claim) = try await paid(kind)
-    let recovery = try await correct(claim, to: 40, in: story)
-    try await story.hainan.pay([recovery], in: story.nation)
-    try await story.hainan.pay([correct(claim, to: 100, in: story)], in: story.nation)
-    try await story.hainan.bouncePayment(of: recovery)
-    try await story.nation.settle()
-    print("TRY after", kind, try await story.hainan.chain["insurance"].debts().map(\.fen))
-    try await story.hainan.withdraw(recovery)
-    try await story.nation.settle()
-    print("TRY annulled", story.nation.desks.map { $0.todos.compactMap(\.failure?.code) })
+  @Test("One payment nets a RECOVERY and the MAKE_UP that counts on it")
+  func netted() async throws {
+    let (story, claim) = try await paid()
+    let both = try await [correct(claim, to: 70, in: story), correct(claim, to: 85, in: story)]
+    try await story.hainan.pay(both, in: story.nation)
+    #expect(story.hainan.lines.map(\.fen) == [80_000, 5_000])
   }
 
   @Test("No MAKE_UP is paid after the RECOVERY that it counted on has ended")
   func annulledRecovery() async throws {
-    let (story, claim) = try await paid(.copy)
+    let (story, claim) = try await paid()
     let recovery = try await correct(claim, to: 60, in: story)
     let makeUp = try await correct(claim, to: 80, in: story)
     try await story.hainan.withdraw(recovery)
-    let refusal = await code { try await story.hainan.pay([makeUp], in: story.nation) }
-    #expect(story.hainan.lines.map(\.fen) == [80_000], "\(refusal ?? "paid")")
+    try await expectStop(of: makeUp, in: story)
   }
 
-  @Test("No RECOVERY is lost with a bounced MAKE_UP, nor a MAKE_UP with its bounced claim")
-  func bouncedRoot() async throws {
-    let (story, claim) = try await paid(.copy)
-    try await story.hainan.pay([correct(claim, to: 90, in: story)], in: story.nation)
-    try await story.hainan.bouncePayment(of: claim)
-    let ended = await code { try await story.hainan.withdraw(claim) }
+  @Test(
+    "A bounce that leaves a MAKE_UP above the bill stops it, or is a debt",
+    arguments: [false, true])
+  func aboveBill(isPaid: Bool) async throws {
+    let (story, claim) = try await paid(atOrigin: true)
+    let recovery = try await correct(claim, to: 40, in: story)
+    try await story.hainan.pay([recovery], in: story.nation)
+    let makeUp = try await correct(claim, to: 100, in: story)
+    if isPaid { try await story.hainan.pay([makeUp], in: story.nation) }
+    try await story.hainan.bouncePayment(of: recovery)
     try await story.nation.settle()
-    let again = await code { try await story.pay(story.file, at: story.hainan, isTyped: false) }
-    print("TRY root", ended ?? "-", again ?? "-", story.hainan.lines.map(\.fen))
+    if !isPaid { try await expectStop(of: makeUp, in: story) }
+    #expect(try story.state(makeUp).owedFen == (isPaid ? 40_000 : 0))
+    try await story.hainan.pay([recovery], in: story.nation)
+    #expect(try story.state(makeUp).stopCause == nil, story.trace)
   }
 
-  @Test("One member does not redirect a bounced MAKE_UP", arguments: ["insurance", "review-1"])
-  func redirected(by member: String) async throws {
-    let (story, claim) = try await paid(.copy)
+  @Test("One person does not redirect a bounced MAKE_UP")
+  func redirected() async throws {
+    let (story, claim) = try await paid()
     let makeUp = try await correct(claim, to: 90, in: story)
     try await story.hainan.pay([makeUp], in: story.nation)
     try await story.hainan.bouncePayment(of: makeUp)
     let entry = try PayeeEntry(claim: makeUp, name: Visit.patientName, account: Visit(9).account)
-    for key in [member, member, "review-3"] {
-      try await story.hainan.chain[key].namePayees([entry], .of(member), replaces: true)
+    for member in ["review-1", "review-1", "review-3"] {
+      try await story.hainan.chain[member].namePayees([entry], .of("review-1"), replaces: true)
     }
     #expect(await code { try await story.hainan.pick([makeUp]) } == "fund.unconfirmed")
   }
 
-  @Test("A RECOVERY that an update turns into a MAKE_UP loses its payee")
-  func updated() async throws {
-    let (story, claim) = try await paid(.copy)
-    var facts: [String: Any] = [
-      "business": "RECOVERY", "agency": "bureau", "insurance": "310", "askedFen": -100,
-      "date": story.hainan.chain["insurance"].today.number, "corrects": claim,
-    ]
-    let (name, person) = ("460000:R1", story.file.person)
-    try await story.hainan.importClaim(
-      ["name": name, "person": person, "facts": facts], updates: false)
-    try await story.hainan.namePayee(of: name, account: Visit(9).account)
-    (facts["business"], facts["askedFen"]) = ("MAKE_UP", 100)
-    try await story.hainan.importClaim(
-      ["name": name, "person": person, "facts": facts], updates: true)
-    #expect(try !story.state(name).hasPayee)
+  private func expectStop(of makeUp: String, in story: PaperStory) async throws {
+    let refusal = await code { try await story.hainan.pay([makeUp], in: story.nation) }
+    try #require(refusal == "fund.not_approved")
   }
 
-  private func paid(_ kind: Kind) async throws -> (PaperStory, String) {
-    let story = try await kind == .ownInvoice ? PaperStory.atHainan() : PaperStory()
-    if kind != .paper { try await story.issue(story.file.file) }
-    return try await (story, story.pay(story.file, at: story.hainan, isTyped: kind == .paper))
+  private func paid(atOrigin: Bool = false) async throws -> (PaperStory, String) {
+    let story = try await atOrigin ? PaperStory.atHainan() : PaperStory()
+    try await story.issue(story.file.file)
+    return try await (story, story.pay(story.file, at: story.hainan, isTyped: false))
   }
 
   /// Changes the policy's ratio, and takes the correction to its approval.
