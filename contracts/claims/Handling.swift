@@ -62,8 +62,8 @@ extension ClaimContract {
     }
     if !claim.facts.invoices.isEmpty { try assessment.checkGranted(atMost: unpaid, "unpaid") }
     claim.facts.assessment = assessment
-    // CL11. The caller becomes a maker of the claim, so another member must confirm its payee.
-    if scope.needsOutsiders, claim.payee.confirmedBy == scope.caller.id {
+    // CL11. The caller becomes a maker of the claim, so another person must confirm its payee.
+    if scope.needsOutsiders, claim.hasPayee, scope.hasConfirmedPayee(of: claim, call.operator) {
       claim.payee.confirmedBy = ""
     }
   }

@@ -135,6 +135,15 @@ extension CallScope {
       try checkSecond(call.operator, afterWorkers: first)
     }
     claim.payee.confirmedBy = caller.id
+    guard needsOutsiders else { return }
+    claim.head.persons.forget(ClaimContract.payees.name)
+    add(call.operator, to: &claim.head.persons, for: ClaimContract.payees.name)
+  }
+
+  /// Whether the caller or its operator has confirmed the claim's payee.
+  func hasConfirmedPayee(of claim: ClaimState, _ person: String) -> Bool {
+    claim.payee.confirmedBy == caller.id
+      || (try? check(person, isNoneOf: claim.head.persons.of(ClaimContract.payees.name))) == nil
   }
 
   fileprivate mutating func enterPayee(

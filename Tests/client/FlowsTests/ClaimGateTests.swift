@@ -26,7 +26,10 @@ import Testing
 
   @Test(
     "Without the safeguard authors, these causes only warn",
-    arguments: ["claim.unconfirmed_entry", "claim.recovery_undone", "claim.settlements_differ"])
+    arguments: [
+      "claim.unconfirmed_entry", "claim.other_payer", "claim.recovery_undone",
+      "claim.settlements_differ",
+    ])
   func withoutAuthors(cause: String) async throws {
     try await GateStory(cause, hasAuthors: false).play()
   }
@@ -97,6 +100,17 @@ private struct GateStory {
       try await bureau.confirm((.aid, number), of: owner)
       try await nation.settle()
       #expect(try bureau.claim(name)?.status == .approved)
+    case "claim.other_payer":
+      try await publish()
+      nation.absentee = "hainan/insurance"
+      var bill = try await record(1)
+      bill.person = Visit(2).person
+      try await nation.enrol(bill.person)
+      let handler = bureau.chain["insurance"]
+      try await handler.submit(
+        handler.attribute(InvoiceRelease.asset(bill.key), to: .person(bill.person)))
+      nation.absentee = nil
+      try await trial(assess(bill)).expect(first: .warns, last: hasAuthors ? .overridable : .warns)
     case "claim.undivided":
       try await publish()
       let name = try await assess(record(1)) { $0.costs = .whole }

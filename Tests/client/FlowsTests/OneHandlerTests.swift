@@ -31,40 +31,25 @@ import Testing
     #expect(await code { try await story.bureau.pay([name], in: story.nation) } == "fund.due_less")
   }
 
-  @Test(
-    "A duplicate that is linked to another person is not paid", arguments: [true, false],
-    [true, false])
-  func relinked(isPaper: Bool, atOrigin: Bool) async throws {
-    let story = try await atOrigin ? PaperStory.atHainan() : PaperStory()
-    try await story.issue(story.file.file)
-    try await story.pay(story.file, at: story.hainan, isTyped: false)
+  @Test("A duplicate that one member links to another person is not paid")
+  func relinked() async throws {
+    let story = try await PaperStory.atHainan()
     var again = story.paper
-    if isPaper { try await story.type(again, at: story.hainan) }
-    if !isPaper { try await story.issue(again.file) }
+    for bill in [story.file, again] { try await story.issue(bill.file) }
+    try await story.pay(story.file, at: story.hainan, isTyped: false)
     again.person = Visit(2).person
     try await story.nation.enrol(again.person)
-    let (owner, member) = (story.hainan.chain["insurance"], atOrigin ? "review-1" : "insurance")
-    try await owner.ledger.letReviewersRead([InvoiceRelease.asset(again.key)], by: owner.identity)
-    let handler = story.hainan.chain[member]
-    let refusal = await code {
-      let link = try await handler.attribute(
-        InvoiceRelease.asset(again.key), to: .person(again.person))
-      try await handler.submit(handler.naming(Bureau.staff(member), in: link))
-      try await story.pay(again, at: story.hainan, isTyped: false)
-    }
-    #expect(refusal == "claim.other_person")
+    let (owner, second) = (story.hainan.chain["insurance"], story.hainan.chain["review-1"])
+    let asset = InvoiceRelease.asset(again.key)
+    try await owner.submit(owner.addReader("review-1", to: asset))
+    try await second.submit(second.attribute(asset, to: .person(again.person)))
+    let refusal = await code { try await story.pay(again, at: story.hainan, isTyped: false) }
+    #expect(refusal == "claim.other_payer")
   }
 
-  @Test("Without `authors`, the ways round the other guards stay closed", arguments: 0..<6)
-  func withoutAuthors(number: Int) async throws {
+  @Test("Without `authors` too, an application does not become a hospital's month")
+  func withoutAuthors() async throws {
     let story = try await PromiseTests(in: Nation(lifting: [.authors], needsEnrolments: true))
-    switch number {
-    case 0: try await story.flowAsFirstPerson(hasOlderClients: true)
-    case 1: try await story.duplicateAsMakeUp()
-    case 2: try await story.clearingRenumbered()
-    case 3: try await story.recoveryBounced()
-    case 4: try await story.paperBesideShare()
-    default: try await story.lateExchange()
-    }
+    try await story.flowAsFirstPerson(hasOlderClients: true)
   }
 }

@@ -13,6 +13,7 @@ extension AssessClaim {
   /// The patient, and the claims that this one corrects.
   private struct Setting {
     var books: PatientBooks
+    var patient: Digest?
     var otherTags: [Digest] = []
     var replacements: Replacements = Replacements()
     var root: String?
@@ -49,6 +50,11 @@ extension AssessClaim {
     result.forReviewers =
       papers.bills.map(\.invoice).filter { $0.hasTyped || isMakeUp }.map(\.asset)
       + setting.replacements.forReviewers
+    for invoice in try await papers.ofOtherPayers(than: setting.patient)
+    where facts.invoices.contains(invoice) {
+      result.notes.append(LedgerClientFault(BenefitCause.otherPayer, "invoice", invoice))
+      result.forReviewers.append(InvoiceRelease.asset(invoice))
+    }
     result.doubts = setting.replacements.doubts(billed: papers.bills.map(\.stored))
     result.setOffs = setting.replacements.debts.within(fen)
     result.assessment.grantedFen = fen - result.setOffs.fen
@@ -72,6 +78,7 @@ extension AssessClaim {
       $0.hex < $1.hex
     }
     var setting = Setting(books: try await PatientBooks(of: tags, on: ledger))
+    setting.patient = values.first?.patient
     setting.otherTags = tags.filter { $0 != values.first?.patient }
     (setting.replacements, setting.known) = (replacements, stored?.bills ?? [])
     guard !policies.isEmpty, !facts.corrects.isEmpty else { return setting }

@@ -74,6 +74,21 @@ struct BilledInvoices: Sendable {
     }
   }
 
+  /// The open invoices whose payer's identity card is not the patient's. One member can link an
+  /// invoice to any person, and it is then compared with that person's visits and year.
+  func ofOtherPayers(than patient: Digest?) async throws -> [String] {
+    let numbers = files.compactMapValues { PersonClues($0.invoice) }.filter { $1.hasCardNumber }
+      .compactMapValues(\.number)
+    guard let patient, !numbers.isEmpty else { return [] }
+    let indexes = try await session.ledger.blindIndexes(for: session.identity)
+    let others = numbers.mapValues { number in indexes.map { $0.person(number) } }
+      .filter { !$1.contains(patient) }
+    guard !others.isEmpty else { return [] }
+    // The patient's account may know the number as a former one.
+    let known = try await Set(session.ledger.standings(of: [patient]).tags)
+    return others.filter { known.isDisjoint(with: $1) }.keys.sorted()
+  }
+
   /// Whether every invoice's file is at hand.
   var isOpen: Bool { files.count == bills.count }
 

@@ -38,9 +38,13 @@ extension ClaimGate {
     Row(
       "claim.unconfirmed_entry", "CL24", at: ClaimStep.allCases, .refuses,
       when: { $0.has(.authors) }, check: { $0.recalculation.notes.filter(\.isUnconfirmedEntry) }),
+    Row(
+      "claim.other_payer", "CL24", at: ClaimStep.reviews, .overridable,
+      when: { $0.has(.authors) }, files: .needed,
+      check: { $0.recalculation.notes.filter(\.isOtherPayer) }),
     // The calculation's other notes keep their own codes.
     Row("claim.undivided", "CL20", at: ClaimStep.reviews, .warns) {
-      $0.reasons + $0.recalculation.notes.filter { !$0.isUnconfirmedEntry }
+      $0.reasons + $0.recalculation.notes.filter { !$0.isUnconfirmedEntry && !$0.isOtherPayer }
     },
 
     // Institutions' corrections and clearings.
@@ -182,5 +186,6 @@ extension MonthRow.Finding {
 }
 
 extension LedgerClientFault {
+  fileprivate var isOtherPayer: Bool { refusalCode == BenefitCause.otherPayer.name }
   fileprivate var isUnconfirmedEntry: Bool { refusalCode == BenefitCause.unconfirmedEntry.name }
 }

@@ -26,7 +26,8 @@ package struct SafeguardGap: Sendable {
     case .enrolments: "a claim can be paid for a person whose enrolment the ledger does not know"
     case .authors:
       "one person can change a policy or catalogue, or confirm the payee of their own claim, and "
-        + "an unconfirmed entry or a month's difference only warns a claim's reviewers"
+        + "reviewers are only warned of an unconfirmed entry, another payer's invoice, a month's "
+        + "difference, or a clearing that gives recovered money back"
     }
   }
 

@@ -46,11 +46,12 @@ struct BackdatedClaims {
       .read(PublicationState.self, names.map(Publications.asset)).filter { $1.backdatedMs > 0 }
     var height = UInt64.max
     for (value, claim) in granted where !backdated.isEmpty {
-      // No claim is assessed before its own day, so most need no look at their trails.
+      // A handler may state a later day, but no claim is assessed before its own year (CL20).
       let stored = value.calculation
       guard
         let newestMs = backdated.filter({ stored.publications.contains($0.name) })
-          .map(\.value.backdatedMs).max(), claim.facts.date <= CalendarDate(atMs: newestMs).number,
+          .map(\.value.backdatedMs).max(),
+        claim.facts.date / 10_000 <= CalendarDate(atMs: newestMs).year,
         let assessed = try await session.ledger.events(of: value.asset, since: 0)
           .last(where: { $0.operation == "assess" }), assessed.timeMs <= newestMs
       else { continue }

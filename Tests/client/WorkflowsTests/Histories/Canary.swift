@@ -1,5 +1,4 @@
 import BuiltinContracts
-import TestSupport
 
 /// The rules with one guard taken out. The histories must notice each.
 enum Canary: CaseIterable {
@@ -26,8 +25,9 @@ enum Canary: CaseIterable {
     }
   }
 
-  /// The histories of version 4 find no wrong payment if only the reservations are missing.
-  var version: UInt64 { self == .noReservations ? 3 : UInt64(TestRules.newest) }
+  /// The safeguards that would stand in for the guard. Under `authors`, the gate's row
+  /// `claim.settlements_differ` refuses a month whose share has no room on its invoice.
+  var lifted: [String] { self == .noReservations ? ["authors"] : [] }
 
   /// What goes wrong without the guard, and the first seed that shows it.
   var expected: (kind: Finding.Kind, seed: UInt64) {

@@ -1,5 +1,7 @@
 import BuiltinContracts
+import SwiftProtobuf
 import TestSupport
+import Wire
 
 @testable import MemoryNation
 
@@ -50,6 +52,8 @@ extension History {
     self.init(
       try network.copy(rules: canary?.rules ?? BuiltinContracts.rules), world, rules: rules,
       canary: canary, seed: seed)
+    guard let lifted = canary?.lifted, !lifted.isEmpty else { return }
+    try province.decide([.with { $0.setSettings.lifted = lifted }])
   }
 }
 

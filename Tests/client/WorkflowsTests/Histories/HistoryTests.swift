@@ -39,7 +39,8 @@ struct HistoryTests {
     arguments: Canary.allCases)
   func canary(_ canary: Canary) async throws {
     try await find(
-      canary.expected.kind, from: canary.expected.seed, rules: canary.version, canary: canary)
+      canary.expected.kind, from: canary.expected.seed, rules: UInt64(TestRules.newest),
+      canary: canary)
   }
 
   @Test(

@@ -174,7 +174,7 @@ function dueButton(record, papers, gate, stated) {
       await take(record, step, { version, ...values }, say);
       document.querySelector('dialog')?.close();
       await goOn(record);
-    }, { controls: overrideControls(gate) }));
+    }, { controls: overrideControls(gate, papers.calculation?.notes) }));
   }
   if (step === 'post') {
     return mainButton(t('入账并完成终审', 'Post and complete'), (say) =>

@@ -47,9 +47,11 @@ export const gateMessages = ({ warnings = [], problem }, notes = []) => [
 /**
  * The box that the last reviewer must tick to approve despite differences.
  * @param {Verdict} verdict
+ * @param {{ code: string }[]} [notes] The calculation's notes. A dry run opens no invoice.
  */
-export function overrideControls({ warnings = [] }) {
-  if (!warnings.some(({ overridden }) => overridden)) return [];
+export function overrideControls({ warnings = [] }, notes = []) {
+  const hasOtherPayer = notes.some(({ code }) => code === 'claim.other_payer');
+  if (!hasOtherPayer && !warnings.some(({ overridden }) => overridden)) return [];
   const title = t('已知有差异，仍然通过', 'Approve despite differences');
   return [control({ name: 'despiteDifferences', type: 'bool', title, required: true }, false)];
 }
