@@ -2,6 +2,7 @@ import BuiltinContracts
 import Flows
 import LedgerClient
 import LedgerModel
+import NetworkLayout
 import Testing
 
 @testable import MemoryNation
