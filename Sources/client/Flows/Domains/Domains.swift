@@ -10,7 +10,7 @@ extension FlowContext {
     AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
     SettledShare.uploads, reservationStates, ClaimContract.debtors, SettlementContract.betweenLists,
     InvoiceContract.paperEntries,
-    InvoiceContract.sharedNames, Payments.name, PublicationContract.items,
+    InvoiceContract.sharedNames, Payments.name, PublicationContract.received,
   ]
 
   func domainFollowers(_ rules: Rules) -> [Follower] {
