@@ -26,7 +26,14 @@ import Testing
   func netted() async throws {
     let (story, claim) = try await paid()
     let both = try await [correct(claim, to: 70, in: story), correct(claim, to: 85, in: story)]
-    try await story.hainan.pay(both, in: story.nation)
+    let treasurer = story.hainan.chain["treasurer"]
+    let table = try PayeeTable(paying: [("B2-1", both, Fen(rawValue: 5_000), nil)], banks: [:])
+    let terms = BatchTerms(
+      bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer"))
+    try await treasurer.generate(
+      batch: "460000:B2", of: table, file: [], terms, treasurer.ledger.standing())
+    try await story.nation.settle()
+    while try await story.hainan.carryOn() {}
     #expect(story.hainan.lines.map(\.fen) == [80_000, 5_000])
   }
 
