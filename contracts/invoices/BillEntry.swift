@@ -45,7 +45,7 @@ package struct BillEntry {
     (self.numbers, self.assets) = (numbers, assets.distinct)
     lacksPaper =
       numbers.count > 1 && registers?.gives(paper: numbers[1].name) == false
-      && !numbers[1].isReservedForFile
+      && !numbers[1].isReservedForFile && numbers[1].postings.isEmpty
   }
 
   /// The entry of the paper whose number its e-invoice has yet to get from another origin.
@@ -68,6 +68,11 @@ package struct BillEntry {
     postings.map(\.posting.postingID).filter(\.namesClaim).map(ClaimContract.claim(ofPosting:))
   }
 
+  /// I43. A settlement without an invoice that left no room for postings which were not asked for.
+  package var alikeShare: String? {
+    fundFen > 0 ? nil : numbers.map(\.paper.alikeShare).first { !$0.isEmpty }
+  }
+
   /// The invoice whose amount and status count.
   var invoice: InvoiceState? { numbers[0].invoice }
 
@@ -86,7 +91,7 @@ package struct BillEntry {
       if let invoice, !invoice.hasTyped {
         !invoice.head.hasOrigin
       } else {
-        registers.reserver(ofPaper: numbers[0].name) == nil
+        registers.reserver(ofPaper: numbers[0].name) == nil || !numbers[0].paper.listeners.isEmpty
       }
     let paper = numbers[0].paper
     return isOwn
@@ -114,7 +119,9 @@ package struct BillEntry {
     status.paidElsewhere = postings.contains {
       $0.party != party && ($0.posting.isOwed || $0.posting.countsAsClaim)
     }
-    if lacksPaper, party.number == numbers[0].name { status.paidElsewhere = true }
+    if lacksPaper && party.number == numbers[0].name || alikeShare != nil {
+      status.paidElsewhere = true
+    }
     if let invoice, invoice.status == .reversed {
       (status.redCode, status.redNumber) = (invoice.relatedCode, invoice.relatedNumber)
     }
@@ -219,7 +226,7 @@ extension BillEntry.Number {
   }
 
   fileprivate var fundFen: Int64 {
-    let toldFen = isReservedForFile ? paper.facts.settled.pooledFen : 0
+    let toldFen = paper.strictestStatus()?.fundFen ?? 0
     return invoice?.paidFundFen
       ?? max(waitingFen, toldFen, shared.upload.pooledFen + shared.upload.otherFundsFen)
   }
@@ -245,7 +252,7 @@ extension BillEntry.Number {
 
 extension Registers {
   /// Whether every chain that pays a paper asks this one for its number.
-  fileprivate func gives(paper name: String) -> Bool {
+  func gives(paper name: String) -> Bool {
     reserver(ofPaper: name) == nil
       && (isHub || register(InvoiceContract.name, for: name) != nil
         || records.allSatisfy(\.chain.isEmpty))

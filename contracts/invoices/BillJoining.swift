@@ -121,7 +121,8 @@ extension CallScope {
           invoice.postings += bill.numbers.dropFirst().flatMap(\.postings).map(shown)
         }
         invoice.awaitsReport = bill.meetsUnknownAmount
-        invoice.follow(bill.status(for: BillEntry.Party(number: number.name, chain: [])))
+        let own = bill.status(for: BillEntry.Party(number: number.name, chain: []))
+        invoice.follow(paper.strictestStatus(beside: own) ?? own)
         try store(joined: invoice, details: details)
       }
       if index > 0, paper.givenFor.isEmpty { paper.givenFor = bill.numbers[0].name }
@@ -210,7 +211,7 @@ extension InvoicePaperState {
     for (index, listener) in listeners.enumerated() {
       var status = bill.status(
         for: BillEntry.Party(number: number.name, chain: listener.chain.octets))
-      status.version = listener.status.version
+      (status.version, status.askers) = (listener.status.version, askers)
       guard status != listener.status || !listener.hasStatus else { continue }
       // A time also grows across a restore.
       status.version = max(status.version + 1, timeMs)

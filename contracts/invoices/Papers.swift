@@ -107,7 +107,7 @@ extension Method {
 extension Registers {
   /// The chain that gives a paper's number to one province, and the neighbour on the way there;
   /// `nil` if this chain gives it, or is on its own.
-  package func reserver(ofPaper name: String) -> (chain: [UInt8], neighbour: [UInt8])? {
+  package func reserver(ofPaper name: String) -> BillWay? {
     if let range = register(InvoiceContract.name, for: name), !range.prefix.isEmpty || range.isAway
     {
       return range.isAway ? (range.chain.octets, range.source) : nil

@@ -45,7 +45,9 @@ extension InvoiceContract {
         by: scope.caller.id)
       try scope.write(state, of: invoices, at: asset, "post", details: call)
       // The flow that reports postings follows the entries of papers.
-      if state.typed.reports { scope.note(in: paper(asset.key), "post", details: call) }
+      if state.hasTyped, scope.has(.billEntries) {
+        scope.note(in: paper(asset.key), "post", details: call)
+      }
     })
 
   /// I12. The unit that posted revokes its posting, or who succeeds it; the trail keeps both.

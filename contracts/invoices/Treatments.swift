@@ -188,22 +188,24 @@ extension CallScope {
         else { return nil }
         return Taken(record: kind.asset(name), shareFen: state.fundsFen)
       }
-    return own + reservedShares(like: invoice)
+    return own + reservedShares(like: invoice, in: invoice.alikeLists)
   }
 
   /// I41. Refuses postings on another chain's paper for which an unpaired share leaves no room.
-  func checkUnpaired(of paper: InvoiceState, posting amount: Int64) throws(Refusal) {
-    for share in reservedShares(like: paper)
+  func checkUnpaired(of paper: InvoiceState, in lists: [AssetID], posting amount: Int64)
+    throws(Refusal)
+  {
+    for share in reservedShares(like: paper, in: lists)
     where share.shareFen + paper.postedFen + amount > paper.facts.amountFen {
       throw Refusal(InvoiceContract.sameTreatment, field: "\(share.record)", value: "\(amount)")
     }
   }
 
   /// Other chains' shares without an invoice.
-  private func reservedShares(like invoice: InvoiceState) -> [Taken] {
+  private func reservedShares(like invoice: InvoiceState, in lists: [AssetID]) -> [Taken] {
     let (days, kind) = (invoice.settlementDays, SettlementContract.settlements)
     let spelling = InvoiceContract.tenDigitSpelling(of: invoice.facts.name)
-    let reserved = invoice.alikeLists.map { InvoiceKin($0, declared) }
+    let reserved = lists.map { InvoiceKin($0, declared) }
       .flatMap(\.shares).filter { day in
         days ~= day.date && day.count > day.released.count { $0 == spelling }
       }

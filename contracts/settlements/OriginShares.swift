@@ -36,17 +36,38 @@ extension Registers {
   /// wherever the settlement is recorded: the code of an invoice begins with those two digits.
   package func origin(of settlement: SettlementState) -> WireRegister? {
     guard settlement.paidInvoice.isEmpty else { return origin(ofInvoice: settlement.paidInvoice) }
+    let facts = settlement.facts
+    return origin(ofProvince: Self.province(ofInstitution: facts.institution, in: facts.carePlace))
+  }
+
+  static func province(ofInstitution code: String, in region: String) -> String {
     // A national code is a letter and eleven digits, which begin with the region's.
-    let digits = settlement.facts.institution.utf8.dropFirst()
+    let digits = code.utf8.dropFirst()
     let isNational =
       digits.count == 11 && digits.allSatisfy { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 }
-    let region = isNational ? Array(digits) : Array(settlement.facts.carePlace.utf8)
-    let province = String(decoding: region.prefix(2), as: UTF8.self)
-    return origin(ofInvoice: province)
+    return String(
+      decoding: (isNational ? Array(digits) : Array(region.utf8)).prefix(2), as: UTF8.self)
+  }
+
+  func origin(ofProvince province: String) -> WireRegister? {
+    origin(ofInvoice: province)
       ?? records.first {
         $0.kind == InvoiceContract.name && !$0.chain.isEmpty
           && $0.prefix.utf8.starts(with: province.utf8)
       }
+  }
+}
+
+extension Standing {
+  /// The register of the chain that reserves a settlement's share. From version 4 on, a share whose
+  /// invoice is in no range goes to the chain that compares its institution's papers (I44).
+  fileprivate func reserver(of settlement: SettlementState) -> WireRegister? {
+    if let origin = registers.origin(of: settlement) { return origin }
+    let (facts, invoice) = (settlement.facts, settlement.paidInvoice)
+    guard settings.has(.billEntries), invoice.isEmpty || !registers.gives(paper: invoice) else {
+      return nil
+    }
+    return registers.origin(ofInstitution: facts.institution, in: facts.carePlace)
   }
 }
 
@@ -78,10 +99,10 @@ extension SettlementState {
 
   /// The packet that the origin needs next; `nil` if it needs none, or one is under way.
   package func dueReservation(
-    named name: String, after sent: SettlementReservationState, _ registers: Registers
+    named name: String, after sent: SettlementReservationState, _ standing: Standing
   ) -> SettlementReservation? {
     guard !sent.underWay else { return nil }
-    let wanted = reservation(named: name, registers)
+    let wanted = reservation(named: name, standing)
     var due = sent.granted
     if sent.hasGranted, wanted == nil || !due.invoice.isEmpty && wanted?.invoice != due.invoice {
       due.ends = true
@@ -103,8 +124,8 @@ extension SettlementState {
     }
   }
 
-  private func reservation(named name: String, _ registers: Registers) -> SettlementReservation? {
-    guard isInForce, hasPair, fundsFen > 0, let origin = registers.origin(of: self) else {
+  private func reservation(named name: String, _ standing: Standing) -> SettlementReservation? {
+    guard isInForce, hasPair, fundsFen > 0, let origin = standing.reserver(of: self) else {
       return nil
     }
     var wanted = SettlementReservation()

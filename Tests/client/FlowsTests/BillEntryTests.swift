@@ -239,9 +239,9 @@ struct PaperStory {
     #expect(share?.isHeld == false, story.trace)
   }
 
-  @Test("An exchange for another origin's paper stops the file's claim", arguments: [true, false])
+  @Test("An exchange for an older chain's paper stops the file's claim", arguments: [true, false])
   func otherOrigin(isFirst: Bool) async throws {
-    var story = try await PaperStory()
+    var story = try await PaperStory(older: ["beijing"])
     story.paper.code = "99060125"
     try await story.nation.record(story.file)
     try await story.pay(story.paper, at: story.beijing)
@@ -281,10 +281,6 @@ struct PaperStory {
     try await story.beijing.withdraw(rival)
     try await story.nation.settle()
     let desk = story.nation.desk("finance/finance")
-    let job = try #require(desk.todos.first?.job)
-    // The to-do stays until the answer has come.
-    #expect(await code { try await desk.context.decide(.perform, on: job) } == "invoice.paper_met")
-    try await story.nation.settle()
     #expect(try story.state(claim).stopCause == nil && desk.todos.isEmpty, story.trace)
   }
 
@@ -406,7 +402,8 @@ struct PaperStory {
     let story = try await PaperStory()
     try await story.pay(story.paper, at: story.beijing)
     let asset = InvoiceContract.paper(story.paper.key)
-    var report = try #require(try story.beijing.chain.value(InvoicePaperState.self, asset)).reported
+    let own = try story.beijing.chain.value(InvoicePaperState.self, asset)
+    var report = try #require(own?.origins.first).reported
     (report.after, report.round, report.asked) = (report.round, report.round + 1, [])
     let entry = try story.nation["finance"].value(InvoicePaperState.self, asset)
     var news = try #require(entry?.news(of: asset.key).first)

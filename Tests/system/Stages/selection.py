@@ -84,7 +84,7 @@ SWIFT = {
         " MonthFund/movedMoney PersonYear/cap Application/citysPair",
     ),
     # The neighbours of the stories in PromiseTests.
-    "nation-bills": suites("Flows", "BillEntry LikeBill CrossedFeature PaperMonth PaperReading"),
+    "nation-bills": suites("Flows", "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading"),
     "nation-debts": suites("Flows", "BankWord BouncedCorrection ClearedYear ProvinceMonth"),
     "nation-authors": suites(
         "Flows", "PayeeAuthor OneHandler PolicyChange ClaimGate/withoutAuthors"

@@ -336,10 +336,12 @@ extension InvoicePaperState: WireMessage {
     if let value = reader.uint64(6) { self.round = value }
     if let value = reader.message(7, InvoicePassage.self) { self.passage = value }
     if let value = reader.string(8) { self.refusal = value }
-    if let value = reader.message(9, InvoiceBillReport.self) { self.reported = value }
+    while let value = reader.message(9, InvoiceBillOrigin.self) { self.origins.append(value) }
     if let value = reader.message(10, InvoiceFacts.self) { self.facts = value }
     while let value = reader.message(11, InvoicePosting.self) { self.postings.append(value) }
     while let value = reader.message(12, InvoiceBillListener.self) { self.listeners.append(value) }
+    while let value = reader.data(13, evenEmpty: true) { self.askers.append(value) }
+    if let value = reader.string(14) { self.alikeShare = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -351,10 +353,28 @@ extension InvoicePaperState: WireMessage {
     writer.uint64(6, self.round)
     if self.hasPassage { writer.message(7, self.passage) }
     writer.string(8, self.refusal)
-    if self.hasReported { writer.message(9, self.reported) }
+    for value in self.origins { writer.message(9, value) }
     if self.hasFacts { writer.message(10, self.facts) }
     for value in self.postings { writer.message(11, value) }
     for value in self.listeners { writer.message(12, value) }
+    for value in self.askers { writer.data(13, value, evenEmpty: true) }
+    writer.string(14, self.alikeShare)
+  }
+}
+
+extension InvoiceBillOrigin: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.chain = value }
+    if let value = reader.message(2, InvoiceBillReport.self) { self.reported = value }
+    if let value = reader.message(3, InvoiceBillStatus.self) { self.status = value }
+    if let value = reader.bool(4) { self.isOlder = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.chain)
+    if self.hasReported { writer.message(2, self.reported) }
+    if self.hasStatus { writer.message(3, self.status) }
+    writer.bool(4, self.isOlder)
   }
 }
 
@@ -366,6 +386,7 @@ extension InvoiceBillStatus: WireMessage {
     if let value = reader.string(4) { self.redCode = value }
     if let value = reader.string(5) { self.redNumber = value }
     if let value = reader.bool(6) { self.paidElsewhere = value }
+    while let value = reader.data(7, evenEmpty: true) { self.askers.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -375,6 +396,7 @@ extension InvoiceBillStatus: WireMessage {
     writer.string(4, self.redCode)
     writer.string(5, self.redNumber)
     writer.bool(6, self.paidElsewhere)
+    for value in self.askers { writer.data(7, value, evenEmpty: true) }
   }
 }
 

@@ -816,15 +816,10 @@ public nonisolated struct InvoicePaperState: @unchecked Sendable {
     set {_uniqueStorage()._refusal = newValue}
   }
 
-  /// this chain's newest report that the origin took
-  public var reported: InvoiceBillReport {
-    get {_storage._reported ?? InvoiceBillReport()}
-    set {_uniqueStorage()._reported = newValue}
+  public var origins: [InvoiceBillOrigin] {
+    get {_storage._origins}
+    set {_uniqueStorage()._origins = newValue}
   }
-  /// Returns true if `reported` has been explicitly set.
-  public var hasReported: Bool {_storage._reported != nil}
-  /// Clears the value of `reported`. Subsequent reads from it will return its default value.
-  public mutating func clearReported() {_uniqueStorage()._reported = nil}
 
   /// as the chain that has the number reported them
   public var facts: InvoiceFacts {
@@ -847,11 +842,62 @@ public nonisolated struct InvoicePaperState: @unchecked Sendable {
     set {_uniqueStorage()._listeners = newValue}
   }
 
+  /// origins of invoices to which the number was refused
+  public var askers: [Data] {
+    get {_storage._askers}
+    set {_uniqueStorage()._askers = newValue}
+  }
+
+  /// a settlement that leaves no room for reported postings
+  public var alikeShare: String {
+    get {_storage._alikeShare}
+    set {_uniqueStorage()._alikeShare = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// Another chain that keeps an entry of the bill.
+public nonisolated struct InvoiceBillOrigin: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var chain: Data = Data()
+
+  /// this chain's newest report that it took
+  public var reported: InvoiceBillReport {
+    get {_reported ?? InvoiceBillReport()}
+    set {_reported = newValue}
+  }
+  /// Returns true if `reported` has been explicitly set.
+  public var hasReported: Bool {self._reported != nil}
+  /// Clears the value of `reported`. Subsequent reads from it will return its default value.
+  public mutating func clearReported() {self._reported = nil}
+
+  /// its newest
+  public var status: InvoiceBillStatus {
+    get {_status ?? InvoiceBillStatus()}
+    set {_status = newValue}
+  }
+  /// Returns true if `status` has been explicitly set.
+  public var hasStatus: Bool {self._status != nil}
+  /// Clears the value of `status`. Subsequent reads from it will return its default value.
+  public mutating func clearStatus() {self._status = nil}
+
+  /// it, or its hub, did not know `bill.report`
+  public var isOlder: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+
+  fileprivate var _reported: InvoiceBillReport? = nil
+  fileprivate var _status: InvoiceBillStatus? = nil
 }
 
 /// The amount that a bill leaves for the claims of one chain under one number.
@@ -877,6 +923,9 @@ public nonisolated struct InvoiceBillStatus: Sendable {
 
   /// 他处多付: until that money is back, no claim is paid
   public var paidElsewhere: Bool = false
+
+  /// 另须登记: further chains that need the reports
+  public var askers: [Data] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2864,7 +2913,7 @@ nonisolated extension InvoicePaperReservation: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".PaperState"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}digest\0\u{1}member\0\u{1}person\0\u{3}given_for\0\u{1}chain\0\u{1}round\0\u{1}passage\0\u{1}refusal\0\u{1}reported\0\u{1}facts\0\u{1}postings\0\u{1}listeners\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}digest\0\u{1}member\0\u{1}person\0\u{3}given_for\0\u{1}chain\0\u{1}round\0\u{1}passage\0\u{1}refusal\0\u{1}origins\0\u{1}facts\0\u{1}postings\0\u{1}listeners\0\u{1}askers\0\u{3}alike_share\0")
 
   fileprivate class _StorageClass {
     var _digest: Data = Data()
@@ -2875,10 +2924,12 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
     var _round: UInt64 = 0
     var _passage: InvoicePassage? = nil
     var _refusal: String = String()
-    var _reported: InvoiceBillReport? = nil
+    var _origins: [InvoiceBillOrigin] = []
     var _facts: InvoiceFacts? = nil
     var _postings: [InvoicePosting] = []
     var _listeners: [InvoiceBillListener] = []
+    var _askers: [Data] = []
+    var _alikeShare: String = String()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2897,10 +2948,12 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
       _round = source._round
       _passage = source._passage
       _refusal = source._refusal
-      _reported = source._reported
+      _origins = source._origins
       _facts = source._facts
       _postings = source._postings
       _listeners = source._listeners
+      _askers = source._askers
+      _alikeShare = source._alikeShare
     }
   }
 
@@ -2927,10 +2980,12 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
         case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._round) }()
         case 7: try { try decoder.decodeSingularMessageField(value: &_storage._passage) }()
         case 8: try { try decoder.decodeSingularStringField(value: &_storage._refusal) }()
-        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._reported) }()
+        case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._origins) }()
         case 10: try { try decoder.decodeSingularMessageField(value: &_storage._facts) }()
         case 11: try { try decoder.decodeRepeatedMessageField(value: &_storage._postings) }()
         case 12: try { try decoder.decodeRepeatedMessageField(value: &_storage._listeners) }()
+        case 13: try { try decoder.decodeRepeatedBytesField(value: &_storage._askers) }()
+        case 14: try { try decoder.decodeSingularStringField(value: &_storage._alikeShare) }()
         default: break
         }
       }
@@ -2967,9 +3022,9 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
       if !_storage._refusal.isEmpty {
         try visitor.visitSingularStringField(value: _storage._refusal, fieldNumber: 8)
       }
-      try { if let v = _storage._reported {
-        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
-      } }()
+      if !_storage._origins.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._origins, fieldNumber: 9)
+      }
       try { if let v = _storage._facts {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
       } }()
@@ -2978,6 +3033,12 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
       }
       if !_storage._listeners.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._listeners, fieldNumber: 12)
+      }
+      if !_storage._askers.isEmpty {
+        try visitor.visitRepeatedBytesField(value: _storage._askers, fieldNumber: 13)
+      }
+      if !_storage._alikeShare.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._alikeShare, fieldNumber: 14)
       }
     }
     try unknownFields.traverse(visitor: &visitor)
@@ -2996,10 +3057,12 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
         if _storage._round != rhs_storage._round {return false}
         if _storage._passage != rhs_storage._passage {return false}
         if _storage._refusal != rhs_storage._refusal {return false}
-        if _storage._reported != rhs_storage._reported {return false}
+        if _storage._origins != rhs_storage._origins {return false}
         if _storage._facts != rhs_storage._facts {return false}
         if _storage._postings != rhs_storage._postings {return false}
         if _storage._listeners != rhs_storage._listeners {return false}
+        if _storage._askers != rhs_storage._askers {return false}
+        if _storage._alikeShare != rhs_storage._alikeShare {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -3009,9 +3072,58 @@ nonisolated extension InvoicePaperState: SwiftProtobuf.Message, SwiftProtobuf._M
   }
 }
 
+nonisolated extension InvoiceBillOrigin: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".BillOrigin"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}chain\0\u{1}reported\0\u{1}status\0\u{3}is_older\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._reported) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._status) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.isOlder) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.chain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 1)
+    }
+    try { if let v = self._reported {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try { if let v = self._status {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    if self.isOlder != false {
+      try visitor.visitSingularBoolField(value: self.isOlder, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: InvoiceBillOrigin, rhs: InvoiceBillOrigin) -> Bool {
+    if lhs.chain != rhs.chain {return false}
+    if lhs._reported != rhs._reported {return false}
+    if lhs._status != rhs._status {return false}
+    if lhs.isOlder != rhs.isOlder {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension InvoiceBillStatus: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".BillStatus"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{3}fund_fen\0\u{3}limit_fen\0\u{3}red_code\0\u{3}red_number\0\u{3}paid_elsewhere\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{3}fund_fen\0\u{3}limit_fen\0\u{3}red_code\0\u{3}red_number\0\u{3}paid_elsewhere\0\u{1}askers\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3025,6 +3137,7 @@ nonisolated extension InvoiceBillStatus: SwiftProtobuf.Message, SwiftProtobuf._M
       case 4: try { try decoder.decodeSingularStringField(value: &self.redCode) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.redNumber) }()
       case 6: try { try decoder.decodeSingularBoolField(value: &self.paidElsewhere) }()
+      case 7: try { try decoder.decodeRepeatedBytesField(value: &self.askers) }()
       default: break
       }
     }
@@ -3049,6 +3162,9 @@ nonisolated extension InvoiceBillStatus: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.paidElsewhere != false {
       try visitor.visitSingularBoolField(value: self.paidElsewhere, fieldNumber: 6)
     }
+    if !self.askers.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.askers, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3059,6 +3175,7 @@ nonisolated extension InvoiceBillStatus: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.redCode != rhs.redCode {return false}
     if lhs.redNumber != rhs.redNumber {return false}
     if lhs.paidElsewhere != rhs.paidElsewhere {return false}
+    if lhs.askers != rhs.askers {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

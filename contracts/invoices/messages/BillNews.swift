@@ -41,19 +41,26 @@ enum BillStatusMessage: PassedMessage, PlainMessage {
     _ before: InvoicePaperState?, _ scope: inout CallScope
   ) throws(Refusal) -> InvoicePaperState {
     try scope.checkBillPacket(packet, isFor: news.chain.octets)
-    guard let way = scope.standing.registers.reserver(ofPaper: news.name),
-      way.neighbour == packet.sourceChain.octets, way.chain == packet.asFirstSent.sourceChain.octets
-    else { throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: news.name) }
     var entry = before ?? InvoicePaperState()
-    guard var invoice = scope.invoice(spelt: news.name) else {
-      // I44. A share under the paper's number counts for this chain's e-invoice.
-      if !entry.givenFor.isEmpty { entry.facts.settled.pooledFen = news.status.fundFen }
-      return entry
+    let (registers, chain) = (scope.standing.registers, packet.asFirstSent.sourceChain.octets)
+    let (known, giver) = (scope.invoice(spelt: news.name), registers.reserver(ofPaper: news.name))
+    let ways =
+      known.map { registers.origins(ofPaper: $0.facts, entry) } ?? [giver].compactMap(\.self)
+    guard ways.contains(where: { $0 == (chain, packet.sourceChain.octets) }),
+      chain == giver?.chain || entry.round > 0
+    else { throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: news.name) }
+    if news.status.version > entry[origin: chain].status.version {
+      entry[origin: chain].status = news.status
     }
+    guard var invoice = known else { return entry }
     // The way is open, and the cause of a refusal may have ended.
     entry.refusal = ""
-    if news.status.version > invoice.bill.version { invoice.follow(news.status) }
-    if invoice.hasTyped { invoice.typed.reports = try scope.terms(packet.channel).carriesBills }
+    for index in entry.origins.indices { entry.origins[index].isOlder = false }
+    // A bill that is joined here follows all statuses at the end of the call.
+    if scope.bill(news.name) == nil, let status = entry.strictestStatus() { invoice.follow(status) }
+    if invoice.hasTyped, chain == giver?.chain {
+      invoice.typed.reports = try scope.terms(packet.channel).carriesBills
+    }
     try scope.store(joined: invoice, details: RecordListed(news.name))
     return entry
   }
@@ -64,6 +71,7 @@ enum BillStatusMessage: PassedMessage, PlainMessage {
 extension InvoiceBillStatus {
   var isWellFormed: Bool {
     [fundFen, limitFen].allSatisfy { $0 >= 0 && $0.isAmount }
+      && askers.allSatisfy { $0.count == Digest.byteCount }
       && (redNumber.isEmpty || InvoiceContract.isName("\(redCode):\(redNumber)"))
   }
 }

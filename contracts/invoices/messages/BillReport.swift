@@ -45,13 +45,15 @@ enum BillReportMessage: PassedMessage {
     var entry = before ?? InvoicePaperState()
     guard !entry.hasPassage else { throw entry.passage.isUnderWay }
     let name = report.facts.name
-    guard let way = scope.standing.registers.reserver(ofPaper: name),
-      way.neighbour == packet.destinationChain.octets
-    else { throw Refusal(InvoiceContract.otherOrigin, field: "channel", value: packet.channel) }
-    var due = scope.recordedInvoice(name)?.dueReport(after: entry, to: way.chain, isRepaid: true)
-    due?.recipient = packet.recipient
-    guard due?.encoded == report.encoded else {
+    let all = scope.recordedInvoice(name)?
+      .dueReports(after: entry, scope.standing.registers, isRepaid: true)
+    var due = all?.first { $0.report.origin == report.origin }
+    due?.report.recipient = packet.recipient
+    guard let due, due.report.encoded == report.encoded else {
       throw Refusal(RelayContract.noDecision, field: "packet.body", value: name)
+    }
+    guard due.neighbour == packet.destinationChain.octets else {
+      throw Refusal(InvoiceContract.otherOrigin, field: "channel", value: packet.channel)
     }
     (entry.round, entry.refusal) = (report.round, "")
     entry.passage = packet.passage(ending: false)
@@ -93,35 +95,6 @@ extension InvoicePosting {
   }
 }
 
-extension InvoiceState {
-  /// The report that the origin lacks, without its recipient; `nil` if it lacks none.
-  /// - Parameter isRepaid: Money has come back for a claim on this copy (CL22).
-  package func dueReport(after entry: InvoicePaperState, to origin: [UInt8], isRepaid: Bool)
-    -> InvoiceBillReport?
-  {
-    guard !postings.contains(where: \.hasPassage) else { return nil }
-    var report = InvoiceBillReport()
-    (report.facts, report.origin) = (facts, origin.data)
-    (report.round, report.after) = (entry.round + 1, entry.reported.round)
-    let isNew = { (posting: InvoicePosting) in posting.transfer != .none && posting.claim.isEmpty }
-    report.postings = postings.filter { !isNew($0) }.map(\.reported)
-    let known = entry.reported.postings + entry.reported.asked
-    guard head.hasOrigin else {
-      report.asked = postings.filter(isNew).map(\.reported)
-      let isKnown = entry.hasReported && report.asked.isEmpty && report.postings == known
-      return typed.reserved && typed.reports && !isKnown ? report : nil
-    }
-    // A copy has `invoice.post`. It reports only for the paper that it has replaced, for a
-    // repayment, and for money that has left although the origin refused it.
-    let isDue =
-      !known.allSatisfy(postings.map(\.reported).contains)
-      || isRepaid && postedShare.fen == 0 && report.postings != known
-      || hasBill && entry.round > 0 && !entry.hasReported
-      || postings.contains { $0.transfer == .overpaid && $0.isOwed && !known.contains($0.reported) }
-    return isDue ? report : nil
-  }
-}
-
 extension CallScope {
   /// The origin takes a report. Money that may have moved is always recorded; only the asked
   /// postings need room.
@@ -133,13 +106,16 @@ extension CallScope {
     var entry = value(of: asset, as: InvoicePaperState.self) ?? InvoicePaperState()
     let listener = entry.listeners.first { $0.chain == chain }
     let file = invoice(spelt: name)
-    guard standing.registers.reserver(ofPaper: name) == nil || file?.head.hasOrigin == false else {
-      throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: name)
-    }
-    if entry.chain != chain, !report.asked.isEmpty || listener == nil && file == nil {
-      _ = try openPaper(name, for: chain.octets)
-    } else if entry.chain != chain, listener == nil, let file {
-      try checkShared(file, report, by: packet)
+    // I44. Any other origin leaves it to the chain of the number who may claim the paper.
+    let givesNumber =
+      standing.registers.gives(paper: name)
+      || file?.hasTyped == false && file?.head.hasOrigin == false
+    if givesNumber, entry.chain != chain {
+      if !report.asked.isEmpty || listener == nil && file == nil {
+        _ = try openPaper(name, for: chain.octets)
+      } else if listener == nil, let file {
+        try checkShared(file, report, by: packet)
+      }
     }
     // A chain that has lost its last report must not free what it has paid by that.
     let isOwn = { (posting: InvoicePosting) in posting.chain == chain && !posting.ofPaper }
@@ -148,6 +124,7 @@ extension CallScope {
     {
       throw Refusal(ClaimContract.inClaim, field: "postings", value: lost.postingID)
     }
+    let knownFen = (entry.postings + (file?.postings ?? [])).filter(isOwn).fen
     if var file, file.postings.contains(where: isOwn) {
       file.postings.removeAll(where: isOwn)
       let record = InvoiceContract.invoices.asset(file.facts.name)
@@ -165,6 +142,8 @@ extension CallScope {
     entry.postings = entry.postings.filter { !isOwn($0) } + report.postings.map(own)
     if report.postings.isEmpty, report.asked.isEmpty {
       if entry.chain == chain { entry.chain.removeAll() }
+      // The e-invoice can ask for the number again.
+      if file == nil, !entry.refusal.isEmpty { entry.refusal = InvoiceContract.paperWaits.name }
     } else if file == nil, entry.chain.isEmpty || entry.chain == chain {
       (entry.chain, entry.facts) = (chain, report.facts)
     }
@@ -177,11 +156,15 @@ extension CallScope {
       if has(.successorChecks), comparison.round > 0 { try comparison.checkMayPost(on: name) }
       let party = BillEntry.Party(number: asset.key, chain: chain.octets)
       try bill.check(report.asked, by: party, totalFen: report.facts.amountFen)
-      if let paper = bill.invoiceOrPaper { try checkUnpaired(of: paper, posting: report.asked.fen) }
-      try checkOwnShares(beside: bill, posting: report.asked.fen)
+      try checkShares(beside: bill, posting: report.asked.fen)
       try revise(asset) { (entry: inout InvoicePaperState) in
         entry.postings += report.asked.map(own)
       }
+    }
+    if report.postings.fen > knownFen || !entry.alikeShare.isEmpty {
+      var share = ""
+      do { try checkShares(beside: bill, posting: 0) } catch { share = error.field }
+      try revise(asset) { (entry: inout InvoicePaperState) in entry.alikeShare = share }
     }
     guard let paper = bill.invoiceOrPaper, paper.lacksSettlement else { return }
     let day = paper.facts.issueDate
@@ -195,8 +178,13 @@ extension CallScope {
   {
     let (name, isTaken) = (report.facts.name, outcome.failure == .none)
     let asset = InvoiceContract.paper(name)
-    if isTaken { try revise(asset) { (entry: inout InvoicePaperState) in entry.reported = report } }
-    guard var invoice = recordedInvoice(name), invoice.hasTyped,
+    let chain = report.origin.octets
+    try revise(asset) { (entry: inout InvoicePaperState) in
+      if isTaken { entry[origin: chain].reported = report }
+      entry[origin: chain].isOlder = outcome.metOlderChain
+    }
+    guard chain == standing.registers.reserver(ofPaper: name)?.chain,
+      var invoice = recordedInvoice(name), invoice.hasTyped,
       isTaken || outcome.metOlderChain && report.after == 0
     else { return }
     for (index, posting) in invoice.postings.enumerated()

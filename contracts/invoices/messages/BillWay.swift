@@ -64,7 +64,7 @@ extension RelayPacket {
     var paper = InvoiceState()
     paper.facts = report.facts
     return [shareBack(of: report), FundContract.comparison] + paper.alikeLists
-      + paper.ownShareLists + (report.asked.isEmpty ? [] : paper.ownShares(state))
+      + paper.ownShareLists + paper.ownShares(state) + billAssets(state)
   }
 }
 
@@ -84,8 +84,9 @@ extension Method {
       derives: { call, state in call.packets.flatMap { $0.arrivalAssets(state) } },
       perform: { (call, scope, receive) throws(Refusal) in
         try receive(&scope)
-        guard let packet = call.packets.first, let chain = packet.billChain else { return }
-        try scope.route(packet, to: chain)
+        guard let packet = call.packets.first else { return }
+        try scope.noteAsker(packet)
+        if let chain = packet.billChain { try scope.route(packet, to: chain) }
       }
     ).joiningBills
   }

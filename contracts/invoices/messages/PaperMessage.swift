@@ -138,23 +138,22 @@ extension Method {
           packet.isNamed(by: asked.passage)
         else { return try acknowledge(&scope) }
         try acknowledge(&scope)
-        if scope.has(.billEntries), scope.invoice(spelt: name) == nil,
-          let outcome = scope.outcome(of: packet), outcome.failure == .none,
-          let status = InvoiceBillStatus(stored: outcome.result.octets), status.isWellFormed,
-          status.fundFen > 0
+        let chain = packet.paperReservation?.origin.octets ?? []
+        var hasStatus = false
+        if scope.has(.billEntries), let outcome = scope.outcome(of: packet),
+          outcome.failure == .none, let status = InvoiceBillStatus(stored: outcome.result.octets),
+          status.isWellFormed, status.version > asked[origin: chain].status.version
         {
+          hasStatus = true
           try scope.revise(asset) { (entry: inout InvoicePaperState) in
-            entry.facts.settled.pooledFen = status.fundFen
+            entry[origin: chain].status = status
           }
         }
         guard let entry = scope.value(of: asset, as: InvoicePaperState.self), !entry.hasPassage,
           entry.refusal.isEmpty, var invoice = scope.invoice(spelt: name), invoice.hasTyped
         else { return }
         invoice.typed.reserved = true
-        if scope.has(.billEntries),
-          let status = InvoiceBillStatus(stored: scope.outcome(of: packet)?.result.octets),
-          status.isWellFormed, status.version > invoice.bill.version
-        {
+        if hasStatus, let status = entry.strictestStatus() {
           invoice.bill = status
           invoice.typed.reports = try scope.terms(packet.channel).carriesBills
         }

@@ -52,8 +52,8 @@ extension SettlementMethods {
 extension Registers {
   /// The chain to which a reservation is sent: its origin, or the hub before that.
   package func neighbour(towards share: SettlementReservation) -> [UInt8] {
-    let range = records.first { $0.kind == InvoiceContract.name && $0.chain == share.origin }
-    return range?.source ?? share.origin.octets
+    let chain = share.origin.octets
+    return way(toOrigin: chain)?.neighbour ?? path(to: chain)?.source ?? chain
   }
 }
 

@@ -50,7 +50,7 @@ enum ReserveMessage: PassedMessage {
     var state = before ?? SettlementReservationState()
     let registers = scope.standing.registers
     let settlement = scope.value(of: share.settlement, as: SettlementState.self)
-    let due = settlement?.dueReservation(named: share.record, after: state, registers)
+    let due = settlement?.dueReservation(named: share.record, after: state, scope.standing)
     guard let settlement, due?.encoded == share.encoded,
       settlement.isInForce || scope.owingMonth(of: settlement.facts) == nil
     else {

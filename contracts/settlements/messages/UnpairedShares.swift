@@ -1,4 +1,4 @@
-internal import LedgerModel
+package import LedgerModel
 internal import Wire
 
 // Z14. The origin keeps a share without an invoice under its institution, total and day.
@@ -12,7 +12,7 @@ extension SettlementReservation {
       + postedInvoices(state)
   }
 
-  private var alikeLists: [AssetID] {
+  fileprivate var alikeLists: [AssetID] {
     guard invoice.isEmpty, !ends else { return [] }
     return TreatmentDays.months(of: TreatmentDays.near(date)).map {
       InvoiceKin.alike(at: institution, totalFen: totalFen, month: $0)
@@ -40,6 +40,15 @@ extension SettlementNumber.Unpaired {
   }
 }
 
+extension InvoiceKin {
+  fileprivate mutating func change(day date: UInt32, _ change: (inout Entry) -> Void) {
+    var day = shares.first { $0.date == date } ?? Entry()
+    day.date = date
+    change(&day)
+    shares = shares.filter { $0.date != date } + (day.count > 0 ? [day] : [])
+  }
+}
+
 extension CallScope {
   /// Counts a share for as long as no invoice is known for it.
   mutating func keepUnpaired(
@@ -53,6 +62,11 @@ extension CallScope {
         fen > invoice.facts.amountFen - invoice.postedFen
       else { continue }
       throw invoice.hasNoRoom(for: fen)
+    }
+    if has(.billEntries), !share.waived,
+      let full = share.alikeLists.first(where: { InvoiceKin($0, declared).mayLackInvoices })
+    {
+      throw Refusal(SettlementContract.exceedsInvoice, field: "\(full)", value: "\(fen)")
     }
     var unpaired = SettlementNumber.Unpaired()
     (unpaired.record, unpaired.date, unpaired.totalFen) = (share.record, share.date, share.totalFen)
@@ -84,10 +98,7 @@ extension CallScope {
   ) throws(Refusal) {
     let asset = share.list(at: institution)
     var kin = InvoiceKin(asset, declared)
-    var day = kin.shares.first { $0.date == share.date } ?? InvoiceKin.Entry()
-    day.date = share.date
-    change(&day)
-    kin.shares = kin.shares.filter { $0.date != day.date } + (day.count > 0 ? [day] : [])
+    kin.change(day: share.date, change)
     try append(to: asset, "reserve", value: kin, details: RecordListed(share.record))
   }
 }
@@ -99,6 +110,12 @@ extension InvoiceKin {
   fileprivate static func own(beside alike: AssetID) -> AssetID {
     AssetID(namespace: alike.namespace, key: "\(alike.key):own")
   }
+
+  /// The settlement that makes room for the next one, if the list is full.
+  fileprivate var nextDropped: [String] { settlements.dropLast(Self.settlementsMax - 1) }
+
+  /// Whether the list may have dropped an invoice. A share that cannot be compared does not pass.
+  fileprivate var mayLackInvoices: Bool { invoices.count >= Self.invoicesMax }
 }
 
 extension SettlementFacts {
@@ -119,9 +136,7 @@ extension InvoiceState {
 extension SettlementState {
   /// Whether its share may be of a paper, and has no room beside that paper's postings.
   fileprivate func exceeds(_ bill: BillEntry, posting fen: Int64 = 0) -> Bool {
-    guard bill.invoice == nil, bill.fundFen == 0, let paper = bill.invoiceOrPaper else {
-      return false
-    }
+    guard bill.fundFen == 0, let paper = bill.invoiceOrPaper else { return false }
     return paper.lacksSettlement && paidInvoice.isEmpty && !isReleased(from: paper.facts.name)
       && TreatmentDays.near(paper.facts.issueDate) ~= facts.date
       && paper.facts.amountFen == facts.totalFen
@@ -131,11 +146,8 @@ extension SettlementState {
 
 extension Registers {
   /// Whether other chains report an institution's papers to this one.
-  func takesPapers(of institution: String, in carePlace: String) -> Bool {
-    guard !records.allSatisfy(\.chain.isEmpty) else { return false }
-    var settlement = SettlementState()
-    (settlement.facts.institution, settlement.facts.carePlace) = (institution, carePlace)
-    return origin(of: settlement) == nil
+  package func takesPapers(of institution: String, in carePlace: String) -> Bool {
+    !records.allSatisfy(\.chain.isEmpty) && origin(ofInstitution: institution, in: carePlace) == nil
   }
 }
 
@@ -155,15 +167,19 @@ extension Method {
         guard call is SettlementDecide || (new?.invoice ?? known?.paidInvoice) == "",
           let list = (new ?? known?.facts)?.paperList
         else { return [] }
-        return [list] + InvoiceKin(list, state).invoices.map { InvoiceContract.paper($0.record) }
+        let kin = InvoiceKin(list, state)
+        return [list] + kin.invoices.map { InvoiceContract.paper($0.record) }
+          + kin.nextDropped.map(SettlementContract.settlements.asset)
       }, perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
   }
 }
 
 extension CallScope {
-  /// Refuses postings on another chain's paper for which an own settlement leaves no room.
-  func checkOwnShares(beside bill: BillEntry, posting fen: Int64) throws(Refusal) {
-    for asset in bill.invoiceOrPaper?.ownShares(declared) ?? [] where declares(asset) {
+  /// Refuses postings on another chain's paper for which a share without an invoice leaves no room.
+  func checkShares(beside bill: BillEntry, posting fen: Int64) throws(Refusal) {
+    guard let paper = bill.invoiceOrPaper else { return }
+    try checkUnpaired(of: paper, in: paper.alikeLists + paper.ownShareLists, posting: fen)
+    for asset in paper.ownShares(declared) where declares(asset) {
       guard let share = settlementInForce(asset.key), share.exceeds(bill, posting: fen) else {
         continue
       }
@@ -187,8 +203,17 @@ extension CallScope {
     var kin = InvoiceKin(list, declared)
     settlement.state.pair.refusedAtOrigin =
       !state.pair.waived
-      && kin.invoices.compactMap { bill($0.record) }.contains { state.exceeds($0) }
+      && (kin.mayLackInvoices
+        || kin.invoices.compactMap { bill($0.record) }
+          .contains { $0.invoice == nil && state.exceeds($0) })
     guard !kin.settlements.contains(settlement.name) else { return }
+    // A dropped settlement that still lacks its invoice goes on counting by its day.
+    for name in kin.nextDropped {
+      guard let old = settlementInForce(name), old.paidInvoice.isEmpty else { continue }
+      kin.change(day: old.facts.date) { day in
+        (day.record, day.count, day.fen) = (name, 1, max(day.fen, old.fundsFen))
+      }
+    }
     kin.settlements = (kin.settlements + [settlement.name]).suffix(InvoiceKin.settlementsMax)
     try append(to: list, "reserve", value: kin, details: RecordListed(settlement.name))
   }

@@ -3,6 +3,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import NetworkLayout
+internal import Wire
 internal import Workflows
 
 extension Rule {
@@ -23,17 +24,23 @@ extension Rule {
 extension FlowContext {
   /// A place under this name says that version 3 has given a paper's number to another chain.
   private static let earlierPapers: String = "earlier-papers"
+  /// A place under this name counts the other chains' ranges for which earlier records are entered.
+  private static let enteredRanges: String = "entered-ranges"
 
   /// Follows the postings on papers, and the facts that meet the numbers which this chain gave.
   var followingPapers: Follower {
     let steps: Set = ["unpost", "recovery", "overpaid", "replace", "compensate"]
     let entries = InvoiceContract.paperEntries
-    return follower("papers", of: [entries, InvoiceContract.sharedNames, InvoiceContract.name]) {
-      events in
+    let standing: Set = [ChainSettings.asset.namespace, Registers.asset.namespace]
+    let bills = [entries, InvoiceContract.sharedNames, InvoiceContract.name]
+    return follower("papers", of: standing.union(bills)) { events in
       for entry in try await givenNumbers(in: events) {
         try await follow(Job(.tellPaper, [entry.invoice]))
       }
       guard rules.runs("postings") else { return }
+      if events.assets.contains(where: { standing.contains($0.namespace) }) {
+        try await enterEarlierRecords()
+      }
       let changed = events.filter {
         $0.event.asset.namespace == entries
           ? ["post", "receive", "acknowledge", "compensate"].contains($0.event.operation)
@@ -41,6 +48,31 @@ extension FlowContext {
       }
       for asset in changed.assets { try await follow(Job(.reportPaper, [asset.invoice])) }
     }
+  }
+
+  /// I43, I44. After the move to version 4, and after each new link, brings earlier papers and
+  /// shares to the chains that compare them.
+  private func enterEarlierRecords() async throws {
+    let standing = try await ledger.standing()
+    let ranges = UInt64(standing.registers.records.count { !$0.chain.isEmpty })
+    guard standing.settings.has(.billEntries),
+      try await places.place(of: Self.enteredRanges).position < ranges
+    else { return }
+    let reports = BillReports(in: session, over: waysToPartners, insists: false)
+    let end = try await ledger.status().logSize
+    var position: UInt64 = 0
+    while position < end {
+      let page = try await ledger.events(
+        from: position, in: [Settlements.name, InvoiceContract.name], most: .max)
+      let settlements = page.events.filter { $0.event.operation == "put" }.assets
+      try await reports.list(settlements)
+      try await reserveShares(of: settlements)
+      for paper in page.events.filter({ $0.event.operation == "putPaper" }).assets {
+        try await follow(Job(.reportPaper, [paper]))
+      }
+      position = page.next
+    }
+    try await places.store(LogPlace(position: ranges), of: Self.enteredRanges)
   }
 
   /// The entries of exchanged or other chains' papers that these events may concern. Version 3

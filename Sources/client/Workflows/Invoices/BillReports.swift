@@ -43,7 +43,8 @@ package struct BillReports: Sendable {
     if let file = bill.unjoinedFile {
       try await session.submit(session.reserve(settlement: "", invoice: file))
     }
-    guard let entry = bill.unreservedPaper, !entry.hasPassage, insists || entry.refusal.isEmpty,
+    guard let entry = bill.unreservedPaper, !entry.hasPassage,
+      insists || ["", InvoiceContract.paperWaits.name].contains(entry.refusal),
       let origin = standing.registers.reserver(ofPaper: name)
     else { return }
     let hub = standing.registers.records.filter { $0.hub.octets == origin.neighbour }.prefix(1)
@@ -54,6 +55,17 @@ package struct BillReports: Sendable {
     var body = InvoicePaperReservation()
     (body.name, body.origin, body.round) = (name, origin.chain.data, entry.round + 1)
     try await session.submit(session.packet(type, body, over: way))
+  }
+
+  /// I43. Lists this chain's settlements without an invoice, so that reported papers meet them.
+  package func list(_ settlements: [AssetID]) async throws {
+    let registers = try await session.ledger.standing().registers
+    let unpaired = try await session.visible(settlements).values.filter { value in
+      guard let state = SettlementState(stored: value.value) else { return false }
+      return state.isInForce && !state.head.hasOrigin && state.paidInvoice.isEmpty
+        && registers.takesPapers(of: state.facts.institution, in: state.facts.carePlace)
+    }
+    try await session.reserve(unpaired.map { ($0.asset.key, "") })
   }
 
   /// The reports that are due; none for an invoice whose answer is awaited.
@@ -69,39 +81,55 @@ package struct BillReports: Sendable {
   private func plan(for invoice: InvoiceState, isRepaid: Bool = false) async throws -> Plan? {
     let (ledger, name) = (session.ledger, invoice.asset.key)
     let standing = try await ledger.standing()
-    guard standing.settings.has(.billEntries),
-      let origin = standing.registers.reserver(ofPaper: name)
-    else { return nil }
+    guard standing.settings.has(.billEntries) else { return nil }
     let entry =
       try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name)).message
       ?? InvoicePaperState()
-    guard !entry.hasPassage,
-      var report = invoice.dueReport(after: entry, to: origin.chain, isRepaid: isRepaid)
-    else {
-      return nil
-    }
+    let due = invoice.dueReports(after: entry, standing.registers, isRepaid: isRepaid)
+    guard !due.isEmpty else { return nil }
     // A number that was just reserved stays with its claim.
     if invoice.hasTyped, invoice.postings.isEmpty, !entry.hasReported,
       try await !session.claims(naming: name).isEmpty
     {
       return nil
     }
-    let type = InvoiceContract.reportType
-    guard let way = try await session.way(to: origin.neighbour, among: ways, carrying: type) else {
-      guard invoice.hasTyped else { return nil }
-      throw LedgerClientFault.noWay(ofPaper: name)
+    let giver = standing.registers.reserver(ofPaper: name)?.chain
+    for (report, neighbour) in due {
+      if let way = try await way(to: neighbour) {
+        return try await plan(report, of: invoice, after: entry, over: way)
+      }
+      if invoice.hasTyped, report.origin.octets == giver {
+        throw LedgerClientFault.noWay(ofPaper: name)
+      }
     }
+    return nil
+  }
+
+  /// One of the caller's ways, or else the way of this chain's reservations (Z14).
+  private func way(to neighbour: [UInt8]) async throws -> Crossing? {
+    let (type, asset) = (InvoiceContract.reportType, SettlementContract.route(to: neighbour))
+    if let way = try await session.way(to: neighbour, among: ways, carrying: type) { return way }
+    let routes = try await session.ledger.read(SettlementRoute.self, [asset])
+      .map { Crossing(over: $0.value.channel, to: $0.value.recipient) }
+    return try await session.way(to: neighbour, among: routes, carrying: type)
+  }
+
+  private func plan(
+    _ report: InvoiceBillReport, of invoice: InvoiceState, after entry: InvoicePaperState,
+    over way: Crossing
+  ) async throws -> Plan? {
+    var report = report
     report.recipient = way.recipient
     if !insists, !entry.refusal.isEmpty, let sent = try await lastPacket(like: report, over: way),
       let code = session.refusal(of: sent)
     {
       guard invoice.hasTyped || !sent.outcome.metOlderChain else { return nil }
       throw LedgerClientFault.refused(
-        code: code, field: "invoice", value: name,
+        code: code, field: "invoice", value: invoice.asset.key,
         remedy: "the bill's origin did not take the posting: the desk tries again by itself. If "
           + "another claim or a fund has paid, a reviewer returns or refuses the claim")
     }
-    return try await session.packet(type, report, over: way)
+    return try await session.packet(InvoiceContract.reportType, report, over: way)
   }
 
   /// The packet of the round before, if it said the same.
@@ -121,8 +149,7 @@ extension InvoiceState {
   /// False for an ordinary invoice, which then costs no request.
   fileprivate var mayReport: Bool {
     !isAnnulled
-      && (typed.reports
-        || head.hasOrigin && (hasBill || postings.contains { $0.transfer == .overpaid }))
+      && (hasTyped || hasBill || head.hasOrigin && postings.contains { $0.transfer == .overpaid })
   }
 }
 
@@ -137,12 +164,15 @@ extension RemoteLedger {
     let bill = try await entry(ofBill: name)
     // The paper's to-do speaks for both numbers.
     if bill.unreservedPaper?.givenFor == name { return nil }
-    guard bill.meetsUnknownAmount || bill.hasUntoldExcess || bill.unjoinedFile != nil else {
+    guard
+      bill.meetsUnknownAmount || bill.hasUntoldExcess || bill.unjoinedFile != nil
+        || bill.alikeShare != nil
+    else {
       return nil
     }
     return .refused(
       code: "invoice.paper_met", field: "invoice",
-      value: ([name] + bill.claims).joined(separator: " "),
+      value: ([name] + bill.claims + [bill.alikeShare].compactMap(\.self)).joined(separator: " "),
       remedy: "a province has this number as a paper, and an e-invoice, an exchange or a fund's "
         + "share has met it: ask the provinces that claim the bill to stop or recover the excess. "
         + "With protocol version 4 and the types bill.report and bill.status, the chains do so")

@@ -40,7 +40,7 @@ extension Session {
     var open = try zip(settlements, states).compactMap { value, state in
       let sent = state ?? SettlementReservationState()
       return try SettlementState(strict: value.value, limit: Limits.valueBytes)
-        .dueReservation(named: value.asset.key, after: sent, standing.registers)
+        .dueReservation(named: value.asset.key, after: sent, standing)
         .map { (share: $0, sent: sent, next: standing.registers.neighbour(towards: $0)) }
     }
     var due: [DueReservation] = []
