@@ -932,10 +932,17 @@ extension Schema {
       6 round uint64 of this chain's newest packet
       7 passage yilian.invoices.v1.Passage that packet, until it is settled
       8 refusal string the code with which it was refused
-      9 reported yilian.invoices.v1.BillReport this chain's newest report that the origin took
+      9 origins *yilian.invoices.v1.BillOrigin
       10 facts yilian.invoices.v1.Facts as the chain that has the number reported them
       11 postings *yilian.invoices.v1.Posting of other chains, until the invoice is recorded
       12 listeners *yilian.invoices.v1.BillListener
+      13 askers *bytes origins of invoices to which the number was refused
+      14 alikeShare string a settlement that leaves no room for reported postings
+    message yilian.invoices.v1.BillOrigin
+      1 chain bytes
+      2 reported yilian.invoices.v1.BillReport this chain's newest report that it took
+      3 status yilian.invoices.v1.BillStatus its newest
+      4 isOlder bool it, or its hub, did not know `bill.report`
     message yilian.invoices.v1.BillStatus
       1 version uint64 版本: a chain takes no older status
       2 fundFen sint64 基金支付: under either number
@@ -943,6 +950,7 @@ extension Schema {
       4 redCode string 红票代码
       5 redNumber string 红票号码
       6 paidElsewhere bool 他处多付: until that money is back, no claim is paid
+      7 askers *bytes 另须登记: further chains that need the reports
     message yilian.invoices.v1.BillListener
       1 chain bytes
       2 status yilian.invoices.v1.BillStatus
