@@ -204,6 +204,12 @@ extension InvoicePaperState {
     under number: BillEntry.Number, of bill: BillEntry, atMs timeMs: UInt64
   ) {
     if !chain.isEmpty { listen(chain.octets) }
+    // No copy tells a chain with a share under a paper's number of the red invoice.
+    if bill.invoice?.status == .reversed, number.invoice?.hasTyped != false,
+      case let settler = (number.invoice?.upload ?? number.shared.upload).chain, !settler.isEmpty
+    {
+      listen(settler.octets)
+    }
     for party in bill.postings.map(\.party)
     where party.number == number.name && !party.chain.isEmpty && number.invoice?.counts == true {
       if bill.stops(party) { listen(party.chain) }

@@ -156,6 +156,12 @@ extension CallScope {
     {
       return settlement.hold(copy.facts.name, .invoiceEnded)
     }
+    if named?.hasTyped != false, !state.namedInvoice.isEmpty,
+      case let shared = declared(InvoiceContract.nameAsset(state.namedInvoice)),
+      shared.decoded(as: InvoiceSharedName.self)?.reversed == true
+    {
+      return settlement.hold(named?.facts.name ?? state.namedInvoice, .invoiceEnded)
+    }
     // The pair stays as it was when its invoice was reversed.
     if agrees { return settlement.note(state.invoice, differing: [], agrees: true) }
     // So a settlement that comes after the reversal makes the same pair.

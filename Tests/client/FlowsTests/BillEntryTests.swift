@@ -111,8 +111,9 @@ struct PaperStory {
   }
 
   /// Hainan's fund pays 300 yuan at the hospital.
-  func share(namesPaper: Bool = true) async throws {
+  func share(namesPaper: Bool = true, totalFen: Int64 = 100_000) async throws {
     var settled = paper
+    settled.totalFen = totalFen
     settled.funds = ["310100": 30_000]
     let handler = hainan.chain["insurance"]
     nation.absentee = "hainan/insurance"

@@ -75,6 +75,24 @@ import Testing
     #expect(try isHeld(in: story) == !isFirst, story.trace)
   }
 
+  @Test("An earlier share limits a paper whose total is rounded up", arguments: [true, false])
+  func roundedTotal(atHainan: Bool) async throws {
+    let story = try await story(atHainan: atHainan)
+    try await story.share(namesPaper: false, totalFen: 99_960)
+    let claim = try await story.claim(story.paper, at: story.beijing)
+    #expect(story.nation.causes(of: claim) == ["invoice.same_treatment"], story.trace)
+  }
+
+  @Test("The red invoice of an exchanged paper holds its share back")
+  func reversedShare() async throws {
+    let story = try await story()
+    try await story.share()
+    try await story.nation.record(story.file)
+    try await story.exchange()
+    try await story.reverse()
+    #expect(try isHeld(in: story) == true, story.trace)
+  }
+
   @Test("A province without an invoice range compares its hospitals' papers")
   func withoutRange() async throws {
     let story = try await PaperStory { $0.chains[2].participants?.registers?[0].prefix = "47" }

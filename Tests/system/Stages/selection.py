@@ -121,9 +121,10 @@ DESK = {
 }
 FLOWS = {"flow-costs": ["flow_costs."], "flows": [""]}
 
+WALKTHROUGHS = "Tests/system/Manual/walkthroughs"
 PAGES = {
-    "manual": ["docs/start.md", "docs/guides/claims.md"],
-    "manual-nations": ["docs/guides/cross-chain.md", "docs/guides/flows.md"],
+    "manual": [f"{WALKTHROUGHS}/one-invoice.md", "docs/guides/claims.md"],
+    "manual-nations": ["docs/start.md", f"{WALKTHROUGHS}/hub.md", f"{WALKTHROUGHS}/application.md"],
     "manual-guides": [""],
 }
 

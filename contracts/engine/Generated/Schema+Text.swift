@@ -1001,6 +1001,7 @@ extension Schema {
       2 settlements *string that named the invoice before it came, one of each institution
       3 upload yilian.invoices.v1.Upload that another chain reserved before the invoice came
       4 joined bool its bill has an entry in `invoice.paper`
+      5 reversed bool another chain has reversed the e-invoice of this paper
     message yilian.invoices.v1.Turn
       1 unit string organisation
       2 count uint32
@@ -1777,6 +1778,7 @@ extension Schema {
       2 date uint32
       3 totalFen sint64
       4 released *string
+      5 rounded bool it also counts against papers whose total is rounded
     message yilian.settlements.v1.Supply
       1 record string
       2 particulars yilian.settlements.v1.Particulars 就诊明细

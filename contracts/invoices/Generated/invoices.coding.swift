@@ -550,6 +550,7 @@ extension InvoiceSharedName: WireMessage {
     while let value = reader.string(2, evenEmpty: true) { self.settlements.append(value) }
     if let value = reader.message(3, InvoiceUpload.self) { self.upload = value }
     if let value = reader.bool(4) { self.joined = value }
+    if let value = reader.bool(5) { self.reversed = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -557,6 +558,7 @@ extension InvoiceSharedName: WireMessage {
     for value in self.settlements { writer.string(2, value, evenEmpty: true) }
     if self.hasUpload { writer.message(3, self.upload) }
     writer.bool(4, self.joined)
+    writer.bool(5, self.reversed)
   }
 }
 

@@ -1223,6 +1223,9 @@ public nonisolated struct InvoiceSharedName: Sendable {
   /// its bill has an entry in `invoice.paper`
   public var joined: Bool = false
 
+  /// another chain has reversed the e-invoice of this paper
+  public var reversed: Bool = false
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -3656,7 +3659,7 @@ nonisolated extension InvoiceStateFunds: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SharedName"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}spelling\0\u{1}settlements\0\u{1}upload\0\u{1}joined\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}spelling\0\u{1}settlements\0\u{1}upload\0\u{1}joined\0\u{1}reversed\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3668,6 +3671,7 @@ nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._M
       case 2: try { try decoder.decodeRepeatedStringField(value: &self.settlements) }()
       case 3: try { try decoder.decodeSingularMessageField(value: &self._upload) }()
       case 4: try { try decoder.decodeSingularBoolField(value: &self.joined) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.reversed) }()
       default: break
       }
     }
@@ -3690,6 +3694,9 @@ nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.joined != false {
       try visitor.visitSingularBoolField(value: self.joined, fieldNumber: 4)
     }
+    if self.reversed != false {
+      try visitor.visitSingularBoolField(value: self.reversed, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3698,6 +3705,7 @@ nonisolated extension InvoiceSharedName: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.settlements != rhs.settlements {return false}
     if lhs._upload != rhs._upload {return false}
     if lhs.joined != rhs.joined {return false}
+    if lhs.reversed != rhs.reversed {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -129,6 +129,7 @@ enum InvoiceSharedNameField {
   static let settlements: Int = 2
   static let upload: Int = 3
   static let joined: Int = 4
+  static let reversed: Int = 5
 }
 
 enum InvoiceKinField {

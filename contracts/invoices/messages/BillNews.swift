@@ -44,14 +44,18 @@ enum BillStatusMessage: PassedMessage, PlainMessage {
     var entry = before ?? InvoicePaperState()
     let (registers, chain) = (scope.standing.registers, packet.asFirstSent.sourceChain.octets)
     let (known, giver) = (scope.invoice(spelt: news.name), registers.reserver(ofPaper: news.name))
-    let ways =
-      known.map { registers.origins(ofPaper: $0.facts, entry) } ?? [giver].compactMap(\.self)
-    guard ways.contains(where: { $0 == (chain, packet.sourceChain.octets) }),
-      chain == giver?.chain || entry.round > 0
+    var ways = [giver].compactMap(\.self)
+    if let known, entry.round > 0 { ways += registers.origins(ofPaper: known.facts, entry) }
+    ways += news.settlements(scope.declared).compactMap { asset in
+      SettlementState(stored: scope.declared(asset)?.value).flatMap(scope.standing.reserver)
+        .map { ($0.chain.octets, $0.source) }
+    }
+    guard ways.contains(where: { $0 == (chain, packet.sourceChain.octets) })
     else { throw Refusal(InvoiceContract.otherOrigin, field: "invoice", value: news.name) }
     if news.status.version > entry[origin: chain].status.version {
       entry[origin: chain].status = news.status
     }
+    if known?.hasTyped != false { try scope.noteReversal(of: news.name, by: entry) }
     guard var invoice = known else { return entry }
     // The way is open, and the cause of a refusal may have ended.
     entry.refusal = ""
@@ -66,6 +70,14 @@ enum BillStatusMessage: PassedMessage, PlainMessage {
   }
 
   static func answer(_ delivery: InvoicePaperState) -> [UInt8] { [] }
+}
+
+extension InvoiceBillNews {
+  /// This chain's settlements that have the paper, or wait for it.
+  func settlements(_ state: AssetLookup) -> [AssetID] {
+    SettlementContract.assets(naming: name, state)
+      .filter { $0.namespace == SettlementContract.name }.distinct
+  }
 }
 
 extension InvoiceBillStatus {
@@ -91,6 +103,17 @@ extension InvoicePaperState {
 }
 
 extension CallScope {
+  /// Z13. A settlement finds the red invoice under the paper's name, also if nobody typed it here.
+  fileprivate mutating func noteReversal(of name: String, by entry: InvoicePaperState)
+    throws(Refusal)
+  {
+    let asset = InvoiceContract.nameAsset(name)
+    var shared = value(of: asset, as: InvoiceSharedName.self) ?? InvoiceSharedName()
+    guard shared.reversed != (entry.strictestStatus()?.redNumber.isEmpty == false) else { return }
+    shared.reversed.toggle()
+    try append(to: asset, "join", value: shared, details: RecordListed(name))
+  }
+
   /// The origin notes whether a chain has its status, or cannot be told.
   mutating func settle(_ news: InvoiceBillNews, by outcome: RelayAcknowledgement) throws(Refusal) {
     let asset = InvoiceContract.paper(news.name)

@@ -32,7 +32,7 @@ extension RelayPacket {
     messageType == BillReportMessage.name ? BillReportMessage.body(of: self) : nil
   }
 
-  fileprivate var billNews: InvoiceBillNews? {
+  var billNews: InvoiceBillNews? {
     messageType == BillStatusMessage.name ? BillStatusMessage.body(of: self) : nil
   }
 
@@ -49,8 +49,11 @@ extension RelayPacket {
     if let share = reservation, share.origin == destinationChain,
       (try? ReserveMessage.check(share)) != nil
     {
-      let names = share.invoice.isEmpty ? share.postedInvoices(state).map(\.key) : [share.invoice]
-      return names.map(InvoiceContract.paper)
+      guard share.invoice.isEmpty else { return [InvoiceContract.paper(share.invoice)] }
+      return [share.paperList]
+        + (share.postedInvoices(state) + share.roundedPapers(state)).map {
+          InvoiceContract.paper($0.key)
+        }
     }
     if paperReservation != nil { return [FundContract.comparison] }
     guard let chain = billChain else { return [] }

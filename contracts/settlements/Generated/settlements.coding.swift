@@ -188,6 +188,7 @@ extension SettlementNumber.Unpaired: WireMessage {
     if let value = reader.uint32(2) { self.date = value }
     if let value = reader.sint64(3) { self.totalFen = value }
     while let value = reader.string(4, evenEmpty: true) { self.released.append(value) }
+    if let value = reader.bool(5) { self.rounded = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -195,6 +196,7 @@ extension SettlementNumber.Unpaired: WireMessage {
     writer.uint32(2, self.date)
     writer.sint64(3, self.totalFen)
     for value in self.released { writer.string(4, value, evenEmpty: true) }
+    writer.bool(5, self.rounded)
   }
 }
 

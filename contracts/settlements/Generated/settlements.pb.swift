@@ -432,6 +432,9 @@ public nonisolated struct SettlementNumber: Sendable {
 
     public var released: [String] = []
 
+    /// it also counts against papers whose total is rounded
+    public var rounded: Bool = false
+
     public var unknownFields = SwiftProtobuf.UnknownStorage()
 
     public init() {}
@@ -1235,7 +1238,7 @@ nonisolated extension SettlementNumber: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = SettlementNumber.protoMessageName + ".Unpaired"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{3}total_fen\0\u{1}released\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}record\0\u{1}date\0\u{3}total_fen\0\u{1}released\0\u{1}rounded\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1247,6 +1250,7 @@ nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftPro
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.date) }()
       case 3: try { try decoder.decodeSingularSInt64Field(value: &self.totalFen) }()
       case 4: try { try decoder.decodeRepeatedStringField(value: &self.released) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.rounded) }()
       default: break
       }
     }
@@ -1265,6 +1269,9 @@ nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftPro
     if !self.released.isEmpty {
       try visitor.visitRepeatedStringField(value: self.released, fieldNumber: 4)
     }
+    if self.rounded != false {
+      try visitor.visitSingularBoolField(value: self.rounded, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1273,6 +1280,7 @@ nonisolated extension SettlementNumber.Unpaired: SwiftProtobuf.Message, SwiftPro
     if lhs.date != rhs.date {return false}
     if lhs.totalFen != rhs.totalFen {return false}
     if lhs.released != rhs.released {return false}
+    if lhs.rounded != rhs.rounded {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -10,14 +10,19 @@ extension Method {
     -> Method
   {
     @Sendable func linked(_ packets: [RelayPacket], _ state: AssetLookup) -> [AssetID] {
-      packets.compactMap { packet in
-        guard [StatusMessage.name, ShareMessage.name].contains(packet.messageType),
-          InvoiceUse(stored: packet.told.octets)?.redNumber.isEmpty == false,
-          let asset = RelayContract.messageType(packet.messageType)?.delivery(packet),
-          let name = InvoiceState(at: asset, state)?.link.settlement, !name.isEmpty
-        else { return nil }
-        return SettlementContract.settlements.asset(name)
+      let ofPapers = packets.flatMap { packet -> [AssetID] in
+        guard let news = packet.billNews, news.chain == packet.destinationChain else { return [] }
+        return news.settlements(state)
       }
+      return ofPapers
+        + packets.compactMap { packet -> AssetID? in
+          guard [StatusMessage.name, ShareMessage.name].contains(packet.messageType),
+            InvoiceUse(stored: packet.told.octets)?.redNumber.isEmpty == false,
+            let asset = RelayContract.messageType(packet.messageType)?.delivery(packet),
+            let name = InvoiceState(at: asset, state)?.link.settlement, !name.isEmpty
+          else { return nil }
+          return SettlementContract.settlements.asset(name)
+        }
     }
     @Sendable func months(_ settlement: AssetID, _ state: AssetLookup) -> [ClaimFacts] {
       SettlementState(stored: state(settlement)?.value)?.facts.months ?? []

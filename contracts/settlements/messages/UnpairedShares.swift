@@ -19,9 +19,22 @@ extension SettlementReservation {
     }
   }
 
-  func postedInvoices(_ state: AssetLookup) -> [AssetID] {
+  var paperList: AssetID {
+    InvoiceKin.papers(at: institution, totalFen: totalFen, month: date / 100)
+  }
+
+  /// Whether a paper of its treatment may state another total, in whole yuan.
+  fileprivate var mayBeRounded: Bool { totalFen % InvoiceKin.yuanFen != 0 }
+
+  func roundedPapers(_ state: AssetLookup) -> [AssetID] {
+    mayBeRounded ? invoices(in: [paperList], state) : []
+  }
+
+  func postedInvoices(_ state: AssetLookup) -> [AssetID] { invoices(in: alikeLists, state) }
+
+  private func invoices(in lists: [AssetID], _ state: AssetLookup) -> [AssetID] {
     let days = TreatmentDays.near(date)
-    return alikeLists.flatMap { InvoiceKin($0, state).invoices }
+    return lists.flatMap { InvoiceKin($0, state).invoices }
       .filter {
         days ~= $0.date && !released.contains(InvoiceContract.tenDigitSpelling(of: $0.record))
       }
@@ -31,12 +44,13 @@ extension SettlementReservation {
 
 extension SettlementNumber {
   /// The lists that count its shares without an invoice.
-  func lists(at institution: String) -> [AssetID] { unpaired.map { $0.list(at: institution) } }
+  func lists(at institution: String) -> [AssetID] { unpaired.flatMap { $0.lists(at: institution) } }
 }
 
 extension SettlementNumber.Unpaired {
-  fileprivate func list(at institution: String) -> AssetID {
-    InvoiceKin.alike(at: institution, totalFen: totalFen, month: date / 100)
+  fileprivate func lists(at institution: String) -> [AssetID] {
+    [InvoiceKin.alike(at: institution, totalFen: totalFen, month: date / 100)]
+      + (rounded ? [InvoiceKin.papers(at: institution, totalFen: totalFen, month: date / 100)] : [])
   }
 }
 
@@ -56,7 +70,8 @@ extension CallScope {
   ) throws(Refusal) {
     try freeUnpaired(of: &number, at: share.institution) { $0 == share.record }
     guard share.invoice.isEmpty, !share.ends, number.invoice.isEmpty else { return }
-    for asset in share.postedInvoices(declared) where !share.waived {
+    for asset in share.postedInvoices(declared) + share.roundedPapers(declared) where !share.waived
+    {
       guard let invoice = bill(asset.key)?.invoiceOrPaper ?? InvoiceState(at: asset, declared),
         invoice.lacksSettlement,
         fen > invoice.facts.amountFen - invoice.postedFen
@@ -64,13 +79,16 @@ extension CallScope {
       throw invoice.hasNoRoom(for: fen)
     }
     if has(.billEntries), !share.waived,
-      let full = share.alikeLists.first(where: { InvoiceKin($0, declared).mayLackInvoices })
+      let full = (share.alikeLists + [share.paperList]).first(where: {
+        InvoiceKin($0, declared).mayLackInvoices
+      })
     {
       throw Refusal(SettlementContract.exceedsInvoice, field: "\(full)", value: "\(fen)")
     }
     var unpaired = SettlementNumber.Unpaired()
     (unpaired.record, unpaired.date, unpaired.totalFen) = (share.record, share.date, share.totalFen)
     unpaired.released = share.released
+    unpaired.rounded = has(.billEntries) && share.mayBeRounded
     number.unpaired.append(unpaired)
     try changeDay(of: unpaired, at: share.institution) { day in
       (day.record, day.count, day.fen) = (share.record, day.count + 1, max(day.fen, fen))
@@ -96,19 +114,25 @@ extension CallScope {
     of share: SettlementNumber.Unpaired, at institution: String,
     _ change: (inout InvoiceKin.Entry) -> Void
   ) throws(Refusal) {
-    let asset = share.list(at: institution)
-    var kin = InvoiceKin(asset, declared)
-    kin.change(day: share.date, change)
-    try append(to: asset, "reserve", value: kin, details: RecordListed(share.record))
+    for asset in share.lists(at: institution) {
+      var kin = InvoiceKin(asset, declared)
+      kin.change(day: share.date, change)
+      try append(to: asset, "reserve", value: kin, details: RecordListed(share.record))
+    }
   }
 }
 
 // I43. An origin's own settlements without an invoice meet other chains' papers in one list.
 
 extension InvoiceKin {
-  /// A month's own settlements without an invoice, and the papers that are near that month.
-  fileprivate static func own(beside alike: AssetID) -> AssetID {
-    AssetID(namespace: alike.namespace, key: "\(alike.key):own")
+  fileprivate static let yuanFen: Int64 = 100
+
+  /// A month's shares without an invoice, and the papers that are near that month. A typed total may
+  /// be rounded, so the key has whole yuan.
+  fileprivate static func papers(at institution: String, totalFen: Int64, month: UInt32) -> AssetID
+  {
+    let list = alike(at: institution, totalFen: totalFen / yuanFen, month: month)
+    return AssetID(namespace: list.namespace, key: "\(list.key):yuan")
   }
 
   /// The settlement that makes room for the next one, if the list is full.
@@ -120,12 +144,19 @@ extension InvoiceKin {
 
 extension SettlementFacts {
   fileprivate var paperList: AssetID {
-    InvoiceKin.own(beside: InvoiceKin.alike(at: institution, totalFen: totalFen, month: date / 100))
+    InvoiceKin.papers(at: institution, totalFen: totalFen, month: date / 100)
   }
 }
 
 extension InvoiceState {
-  var ownShareLists: [AssetID] { alikeLists.map(InvoiceKin.own) }
+  var ownShareLists: [AssetID] {
+    guard !alikeLists.isEmpty else { return [] }
+    return TreatmentDays.months(of: TreatmentDays.near(facts.issueDate)).flatMap { month in
+      [facts.amountFen, facts.amountFen - 1].map {
+        InvoiceKin.papers(at: facts.institution, totalFen: $0, month: month)
+      }
+    }.distinct
+  }
 
   func ownShares(_ state: AssetLookup) -> [AssetID] {
     ownShareLists.flatMap { InvoiceKin($0, state).settlements }
@@ -139,7 +170,7 @@ extension SettlementState {
     guard bill.fundFen == 0, let paper = bill.invoiceOrPaper else { return false }
     return paper.lacksSettlement && paidInvoice.isEmpty && !isReleased(from: paper.facts.name)
       && TreatmentDays.near(paper.facts.issueDate) ~= facts.date
-      && paper.facts.amountFen == facts.totalFen
+      && abs(paper.facts.amountFen - facts.totalFen) < InvoiceKin.yuanFen
       && fundsFen + paper.postedFen + fen > facts.totalFen
   }
 }
@@ -211,7 +242,7 @@ extension CallScope {
     for name in kin.nextDropped {
       guard let old = settlementInForce(name), old.paidInvoice.isEmpty else { continue }
       kin.change(day: old.facts.date) { day in
-        (day.record, day.count, day.fen) = (name, 1, max(day.fen, old.fundsFen))
+        (day.record, day.count, day.fen) = (name, day.count + 1, max(day.fen, old.fundsFen))
       }
     }
     kin.settlements = (kin.settlements + [settlement.name]).suffix(InvoiceKin.settlementsMax)
