@@ -8,6 +8,22 @@ import Testing
 
 /// Events that few seeds draw together.
 @Suite(.serialized, .judged) struct RarePlotTests {
+  @Test(
+    "People find the way on",
+    arguments: [
+      [.clearing, .correction(.reissue)], [.clearing, .meddler], [.consent, .printout, .indexKey],
+      [.correction(.paidAfterWithdrawal), .higherBenefit, .twoProvinces],
+    ] as [[Event]], chosenSeeds ?? 1...1)
+  func wayOn(after events: [Event], seed: UInt64) async throws { try await play(events, seed) }
+
+  @Test(
+    "A tax invoice and its e-invoice are one bill",
+    arguments: [
+      [.paperFirst, .share], [.paperLater, .twoProvinces], [.paperFirst, .correction(.reissue)],
+      [.paperFirst, .bouncedRepayment], [.paperFirst, .higherBenefit], [.paperLater, .clearing],
+    ] as [[Event]], chosenSeeds ?? 1...1)
+  func taxInvoice(with events: [Event], seed: UInt64) async throws { try await play(events, seed) }
+
   @Test("A consent opens invoices under a newer index key, but only its grantor's")
   func consentAfterNewKey() async throws {
     let (nation, visit) = (try await Nation(needsEnrolments: true), Visit(1))
@@ -38,5 +54,13 @@ import Testing
     try await bureau.step("refuse", Claims.asset(first), as: "review-1")
     try await bureau.claimBetweenProvinces(7)
     #expect(try bureau.claimsBetweenProvinces().map(\.state.status) == [.refused, .assessed])
+  }
+
+  private func play(_ events: [Event], _ seed: UInt64) async throws {
+    var random = SeededGenerator(seed: seed)
+    let matter = Matter(1, with: events, by: &random)
+    if matter.hasPaper { matter.visit.paperCode = Visit.taxCode }
+    let play = try await Play.played(Plot(matters: [matter]), seed: seed)
+    #expect(play.findings == [], "\(play.story)")
   }
 }

@@ -115,6 +115,9 @@ extension Matter {
         moments[event] = draw(Moment.allCases)
       }
     }
+    // A copy of the generator leaves the other draws alone.
+    var aside = random
+    if has(.paperFirst, .paperLater), aside.next() % 3 == 0 { visit.paperCode = Visit.taxCode }
     // A hospital's month needs no patient.
     if has(.correction(.renumbering)), moments.isEmpty, cheat == nil, random.chance(60) {
       provinces = []

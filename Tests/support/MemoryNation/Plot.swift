@@ -86,6 +86,7 @@ extension Matter {
       "refused": isRefused, "fails once": failsOnce, "no invoice": lacksInvoice,
       "consent": hasConsent, "recovery": isRecovered, "lost payment": losesPayment,
       "the settlement names no invoice": share?.namesInvoice == false,
+      "a tax invoice": visit.paperCode == Visit.taxCode,
     ]
     let events = [
       share.map { "settled \($0.arrives) in \($0.provinces)" },

@@ -63,7 +63,7 @@ final class Matter {
   /// The deed with which a patient claims both a paper and its e-invoice.
   static let secondClaim = "a second claim"
 
-  let visit: Visit
+  var visit: Visit
   /// The patient applies in each; the first is the province of the insurance.
   var provinces = ["beijing"]
   var share: Share?

@@ -19,6 +19,8 @@ struct Visit {
   /// The pooled fund's share, if the visit is settled at the hospital.
   static let shareFen: Int64 = 23_689
   static let regions = ["beijing": "110100", "hainan": "460100"]
+  /// A code in no chain's range, as a tax invoice has.
+  static let taxCode = "99060125"
   static let patientName = "周伟"
   static let hospitalName = "海口市人民医院"
   /// A patient's account goes on with three digits of the identity number.
@@ -51,8 +53,9 @@ struct Visit {
   /// The institution's code.
   var hospital = "H46010000034"
   var hospitalAccount: String { Self.account(ofInstitution: hospital) }
+  var paperCode = "46010125"
   /// The `CODE:NUMBER` of a paper for the same bill.
-  var paperKey: String { "46010125:\(5_000_000_000 + 1_000 * issue + number)" }
+  var paperKey: String { "\(paperCode):\(5_000_000_000 + 1_000 * issue + number)" }
 
   /// Of a hospital or a province.
   static func account(ofInstitution code: String) -> String { "9900000" + code.filter(\.isNumber) }
