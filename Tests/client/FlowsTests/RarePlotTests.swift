@@ -13,6 +13,7 @@ import Testing
     arguments: [
       [.clearing, .correction(.reissue)], [.clearing, .meddler], [.consent, .printout, .indexKey],
       [.correction(.paidAfterWithdrawal), .higherBenefit, .twoProvinces],
+      [.correction(.renumbering), .duplicate],
     ] as [[Event]], chosenSeeds ?? 1...1)
   func wayOn(after events: [Event], seed: UInt64) async throws { try await play(events, seed) }
 
@@ -23,6 +24,24 @@ import Testing
       [.paperFirst, .bouncedRepayment], [.paperFirst, .higherBenefit], [.paperLater, .clearing],
     ] as [[Event]], chosenSeeds ?? 1...1)
   func taxInvoice(with events: [Event], seed: UInt64) async throws { try await play(events, seed) }
+
+  @Test(
+    "The e-invoice is paid although its paper got the settlement first",
+    arguments: [
+      (true, "hainan", false), (false, "hainan", true), (true, "beijing", true),
+      (false, "beijing", false),
+    ])
+  func settledPaper(isStated: Bool, home: String, isTaxed: Bool) async throws {
+    let matter = Matter(Visit(1, isSettled: isStated))
+    (matter.provinces, matter.moments[.paperFirst]) = ([home], .paid)
+    matter.share = Matter.Share(namesInvoice: false)
+    if isTaxed { matter.visit.paperCode = Visit.taxCode }
+    let play = try await Play([matter], in: Nation(needsEnrolments: true))
+    _ = try await play.settle(matter, at: play.bureau("hainan"))
+    play.nation.absentee = "hospital"
+    try await play.finish(repeatingLog: false)
+    #expect(play.findings == [], "\(play.story)")
+  }
 
   @Test("A consent opens invoices under a newer index key, but only its grantor's")
   func consentAfterNewKey() async throws {

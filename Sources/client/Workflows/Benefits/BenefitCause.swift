@@ -84,7 +84,8 @@ package enum BenefitCause {
     "claim.like_paper",
     "the named record may be of the same visit, and one of the two is a typed paper: refuse the "
       + "claim, or add a further invoice by 'claim correct'. If the visits differ, a handler "
-      + "gives the reason with --distinct")
+      + "gives the reason with --distinct. If an unclaimed paper has this invoice's settlement, "
+      + "two people move that with 'settlement decide'")
   static let likeInvoice: Refusal.Code = Refusal.Code(
     "claim.like_invoice",
     "the named invoice is claimed or settled, and nothing tells the two bills apart: refuse a "

@@ -87,14 +87,16 @@ extension Play {
     let settlements = try settlements(of: matter)
     for (place, (bureau, asset, state)) in settlements.enumerated() {
       let isDuplicate = place > 0 && paidLines(of: matter).isEmpty
-      guard isDuplicate || matter.has(.reissue) && state.invoice != invoice else { continue }
-      let verdict: SettlementDecide.Verdict = isDuplicate ? .release : .accept
-      let (first, second) = (bureau.chain["insurance"], bureau.chain["review-2"])
+      // The e-invoice's claim needs the settlement that its paper has.
+      let isAtPaper =
+        try state.invoice == matter.visit.paperKey && matter.isOwed
+        && receipts(of: matter).patient <= 0
+      guard isDuplicate || isAtPaper || matter.has(.reissue) && state.invoice != invoice else {
+        continue
+      }
       try await attempt("the pair of \(asset)") {
-        try await first.submit(
-          first.decide(verdict, settlement: asset.key, invoice: invoice, .of("insurance")))
-        try await second.submit(
-          second.confirm(verdict, settlement: asset.key, invoice: invoice, .of("review-2")))
+        if isAtPaper { try await bureau.decide(.release, asset.key, invoice: state.invoice) }
+        try await bureau.decide(isDuplicate ? .release : .accept, asset.key, invoice: invoice)
         if isDuplicate { try await bureau.step("revoke", asset, as: "insurance") }
       }
     }
@@ -134,6 +136,16 @@ extension Play {
     {
       try await attempt("the invoice of \(cause.value)") {
         try await settler.submit(settler.link(settlement: cause.value, to: visit.invoice.key))
+      }
+      // That invoice takes no further settlement, and its paper or duplicate is no other bill.
+      guard refusals["the invoice of \(cause.value)"]?.cause == "invoice.settlement_ended" else {
+        continue
+      }
+      let pairs = try await settler.likelyPairs(among: [Settlements.asset(cause.value)])
+      for other in pairs.flatMap(\.invoices).map(\.asset) where other != visit.invoice {
+        try await attempt("the release of \(other)") {
+          try await bureau("hainan").decide(.release, cause.value, invoice: other.key)
+        }
       }
     }
   }
@@ -177,6 +189,16 @@ extension Play {
 }
 
 extension Bureau {
+  fileprivate func decide(_ verdict: SettlementDecide.Verdict, _ name: String, invoice: String)
+    async throws
+  {
+    let (first, second) = (chain["insurance"], chain["review-2"])
+    try await first.submit(
+      first.decide(verdict, settlement: name, invoice: invoice, .of("insurance")))
+    try await second.submit(
+      second.confirm(verdict, settlement: name, invoice: invoice, .of("review-2")))
+  }
+
   func checkAndReviewMonth(_ name: String, of visit: Visit) async throws {
     try await chain["review-1"].check(
       claim(name) ?? ClaimState(), named: name, before: "review", by: Self.staff("review-1"))
