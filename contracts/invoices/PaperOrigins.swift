@@ -57,8 +57,9 @@ extension InvoicePaperState {
     guard var strictest = all.first(where: { !$0.redNumber.isEmpty }) ?? all.first else {
       return nil
     }
-    (strictest.version, strictest.askers) = (0, [])
+    strictest.askers = []
     for status in all {
+      strictest.version = max(strictest.version, status.version)
       strictest.fundFen = max(strictest.fundFen, status.fundFen)
       strictest.limitFen = min(strictest.limitFen, status.limitFen)
       strictest.paidElsewhere = strictest.paidElsewhere || status.paidElsewhere
