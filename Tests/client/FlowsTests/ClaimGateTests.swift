@@ -15,7 +15,7 @@ import Testing
   func specification() throws {
     let file = Checkout.root.appending(path: "docs/spec/35-claims.md")
     let rows = try String(contentsOf: file, encoding: .utf8)
-      .matches(of: /\n\| `([a-z_.]+)` \| ([A-Z]+[0-9]+) \|/).map { "\($0.1) \($0.2)" }
+      .matches(of: /\n\| `([a-z]+\.[a-z_]+)` \| ([A-Z]+[0-9]+) \|/).map { "\($0.1) \($0.2)" }
     #expect(rows == ClaimGate.table.map { "\($0.cause) \($0.rule)" })
   }
 
