@@ -87,6 +87,36 @@ packet.message_type:
 packet.unknown_recipient:
   - "the partner is no member of the other chain: correct rules.partners in desk.json"
   - 接收方不是对方链的成员：请更正 desk.json 中的 rules.partners
+patient.busy:
+  - "the patient's page has too many requests under way: try again in a second"
+  - 参保人页面正在处理的请求过多：请一秒后重试
+patient.closed:
+  - "the request for consent is already answered, or has expired: the organisation must ask again"
+  - 授权申请已答复或已过期：须由申请机构重新申请
+patient.invalid:
+  - "the named field has the wrong form: correct it"
+  - 所指字段的格式不正确：请更正
+patient.not_logged_in:
+  - "the login is missing, or has expired: log in again"
+  - 尚未登录或登录已过期：请重新登录
+patient.not_verified:
+  - "the identity check failed: check the name, identity number, phone number and SMS code"
+  - 未通过身份核验：请核对姓名、证件号、手机号和验证码
+patient.refused:
+  - "the chain or the desk refused the step, and the desk's log has the cause: go to a counter in the region of insurance"
+  - 链或工作台拒绝了该操作，原因见工作台日志：请到参保地的窗口办理
+patient.too_many_attempts:
+  - "this hour's attempts are used up: try again in an hour, or go to a counter"
+  - 本小时的尝试次数已用完：请一小时后再试，或到窗口办理
+patient.unavailable:
+  - "the desk could not finish the request, and its log has the cause: try again in five seconds"
+  - 工作台未能完成请求，原因见其日志：请五秒后重试
+patient.unfit_records:
+  - "the consent would cover no record, or more than 64: open the request again, or have the organisation ask for other days"
+  - 授权范围内没有记录，或记录超过 64 条：请重新打开该申请，或请申请机构调整日期范围
+patient.unknown:
+  - "there is no such page, or no such request for this person: check the address"
+  - 页面不存在，或没有发给本人的这份申请：请核对地址
 provider.away:
   - "the identity provider cannot be reached, or answers 408, 429 or 5xx: try again later"
   - 核验机构无法连接，或返回 408、429、5xx：请稍后重试
