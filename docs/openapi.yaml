@@ -1150,7 +1150,7 @@ components:
           description: "version of the chain's rules that is in force"
         rules_known:
           $ref: "#/components/schemas/UInt64"
-          description: "newest version of the rules that the node's program has"
+          description: "newest protocol version that the node's program has"
         disk_free_bytes:
           $ref: "#/components/schemas/UInt64"
           description: "on the device of the database"
@@ -1184,7 +1184,7 @@ components:
         version: {type: string, description: "of its program, as it says; empty without a link"}
         rules_known:
           $ref: "#/components/schemas/UInt64"
-          description: newest version of the rules that its program has
+          description: newest protocol version that its program has
     StageTimes:
       description: >-
         CPU or wall time spent by stage since the start, in nanoseconds, and what it was spent on.
