@@ -13,7 +13,7 @@ import Testing
     arguments: [
       [.clearing, .correction(.reissue)], [.clearing, .meddler], [.consent, .printout, .indexKey],
       [.correction(.paidAfterWithdrawal), .higherBenefit, .twoProvinces],
-      [.correction(.renumbering), .duplicate],
+      [.correction(.renumbering), .duplicate], [.correction(.renumbering), .paperLater],
     ] as [[Event]], chosenSeeds ?? 1...1)
   func wayOn(after events: [Event], seed: UInt64) async throws { try await play(events, seed) }
 

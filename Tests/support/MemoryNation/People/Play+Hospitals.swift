@@ -42,7 +42,8 @@ extension Play {
       }
     }
     let second = matter.visit.renumbered
-    guard matter.has(.renumbering), try bureau.chain.stored.asset(second.settlement) == nil
+    guard matter.has(.renumbering), province == "hainan",
+      try bureau.chain.stored.asset(second.settlement) == nil
     else { return false }
     return try await attempt("\(second.settlement)") {
       try await nation.record(
@@ -137,15 +138,13 @@ extension Play {
       try await attempt("the invoice of \(cause.value)") {
         try await settler.submit(settler.link(settlement: cause.value, to: visit.invoice.key))
       }
-      // That invoice takes no further settlement, and its paper or duplicate is no other bill.
+      // Two people give an invoice a further settlement, once the first one's share is free.
       guard refusals["the invoice of \(cause.value)"]?.cause == "invoice.settlement_ended" else {
         continue
       }
-      let pairs = try await settler.likelyPairs(among: [Settlements.asset(cause.value)])
-      for other in pairs.flatMap(\.invoices).map(\.asset) where other != visit.invoice {
-        try await attempt("the release of \(other)") {
-          try await bureau("hainan").decide(.release, cause.value, invoice: other.key)
-        }
+      try await nation.settle()
+      try await attempt("the pair of \(cause.value)") {
+        try await bureau("hainan").decide(.accept, cause.value, invoice: visit.invoice.key)
       }
     }
   }
