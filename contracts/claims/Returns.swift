@@ -80,7 +80,7 @@ extension CallScope {
       guard change != 0 else { continue }
       invoice.postings[index].amountFen -= change
       freed[place] += change
-      // A MAKE_UP or a share has taken the freed room. Under a limit, the newest claim yields (I42).
+      // A MAKE_UP or a share has the freed room. Under a limit, the newest claim yields (I42).
       if has(.latestWord), change < 0, !invoice.hasBill, !invoice.hasTyped,
         invoice.postedFen + invoice.fundFen > invoice.facts.amountFen
       {

@@ -183,7 +183,7 @@ extension AssessedClaim {
 }
 
 extension ClaimState {
-  /// Whether its status allows `assess`. Otherwise no review follows, and no reviewer needs a file.
+  /// Whether its status allows `assess`. Otherwise no reviewer needs a file.
   var takesAssessment: Bool { [.accepted, .assessed].contains(status) }
 }
 

@@ -99,8 +99,8 @@ struct BankWordCheck {
     return nil
   }
 
-  /// A MAKE_UP's amount counts every earlier RECOVERY of its family as repaid. So it is ordered only
-  /// after that money or in one payment with it, and is calculated again if the RECOVERY has ended.
+  /// A MAKE_UP counts its family's earlier RECOVERY claims as repaid. It is ordered only
+  /// after that money, and is calculated again if the RECOVERY has ended.
   private func uncollected(
     before claim: ClaimState, named name: String, among others: Named<ClaimState>
   ) async throws -> Stop? {
@@ -112,9 +112,7 @@ struct BankWordCheck {
       var isMissing = false
       if other.status == .withdrawn {
         isMissing = try await !session.dueLess(among: session.visible([own]).values).isEmpty
-      } else if other.status == .approved
-        || other.status == .paying && other.payment != claim.payment
-      {
+      } else if [.approved, .paying].contains(other.status) {
         let asked = try await height(of: Array(ClaimStep.approvals), in: asset) ?? 0
         isMissing = try await asked <= height(of: Array(ClaimStep.approvals), in: own) ?? .max
       }

@@ -22,21 +22,6 @@ import Testing
     #expect(story.hainan.lines.map(\.fen) == [80_000, 15_000])
   }
 
-  @Test("One payment nets a RECOVERY and the MAKE_UP that counts on it")
-  func netted() async throws {
-    let (story, claim) = try await paid()
-    let both = try await [correct(claim, to: 70, in: story), correct(claim, to: 85, in: story)]
-    let treasurer = story.hainan.chain["treasurer"]
-    let table = try PayeeTable(paying: [("B2-1", both, Fen(rawValue: 5_000), nil)], banks: [:])
-    let terms = BatchTerms(
-      bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer"))
-    try await treasurer.generate(
-      batch: "460000:B2", of: table, file: [], terms, treasurer.ledger.standing())
-    try await story.nation.settle()
-    while try await story.hainan.carryOn() {}
-    #expect(story.hainan.lines.map(\.fen) == [80_000, 5_000])
-  }
-
   @Test("No MAKE_UP is paid after the RECOVERY that it counted on has ended")
   func annulledRecovery() async throws {
     let (story, claim) = try await paid()
