@@ -33,13 +33,13 @@ extension FlowContext {
     let entries = InvoiceContract.paperEntries
     let standing: Set = [ChainSettings.asset.namespace, Registers.asset.namespace]
     let bills = [entries, InvoiceContract.sharedNames, InvoiceContract.name]
-    return follower("papers", of: standing.union(bills)) { events in
+    return follower("papers", of: standing.union(bills)) { events, log in
       for entry in try await givenNumbers(in: events) {
         try await follow(Job(.tellPaper, [entry.invoice]))
       }
       guard rules.runs("postings") else { return }
       if events.assets.contains(where: { standing.contains($0.namespace) }) {
-        try await enterEarlierRecords()
+        try await enterEarlierRecords(in: log)
       }
       let changed = events.filter {
         $0.event.asset.namespace == entries
@@ -52,18 +52,20 @@ extension FlowContext {
 
   /// I43, I44. After the move to version 4, and after each new link, brings earlier papers and
   /// shares to the chains that compare them.
-  private func enterEarlierRecords() async throws {
+  private func enterEarlierRecords(in log: any LogSource) async throws {
     let standing = try await ledger.standing()
     let ranges = UInt64(standing.registers.records.count { !$0.chain.isEmpty })
     guard standing.settings.has(.billEntries),
       try await places.place(of: Self.enteredRanges).position < ranges
     else { return }
     let reports = BillReports(in: session, over: waysToPartners, insists: false)
-    let end = try await ledger.status().logSize
+    let end = try await log.mark(covering: ledger.provenLogSize).logSize
     var position: UInt64 = 0
     while position < end {
-      let page = try await ledger.events(
-        from: position, in: [Settlements.name, InvoiceContract.name], most: .max)
+      let page = try await log.page(
+        PageRequest(for: "papers", from: position) {
+          [Settlements.name, InvoiceContract.name].contains($0.asset.namespace)
+        })
       let settlements = page.events.filter { $0.event.operation == "put" }.assets
       try await reports.list(settlements)
       try await reserveShares(of: settlements)

@@ -133,13 +133,21 @@ extension FlowContext {
     _ name: String, of namespaces: Set<String>,
     _ handle: @escaping @Sendable (LogEvents) async throws -> Void
   ) -> Follower {
+    follower(name, of: namespaces, withLog: { events, _ in try await handle(events) })
+  }
+
+  /// The same for a rule that may have to read earlier events again.
+  func follower(
+    _ name: String, of namespaces: Set<String>,
+    withLog handle: @escaping @Sendable (LogEvents, any LogSource) async throws -> Void
+  ) -> Follower {
     var follower = Follower(name: name, namespaces: namespaces) {
       try await places.place(of: name)
     } rewind: { _ in
       try await places.store(LogPlace(), of: name)
       return LogPlace()
     } handle: { events, stride in
-      if !events.isEmpty { try await handle(events) }
+      if !events.isEmpty { try await handle(events, stride.log) }
       let place = try await stride.place(knowing: events.isEmpty ? 0 : ledger.provenLogSize)
       try await places.store(place, of: name)
       return place
