@@ -43,6 +43,24 @@ import Testing
     #expect(play.findings == [], "\(play.story)")
   }
 
+  @Test(
+    "A printout's claim goes on when its e-invoice comes under a new index key",
+    arguments: [Matter.Moment.decided, .paid])
+  func replacedPrintout(at moment: Matter.Moment) async throws {
+    let matter = Matter(Visit(1))
+    matter.provinces = ["hainan"]
+    matter.moments = [.printout: moment, .indexKey: moment]
+    let play = try await Play([matter], in: Nation(needsEnrolments: true))
+    // The paper's number is asked for, and the e-invoice overtakes the answer.
+    if moment == .decided { play.nation.absentee = "hainan-router" }
+    try await play.nation.settle()
+    matter.moments[.higherBenefit] = .paid
+    play.nation.judge.papers.benefits[matter.visit.person] = 0...matter.mostFen
+    try await play.finish(repeatingLog: false)
+    #expect(play.findings == [], "\(play.story)")
+    #expect(try !play.claims(of: matter).contains { $0.status == .reviewed })
+  }
+
   @Test("A consent opens invoices under a newer index key, but only its grantor's")
   func consentAfterNewKey() async throws {
     let (nation, visit) = (try await Nation(needsEnrolments: true), Visit(1))

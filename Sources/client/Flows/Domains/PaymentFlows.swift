@@ -64,6 +64,9 @@ extension Rule {
 }
 
 extension FlowContext {
+  /// The newest reviewed claims, among which those of a replaced printout are looked for.
+  private static let reviewedMax: Int = 4_096
+
   /// Follows decisions and their ends, and the origins' answers to postings.
   fileprivate var postingClaims: Follower {
     let steps: Set = [
@@ -81,7 +84,12 @@ extension FlowContext {
       var answered: [AssetID] = []
       for packet in try await session.visible(settled.assets).values.map(\.value) {
         answered += [DecidedClaim.claim(ofPacket: packet)].compactMap(\.self)
-        answered += try await DecidedClaim.claims(ofPaperIn: packet, in: session)
+        answered += try await DecidedClaim.claims(ofPaperIn: packet, in: session) {
+          try await find(including: settled.last?.position ?? 0) {
+            try await $0.keys(
+              of: Claims.name, where: "status", isAmong: ["REVIEWED"], limit: Self.reviewedMax)
+          }.values.flatMap(\.self)
+        }
       }
       var seen: Set<AssetID> = []
       for claim in changed.assets + answered where seen.insert(claim).inserted {

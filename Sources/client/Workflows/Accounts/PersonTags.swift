@@ -14,7 +14,7 @@ internal import Wire
 /// A record that is about to be linked to its person.
 struct UnlinkedRecord: Sendable {
   let name: String
-  let state: (any Recorded)?
+  var state: (any Recorded)?
   /// An invoice's file, if it is at hand.
   var file: [UInt8] = []
   /// An application's claim waits for the end of a bar, so it keeps the key of its invoices.
@@ -28,6 +28,10 @@ struct UnlinkedRecord: Sendable {
         ?? (facts.corrects.isEmpty ? nil : Claims.asset(facts.corrects))
     }
     if let invoice = state as? InvoiceState {
+      // I32. A copy inherits the claims of its printout.
+      if let posting = invoice.postings.first(where: { !$0.claim.isEmpty }) {
+        return Claims.asset(posting.claim)
+      }
       return [invoice.link.settlement, invoice.copyLink.settlement].first { !$0.isEmpty }
         .map(Settlements.asset)
     }
@@ -116,7 +120,13 @@ extension RemoteLedger {
   /// The subjects of one invoice's file.
   func subjects(of invoice: Invoice, among indexes: [BlindIndex]) async throws -> RecordSubjects {
     var subjects = indexes.first?.subjects(of: invoice) ?? RecordSubjects()
-    if let index = try await chooseIndexes(for: [unlinked(invoice)], among: indexes)[0] {
+    var record = unlinked(invoice)
+    if indexes.count > 1, let name = record?.name,
+      let stored = try await self.record(InvoiceRelease.asset(name)).record
+    {
+      record?.state = stored
+    }
+    if let index = try await chooseIndexes(for: [record], among: indexes)[0] {
       subjects.subjects = index.subjects(of: invoice).subjects
     }
     return subjects

@@ -130,13 +130,21 @@ package struct DecidedClaim: Sendable {
   }
 
   /// The open claims on the paper that a packet reserves or reports.
-  package static func claims(ofPaperIn sent: [UInt8], in session: Session) async throws -> [AssetID]
-  {
+  /// - Parameter reviewed: The chain's reviewed claims. A copy that has replaced the paper may have
+  ///   no person yet, or another one, so its person's lists may lack them.
+  package static func claims(
+    ofPaperIn sent: [UInt8], in session: Session, reviewed: () async throws -> [String]
+  ) async throws -> [AssetID] {
     guard let packet = RelaySentPacket(stored: sent)?.packet, packet.held == nil,
       [InvoiceContract.paperType, InvoiceContract.reportType].contains(packet.messageType),
       let name = RelayContract.origin(named: packet)?.key
     else { return [] }
-    return try await session.claims(naming: name).map(Claims.asset)
+    let listed = try await session.claims(naming: name).map(Claims.asset)
+    let invoice = try await session.visible([InvoiceRelease.asset(name)]).values.first
+    guard InvoiceState(stored: invoice?.value)?.head.hasOrigin == true else { return listed }
+    let others = try await session.visible(reviewed().map(Claims.asset)).values
+      .filter { ClaimState(own: $0.value)?.facts.invoices.contains(name) == true }
+    return listed + others.map(\.asset)
   }
 
   private func state() async throws -> ClaimState? {
