@@ -31,8 +31,9 @@ import Testing
     #expect(await code { try await story.bureau.pay([name], in: story.nation) } == "fund.due_less")
   }
 
-  @Test("A duplicate that one member links to another person is not paid")
-  func relinked() async throws {
+  @Test(
+    "A duplicate that one member links to another person is not paid", arguments: [false, true])
+  func relinked(withholdsFile: Bool) async throws {
     let story = try await PaperStory.atHainan()
     var again = story.paper
     for bill in [story.file, again] { try await story.issue(bill.file) }
@@ -43,7 +44,16 @@ import Testing
     let asset = InvoiceRelease.asset(again.key)
     try await owner.submit(owner.addReader("review-1", to: asset))
     try await second.submit(second.attribute(asset, to: .person(again.person)))
-    let refusal = await code { try await story.pay(again, at: story.hainan, isTyped: false) }
+    let name = try await story.hainan.submit(again)
+    var work = AssessClaim(name)
+    (work.typedFen, work.decision) = (80_000, .of("insurance"))
+    var (plan, _) = try await work.prepare(in: owner)
+    if withholdsFile { plan.forReviewers = [] }
+    try await owner.submit(plan)
+    let refusal = await code {
+      try await story.hainan.pass(name)
+      try await story.hainan.decide(name)
+    }
     #expect(refusal == "claim.other_payer")
   }
 

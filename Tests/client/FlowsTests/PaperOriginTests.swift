@@ -93,6 +93,26 @@ import Testing
     #expect(try isHeld(in: story) == true, story.trace)
   }
 
+  @Test("A share's month waits until the hospital's origin knows of it")
+  func unreservedShare() async throws {
+    let story = try await story()
+    var settled = story.paper
+    settled.funds = ["310100": 30_000]
+    let handler = story.hainan.chain["insurance"]
+    story.nation.absentee = "hainan/insurance"
+    try await story.nation.recordSettlement(of: settled)
+    try await handler.submit(handler.link(settlement: settled.settlement, to: settled.key))
+    func isUnknown() async throws -> [Bool] {
+      let states = try story.hainan.chain.records(SettlementState.self, Settlements.name)
+      return try await handler.ledger.pairs(of: states.map { ($0.name, $0.state) })
+        .map(\.isUnknownAtOrigin)
+    }
+    #expect(try await isUnknown() == [true])
+    story.nation.absentee = nil
+    try await story.nation.settle()
+    #expect(try await isUnknown() == [false])
+  }
+
   @Test("A province without an invoice range compares its hospitals' papers")
   func withoutRange() async throws {
     let story = try await PaperStory { $0.chains[2].participants?.registers?[0].prefix = "47" }

@@ -44,6 +44,9 @@ import Testing
     try await story.nation.settle()
     if !isPaid { try await expectStop(of: makeUp, in: story) }
     #expect(try story.state(makeUp).owedFen == (isPaid ? 40_000 : 0))
+    if isPaid {
+      #expect(try await story.hainan.makeCorrection(of: claim) == recovery)
+    }
     try await story.hainan.pay([recovery], in: story.nation)
     #expect(try story.state(makeUp).stopCause == nil, story.trace)
   }
