@@ -61,6 +61,18 @@ import Testing
     #expect(try !play.claims(of: matter).contains { $0.status == .reviewed })
   }
 
+  @Test(
+    "A repayment is reported once, also if a chain moves afterwards",
+    arguments: ["", "beijing", "national", "finance"])
+  func repaid(older: String) async throws {
+    let matter = Matter(Visit(1))
+    matter.isRecovered = true
+    let play = try await Play.played(Plot(matters: [matter], older: [older: 3]))
+    if !older.isEmpty { try play.nation.move(older, toRules: TestRules.version) }
+    try await play.finish()
+    #expect(play.findings == [], "\(play.story)")
+  }
+
   @Test("A consent opens invoices under a newer index key, but only its grantor's")
   func consentAfterNewKey() async throws {
     let (nation, visit) = (try await Nation(needsEnrolments: true), Visit(1))

@@ -113,7 +113,12 @@ extension Play {
       }
       return
     }
-    if posted != paid { note(.untold, "\(invoice) has the postings \(posted) for \(paid)") }
+    // CL22. Money that came back leaves the posting, unless a chain of older rules was on the way.
+    let keptFen = try receipts(of: matter).patient
+    let kept = matter.isRecovered && paid.count == 1 ? [keptFen] : paid
+    if posted != kept, !hasOlderChain || posted != paid {
+      note(.untold, "\(invoice) has the postings \(posted) for \(paid)")
+    }
     if try receipts(of: matter).hospital > 0, state?.fundFen ?? 0 < Visit.shareFen {
       note(.untold, "\(invoice) lacks its settlement")
     }

@@ -7,6 +7,9 @@ import LedgerStore
 
 // The nation's judge finds what is too much. A play also knows who must be paid in the end.
 extension Play {
+  /// Whether a chain began before version 4.
+  var hasOlderChain: Bool { nation.chains.contains { $0.ledger.genesis.settings.rulesVersion < 4 } }
+
   /// The lines that paid the patient.
   func paidLines(of matter: Matter) -> [Bureau.BankLine] { paidLines(to: matter.visit.account) }
 
@@ -26,8 +29,7 @@ extension Play {
     }
     // A share that does not fit the bill stays held. Before version 4 a partial recovery frees no
     // room on a copy (CL22).
-    let keepsPosting =
-      paid.patient > 0 && nation.chains.contains { $0.ledger.genesis.settings.rulesVersion < 4 }
+    let keepsPosting = paid.patient > 0 && hasOlderChain
     let postedFen = max(paid.patient, keepsPosting ? paidLines(of: matter).last?.fen ?? 0 : 0)
     let fits = postedFen + Visit.shareFen + matter.visit.otherFundsFen <= Visit.totalFen
     if paid.hospital < Visit.shareFen, matter.isHospitalOwed, fits {
