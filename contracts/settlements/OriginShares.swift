@@ -61,7 +61,7 @@ extension Registers {
 extension Standing {
   /// The register of the chain that reserves a settlement's share. From version 4 on, a share whose
   /// invoice is in no range goes to the chain that compares its institution's papers (I44).
-  func reserver(of settlement: SettlementState) -> WireRegister? {
+  package func reserver(of settlement: SettlementState) -> WireRegister? {
     if let origin = registers.origin(of: settlement) { return origin }
     let (facts, invoice) = (settlement.facts, settlement.paidInvoice)
     guard settings.has(.billEntries), invoice.isEmpty || !registers.gives(paper: invoice) else {

@@ -54,7 +54,7 @@ extension CallScope {
     // Without an invoice, the origin has only found one that may be its own.
     let isDoubted = state.paidInvoice.isEmpty && state.pair.refusedAtOrigin
     guard !state.isHeld || isDoubted,
-      standing.registers.origin(of: state) != nil || isDoubted && has(.billEntries),
+      standing.reserver(of: state) != nil || isDoubted && has(.billEntries),
       state.lacksReservation(of: state.fundsFen, on: copy), copy.map(state.canReserve) != true
     else { throw Refusal(SettlementContract.noWaiver, field: "record", value: settlement.name) }
     settlement.state.pair.waived = true

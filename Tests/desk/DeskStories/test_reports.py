@@ -89,7 +89,9 @@ class Reports(unittest.TestCase):
         self.bureau.done("/v1/claim?name=a.jsonl", claim)
         self.bureau.done(f"/v1/claim/{name}/accept", {})
         assessment = {"eligibleFen": total, "grantedFen": granted}
-        self.bureau.done(f"/v1/claim/{name}/assess", {"assessment": assessment})
+        # The invoices differ only in their numbers.
+        fields = {"assessment": assessment, "distinct": "分次就诊"}
+        self.bureau.done(f"/v1/claim/{name}/assess", fields)
         return name
 
     def reviewed(self, *arguments):

@@ -789,7 +789,7 @@ public nonisolated struct AccountSetStanding: Sendable {
   /// Clears the value of `standing`. Subsequent reads from it will return its default value.
   public mutating func clearStanding() {self._standing = nil}
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -814,7 +814,7 @@ public nonisolated struct AccountStandingStep: Sendable {
 
   public var reason: String = String()
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

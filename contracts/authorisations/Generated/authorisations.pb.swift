@@ -147,7 +147,7 @@ public nonisolated struct AuthorisationRequest: Sendable {
   /// Clears the value of `facts`. Subsequent reads from it will return its default value.
   public mutating func clearFacts() {self._facts = nil}
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -171,7 +171,7 @@ public nonisolated struct AuthorisationAccept: Sendable {
   /// named instead of those that were asked for
   public var records: [String] = []
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   /// the account holder's, under other index keys; from version 4 on
@@ -257,7 +257,7 @@ public nonisolated struct AuthorisationDecision: Sendable {
 
   public var reason: String = String()
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -365,7 +365,7 @@ public nonisolated struct ClaimAssess: @unchecked Sendable {
   /// Clears the value of `assessment`. Subsequent reads from it will return its default value.
   public mutating func clearAssessment() {_uniqueStorage()._assessment = nil}
 
-  /// 抵扣; from version 3 of the rules on
+  /// 抵扣; from protocol version 3 on
   public var setOffs: [ClaimSetOff] {
     get {_storage._setOffs}
     set {_uniqueStorage()._setOffs = newValue}

@@ -111,13 +111,13 @@ extension Schema {
     message yilian.accounts.v1.SetStanding
       1 record string
       2 standing yilian.accounts.v1.Standing
-      3 operator string 经办人: from version 3 of the rules on
+      3 operator string 经办人: from protocol version 3 on
     message yilian.accounts.v1.StandingStep
       1 record string
       2 kind yilian.accounts.v1.Standing.Kind
       3 number string of `moveEnrolment`: the new place's proposed enrolment
       4 reason string
-      5 operator string 经办人: from version 3 of the rules on
+      5 operator string 经办人: from protocol version 3 on
     message yilian.accounts.v1.ShareStanding
       1 account string
       2 kind yilian.accounts.v1.Standing.Kind
@@ -212,12 +212,12 @@ extension Schema {
     message yilian.authorisations.v1.Request
       1 name string 32 random hexadecimal digits, chosen by the caller
       2 facts yilian.authorisations.v1.Facts
-      3 operator string 经办人: from version 3 of the rules on
+      3 operator string 经办人: from protocol version 3 on
     message yilian.authorisations.v1.Accept
       1 name string
       2 account string of who consents; empty for a custodian
       3 records *string named instead of those that were asked for
-      4 operator string 经办人: from version 3 of the rules on
+      4 operator string 经办人: from protocol version 3 on
       5 tags *string the account holder's, under other index keys; from version 4 on
     message yilian.authorisations.v1.Grant
       1 name string
@@ -234,7 +234,7 @@ extension Schema {
     message yilian.authorisations.v1.Decision
       1 name string
       2 reason string
-      3 operator string 经办人: from version 3 of the rules on
+      3 operator string 经办人: from protocol version 3 on
     message yilian.authorisations.v1.State
       1 facts yilian.authorisations.v1.Facts
       2 status yilian.authorisations.v1.State.Status
@@ -340,7 +340,7 @@ extension Schema {
       3 reason string 审批意见
       4 operator string
       5 assessment yilian.claims.v1.Assessment 核定
-      6 setOffs *yilian.claims.v1.SetOff 抵扣; from version 3 of the rules on
+      6 setOffs *yilian.claims.v1.SetOff 抵扣; from protocol version 3 on
       7 calculation yilian.claims.v1.Calculation 计算明细: it goes into the closed part, and into no trail
       8 sharesFen *sint64 各票据金额
       9 regions *yilian.claims.v1.Region 参保地明细
@@ -1100,7 +1100,7 @@ extension Schema {
       4 confirmer string empty until another member has confirmed it
     message yilian.invoices.v1.ConfirmPayer
       1 record string CODE:NUMBER
-      2 operator string 经办人: from version 3 of the rules on
+      2 operator string 经办人: from protocol version 3 on
     message yilian.publications.v1.Facts
       1 sort yilian.publications.v1.Facts.Sort 类别
       2 title string 标题
@@ -1153,7 +1153,7 @@ extension Schema {
       4 benefit yilian.publications.v1.Benefit 待遇
       5 mapping yilian.publications.v1.Mapping 对照
       6 threshold yilian.publications.v1.Threshold 阈值
-      7 scheme yilian.publications.v1.Scheme 待遇政策表: from version 3 of the rules on
+      7 scheme yilian.publications.v1.Scheme 待遇政策表: from protocol version 3 on
     message yilian.publications.v1.Charge
       1 name string 名称
       2 grade yilian.publications.v1.Charge.Grade 报销类别
@@ -1196,12 +1196,12 @@ extension Schema {
     message yilian.publications.v1.SetItems
       1 record string
       2 items *yilian.publications.v1.Item 1 to 64, each code once
-      3 operator string 经办人: from version 3 of the rules on
+      3 operator string 经办人: from protocol version 3 on
     message yilian.publications.v1.Item
       1 code string 编码
       2 term yilian.publications.v1.Term replaces one that begins on the same day, and ends the one before it
       3 endedDate uint32 without a term: the last day of the one in force
-      4 sources yilian.publications.v1.Sources replace those of the code: from version 3 of the rules on
+      4 sources yilian.publications.v1.Sources replace those of the code: from protocol version 3 on
     message yilian.publications.v1.Sources
       1 rows *yilian.publications.v1.Source 各行
     message yilian.publications.v1.Source
@@ -1252,7 +1252,7 @@ extension Schema {
       8 hands *string 经办: who put or updated it last, and who took a step since
       9 after uint32 last version of an earlier record of this name; 0: there was none
       10 destinations *yilian.records.v1.Destination chains to which a record of this name was forwarded
-      11 persons *yilian.records.v1.Person 经办人员: from version 3 of the rules on
+      11 persons *yilian.records.v1.Person 经办人员: from protocol version 3 on
     message yilian.records.v1.Person
       1 staff string 工号: the operator; its case does not count
       2 organisation string 单位: it gave the number
@@ -1340,7 +1340,7 @@ extension Schema {
     message yilian.records.v1.Attribute
       1 record string
       2 subjects yilian.records.v1.Subjects
-      3 operator string 经办人: from version 3 of the rules on
+      3 operator string 经办人: from protocol version 3 on
     message yilian.records.v1.Annul
       1 record string
     message yilian.records.v1.Draft
@@ -1721,7 +1721,7 @@ extension Schema {
     message yilian.settlements.v1.Put
       1 draft yilian.records.v1.Draft
       2 facts yilian.settlements.v1.Facts
-      3 particulars yilian.settlements.v1.Particulars 就诊明细: from version 3 of the rules on
+      3 particulars yilian.settlements.v1.Particulars 就诊明细: from protocol version 3 on
     message yilian.settlements.v1.Particulars
       1 funds yilian.settlements.v1.Funds 其他支付明细; absent if the message leaves them open
       2 care yilian.records.v1.Care 医疗类别

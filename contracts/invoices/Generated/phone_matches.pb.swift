@@ -70,7 +70,7 @@ public nonisolated struct InvoiceConfirmPayer: Sendable {
   /// CODE:NUMBER
   public var record: String = String()
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

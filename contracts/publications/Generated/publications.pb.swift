@@ -381,7 +381,7 @@ public nonisolated struct PublicationTerm: Sendable {
     set {what = .threshold(newValue)}
   }
 
-  /// 待遇政策表: from version 3 of the rules on
+  /// 待遇政策表: from protocol version 3 on
   public var scheme: PublicationScheme {
     get {
       if case .scheme(let v)? = what {return v}
@@ -401,7 +401,7 @@ public nonisolated struct PublicationTerm: Sendable {
     case mapping(PublicationMapping)
     /// 阈值
     case threshold(PublicationThreshold)
-    /// 待遇政策表: from version 3 of the rules on
+    /// 待遇政策表: from protocol version 3 on
     case scheme(PublicationScheme)
 
   }
@@ -683,7 +683,7 @@ public nonisolated struct PublicationSetItems: Sendable {
   /// 1 to 64, each code once
   public var items: [PublicationItem] = []
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -712,7 +712,7 @@ public nonisolated struct PublicationItem: Sendable {
   /// without a term: the last day of the one in force
   public var endedDate: UInt32 = 0
 
-  /// replace those of the code: from version 3 of the rules on
+  /// replace those of the code: from protocol version 3 on
   public var sources: PublicationSources {
     get {_sources ?? PublicationSources()}
     set {_sources = newValue}

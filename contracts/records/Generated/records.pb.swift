@@ -196,7 +196,7 @@ public nonisolated struct RecordHead: Sendable {
   /// chains to which a record of this name was forwarded
   public var destinations: [RecordDestination] = []
 
-  /// 经办人员: from version 3 of the rules on
+  /// 经办人员: from protocol version 3 on
   public var persons: [RecordPerson] = []
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -589,7 +589,7 @@ public nonisolated struct RecordAttribute: Sendable {
   /// Clears the value of `subjects`. Subsequent reads from it will return its default value.
   public mutating func clearSubjects() {self._subjects = nil}
 
-  /// 经办人: from version 3 of the rules on
+  /// 经办人: from protocol version 3 on
   public var `operator`: String = String()
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()

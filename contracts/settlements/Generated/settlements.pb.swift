@@ -103,7 +103,7 @@ public nonisolated struct SettlementPut: @unchecked Sendable {
   /// Clears the value of `facts`. Subsequent reads from it will return its default value.
   public mutating func clearFacts() {_uniqueStorage()._facts = nil}
 
-  /// 就诊明细: from version 3 of the rules on
+  /// 就诊明细: from protocol version 3 on
   public var particulars: SettlementParticulars {
     get {_storage._particulars ?? SettlementParticulars()}
     set {_uniqueStorage()._particulars = newValue}

@@ -82,20 +82,23 @@ extension Books {
   }
 
   private func findOrigins(of pairs: inout [SettlementPairing]) async throws {
-    guard pairs.contains(where: { $0.invoice?.hasTyped ?? true }),
-      let bytes = try await bytes(of: [Registers.asset]).first ?? nil
-    else { return }
-    let registers = try Registers(decoding: bytes)
+    guard pairs.contains(where: { $0.invoice?.hasTyped ?? true }) else { return }
+    let assets = [Registers.asset, ChainSettings.asset]
+    let values = Dictionary(uniqueKeysWithValues: zip(assets, try await bytes(of: assets)))
+    let standing = try Standing { values[$0] ?? nil }
+    let registers = standing.registers
     var routed: [[UInt8]: Bool] = [:]
     for index in pairs.indices where pairs[index].invoice?.hasTyped ?? true {
       let (settlement, pair) = (pairs[index].settlement, pairs[index].settlement.pair)
-      guard let origin = registers.origin(of: settlement) else { continue }
+      guard let origin = standing.reserver(of: settlement) else { continue }
+      let isInRange = registers.origin(of: settlement) != nil
       let neighbour = origin.source
       // An older origin keeps no numbers, so only the institution's own province goes on.
       let isAtHome = pairs[index].name.hasPrefix(origin.prefix.prefix(2))
-      if !settlement.paidInvoice.isEmpty, pairs[index].invoice == nil {
+      if isInRange, !settlement.paidInvoice.isEmpty, pairs[index].invoice == nil {
         pairs[index].isOfOtherChain = true
-      } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin || !isAtHome {
+      } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin || isInRange && !isAtHome
+      {
         if routed[neighbour] == nil {
           routed[neighbour] = try await sendsReservations(to: origin, registers)
         }
