@@ -50,7 +50,8 @@ extension AssessClaim {
     result.forReviewers =
       papers.bills.map(\.invoice).filter { $0.hasTyped || isMakeUp }.map(\.asset)
       + setting.replacements.forReviewers
-    for invoice in try await papers.ofOtherPayers(than: setting.patient)
+    let unchecked = opens && stored != nil ? try await papers.relinkedAndClosed() : []
+    for invoice in try await papers.ofOtherPayers(than: setting.patient) + unchecked
     where facts.invoices.contains(invoice) {
       result.notes.append(LedgerClientFault(BenefitCause.otherPayer, "invoice", invoice))
       result.forReviewers.append(InvoiceRelease.asset(invoice))

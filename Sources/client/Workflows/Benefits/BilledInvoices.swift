@@ -89,6 +89,17 @@ struct BilledInvoices: Sendable {
     return others.filter { known.isDisjoint(with: $1) }.keys.sorted()
   }
 
+  /// The closed invoices that were linked to their person again, or by another than their owner.
+  func relinkedAndClosed() async throws -> [String] {
+    var names: [String] = []
+    for invoice in bills.map(\.invoice) where files[invoice.asset.key] == nil {
+      let actors = try await session.ledger.events(of: invoice.asset, since: 0)
+        .filter { $0.operation == "attribute" }.map(\.actor)
+      if !actors.isEmpty, actors != [invoice.head.owner] { names.append(invoice.asset.key) }
+    }
+    return names
+  }
+
   /// Whether every invoice's file is at hand.
   var isOpen: Bool { files.count == bills.count }
 

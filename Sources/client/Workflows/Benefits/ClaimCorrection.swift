@@ -73,6 +73,15 @@ package struct ClaimCorrection: Sendable {
       return try await assess(open.name, open.state.facts)
     }
     if let owing {
+      // A MAKE_UP's excess ends with the repayment that it has counted on.
+      if owing.state.facts.business == .makeUp, root.lapsedFen == 0,
+        let due = year.family(of: root.name).first(where: {
+          $0.state.facts.corrects == root.name && $0.state.grantedFen < 0
+            && [.approved, .paying].contains($0.state.status)
+        }), try await session.ledger.invoices(of: owing.state).allSatisfy(\.counts)
+      {
+        return Outcome(claim: root.name, correction: due.name, differenceFen: due.state.grantedFen)
+      }
       return try await submit(facts(.recovery, of: owing.name, -owing.lapsedFen))
     }
     for claim in year.family(of: root.name) {
