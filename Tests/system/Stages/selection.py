@@ -73,7 +73,7 @@ SWIFT = {
         *suites("Execution", "ArrivalOrder MoneyHistory Twin GovernanceTwin FrozenRules/planted"),
         *suites("Relay", "HubHistory IdentityTwin RelayTwin Country RouterWorld"),
     ],
-    "nation-faults": suites("Flows", "FaultyNation GuardedNation JudgedCoverage HubCost"),
+    "nation-faults": suites("Flows", "FaultyNation GuardedNation JudgedCoverage HubCost RarePlot"),
     # The dearest stories, most of which repeat under several versions or orders of events.
     "nation-variants": suites(
         "Flows",
@@ -84,10 +84,14 @@ SWIFT = {
         " MonthFund/movedMoney PersonYear/cap Application/citysPair",
     ),
     # The neighbours of the stories in PromiseTests.
-    "nation-bills": suites("Flows", "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading"),
-    "nation-debts": suites("Flows", "BankWord BouncedCorrection ClearedYear ProvinceMonth"),
+    "nation-bills": suites(
+        "Flows", "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading"
+    ),
+    "nation-debts": suites(
+        "Flows", "BankWord BouncedCorrection ClearedYear FreedRoom ProvinceMonth"
+    ),
     "nation-authors": suites(
-        "Flows", "PayeeAuthor OneHandler PolicyChange ClaimGate/withoutAuthors"
+        "Flows", "PayeeAuthor OneHandler CopiedPublication PolicyChange ClaimGate/withoutAuthors"
     ),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
