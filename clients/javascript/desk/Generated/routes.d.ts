@@ -232,7 +232,7 @@ export class Routes {
    * POST /v1/authorisation/{key}/grant. Calls `authorisation.grant`, and answers with the
    * proven receipt.
    */
-  authorisationGrant(key: string, fields: { 'account'?: string; 'facts'?: AuthorisationsFacts }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationGrant(key: string, fields: { 'account'?: string; 'facts'?: AuthorisationsFacts; 'tags'?: Array<string> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -1443,13 +1443,13 @@ export type ArchivesMatter = { 'channel'?: string; 'outcome'?: string; 'rating'?
 export type ArchivesPut = { 'draft'?: RecordsDraft; 'facts'?: ArchivesFacts };
 export type ArchivesState = { 'checks'?: Array<ArchivesCheck>; 'custodian'?: string; 'facts'?: ArchivesFacts; 'head'?: RecordsHead; 'status'?: ArchivesStateStatus };
 export type ArchivesStateStatus = 'FILED' | 'REVOKED' | 'ANNULLED';
-export type AuthorisationsAccept = { 'account'?: string; 'name'?: string; 'operator'?: string; 'records'?: Array<string> };
+export type AuthorisationsAccept = { 'account'?: string; 'name'?: string; 'operator'?: string; 'records'?: Array<string>; 'tags'?: Array<string> };
 export type AuthorisationsAnswer = { 'denied'?: string; 'keys'?: Array<AuthorisationsKey>; 'name'?: string };
 export type AuthorisationsCodeState = { 'authorisation'?: string; 'expiresMs'?: number; 'registrar'?: string };
 export type AuthorisationsDecision = { 'name'?: string; 'operator'?: string; 'reason'?: string };
 export type AuthorisationsFacts = { 'code'?: string; 'custodian'?: string; 'expiresMs'?: number; 'fromDate'?: number; 'grantee'?: string; 'kinds'?: Array<string>; 'levels'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'records'?: Array<string>; 'untilDate'?: number; 'uses'?: number };
 export type AuthorisationsFactsOutlet = 'COUNTER' | 'WIDGET' | 'QR_CODE' | 'APP' | 'TERMINAL';
-export type AuthorisationsGrant = { 'account'?: string; 'facts'?: AuthorisationsFacts; 'name'?: string };
+export type AuthorisationsGrant = { 'account'?: string; 'facts'?: AuthorisationsFacts; 'name'?: string; 'tags'?: Array<string> };
 export type AuthorisationsHit = { 'member'?: string; 'reason'?: AuthorisationsReason; 'records'?: Array<string> };
 export type AuthorisationsHitState = { 'day'?: number; 'operators'?: Array<string> };
 export type AuthorisationsIssueCode = { 'account'?: string; 'name'?: string };
@@ -1525,8 +1525,9 @@ export type FundsTally = { 'count'?: number; 'fen'?: number };
 export type FundsWarnings = { 'corrections'?: number; 'outOfRange'?: number; 'overBudget'?: Array<string>; 'overrides'?: number; 'recalled'?: number; 'suspended'?: number };
 export type InvoicesAsk = { 'checkCode'?: string; 'keeper'?: string; 'name'?: string; 'record'?: string };
 export type InvoicesBillListener = { 'chain'?: string; 'isOlder'?: boolean; 'recipient'?: string; 'round'?: number; 'status'?: InvoicesBillStatus; 'toldVersion'?: number };
+export type InvoicesBillOrigin = { 'chain'?: string; 'isOlder'?: boolean; 'reported'?: InvoicesBillReport; 'status'?: InvoicesBillStatus };
 export type InvoicesBillReport = { 'after'?: number; 'asked'?: Array<InvoicesPosting>; 'facts'?: InvoicesFacts; 'origin'?: string; 'postings'?: Array<InvoicesPosting>; 'recipient'?: string; 'round'?: number };
-export type InvoicesBillStatus = { 'fundFen'?: number; 'limitFen'?: number; 'paidElsewhere'?: boolean; 'redCode'?: string; 'redNumber'?: string; 'version'?: number };
+export type InvoicesBillStatus = { 'askers'?: Array<string>; 'fundFen'?: number; 'limitFen'?: number; 'paidElsewhere'?: boolean; 'redCode'?: string; 'redNumber'?: string; 'version'?: number };
 export type InvoicesConfirmEvidence = { 'code'?: string; 'number'?: string; 'sequence'?: number };
 export type InvoicesConfirmPayer = { 'operator'?: string; 'record'?: string };
 export type InvoicesEnterPaper = { 'digest'?: string; 'name'?: string; 'operator'?: string };
@@ -1540,7 +1541,7 @@ export type InvoicesKinEntry = { 'claimedAgain'?: boolean; 'count'?: number; 'da
 export type InvoicesLink = { 'accepted'?: Array<string>; 'differing'?: Array<string>; 'ended'?: boolean; 'otherFundsFen'?: number; 'pooledFen'?: number; 'reserved'?: boolean; 'settlement'?: string };
 export type InvoicesLock = { 'code'?: string; 'expiresMs'?: number; 'number'?: string; 'purpose'?: string };
 export type InvoicesPaper = { 'code'?: string; 'number'?: string; 'timeMs'?: number };
-export type InvoicesPaperState = { 'chain'?: string; 'digest'?: string; 'facts'?: InvoicesFacts; 'givenFor'?: string; 'listeners'?: Array<InvoicesBillListener>; 'member'?: string; 'passage'?: InvoicesPassage; 'person'?: RecordsPerson; 'postings'?: Array<InvoicesPosting>; 'refusal'?: string; 'reported'?: InvoicesBillReport; 'round'?: number };
+export type InvoicesPaperState = { 'alikeShare'?: string; 'askers'?: Array<string>; 'chain'?: string; 'digest'?: string; 'facts'?: InvoicesFacts; 'givenFor'?: string; 'listeners'?: Array<InvoicesBillListener>; 'member'?: string; 'origins'?: Array<InvoicesBillOrigin>; 'passage'?: InvoicesPassage; 'person'?: RecordsPerson; 'postings'?: Array<InvoicesPosting>; 'refusal'?: string; 'round'?: number };
 export type InvoicesPassage = { 'channel'?: string; 'ending'?: boolean; 'sequence'?: number };
 export type InvoicesPayment = { 'amountFen'?: number; 'timeMs'?: number; 'transaction'?: string };
 export type InvoicesPhoneMatch = { 'after'?: number; 'confirmer'?: string; 'former'?: RecordsSubjects; 'payer'?: RecordsSubjects };
@@ -1560,7 +1561,7 @@ export type InvoicesQuestionVerdict = 'OPEN' | 'AGREES' | 'DIFFERS' | 'UNKNOWN';
 export type InvoicesReply = { 'name'?: string; 'verdict'?: InvoicesQuestionVerdict };
 export type InvoicesReportPayment = { 'code'?: string; 'number'?: string; 'payment'?: InvoicesPayment; 'postingId'?: string };
 export type InvoicesSettled = { 'date'?: number; 'id'?: string; 'pooledFen'?: number; 'selfPaidFen'?: number };
-export type InvoicesSharedName = { 'joined'?: boolean; 'settlements'?: Array<string>; 'spelling'?: string; 'upload'?: InvoicesUpload };
+export type InvoicesSharedName = { 'joined'?: boolean; 'reversed'?: boolean; 'settlements'?: Array<string>; 'spelling'?: string; 'upload'?: InvoicesUpload };
 export type InvoicesState = { 'awaitsReport'?: boolean; 'bill'?: InvoicesBillStatus; 'copyLink'?: InvoicesLink; 'evidence'?: InvoicesEvidence; 'facts'?: InvoicesFacts; 'head'?: RecordsHead; 'hold'?: InvoicesHold; 'lacksShare'?: boolean; 'link'?: InvoicesLink; 'originReserves'?: boolean; 'otherFundsFen'?: number; 'paper'?: InvoicesPaper; 'postedShare'?: InvoicesPostedShare; 'postings'?: Array<InvoicesPosting>; 'prints'?: number; 'relatedCode'?: string; 'relatedNumber'?: string; 'releasedOver'?: Array<string>; 'revoked'?: Array<InvoicesPosting>; 'revokedByUnit'?: boolean; 'status'?: InvoicesStateStatus; 'turns'?: Array<InvoicesTurn>; 'typed'?: InvoicesTyped; 'upload'?: InvoicesUpload; 'use'?: InvoicesUse };
 export type InvoicesStateFunds = { 'facts'?: InvoicesFacts; 'otherFundsFen'?: number };
 export type InvoicesStateStatus = 'RECORDED' | 'REVERSED' | 'ANNULLED';
@@ -1637,7 +1638,7 @@ export type SettlementsFacts = { 'accountFen'?: number; 'carePlace'?: string; 'c
 export type SettlementsFunds = { 'aidFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFundsFen'?: number; 'seriousFen'?: number };
 export type SettlementsLink = { 'invoice'?: string; 'record'?: string };
 export type SettlementsNumber = { 'chain'?: string; 'copy'?: string; 'invoice'?: string; 'settlement'?: string; 'unpaired'?: Array<SettlementsNumberUnpaired> };
-export type SettlementsNumberUnpaired = { 'date'?: number; 'record'?: string; 'released'?: Array<string>; 'totalFen'?: number };
+export type SettlementsNumberUnpaired = { 'date'?: number; 'record'?: string; 'released'?: Array<string>; 'rounded'?: boolean; 'totalFen'?: number };
 export type SettlementsPair = { 'awaitsOrigin'?: boolean; 'differing'?: Array<string>; 'distinct'?: boolean; 'invoice'?: string; 'linked'?: boolean; 'named'?: string; 'needsOrigin'?: boolean; 'numberReserved'?: boolean; 'numberTaken'?: boolean; 'olderOrigin'?: boolean; 'otherProvince'?: boolean; 'proposal'?: SettlementsDecide; 'proposer'?: string; 'refusedAtOrigin'?: boolean; 'released'?: Array<string>; 'reservedAtOrigin'?: boolean; 'reservedFen'?: number; 'reservedInvoice'?: string; 'waived'?: boolean };
 export type SettlementsParticulars = { 'care'?: RecordsCare; 'careDate'?: number; 'eligibleFen'?: number; 'funds'?: SettlementsFunds };
 export type SettlementsPut = { 'draft'?: RecordsDraft; 'facts'?: SettlementsFacts; 'particulars'?: SettlementsParticulars };
