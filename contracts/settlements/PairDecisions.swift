@@ -140,7 +140,11 @@ extension CallScope {
     }
     if let fault = state.facts.sharesFault { throw fault }
     let share = state.facts.pooledFen + otherFunds(of: state)
-    if state.pair.refusedAtOrigin { throw invoice.hasNoRoom(for: share) }
+    // The origin refused the share for the reversed invoice, and has yet to judge this one.
+    if has(.oneMonth), recordedInvoice(state.partner)?.status == .reversed {
+      settlement.state.pair.refusedAtOrigin = false
+    }
+    if settlement.state.pair.refusedAtOrigin { throw invoice.hasNoRoom(for: share) }
     var link = invoice.reservation(by: settlement, otherFunds(of: state))
     guard !link.differing.contains("postings") else {
       throw invoice.hasNoRoom(for: share)

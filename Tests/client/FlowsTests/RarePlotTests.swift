@@ -91,6 +91,12 @@ import Testing
     }
   }
 
+  @Test("A share that the origin refused is paid on the reissued invoice")
+  func refusedShare() async throws {
+    let play = try await Play.played(seed: 2_069)
+    #expect(play.findings == [], "\(play.story)")
+  }
+
   @Test("A refused month between provinces is claimed again")
   func refusedClearing() async throws {
     let (nation, visit) = (try await Nation(), Visit(1, isSettled: true))

@@ -48,12 +48,7 @@ extension FlowContext {
       for value in try await session.visible(returned.assets).values {
         guard let claim = ClaimState(own: value.value) else { continue }
         try await session.fitPostings(of: claim, named: value.asset.key)
-        guard claim.status == .paid, !claim.recovery.returned.isEmpty, rules.runs("postings")
-        else { continue }
-        for name in claim.facts.invoices {
-          let invoice = AssetID(namespace: InvoiceContract.name, key: name)
-          try await follow(Job(.reportPaper, [invoice]))
-        }
+        try await reportRepayment(of: claim)
       }
       let changed = events.filter {
         Self.changes[$0.event.asset.namespace]?.contains($0.event.operation) == true

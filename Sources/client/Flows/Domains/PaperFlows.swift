@@ -50,8 +50,8 @@ extension FlowContext {
     }
   }
 
-  /// I43, I44. After the move to version 4, and after each new link, brings earlier papers and
-  /// shares to the chains that compare them.
+  /// I43, I44. After the move to version 4, and after each new link, brings earlier papers,
+  /// shares and repayments to the chains that compare them.
   private func enterEarlierRecords(in log: any LogSource) async throws {
     let standing = try await ledger.standing()
     let ranges = UInt64(standing.registers.records.count { !$0.chain.isEmpty })
@@ -65,6 +65,7 @@ extension FlowContext {
       let page = try await log.page(
         PageRequest(for: "papers", from: position) {
           [Settlements.name, InvoiceContract.name].contains($0.asset.namespace)
+            || $0.asset.namespace == Claims.name && $0.operation == "recovery"
         })
       let settlements = page.events.filter { $0.event.operation == "put" }.assets
       try await reports.list(settlements)
@@ -72,9 +73,23 @@ extension FlowContext {
       for paper in page.events.filter({ $0.event.operation == "putPaper" }).assets {
         try await follow(Job(.reportPaper, [paper]))
       }
+      let repaid = page.events.assets.filter { $0.namespace == Claims.name }
+      for value in try await session.visible(repaid).values {
+        if let claim = ClaimState(own: value.value) { try await reportRepayment(of: claim) }
+      }
       position = page.next
     }
     try await places.store(LogPlace(position: ranges), of: Self.enteredRanges)
+  }
+
+  /// CL22. Tells the origins of a claim's invoices that a part of its money has come back.
+  func reportRepayment(of claim: ClaimState) async throws {
+    guard claim.status == .paid, !claim.recovery.returned.isEmpty, rules.runs("postings")
+    else { return }
+    for name in claim.facts.invoices {
+      let invoice = AssetID(namespace: InvoiceContract.name, key: name)
+      try await follow(Job(.reportPaper, [invoice]))
+    }
   }
 
   /// The entries of exchanged or other chains' papers that these events may concern. Version 3

@@ -85,7 +85,8 @@ package struct BillReports: Sendable {
     let entry =
       try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name)).message
       ?? InvoicePaperState()
-    let due = invoice.dueReports(after: entry, standing.registers, isRepaid: isRepaid)
+    let tellsRepayment = isRepaid && !entry.origins.contains(where: \.isOlder)
+    let due = invoice.dueReports(after: entry, standing.registers, isRepaid: tellsRepayment)
     guard !due.isEmpty else { return nil }
     // A number that was just reserved stays with its claim.
     if invoice.hasTyped, invoice.postings.isEmpty, !entry.hasReported,

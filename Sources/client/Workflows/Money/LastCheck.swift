@@ -33,8 +33,9 @@ extension Session {
     throw LedgerClientFault.refused(
       code: "fund.not_approved", field: "payments",
       value: named.prefix(Self.namedMax).joined(separator: " "),
-      remedy: "the record in brackets was cancelled, or is money that one side owes: use 'fund "
-        + "stop' for these payments, or have the bank report them as failed if they are ordered")
+      remedy: "the record in brackets was cancelled, may have paid the same bill, or is money that "
+        + "one side owes: use 'fund stop' for these payments, or have the bank report them as "
+        + "failed if they are ordered")
   }
 
   /// Refuses, as the bank, an order that repeats a payment which was made after all.
@@ -94,6 +95,7 @@ extension Session {
       for (name, stop) in try await BankWordCheck(in: self, by: nil).stops(among: part) {
         causes[name] = causes[name] ?? "\(stop.record)"
       }
+      try await causes.merge(lateSettlements(besidePapersOf: part)) { first, _ in first }
     }
     guard !indebted.isEmpty else { return causes }
     return try await self.claims(among: all, repeating: indebted).merging(causes) { $1 }

@@ -50,6 +50,16 @@ import Testing
     }
   }
 
+  @Test("A paper is not paid after its e-invoice was settled, also without an exchange")
+  func settledAfterReview() async throws {
+    let claim = try await story.claim(story.paper, at: story.hainan)
+    var settled = story.file
+    settled.funds = ["310100": 30_000]
+    try await story.nation.record(settled)
+    let refusal = await code { try await story.hainan.pay([claim], in: story.nation) }
+    #expect(refusal == "fund.not_approved", story.trace)
+  }
+
   @Test("A bill that is settled under both its numbers is cleared once")
   func settledTwice() async throws {
     try await settle(story.paper, .named)

@@ -191,7 +191,12 @@ struct Balances {
     if isSeen, papers.unfounded.contains(settlement.name) { return 0 }
     let one = cases.first { $0.names.contains(settlement.treatment) }
     let billFen = bills(of: one?.names ?? [settlement.treatment])?.map(\.totalFen).sum
-    let keptFen = one.map(balance).map { max(0, $0.paidFen - $0.owedFen) } ?? 0
+    // I40. Beside an exchanged paper, the claim yields to a named share. The end judges that debt.
+    let yields =
+      debts == nil && states[settlement.name]?.paidInvoice.isEmpty == false
+      && (one?.claims ?? []).filter { $0.paidFen > 0 }.flatMap(\.facts.invoices)
+        .contains { papers.invoices[$0]?.original != nil }
+    let keptFen = yields ? 0 : one.map(balance).map { max(0, $0.paidFen - $0.owedFen) } ?? 0
     let takenFen = keptFen + (purse == .pooled ? settlement[.otherFunds] : 0)
     // A settler is believed about a settlement that has no invoice, so no red one ends it.
     let standsAlone = papers.settlements.contains {

@@ -97,6 +97,12 @@ extension Play {
       }
       try await attempt("the pair of \(asset)") {
         if isAtPaper { try await bureau.decide(.release, asset.key, invoice: state.invoice) }
+        // Before version 4, the origin's refusal lasts until the release from the first invoice.
+        if !isDuplicate, state.pair.refusedAtOrigin, !["", invoice].contains(state.partner),
+          try await bureau.chain.ledger.standing().settings.rulesVersion < 4
+        {
+          try await bureau.decide(.release, asset.key, invoice: state.partner)
+        }
         try await bureau.decide(isDuplicate ? .release : .accept, asset.key, invoice: invoice)
         if isDuplicate { try await bureau.step("revoke", asset, as: "insurance") }
       }
