@@ -184,8 +184,10 @@ extension CallScope {
     return person
   }
 
-  /// U18. One tag for each other index key, without those of a closed or another registrar's account.
-  private func subjects(_ tags: [String], beside account: String) throws(Refusal) -> [RecordSubject] {
+  /// U18. One tag for each other index key, but none of a closed or another registrar's account.
+  private func subjects(_ tags: [String], beside account: String) throws(Refusal)
+    -> [RecordSubject]
+  {
     for tag in tags { try tag.checkTag("tags") }
     let generations = Set(([account] + tags).map { $0.prefix(2) })
     guard tags.count <= AuthorisationContract.Limit.tags, generations.count > tags.count else {

@@ -60,7 +60,7 @@ extension CallScope {
   }
 
   /// Postings shrink to one fen at least; on a copy only once a bill's status shows that the origin
-  /// takes reports (I41). Money that comes back for a lapsed posting ends a debt, and frees nothing.
+  /// takes reports (I41). Money repaid for a lapsed posting ends a debt, and frees nothing.
   mutating func fitPostings(of held: Holding) throws(Refusal) {
     var claim = held.claim
     guard claim.status == .paid, !claim.recovery.returned.isEmpty else { return }

@@ -127,7 +127,7 @@ extension CallScope {
 extension InvoiceKin {
   fileprivate static let yuanFen: Int64 = 100
 
-  /// A month's shares without an invoice, and the papers that are near that month. A typed total may
+  /// A month's shares without an invoice, and the papers near that month. A typed total may
   /// be rounded, so the key has whole yuan.
   fileprivate static func papers(at institution: String, totalFen: Int64, month: UInt32) -> AssetID
   {

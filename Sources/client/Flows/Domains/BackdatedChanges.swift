@@ -14,7 +14,7 @@ extension Rule {
     isDue: { _, _ in true }, perform: { _, _ in })
 }
 
-/// The copies whose first codes came after the last approval of a claim, so that none rests on them.
+/// The copies whose first codes came after the last approval of a claim, so none rests on them.
 /// A copy that is forgotten, as by a restart, only makes a needless to-do.
 final class UnusedCopies: Sendable {
   private static let namesMax: Int = 1_024
