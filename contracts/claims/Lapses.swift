@@ -210,7 +210,9 @@ extension CallScope {
         // Each further invoice keeps a fen.
         let most = left - Int64(assets.count - place - 1)
         let share = isReopened ? held.claim.postedShare(of: asset.key) : nil
-        posting.amountFen = max(1, min(most, share ?? invoice.facts.amountFen - invoice.fundFen))
+        // A share that is held back has not been paid, and must not find room beside this money.
+        let fundFen = has(.latestWord) && !invoice.link.differing.isEmpty ? 0 : invoice.fundFen
+        posting.amountFen = max(1, min(most, share ?? invoice.facts.amountFen - fundFen))
         posting.owed = has(.billEntries)
         if invoice.head.hasOrigin { posting.transfer = .due }
         left -= posting.amountFen

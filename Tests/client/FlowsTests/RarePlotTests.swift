@@ -91,9 +91,9 @@ import Testing
     }
   }
 
-  @Test("A share that the origin refused is paid on the reissued invoice")
-  func refusedShare() async throws {
-    let play = try await Play.played(seed: 2_069)
+  @Test("A share that the origin refused is paid once it has room", arguments: [2_069, 2_295])
+  func refusedShare(seed: UInt64) async throws {
+    let play = try await Play.played(seed: seed)
     #expect(play.findings == [], "\(play.story)")
   }
 

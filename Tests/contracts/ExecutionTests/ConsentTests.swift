@@ -176,7 +176,8 @@ struct ConsentTests {
 
     let use = try chain.submit("fund", chain.useConsent(["1"])).first?.refused
     #expect(use?.code == (rules < 4 ? "authorisation.outside_scope" : nil))
-    let list = Records.list(of: "authorisation", tag: Array(repeating: 0x11, count: 32), year: 2_026)
+    let list = Records.list(
+      of: "authorisation", tag: Array(repeating: 0x11, count: 32), year: 2_026)
     #expect((chain.asset(list) != nil) == (rules == 4))
   }
 

@@ -42,11 +42,15 @@ extension Play {
     }
     try await nation.settle()
     // A status has the version of the invoice's last event, also of one that sent none itself.
-    let hasLateEvents = matters.contains { $0.share != nil || $0.correction != nil || $0.hasPaper }
+    let hasLateEvents = matters.contains {
+      $0.share != nil || $0.correction != nil || $0.hasPaper || $0.meets(.duplicate)
+    }
     let repeated: [String] = hasLateEvents ? ["invoice.status"] : []
     for (chain, count) in zip(nation.chains, before) {
       for (_, sent) in try chain.records(RelaySentPacket.self, "relay.sent").dropFirst(count)
       where !repeated.contains(sent.packet.messageType) {
+        // A router retries a hold until the hub has a version that knows its type.
+        if sent.packet.messageType == "settlement.hold", sent.outcome.metOlderChain { continue }
         note(.sentAgain, "\(chain.name): \(sent.packet.messageType) \(sent.packet.businessKey)")
       }
     }
