@@ -8,7 +8,7 @@ import Testing
 @testable import MemoryNation
 @testable import Workflows
 
-/// Who gets an invoice's plaintext where papers, e-invoices and their comparison meet.
+/// The readers of an invoice's plaintext where papers, e-invoices and their comparison meet.
 @Suite(.judged) struct PaperReadingTests {
   private static let staff: [String] = ["insurance", "review-1", "review-2", "review-3"]
 
