@@ -57,6 +57,60 @@ import Testing
     #expect(refusal == "claim.other_payer")
   }
 
+  enum Cover: CaseIterable { case closedFile, maskedNumber, noCalculation, lateLink }
+
+  @Test("An owner's first link to another person is not believed", arguments: Cover.allCases)
+  func firstLink(cover: Cover) async throws {
+    let story = try await PaperStory()
+    let (nation, owner) = (story.nation, story.hainan.chain["insurance"])
+    try await nation.record(story.file)
+    try await story.pay(story.file, at: story.hainan, isTyped: false)
+    try await nation.enrol(Visit(2).person)
+    var again = story.paper
+    if cover == .maskedNumber { again.person = "110101********1015" }
+    nation.absentee = "hainan/insurance"
+    try await nation.record(again)
+    again.person = Visit(2).person
+    let link = try await owner.attribute(InvoiceRelease.asset(again.key), to: .person(again.person))
+    if cover != .lateLink { try await owner.submit(link) }
+    let name = try await story.hainan.submit(again)
+    var work = AssessClaim(name)
+    (work.typedFen, work.decision) = (80_000, .of("insurance"))
+    var (plan, _) = try await work.prepare(in: owner)
+    if cover != .maskedNumber {
+      var call = try #require(ClaimAssess(stored: plan.calls[0].arguments))
+      if cover == .noCalculation { call.clearCalculation() }
+      plan = ClaimMethods.assess { $0 = call }
+    }
+    try await owner.submit(plan)
+    try await story.hainan.pass(name)
+    #expect(await code { try await story.hainan.decide(name) } == "claim.other_payer")
+  }
+
+  @Test("Every kind of assessment lets reviewers check the payer", arguments: [false, true])
+  func ordinary(isBulk: Bool) async throws {
+    let story = try await PaperStory()
+    let handler = story.hainan.chain["insurance"]
+    try await story.nation.record(story.file)
+    let name = try await story.hainan.submit(story.file, with: ["askedFen": 80_000])
+    if isBulk {
+      _ = try await handler.step("assess", withClaims: [name], .of("insurance")) {
+        Issue.record("\($0): \($1)")
+      }
+    } else {
+      let version = try story.state(name).head.version
+      let plan = ClaimMethods.assess {
+        ($0.record, $0.version, $0.operator) = (name, version, Bureau.staff("insurance"))
+        $0.assessment.grantedFen = 80_000
+      }
+      try await handler.submit(handler.comparing(assessment: plan, distinct: "", by: nil))
+    }
+    try await story.hainan.pass(name)
+    try await story.hainan.decide(name)
+    try await story.nation.settle()
+    #expect(try story.state(name).status == .approved, story.trace)
+  }
+
   @Test("Without `authors` too, an application does not become a hospital's month")
   func withoutAuthors() async throws {
     let story = try await PromiseTests(in: Nation(lifting: [.authors], needsEnrolments: true))

@@ -83,6 +83,22 @@ import Testing
     #expect(story.nation.causes(of: claim) == ["invoice.same_treatment"], story.trace)
   }
 
+  @Test(
+    "An origin's own paper meets another chain's share, also with a rounded total",
+    arguments: [true, false], [100_000, 99_960])
+  func ownRoundedPaper(isShareFirst: Bool, totalFen: Int64) async throws {
+    let story = try await PaperStory { manifest in
+      manifest.chains[2].participants?.registers?[0].prefix = "47"
+      manifest.chains[1].participants?.registers?.append(
+        Participants.Register(kind: "invoice", prefix: "46", organisation: "bureau"))
+    }
+    if isShareFirst { try await story.share(namesPaper: false, totalFen: totalFen) }
+    _ = await code { _ = try await story.claim(story.paper, at: story.beijing) }
+    if !isShareFirst { try await story.share(namesPaper: false, totalFen: totalFen) }
+    #expect(try story.state("110000:C1").status == (isShareFirst ? .reviewed : .approved))
+    #expect(try isHeld(in: story) == !isShareFirst, story.trace)
+  }
+
   @Test("The red invoice of an exchanged paper holds its share back")
   func reversedShare() async throws {
     let story = try await story()

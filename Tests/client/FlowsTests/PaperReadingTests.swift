@@ -45,6 +45,19 @@ import Testing
     #expect(try story.state(name).stopCause != nil)
   }
 
+  @Test(
+    "A printout's person is compared after a new index key too",
+    arguments: [true, false], [true, false])
+  func underNewKey(atOrigin: Bool, isOtherPerson: Bool) async throws {
+    let story = try await atOrigin ? PaperStory.atHainan() : PaperStory()
+    let name = try await story.claim(story.file, at: story.hainan)
+    try await story.nation.changeIndexKey(of: "hainan")
+    var file = story.file
+    if isOtherPerson { file.person = Visit(2).person }
+    try await story.issue(file.file)
+    #expect(try (story.state(name).stopCause != nil) == isOtherPerson, story.trace)
+  }
+
   @Test("A bill's report and status bring no file, and no outsider sees its entry")
   func reported() async throws {
     let story = try await PaperStory()
