@@ -46,8 +46,10 @@ extension InvoiceContract {
   /// The assets that a new status of a bill reads or changes.
   static func assets(ofBill name: String, _ state: AssetLookup) -> [AssetID] {
     let bill = BillEntry(name) { state($0)?.value }
-    let records = bill.numbers.compactMap(\.invoice).map { invoices.asset($0.facts.name) }
-    return bill.assets + records.flatMap { invoices.lists(of: state($0)) }
+    let known = bill.numbers.compactMap(\.invoice)
+    let records = known.map { invoices.asset($0.facts.name) }
+    let rounded = known.filter(\.hasTyped).flatMap(\.ownShareLists)
+    return bill.assets + rounded + records.flatMap { invoices.lists(of: state($0)) }
       + records.compactMap { state($0).subjects.personTag.map(InvoiceKin.reversed) }
       + ClaimContract.assets(reachedFrom: records, state)
   }

@@ -188,7 +188,12 @@ extension CallScope {
         else { return nil }
         return Taken(record: kind.asset(name), shareFen: state.fundsFen)
       }
-    return own + reservedShares(like: invoice, in: invoice.alikeLists)
+    return own + reservedShares(like: invoice, in: invoice.alikeLists + roundedLists(of: invoice))
+  }
+
+  /// I43. A paper that this chain typed may state a rounded total too.
+  private func roundedLists(of invoice: InvoiceState) -> [AssetID] {
+    has(.billEntries) && invoice.hasTyped ? invoice.ownShareLists : []
   }
 
   /// I41. Refuses postings on another chain's paper for which an unpaired share leaves no room.
@@ -266,6 +271,8 @@ extension CallScope {
       SettlementContract.name, for: "\(invoice.facts.region):")
     guard settler?.chain.isEmpty != true || !newest.chain.isEmpty else { return }
     let day = invoice.facts.issueDate
-    add(invoice: asset.key, of: day, to: invoice.alikeList(of: day / 100))
+    for list in [invoice.alikeList(of: day / 100)] + roundedLists(of: invoice) {
+      add(invoice: asset.key, of: day, to: list)
+    }
   }
 }
