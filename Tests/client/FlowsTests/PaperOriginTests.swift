@@ -41,6 +41,15 @@ import Testing
     #expect(try claims.map { try story.state($0).owedFen } == [80_000, 80_000], story.trace)
   }
 
+  @Test("Feedback on a paper that has no finance chain stays at the hub, without a to-do")
+  func feedback() async throws {
+    let story = try await story()
+    try await story.pay(story.paper, at: story.beijing)
+    let documents = story.nation["national"].names(in: "document.received")
+    #expect(documents.contains { $0.hasSuffix(story.paper.key) })
+    #expect(story.nation.desk("national/insurance").todos.isEmpty, story.trace)
+  }
+
   @Test("An origin's red invoice reaches its own claim on the paper")
   func ownClaim() async throws {
     let story = try await story(atHainan: true)

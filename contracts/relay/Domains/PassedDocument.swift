@@ -48,6 +48,11 @@ package enum PassedDocument: String, CaseIterable, Sendable {
     self == .voucher ? SettlementContract.settlements.asset(key) : nil
   }
 
+  /// The invoice's name with which a feedback's key ends.
+  package static func invoice(ofFeedback key: String) -> String {
+    key.split(separator: ":").suffix(2).joined(separator: ":")
+  }
+
   /// Whether a document is meant for another chain than the hub, whatever the grounds say.
   package func isAddressed(_ document: RelayReceivedDocument) -> Bool {
     document.firstChain.isEmpty && (self == .feedback || !document.regions.isEmpty)
@@ -66,8 +71,8 @@ package enum PassedDocument: String, CaseIterable, Sendable {
       regions = [isOfSender ? settlement?.facts.enrolmentPlace ?? "" : ""]
     }
     if regions.isEmpty, self == .feedback {
-      // The key ends with the invoice's name, and finance is the invoice's origin.
-      let invoice = key.split(separator: ":").suffix(2).joined(separator: ":")
+      // Finance is the invoice's origin.
+      let invoice = Self.invoice(ofFeedback: key)
       let origin = registers.register(InvoiceContract.name, for: invoice)?.chain
       regions = origin == terms.remoteChain ? ["\(invoice.prefix(2))0000"] : []
     }

@@ -29,6 +29,14 @@ extension Session {
       let held = try await ledger.message(RelayReceivedDocument.self, of: asset).message,
       kind.isAddressed(held)
     else { return nil }
+    // A paper in no chain's range has no finance bureau to tell.
+    if kind == .feedback, held.regions.isEmpty,
+      case let name = PassedDocument.invoice(ofFeedback: key),
+      registers.reserver(ofPaper: name) == nil,
+      try await !visible([InvoiceContract.paper(name)]).values.isEmpty
+    {
+      return nil
+    }
     var refusal: Words?
     for chain in Set(registers.records.map(\.chain.octets)) where !chain.isEmpty {
       guard let sent = try await onward(held, key: key, kind, to: chain) else { continue }
