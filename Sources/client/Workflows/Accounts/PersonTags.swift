@@ -28,17 +28,20 @@ struct UnlinkedRecord: Sendable {
         ?? (facts.corrects.isEmpty ? nil : Claims.asset(facts.corrects))
     }
     if let invoice = state as? InvoiceState {
-      // I32. A copy inherits the claims of its printout.
-      if let posting = invoice.postings.first(where: { !$0.claim.isEmpty }) {
-        return Claims.asset(posting.claim)
-      }
-      return [invoice.link.settlement, invoice.copyLink.settlement].first { !$0.isEmpty }
+      return inherited
+        ?? [invoice.link.settlement, invoice.copyLink.settlement].first { !$0.isEmpty }
         .map(Settlements.asset)
     }
     guard let invoice = (state as? SettlementState)?.paidInvoice, !invoice.isEmpty else {
       return nil
     }
     return AssetID(named: "\(InvoiceContract.name)/\(invoice)")
+  }
+
+  /// I32. The claim that a copy has from its printout. Under that claim's key the contract can
+  /// compare the two persons, so the copy takes it also if they differ.
+  fileprivate var inherited: AssetID? {
+    (state as? InvoiceState)?.postings.first { !$0.claim.isEmpty }.map { Claims.asset($0.claim) }
   }
 
   /// The accounts that `accept` reads for a claim under an index key.
@@ -81,7 +84,8 @@ extension RemoteLedger {
     guard indexes.count > 1 else { return records.map { _ in nil } }
     let given = records.compactMap(\.self)
     let values =
-      try await allValues(of: given.flatMap { indexes.flatMap($0.accounts) }) + anchors(of: given)
+      try await allValues(of: given.flatMap { indexes.flatMap($0.accounts) })
+      + permittedValues(of: given.compactMap(\.anchor))
     let known = Dictionary(values.compactMap(\.self).map { ($0.asset, $0) }) { $1 }
     var chosen = records.map { record -> BlindIndex? in
       guard let record else { return nil }
@@ -94,6 +98,7 @@ extension RemoteLedger {
       guard let anchor = record.anchor else {
         return barring ?? indexes.first { !accounts($0).isEmpty }
       }
+      if record.inherited != nil { return known[anchor]?.index(among: indexes) }
       let tags = known[anchor]?.subjects?.subjects.map(\.tag) ?? []
       return barring
         ?? indexes.first { record.subjects($0).subjects.contains { tags.contains($0.tag) } }
@@ -108,6 +113,20 @@ extension RemoteLedger {
       for row in try await invoicesWithKin(open) + settlementsWithKin(open) { chosen[row] = index }
     }
     return chosen
+  }
+
+  /// I40. The index keys of the typed printouts among invoices. Their e-invoices take the same keys,
+  /// so that the contract can compare the two persons.
+  func indexes(ofPrintouts invoices: [AssetID], among indexes: [BlindIndex]) async throws
+    -> [AssetID: BlindIndex]
+  {
+    var found: [AssetID: BlindIndex] = [:]
+    for case let value? in try await permittedValues(of: invoices) {
+      guard let invoice = InvoiceState(stored: value.value), invoice.hasTyped, invoice.counts
+      else { continue }
+      found[value.asset] = value.index(among: indexes)
+    }
+    return found
   }
 
   /// The subjects of one record, under the key that is chosen for it.
@@ -148,8 +167,8 @@ extension RemoteLedger {
   }
 
   /// A member may record one kind without the right to ask for the other.
-  private func anchors(of records: [UnlinkedRecord]) async throws -> [ProvenValue?] {
-    do { return try await allValues(of: records.compactMap(\.anchor)) } catch {
+  private func permittedValues(of assets: [AssetID]) async throws -> [ProvenValue?] {
+    do { return try await allValues(of: assets) } catch {
       guard error.isNotPermitted else { throw error }
       return []
     }
@@ -203,6 +222,13 @@ extension RemoteLedger {
         $1.mayBePaired(with: own[index], named: tagged[index].record.name)
       }
     }.map { tagged[$0].row }
+  }
+}
+
+extension ProvenValue {
+  /// The key under which the record is linked to its person.
+  fileprivate func index(among indexes: [BlindIndex]) -> BlindIndex? {
+    indexes.first { $0.generation == patient?.bytes.first }
   }
 }
 

@@ -40,7 +40,11 @@ extension InvoiceRecorder {
       let formers = try await ledger.chooseIndexes(
         for: batch.map { ledger.unlinked($0.invoice, file: $0.reading.bytes) },
         among: completed.indexes)
-      for case (let place, let index?) in formers.enumerated() {
+      let printouts = try await ledger.indexes(
+        ofPrintouts: batch.filter { !$0.invoice.isRed }.map(\.invoice.asset),
+        among: completed.indexes)
+      for (place, former) in formers.enumerated() {
+        guard let index = printouts[batch[place].invoice.asset] ?? former else { continue }
         let payer = index.subjects(of: batch[place].invoice).subjects
         try completed.puts[place].name(payer: payer, isRed: false)
       }
