@@ -87,24 +87,18 @@ import Testing
     #expect(await code { try await story.hainan.decide(name) } == "claim.other_payer")
   }
 
-  @Test("Every kind of assessment lets reviewers check the payer", arguments: [false, true])
-  func ordinary(isBulk: Bool) async throws {
+  @Test("An assessment with a program's figures lets reviewers check the payer")
+  func givenFigures() async throws {
     let story = try await PaperStory()
     let handler = story.hainan.chain["insurance"]
     try await story.nation.record(story.file)
-    let name = try await story.hainan.submit(story.file, with: ["askedFen": 80_000])
-    if isBulk {
-      _ = try await handler.step("assess", withClaims: [name], .of("insurance")) {
-        Issue.record("\($0): \($1)")
-      }
-    } else {
-      let version = try story.state(name).head.version
-      let plan = ClaimMethods.assess {
-        ($0.record, $0.version, $0.operator) = (name, version, Bureau.staff("insurance"))
-        $0.assessment.grantedFen = 80_000
-      }
-      try await handler.submit(handler.comparing(assessment: plan, distinct: "", by: nil))
+    let name = try await story.hainan.submit(story.file)
+    let head = try story.state(name).head
+    let plan = ClaimMethods.assess {
+      Decision.of("insurance").fill(&$0, name, head)
+      ($0.assessment.eligibleFen, $0.assessment.grantedFen) = (100_000, 80_000)
     }
+    try await handler.submit(handler.comparing(assessment: plan, distinct: "", by: nil))
     try await story.hainan.pass(name)
     try await story.hainan.decide(name)
     try await story.nation.settle()

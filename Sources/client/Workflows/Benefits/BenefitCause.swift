@@ -64,9 +64,9 @@ package enum BenefitCause {
     "claim.stated_fact", "the handler stated the named value: check it against the papers")
   static let otherPayer: Refusal.Code = Refusal.Code(
     "claim.other_payer",
-    "the named invoice's file has another identity number than the patient, or a clerk has linked "
-      + "it and you cannot open it: refuse the claim, or check that its payer was not paid for the "
-      + "visit, and approve despite differences")
+    "the named invoice's file does not have the patient's identity number, or you cannot open it: "
+      + "check who its payer is, and that nobody was paid for the visit. Then approve despite "
+      + "differences, or refuse the claim. Its owner lets you read it with 'invoice authorise'")
   static let unconfirmedEntry: Refusal.Code = Refusal.Code(
     "claim.unconfirmed_entry",
     "one person made the named entry, and the policy's row depends on it: check it against its "

@@ -74,30 +74,9 @@ struct BilledInvoices: Sendable {
     }
   }
 
-  /// The open invoices whose payer's identity card is not the patient's. One member can link an
-  /// invoice to any person, and it is then compared with that person's visits and year.
-  func ofOtherPayers(than patient: Digest?) async throws -> [String] {
-    let numbers = files.compactMapValues { PersonClues($0.invoice) }.filter { $1.hasCardNumber }
-      .compactMapValues(\.number)
-    guard let patient, !numbers.isEmpty else { return [] }
-    let indexes = try await session.ledger.blindIndexes(for: session.identity)
-    let others = numbers.mapValues { number in indexes.map { $0.person(number) } }
-      .filter { !$1.contains(patient) }
-    guard !others.isEmpty else { return [] }
-    // The patient's account may know the number as a former one.
-    let known = try await Set(session.ledger.standings(of: [patient]).tags)
-    return others.filter { known.isDisjoint(with: $1) }.keys.sorted()
-  }
-
-  /// The closed invoices that were linked to their person again, or by another than their owner.
-  func relinkedAndClosed() async throws -> [String] {
-    var names: [String] = []
-    for invoice in bills.map(\.invoice) where files[invoice.asset.key] == nil {
-      let actors = try await session.ledger.events(of: invoice.asset, since: 0)
-        .filter { $0.operation == "attribute" }.map(\.actor)
-      if !actors.isEmpty, actors != [invoice.head.owner] { names.append(invoice.asset.key) }
-    }
-    return names
+  /// The payer that an invoice's file names; `nil` if the file is closed, or is a unit's.
+  func payer(of invoice: String) -> PersonClues? {
+    files[invoice].flatMap { PersonClues($0.invoice) }
   }
 
   /// Whether every invoice's file is at hand.

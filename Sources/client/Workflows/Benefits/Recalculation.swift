@@ -183,14 +183,17 @@ extension Session {
     let standings = try await ledger.standings(of: tags).standings
     let invoices = try await ledger.invoices(of: claim)
     let mayOpen = invoices.allSatisfy { !$0.head.contents(readableBy: identity.member).isEmpty }
-    work.opens = opens && (isCapped || !standings.isEmpty)
+    let checksPayers = try await ledger.standing().settings.safeguards.contains(.authors) && opens
+    work.opens = checksPayers || opens && (isCapped || !standings.isEmpty)
     (work.policies, work.typedFen) = (isCapped ? policies : [], claim.coveredFen)
     let result: AssessedClaim
     do { result = try await calculateAgain(work, claim.facts) } catch let fault as LedgerClientFault
     {
       // Without the files, the day of issue stands in for the day of care.
       let causes = [BenefitCause.notEnrolled.name, BenefitCause.suspended.name]
-      guard !(work.opens && mayOpen), causes.contains(fault.refusalCode ?? "") else { throw fault }
+      guard !checksPayers, !(work.opens && mayOpen), causes.contains(fault.refusalCode ?? "") else {
+        throw fault
+      }
       return [fault]
     }
     let isCut = result.visits.flatMap(\.steps).contains { $0.dueFen < $0.bandedFen }

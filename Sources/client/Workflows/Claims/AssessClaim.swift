@@ -99,7 +99,8 @@ package struct AssessClaim: Sendable {
       distinct: distinct, typed: typedFen == nil ? nil : decision.reason)
     let reason = try await session.reason(
       distinct, after: decision.reason, covering: result.doubts, in: claim)
-    let keepsVisits = try await session.ledger.standing().settings.has(.benefits)
+    let settings = try await session.ledger.standing().settings
+    let keepsVisits = settings.has(.benefits)
     session.show(result.setOffs)
     session.show(result.notes + result.doubts.notes(reason: distinct))
     var plan = ClaimMethods.assess {
@@ -113,7 +114,7 @@ package struct AssessClaim: Sendable {
       if !result.calculation.bills.isEmpty { $0.calculation = result.calculation }
       ($0.sharesFen, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
     }
-    if state.takesAssessment { plan.forReviewers = result.forReviewers }
+    plan.forReviewers = state.forReviewers(beside: result.forReviewers, under: settings)
     return (plan, result)
   }
 
@@ -180,11 +181,6 @@ extension AssessedClaim {
     let whole = (own.isEmpty ? "" : own + "; ") + Self.reasonPrefix + policy
     return whole.utf8.count <= Records.Limit.reasonBytes ? whole : own
   }
-}
-
-extension ClaimState {
-  /// Whether its status allows `assess`. Otherwise no reviewer needs a file.
-  var takesAssessment: Bool { [.accepted, .assessed].contains(status) }
 }
 
 extension Session {

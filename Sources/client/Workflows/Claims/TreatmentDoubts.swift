@@ -86,7 +86,8 @@ extension Session {
       doubts.check(distinct: distinct, typed: call.reason), after: call.reason, covering: doubts,
       in: call.record)
     var plan = ClaimMethods.assess { $0 = call }
-    if claim.takesAssessment { plan.forReviewers = found.forReviewers }
+    plan.forReviewers = try await claim.forReviewers(
+      beside: found.forReviewers, under: ledger.standing().settings)
     return plan
   }
 

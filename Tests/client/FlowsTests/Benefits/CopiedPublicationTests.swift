@@ -26,7 +26,7 @@ import Testing
     arguments: [Change.charge, .laterCharge, .futureCharge, .addedCode, .dates, .withdrawal])
   func beforeBatch(change: Change) async throws {
     let claim = try await granted()
-    if ![.laterCharge, .futureCharge].contains(change) { try await story.letLastReviewerRead() }
+    if [.laterCharge, .futureCharge].contains(change) { try await story.closeToLastReviewer() }
     try await make(change)
     let causes = story.nation.causes(of: Self.catalogue, at: "hainan/insurance")
     #expect(causes == (change == .futureCharge ? [] : ["claim.backdated"]))

@@ -66,9 +66,10 @@ struct PolicyStory {
     try await nation.settle()
   }
 
-  func letLastReviewerRead() async throws {
-    let invoice = InvoiceRelease.asset(Bill(1, of: Visit(1).person, fen: 100_000).key)
-    try await clerk.submit(clerk.addReader("review-3", to: invoice))
+  var invoice: AssetID { InvoiceRelease.asset(Bill(1, of: Visit(1).person, fen: 100_000).key) }
+
+  func closeToLastReviewer() async throws {
+    try await clerk.submit(clerk.removeReader("review-3", from: invoice))
   }
 
   func paid() async throws -> String {
@@ -244,7 +245,6 @@ struct PolicyStory {
     let story = try await PolicyStory()
     if isOfCatalogue { try await story.halveCharge() } else { try await story.set(percent: 30) }
     let (name, bureau) = (try await story.assessed(), story.bureau)
-    try await story.letLastReviewerRead()
     func approve(before stop: String) async throws {
       guard stop == cause else { return }
       try await story.approve(isOfCatalogue ? PolicyStory.catalogue : PolicyStory.policy)
@@ -291,8 +291,9 @@ struct PolicyStory {
     try await bureau.step("revoke", Funds.asset(batch), as: "treasurer")
     try await Funds.finish("revoke", with: batch, .of("treasurer"), in: bureau.chain["treasurer"])
     try await story.nation.settle()
+    try await story.closeToLastReviewer()
     #expect(await code { try await bureau.pay([name], in: story.nation) } == "claim.not_opened")
-    try await story.letLastReviewerRead()
+    try await story.clerk.submit(story.clerk.addReader("review-3", to: story.invoice))
     while try await bureau.carryOn() {}
     #expect(bureau.lines.map(\.fen) == [60_000])
   }

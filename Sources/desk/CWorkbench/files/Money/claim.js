@@ -170,11 +170,17 @@ function dueButton(record, papers, gate, stated) {
   }
   if (step === 'decide' || step === 'approve') {
     const title = t('终审通过', 'Approve');
-    return mainButton(title, () => ask(title, t(`支付 ${sum}？`, `Pay ${sum}?`), async (values, say) => {
-      await take(record, step, { version, ...values }, say);
+    /** @type {(notes?: { code: string }[], above?: any) => unknown} */
+    const confirm = (notes, above) => ask(title, t(`支付 ${sum}？`, `Pay ${sum}?`), async (values, say) => {
+      // A page without a calculation learns of another payer only from the step itself.
+      const problem = await take(record, step, { version, ...values }, say).then(() => null, (error) => {
+        if (error.code !== 'claim.other_payer') throw error;
+        return error;
+      });
       document.querySelector('dialog')?.close();
-      await goOn(record);
-    }, { controls: overrideControls(gate, papers.calculation?.notes) }));
+      await (problem ? confirm([problem], refusal(problem)) : goOn(record));
+    }, { controls: overrideControls(gate, notes), above });
+    return mainButton(title, () => confirm(papers.calculation?.notes));
   }
   if (step === 'post') {
     return mainButton(t('入账并完成终审', 'Post and complete'), (say) =>
