@@ -44,6 +44,11 @@ const sentences = () => ({
     t('重复的请不予支付；不是同一次的，由受理岗核定时写明理由。', 'Refuse a duplicate. If the visits differ, a handler assesses it with a reason.')],
   'claim.like_invoice': [t('这张票据与一张已报销或已结算的票据无法区分。', 'Nothing tells this invoice from a claimed or settled one.'),
     t('重复的请不予支付；不是重复的，由受理岗核定时写明理由。', 'Refuse a duplicate. If the bills differ, a handler assesses it with a reason.')],
+  'claim.other_payer': [t('票据上没有患者本人的身份证号，或本岗位打不开这张票据。',
+    "The invoice lacks the patient's identity number, or your position cannot open it."),
+    t('请核实交款人是谁、本次就医是否已报销，再决定通过或不予支付。打不开的，请票据的保管方准许调阅。',
+      'Check who its payer is, and that nobody was paid for the visit. Then approve or refuse the '
+      + "claim. The invoice's owner can let you open it.")],
   'claim.not_compared': [t('本岗位打不开需要比对的票据。',
     'Your position cannot open an invoice that must be compared.'),
     t('请退回重新核定，或请票据的保管方准许调阅。', 'Return the claim for a new assessment, or ask the owner for the right.')],
