@@ -115,20 +115,6 @@ extension RemoteLedger {
     return chosen
   }
 
-  /// I40. The index keys of the typed printouts among invoices. Their e-invoices take the same keys,
-  /// so that the contract can compare the two persons.
-  func indexes(ofPrintouts invoices: [AssetID], among indexes: [BlindIndex]) async throws
-    -> [AssetID: BlindIndex]
-  {
-    var found: [AssetID: BlindIndex] = [:]
-    for case let value? in try await permittedValues(of: invoices) {
-      guard let invoice = InvoiceState(stored: value.value), invoice.hasTyped, invoice.counts
-      else { continue }
-      found[value.asset] = value.index(among: indexes)
-    }
-    return found
-  }
-
   /// The subjects of one record, under the key that is chosen for it.
   func subjects(of record: UnlinkedRecord, by identity: Identity) async throws -> RecordSubjects {
     let newest = try await blindIndex(for: identity)
@@ -167,7 +153,7 @@ extension RemoteLedger {
   }
 
   /// A member may record one kind without the right to ask for the other.
-  private func permittedValues(of assets: [AssetID]) async throws -> [ProvenValue?] {
+  func permittedValues(of assets: [AssetID]) async throws -> [ProvenValue?] {
     do { return try await allValues(of: assets) } catch {
       guard error.isNotPermitted else { throw error }
       return []
@@ -227,7 +213,7 @@ extension RemoteLedger {
 
 extension ProvenValue {
   /// The key under which the record is linked to its person.
-  fileprivate func index(among indexes: [BlindIndex]) -> BlindIndex? {
+  func index(among indexes: [BlindIndex]) -> BlindIndex? {
     indexes.first { $0.generation == patient?.bytes.first }
   }
 }

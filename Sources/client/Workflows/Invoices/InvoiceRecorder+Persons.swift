@@ -40,16 +40,14 @@ extension InvoiceRecorder {
       let formers = try await ledger.chooseIndexes(
         for: batch.map { ledger.unlinked($0.invoice, file: $0.reading.bytes) },
         among: completed.indexes)
-      let printouts = try await ledger.indexes(
-        ofPrintouts: batch.filter { !$0.invoice.isRed }.map(\.invoice.asset),
-        among: completed.indexes)
-      for (place, former) in formers.enumerated() {
-        guard let index = printouts[batch[place].invoice.asset] ?? former else { continue }
+      for case (let place, let index?) in formers.enumerated() {
         let payer = index.subjects(of: batch[place].invoice).subjects
         try completed.puts[place].name(payer: payer, isRed: false)
       }
     }
-    let doubtful = batch.indices.compactMap { place in
+    let replacing = try await payers(replacingPrintoutsIn: batch, completed.indexes)
+    for (place, payer) in replacing { try completed.puts[place].name(payer: payer, isRed: false) }
+    let doubtful = batch.indices.filter { replacing[$0] == nil }.compactMap { place in
       PersonClues(batch[place].invoice).flatMap { $0.hasCardNumber ? nil : (place, $0) }
     }
     let matches = try await session.persons(
@@ -81,6 +79,35 @@ extension InvoiceRecorder {
       }
     }
     return completed
+  }
+
+  /// I40. The payers of the e-invoices that replace typed printouts, by their place. The contract
+  /// can compare them only under the printout's index key. A file without an identity card keeps
+  /// the typed person, if it has the typed total and day.
+  private func payers(replacingPrintoutsIn batch: [Sealed], _ indexes: [BlindIndex]) async throws
+    -> [Int: [RecordSubject]]
+  {
+    func lacksCard(_ place: Int) -> Bool {
+      PersonClues(batch[place].invoice)?.hasCardNumber == false
+    }
+    let places = batch.indices.filter {
+      !batch[$0].invoice.isRed && (indexes.count > 1 || lacksCard($0))
+    }
+    guard !places.isEmpty else { return [:] }
+    let values = try await ledger.permittedValues(of: places.map { batch[$0].invoice.asset })
+    var payers: [Int: [RecordSubject]] = [:]
+    for case (let place, let value?) in zip(places, values) {
+      guard let typed = InvoiceState(stored: value.value), typed.hasTyped, typed.counts else {
+        continue
+      }
+      let file = batch[place].invoice
+      let keepsPerson =
+        lacksCard(place) && typed.facts.amountFen == file.totalAmount.rawValue
+        && typed.facts.issueDate == file.issueDate.number
+      let subjects = keepsPerson ? value.subjects : value.index(among: indexes)?.subjects(of: file)
+      payers[place] = subjects?.subjects
+    }
+    return payers
   }
 
   /// Matches payers and opens accounts for the invoices that were recorded.
