@@ -76,6 +76,11 @@ private struct GateStory {
       let name = try await assess(record(2) { ($0.visit, $0.totalFen) = (1, 20_000) })
       try await bureau.step("review", Claims.asset(first), as: "review-1")
       try await trial(name).expect(first: .refuses, last: .refuses)
+    case "claim.other_person":
+      try await publish()
+      nation.absentee = "hainan/insurance"
+      try await nation.enrol(Visit(1).person)
+      try await trial(assess(record(1))).expect(first: .refuses, last: .refuses)
     case "claim.bank_word":
       let month = try await payMonth()
       let first = try await recovery(of: month)

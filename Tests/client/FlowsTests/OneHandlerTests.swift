@@ -57,7 +57,7 @@ import Testing
     #expect(refusal == "claim.other_payer")
   }
 
-  enum Cover: CaseIterable { case closedFile, maskedNumber, noCalculation, lateLink }
+  enum Cover: CaseIterable { case closedFile, maskedNumber, noCalculation }
 
   @Test("An owner's first link to another person is not believed", arguments: Cover.allCases)
   func firstLink(cover: Cover) async throws {
@@ -72,7 +72,7 @@ import Testing
     try await nation.record(again)
     again.person = Visit(2).person
     let link = try await owner.attribute(InvoiceRelease.asset(again.key), to: .person(again.person))
-    if cover != .lateLink { try await owner.submit(link) }
+    try await owner.submit(link)
     let name = try await story.hainan.submit(again)
     var work = AssessClaim(name)
     (work.typedFen, work.decision) = (80_000, .of("insurance"))

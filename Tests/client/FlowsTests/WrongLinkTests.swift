@@ -8,7 +8,7 @@ import Testing
 @testable import NetworkLayout
 @testable import Workflows
 
-/// One member's link to a person hides no other money of a treatment.
+/// One member's link to a person hides no other claim of a treatment.
 @Suite(.judged) struct WrongLinkTests {
   private let stranger: String = Visit(2).person
 
@@ -73,12 +73,12 @@ import Testing
     let name = try await assessed(story.paper, in: story)
     let reviewer = story.hainan.chain["review-2"]
     let cause = await code {
-      try await story.hainan.pass(name)
+      try await story.hainan.step("review", Claims.asset(name), as: "review-1")
       let plan = try await reviewer.decide(claim: name, .of("review-2"))
       try await link(story.paper, to: story.paper.person, in: story)
       try await reviewer.submit(plan)
     }
-    #expect(["record.no_subject", "claim.other_person"].contains(cause))
+    #expect(cause == "claim.other_person")
   }
 
   @Test("A paid printout's copy is compared under any link", arguments: [false, true])
@@ -97,33 +97,6 @@ import Testing
     try await link(story.paper, to: story.paper.person, in: story)
     let name = try await assessed(story.paper, in: story)
     #expect(await refusal(of: name, in: story) == "claim.not_compared")
-  }
-
-  @Test("A settled invoice is compared under any link", arguments: [false, true])
-  func hiddenSettledInvoice(isHidden: Bool) async throws {
-    let story = try await PaperStory()
-    var settled = story.file
-    settled.funds = ["310100": 80_000]
-    story.nation.absentee = "hainan/insurance"
-    for bill in [settled, story.paper] { try await story.nation.record(bill) }
-    try await link(settled, to: isHidden ? stranger : settled.person, in: story)
-    try await link(story.paper, to: story.paper.person, in: story)
-    let name = try await assessed(story.paper, in: story)
-    #expect(await refusal(of: name, in: story) == "claim.not_compared")
-  }
-
-  @Test("A settlement is compared with a paper under any link", arguments: [false, true])
-  func hiddenSettlement(isHidden: Bool) async throws {
-    let story = try await PaperStory.atHainan()
-    try await story.share(namesPaper: false)
-    if isHidden {
-      let (owner, reader) = (story.hainan.chain["insurance"], story.hainan.chain["review-3"])
-      let asset = Settlements.asset("460000:S1")
-      try await owner.submit(owner.addReader("review-3", to: asset))
-      try await reader.submit(reader.attribute(asset, to: .person(stranger)))
-    }
-    let cause = await code { _ = try await story.claim(story.paper, at: story.hainan) }
-    #expect(try story.state("460000:C1").status != .approved, "\(cause ?? "no refusal")")
   }
 
   @Test("An e-invoice with a masked number keeps its printout's person", arguments: [false, true])

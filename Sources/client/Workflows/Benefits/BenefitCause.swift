@@ -65,8 +65,9 @@ package enum BenefitCause {
   static let otherPayer: Refusal.Code = Refusal.Code(
     "claim.other_payer",
     "the named invoice's file does not have the patient's identity number, or you cannot open it: "
-      + "check who its payer is, and that nobody was paid for the visit. Then approve despite "
-      + "differences, or refuse the claim. Its owner lets you read it with 'invoice authorise'")
+      + "check who its payer is, and that nobody was paid for the visit. Then approve with "
+      + "--despite-differences, or refuse the claim. The invoice's owner lets you open it with "
+      + "'invoice authorise'")
   static let unconfirmedEntry: Refusal.Code = Refusal.Code(
     "claim.unconfirmed_entry",
     "one person made the named entry, and the policy's row depends on it: check it against its "

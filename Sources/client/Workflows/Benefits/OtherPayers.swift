@@ -15,34 +15,31 @@ extension Session {
   {
     guard let patient, !invoices.isEmpty else { return [] }
     let indexes = try await ledger.blindIndexes(for: identity)
-    func tags(of invoice: String) -> [Digest] {
-      papers.payer(of: invoice)?.number.map { number in indexes.map { $0.person(number) } } ?? []
+    // An account's former numbers do not count: one registrar states them.
+    let unmatched = invoices.filter { invoice in
+      guard let number = papers.payer(of: invoice)?.number else { return true }
+      return !indexes.contains { $0.person(number) == patient }
     }
-    let unmatched = invoices.filter { !tags(of: $0).contains(patient) }
     guard !unmatched.isEmpty else { return [] }
     let hasAuthors = try await ledger.standing().settings.safeguards.contains(.authors)
-    // The patient's account may know a number as a former one.
-    let hasNumbers = unmatched.contains { !tags(of: $0).isEmpty }
-    let known = try await hasNumbers ? Set(ledger.standings(of: [patient]).tags) : []
     var others: [String] = []
-    for invoice in unmatched where known.isDisjoint(with: tags(of: invoice)) {
-      if papers.payer(of: invoice)?.hasCardNumber == true {
+    for invoice in unmatched {
+      let payer = papers.payer(of: invoice)
+      if payer?.hasCardNumber == true {
         others.append(invoice)
-      } else if hasAuthors, try await !isVouched(InvoiceRelease.asset(invoice), for: patient) {
+      } else if hasAuthors, try await !isVouched(invoice, isOpen: payer != nil) {
         others.append(invoice)
       }
     }
     return others
   }
 
-  /// Whether the invoice's issuer, or two members, linked it to the patient.
-  private func isVouched(_ invoice: AssetID, for patient: Digest) async throws -> Bool {
-    guard try await ledger.value(of: invoice).fact?.patient == patient else { return false }
-    let vouching = ["putBlue", "putPaper", "confirmPayer"]
-    // After `replace` or `annul`, the name has another file, which `adopt` may have linked.
-    let link = try await ledger.events(of: invoice, since: 0).map(\.operation)
-      .last(where: (vouching + ["attribute", "replace", Annulment.method]).contains)
-    return link.map(vouching.contains) ?? false
+  /// Whether the invoice's issuer, or two members, linked it. The member who confirms a payer
+  /// opens no file, so that counts only beside a file that has no identity card.
+  private func isVouched(_ invoice: String, isOpen: Bool) async throws -> Bool {
+    let link = try await ledger.events(of: InvoiceRelease.asset(invoice), since: 0).map(\.operation)
+      .last(where: ["putBlue", "putPaper", "confirmPayer", "attribute"].contains)
+    return link == "putBlue" || link == "putPaper" || link == "confirmPayer" && isOpen
   }
 }
 

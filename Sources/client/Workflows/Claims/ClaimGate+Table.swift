@@ -22,10 +22,14 @@ extension ClaimGate {
         $0.reasons = try await $0.session.statedReason(in: $0.name)
         return []
       }
-      ($0.reasons, $0.patientClaims) = try await $0.session.checkTreatments(
+      ($0.reasons, $0.compared) = try await $0.session.checkTreatments(
         of: $0.claim, named: $0.name, by: $0.person)
       return []
     },
+    // The contract compares these persons too, but a link can change after the row above.
+    Row(
+      "claim.other_person", "CL4", at: ClaimStep.reviews, .refuses, when: { $0.has(.authors) },
+      check: { try await $0.unlinkedInvoices() }),
     Row("claim.bank_word", "FU20", at: ClaimStep.reviews, .refuses, files: .needed) {
       [try await $0.bankWord()]
     },
@@ -113,11 +117,28 @@ extension ClaimGate.Candidate {
   /// The claim's month, unless another open claim has that month's figures.
   fileprivate var ownMonth: MonthRow? { month?.open?.name == name ? month : nil }
 
+  /// The invoices that were compared with another person's records than the patient's.
+  fileprivate func unlinkedInvoices() async throws -> [LedgerClientFault] {
+    let (own, invoices) = (Claims.asset(name), claim.facts.invoices.map(InvoiceRelease.asset))
+    guard !invoices.isEmpty else { return [] }
+    let unread = ([own] + invoices).filter { asset in
+      !compared.linked.contains { $0.asset == asset }
+    }
+    let values = try await compared.linked + session.visible(unread).values
+    guard let patient = values.first(where: { $0.asset == own })?.patient else { return [] }
+    return values.filter { invoices.contains($0.asset) && $0.patient != patient }.map {
+      .refused(
+        code: "claim.other_person", field: "invoice", value: $0.asset.key,
+        remedy: "the invoice is not linked to the patient: if it is theirs, link it with 'invoice "
+          + "attribute --person'. Otherwise refuse the claim")
+    }
+  }
+
   fileprivate func bankWord() async throws -> LedgerClientFault? {
     guard !claim.facts.invoices.isEmpty else { return bankStop }
     let check = BankWordCheck(in: session, by: person)
-    guard patientClaims.isEmpty else {
-      return try await check.stop(of: claim, named: name, among: patientClaims)?.refusal
+    guard compared.claims.isEmpty else {
+      return try await check.stop(of: claim, named: name, among: compared.claims)?.refusal
     }
     return try await check.stops(among: [name])[name]?.refusal
   }

@@ -62,8 +62,8 @@ struct ClaimGate {
     let bankStop: LedgerClientFault?
     /// The handler's reasons that the row `claim.same_visit` found.
     var reasons: [LedgerClientFault] = []
-    /// The patient's claims, if that row has read them.
-    var patientClaims: Named<ClaimState> = []
+    /// The patient's records, if that row has read them.
+    var compared: Replacements = Replacements()
     /// The result of the row `claim.year_changed`, for the rows after it.
     var recalculation: Recalculation = Recalculation()
     fileprivate var settings: ChainSettings?

@@ -17,6 +17,8 @@ struct PersonRecords {
   private(set) var others: [InvoiceState] = []
   private(set) var claims: Named<ClaimState> = []
   private(set) var tags: [Digest] = []
+  /// The own invoices and the person's claims, with their links as they were read.
+  private(set) var linked: [ProvenValue] = []
   /// The person's tags under other index keys than that of the own invoices.
   private(set) var otherTags: [Digest] = []
   /// The visits of the claims that were calculated, by claim.
@@ -37,7 +39,7 @@ struct PersonRecords {
     let ledger = session.ledger
     guard !names.isEmpty, try await !session.member().wrappedIndexKey.isEmpty else { return }
     let values = try await ledger.allValues(of: names.map(InvoiceRelease.asset)).compactMap(\.self)
-    own = values.compactMap { InvoiceState(stored: $0.value) }
+    (own, linked) = (values.compactMap { InvoiceState(stored: $0.value) }, values)
     tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
     underOtherKey =
       values.first { value in
@@ -61,16 +63,22 @@ struct PersonRecords {
       if value.asset.namespace == Claims.name {
         if let claim = ClaimState(own: value.value) { claims.append((value.asset.key, claim)) }
         bills[value.asset.key] = value.calculation.bills
+        linked.append(value)
       } else if !names.contains(value.asset.key), let invoice = InvoiceState(stored: value.value) {
         others.append(invoice)
       }
     }
-    // I32. A copy that has replaced a claimed printout is in no list until it is linked again.
+    // I32. A copy that has replaced a claimed printout is in no list until it is linked again, and
+    // one member links it. It stays the patient's unless the link has made that claim a debt.
     let unlisted = Set(claims.filter(\.value.isGranted).flatMap(\.value.facts.invoices))
       .subtracting(names + others.map(\.asset.key))
     guard !unlisted.isEmpty else { return }
-    others += try await session.visible(unlisted.sorted().map(InvoiceRelease.asset)).values
-      .filter { $0.patient == nil }.compactMap { InvoiceState(stored: $0.value) }
+    for value in try await session.visible(unlisted.sorted().map(InvoiceRelease.asset)).values {
+      guard let invoice = InvoiceState(stored: value.value) else { continue }
+      let isOwed = invoice.postings.contains { $0.owed || $0.transfer == .overpaid }
+      if let patient = value.patient, isOwed || tags.contains(patient) { continue }
+      others.append(invoice)
+    }
   }
 
   /// Each own invoice beside the person's other ones, first those whose files name one visit. Only

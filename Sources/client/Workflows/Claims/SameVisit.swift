@@ -27,6 +27,8 @@ struct Replacements: Sendable {
   var bills: [ClaimBill] = []
   /// The patient's claims.
   var claims: Named<ClaimState> = []
+  /// The own invoices and the patient's claims, with the links by which they were compared.
+  var linked: [ProvenValue] = []
   fileprivate var pairs: [TreatmentPair] = []
   fileprivate var settlements: [TreatmentDoubt] = []
 
@@ -68,7 +70,7 @@ extension Session {
     try records.checkNotCounted(except: family)
     try records.checkNotExchanged(except: facts.corrects)
     var found = Replacements()
-    found.claims = records.claims
+    (found.claims, found.linked) = (records.claims, records.linked)
     (found.otherTags, found.isKeeper) = (records.otherTags, !records.own.isEmpty)
     (found.bills, found.settlements) = (
       records.bills[name] ?? [], try await records.settlementsLikePapers()
@@ -160,11 +162,11 @@ extension Session {
   /// Refuses a reviewer's step with a claim that would pay a treatment again.
   /// - Returns: The handler's reason beside each record that nothing tells apart.
   func checkTreatments(of claim: ClaimState, named name: String, by person: String?) async throws
-    -> (reasons: [LedgerClientFault], patientClaims: Named<ClaimState>)
+    -> (reasons: [LedgerClientFault], compared: Replacements)
   {
     let found = try await replacements(by: claim.facts, named: name, by: person, isAssessing: false)
     try checkSetOffs(of: claim, found.debts)
-    return try await (reasons(for: found, in: name), found.claims)
+    return try await (reasons(for: found, in: name), found)
   }
 
   private func checkSetOffs(of claim: ClaimState, _ debts: [ClaimSetOff]) throws {

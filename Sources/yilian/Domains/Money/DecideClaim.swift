@@ -5,7 +5,7 @@ internal import Workflows
 
 /// The last reviewer's override of the gate.
 struct DifferencesOption: ParsableArguments {
-  @Flag(help: "Approve an institution's or a province's claim despite the differences shown.")
+  @Flag(help: "Approve the claim despite the differences shown.")
   var despiteDifferences: Bool = false
 
   func added(to decision: Decision) -> Decision {
