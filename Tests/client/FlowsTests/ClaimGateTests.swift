@@ -79,7 +79,6 @@ private struct GateStory {
     case "claim.other_person":
       try await publish()
       nation.absentee = "hainan/insurance"
-      try await nation.enrol(Visit(1).person)
       try await trial(assess(record(1))).expect(first: .refuses, last: .refuses)
     case "claim.bank_word":
       let month = try await payMonth()

@@ -8,7 +8,7 @@ import Testing
 @testable import NetworkLayout
 @testable import Workflows
 
-/// One member's link to a person hides no other claim of a treatment.
+/// One member's link of an invoice to a person hides no other money of a treatment.
 @Suite(.judged) struct WrongLinkTests {
   private let stranger: String = Visit(2).person
 
@@ -97,6 +97,21 @@ import Testing
     try await link(story.paper, to: story.paper.person, in: story)
     let name = try await assessed(story.paper, in: story)
     #expect(await refusal(of: name, in: story) == "claim.not_compared")
+  }
+
+  @Test("A settled invoice is compared under any link", arguments: [false, true])
+  func hiddenSettledInvoice(isHidden: Bool) async throws {
+    let story = try await PaperStory()
+    var settled = story.file
+    settled.funds = ["310100": 80_000]
+    story.nation.absentee = "hainan/insurance"
+    for bill in [settled, story.paper] { try await story.nation.record(bill) }
+    try await link(settled, to: isHidden ? stranger : settled.person, in: story)
+    try await link(story.paper, to: story.paper.person, in: story)
+    let name = try await assessed(story.paper, in: story)
+    #expect(
+      await refusal(of: name, in: story) == (isHidden ? "claim.like_invoice" : "claim.not_compared")
+    )
   }
 
   @Test("An e-invoice with a masked number keeps its printout's person", arguments: [false, true])

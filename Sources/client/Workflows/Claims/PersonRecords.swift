@@ -112,20 +112,36 @@ struct PersonRecords {
       .contains { $0.verdict != .different }
   }
 
-  /// The settlements that may be of one visit with an own paper that has none.
-  func settlementsLikePapers() async throws -> [TreatmentDoubt] {
+  /// The settlements that may be of one visit with an own invoice that has none. An e-invoice is
+  /// compared with a settlement's invoice instead, unless that one is hidden.
+  func likeSettlements() async throws -> [TreatmentDoubt] {
+    let open = own.filter { $0.hasTyped ? !$0.hasLink : $0.lacksSettlement }
+    let tags = Set(tags).sorted { $0.hex < $1.hex }
+    guard !open.isEmpty, !tags.isEmpty else { return [] }
+    let lists = try await session.ledger.records(
+      SettlementState.self, of: Settlements.name,
+      near: open.flatMap { invoice in tags.map { ($0.bytes, invoice.facts.issueDate) } })
     var doubts: [TreatmentDoubt] = []
-    for paper in own where paper.hasTyped && !paper.hasLink {
-      let lists = try await session.ledger.records(
-        SettlementState.self, of: Settlements.name,
-        near: Set(tags).sorted { $0.hex < $1.hex }.map { ($0.bytes, paper.facts.issueDate) })
+    for (invoice, lists) in zip(open, lists.chunks(of: tags.count)) {
       for (name, settlement) in lists.joined()
-      where settlement.isInForce && Treatment(paper).compare(with: settlement) != .different {
+      where settlement.isInForce && Treatment(invoice).compare(with: settlement) != .different {
+        if !invoice.hasTyped, try await !isHidden(settlement.paidInvoice) { continue }
         doubts.append(
-          TreatmentDoubt(invoice: paper.asset.key, rival: Settlements.asset(name), isOfPaper: true))
+          TreatmentDoubt(
+            invoice: invoice.asset.key, rival: Settlements.asset(name), isOfPaper: invoice.hasTyped)
+        )
       }
     }
     return doubts
+  }
+
+  /// Whether this chain has an invoice that is not linked to the person.
+  private func isHidden(_ invoice: String) async throws -> Bool {
+    let assets = [invoice, InvoiceContract.tenDigitSpelling(of: invoice)].map(InvoiceRelease.asset)
+    guard !invoice.isEmpty, !(own + others).contains(where: { assets.contains($0.asset) }) else {
+      return false
+    }
+    return try await session.ledger.read(InvoiceState.self, assets).contains { $1.counts }
   }
 
   /// Refuses a paper that was given for an e-invoice (换开).

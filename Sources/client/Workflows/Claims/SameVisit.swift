@@ -73,7 +73,7 @@ extension Session {
     (found.claims, found.linked) = (records.claims, records.linked)
     (found.otherTags, found.isKeeper) = (records.otherTags, !records.own.isEmpty)
     (found.bills, found.settlements) = (
-      records.bills[name] ?? [], try await records.settlementsLikePapers()
+      records.bills[name] ?? [], try await records.likeSettlements()
     )
     // If two rival claims are reviewed at once, neither is approved.
     let open: [ClaimState.Status] = isAssessing ? [.assessed, .reviewed] : [.reviewed]
