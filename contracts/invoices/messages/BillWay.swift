@@ -49,8 +49,9 @@ extension RelayPacket {
     if let share = reservation, share.origin == destinationChain,
       (try? ReserveMessage.check(share)) != nil
     {
-      guard share.invoice.isEmpty else { return [InvoiceContract.paper(share.invoice)] }
-      return [share.paperList]
+      let stating = share.statingInvoice(state)
+      guard share.invoice.isEmpty else { return stating + [InvoiceContract.paper(share.invoice)] }
+      return stating + [share.paperList]
         + (share.postedInvoices(state) + share.roundedPapers(state)).map {
           InvoiceContract.paper($0.key)
         }

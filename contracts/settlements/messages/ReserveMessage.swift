@@ -86,7 +86,13 @@ enum ReserveMessage: PassedMessage {
     upload.otherFundsFen = scope.has(.allFunds) ? share.otherFundsFen : 0
     var number = before ?? SettlementNumber()
     // A settlement that has ended may have been paid, so its chain keeps the number.
-    if number.settlement.isEmpty, number.chain.isEmpty { number.chain = upload.chain }
+    if number.settlement.isEmpty, number.chain.isEmpty {
+      // Z10. An upload takes no number, so the invoice that states the number shows its chain.
+      let stating = InvoiceContract.invoices.asset(number.invoice)
+      let earlier = InvoiceState(at: stating, scope.declared)?.upload ?? InvoiceUpload()
+      let isTaken = scope.has(.billEntries) && earlier.id == upload.id
+      number.chain = isTaken ? earlier.chain : upload.chain
+    }
     guard number.chain == upload.chain || share.distinct || share.ends else {
       throw Refusal(SettlementContract.known, field: "packet.body.record", value: share.record)
     }
@@ -122,6 +128,13 @@ enum ReserveMessage: PassedMessage {
 
 extension SettlementReservation {
   var settlement: AssetID { SettlementContract.settlements.asset(record) }
+
+  /// The invoice that states its number at the origin, if there is one.
+  func statingInvoice(_ state: AssetLookup) -> [AssetID] {
+    let number = state(SettlementContract.number(of: record, at: institution))
+    let name = number.decoded(as: SettlementNumber.self)?.invoice ?? ""
+    return name.isEmpty ? [] : [InvoiceContract.invoices.asset(name)]
+  }
 }
 
 extension SettlementReservationState {
