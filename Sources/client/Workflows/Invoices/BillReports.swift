@@ -43,8 +43,10 @@ package struct BillReports: Sendable {
     if let file = bill.unjoinedFile {
       try await session.submit(session.reserve(settlement: "", invoice: file))
     }
+    // A packet that was late, or whose round a restored chain had used before, got no answer.
+    let unanswered = ["", InvoiceContract.paperWaits.name, "packet.timedOut", "packet.businessKey"]
     guard let entry = bill.unreservedPaper, !entry.hasPassage,
-      insists || ["", InvoiceContract.paperWaits.name].contains(entry.refusal),
+      insists || unanswered.contains(entry.refusal),
       let origin = standing.registers.reserver(ofPaper: name)
     else { return }
     let hub = standing.registers.records.filter { $0.hub.octets == origin.neighbour }.prefix(1)
