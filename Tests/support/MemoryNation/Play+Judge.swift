@@ -87,7 +87,8 @@ extension Play {
       try (lateFundsFen(of: matter) > 0 || matter.hasPaper) && Set(causes) == ["claim.owed"]
     // So is a settlement that came after the patient was paid its share too.
     let hasShare = try receipts(of: matter).patient > Visit.benefitFen - Visit.shareFen
-    let differs = try hasShare && causes == ["claim.differs"] && !settlements(of: matter).isEmpty
+    let differs =
+      try hasShare && Set(causes) == ["claim.differs"] && !settlements(of: matter).isEmpty
     if hasEnded && !causes.isEmpty && !matter.isCorrected && !isOwed && !differs
       || causes.contains(ApplicationCause.waiting.name)
     {

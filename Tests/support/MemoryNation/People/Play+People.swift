@@ -121,7 +121,7 @@ extension Play {
     try await attempt("the rest of \(request.number)") {
       if causes.contains("claim.paid_twice") {
         try await bureau.collectSecondPayment(of: claim, from: request.visit)
-      } else if causes == ["claim.differs"] || isBackdated && claim.status == .paid {
+      } else if Set(causes) == ["claim.differs"] || isBackdated && claim.status == .paid {
         _ = try await bureau.makeCorrection(of: request.claim)
       }
     }
