@@ -108,6 +108,23 @@ import Testing
     #expect(try isHeld(in: story) == !isShareFirst, story.trace)
   }
 
+  @Test("Other funds on an exchanged e-invoice's copy make a debt of its paid paper")
+  func otherFunds() async throws {
+    let story = try await story()
+    let claim = try await story.pay(story.paper, at: story.hainan)
+    try await story.nation.record(story.file)
+    try await story.exchange()
+    var settled = story.file
+    settled.funds = ["310100": 10_000, "330100": 30_000]
+    let handler = story.hainan.chain["insurance"]
+    story.nation.absentee = "hainan/insurance"
+    try await story.nation.recordSettlement(of: settled)
+    try await handler.submit(handler.link(settlement: settled.settlement, to: settled.key))
+    story.nation.absentee = nil
+    try await story.nation.settle()
+    #expect(try isHeld(in: story) == true && story.state(claim).owedFen == 10_000, story.trace)
+  }
+
   @Test("The red invoice of an exchanged paper holds its share back")
   func reversedShare() async throws {
     let story = try await story()

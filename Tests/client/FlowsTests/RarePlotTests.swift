@@ -97,6 +97,36 @@ import Testing
     #expect(play.findings == [], "\(play.story)")
   }
 
+  @Test("Other funds on an e-invoice that is shared after its exchange make its paper's debt")
+  func fundsBesidePaper() async throws {
+    let play = try await Play.played(seed: 3_041)
+    #expect(play.findings == [], "\(play.story)")
+    #expect(try play.claims(of: play.matters[0]).map(\.owedFen).max() == 7_620, "\(play.story)")
+  }
+
+  @Test("A share that was uploaded before its origin's move keeps its number from other provinces")
+  func uploadedNumber() async throws {
+    let nation = try await Nation(rules: Nation.everywhere(4).merging(["finance": 2]) { $1 })
+    let matter = Matter(Visit(1, isSettled: true))
+    matter.share = Matter.Share(namesInvoice: false, provinces: ["hainan", "beijing"])
+    matter.provinces = ["hainan"]
+    let play = try await Play([matter], in: nation)
+    try await nation.record(invoice: matter.visit.invoiceFile())
+    for province in ["hainan", "beijing"] {
+      _ = try await play.settle(matter, at: play.bureau(province))
+      try await nation.settle()
+      if province == "hainan" { try nation.move("finance", toRules: 4) }
+    }
+    let second = try nation["beijing"].value(SettlementState.self, Settlements.asset("110000:S1"))
+    #expect(second?.pair.differing == ["numberTwice"], "\(play.story)")
+  }
+
+  @Test("An origin asks again for its paper's number after a timeout")
+  func lateNumber() async throws {
+    let play = try await Play.played(seed: 3_242)
+    #expect(play.findings == [], "\(play.story)")
+  }
+
   @Test("A refused month between provinces is claimed again")
   func refusedClearing() async throws {
     let (nation, visit) = (try await Nation(), Visit(1, isSettled: true))

@@ -42,7 +42,9 @@ extension FlowContext {
             && ["receive", "unpost", "join"].contains($0.event.operation)
         }.assets)
       let unread = try await session.visible(Array(freed.subtracting(arrived.assets))).values
-      try await compareLimitedClaims(on: records.filter { freed.contains($0.asset) } + unread)
+      let told = records.filter { freed.contains($0.asset) } + unread
+      try await session.stateFunds(onPapersOf: told)
+      try await compareLimitedClaims(on: told)
       let changed = events.withoutOpenings.filter {
         $0.event.asset.namespace == Settlements.name || $0.event.operation == "compareCopy"
       }

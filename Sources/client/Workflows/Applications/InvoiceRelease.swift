@@ -238,6 +238,7 @@ package struct InvoiceRelease: Sendable {
         try? await session.tell(ApplicationCause.notReleased, to: arrival)
         throw fault
       }
+      try await session.tellExchange(of: invoice.asset, over: arrival.wayBack)
     }
     if let sent, sent.status == .undelivered, sent.failure != .timedOut {
       throw LedgerClientFault(

@@ -3,6 +3,7 @@ internal import Clocks
 package import Documents
 internal import LedgerClient
 package import LedgerModel
+internal import Wire
 
 /// The part of an invoice that another chain gets.
 package enum InvoiceSharing: Sendable {
@@ -44,6 +45,16 @@ extension Session {
         try await submit(invoice, plan)
       }
     }
+  }
+
+  /// Follows an invoice's share with its status if it was exchanged: a share names no paper.
+  func tellExchange(of invoice: AssetID, over crossing: Crossing) async throws {
+    let status = try await ledger.status(of: invoice)
+    guard !status.paperNumber.isEmpty,
+      try await ledger.existingTerms(crossing.channel).messageTypes.contains("invoice.status")
+    else { return }
+    // The router may have sent the same status, or a newer one.
+    _ = try await attempt(packet("invoice.status", status, over: crossing))
   }
 
   /// Tells the chain that shared an invoice that its file is of no use.
