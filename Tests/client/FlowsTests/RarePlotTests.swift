@@ -106,7 +106,8 @@ import Testing
 
   @Test("A share that was uploaded before its origin's move keeps its number from other provinces")
   func uploadedNumber() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(4).merging(["finance": 2]) { $1 })
+    let nation = try await Nation(
+      rules: Nation.everywhere(4).merging(["finance": 2]) { $1 }, needsEnrolments: true)
     let matter = Matter(Visit(1, isSettled: true))
     matter.share = Matter.Share(namesInvoice: false, provinces: ["hainan", "beijing"])
     matter.provinces = ["hainan"]
