@@ -106,20 +106,18 @@ import Testing
 
   @Test("A share that was uploaded before its origin's move keeps its number from other provinces")
   func uploadedNumber() async throws {
-    let nation = try await Nation(
-      rules: Nation.everywhere(4).merging(["finance": 2]) { $1 }, needsEnrolments: true)
-    let matter = Matter(Visit(1, isSettled: true))
-    matter.share = Matter.Share(namesInvoice: false, provinces: ["hainan", "beijing"])
-    matter.provinces = ["hainan"]
-    let play = try await Play([matter], in: nation)
-    try await nation.record(invoice: matter.visit.invoiceFile())
+    let nation = try await Nation(rules: Nation.everywhere(4).merging(["finance": 2]) { $1 })
+    let visit = Visit(1, isSettled: true)
+    try await nation.record(invoice: visit.invoiceFile())
     for province in ["hainan", "beijing"] {
-      _ = try await play.settle(matter, at: play.bureau(province))
+      let file = try visit.settlementFile(
+        insuredIn: "hainan", namesInvoice: false, recordedIn: province)
+      try await nation.record(settlement: file, in: province)
       try await nation.settle()
       if province == "hainan" { try nation.move("finance", toRules: 4) }
     }
-    let second = try nation["beijing"].value(SettlementState.self, Settlements.asset("110000:S1"))
-    #expect(second?.pair.differing == ["numberTwice"], "\(play.story)")
+    let second = try nation["beijing"].value(SettlementState.self, visit.settlement(in: "beijing"))
+    #expect(second?.pair.differing == ["numberTwice"], "\(nation.history.suffix(40))")
   }
 
   @Test("An origin asks again for its paper's number after a timeout")
