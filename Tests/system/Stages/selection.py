@@ -91,7 +91,8 @@ SWIFT = {
         "Flows", "BankWord BouncedCorrection ClearedYear FreedRoom ProvinceMonth"
     ),
     "nation-authors": suites(
-        "Flows", "PayeeAuthor OneHandler CopiedPublication PolicyChange ClaimGate/withoutAuthors"
+        "Flows",
+        "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange ClaimGate/withoutAuthors",
     ),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
