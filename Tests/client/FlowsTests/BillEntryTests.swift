@@ -97,17 +97,21 @@ struct PaperStory {
   func reverse() async throws { try await issue(file.redFile) }
 
   func issue(_ text: String) async throws {
+    #expect(try await refusals(ofIssuing: text) == [])
+    nation.judge.papers.add(invoice: text)
+    try await nation.settle()
+  }
+
+  func refusals(ofIssuing text: String) async throws -> [String] {
     let recorder = try await InvoiceRecorder(
       issuer.ledger, as: issuer.identity, owner: nil, person: "", parser: InvoiceParser(),
       signers: issuer.ledger.invoiceSigners(), nowMs: issuer.clock.nowMs)
     let url = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).xml")
     try Data(text.utf8).write(to: url)
     defer { try? FileManager.default.removeItem(at: url) }
-    try await recorder.record(FileList([url.path]).files) {
-      #expect($0.compactMap(\.fault?.code) == [])
-    }
-    nation.judge.papers.add(invoice: text)
-    try await nation.settle()
+    var codes: [String] = []
+    try await recorder.record(FileList([url.path]).files) { codes += $0.compactMap(\.fault?.code) }
+    return codes
   }
 
   /// Hainan's fund pays 300 yuan at the hospital.

@@ -108,12 +108,14 @@ import Testing
     #expect(try isHeld(in: story) == !isShareFirst, story.trace)
   }
 
-  @Test("Other funds on an exchanged e-invoice's copy make a debt of its paid paper")
-  func otherFunds() async throws {
-    let story = try await story()
+  @Test(
+    "Other funds on an exchanged e-invoice's copy are its paid paper's debt, while they count",
+    arguments: [[], ["national"]], [true, false])
+  func otherFunds(older: [String], isExchangedFirst: Bool) async throws {
+    let story = try await story(older: older)
     let claim = try await story.pay(story.paper, at: story.hainan)
     try await story.nation.record(story.file)
-    try await story.exchange()
+    if isExchangedFirst { try await story.exchange() }
     var settled = story.file
     settled.funds = ["310100": 10_000, "330100": 30_000]
     let handler = story.hainan.chain["insurance"]
@@ -122,7 +124,13 @@ import Testing
     try await handler.submit(handler.link(settlement: settled.settlement, to: settled.key))
     story.nation.absentee = nil
     try await story.nation.settle()
-    #expect(try isHeld(in: story) == true && story.state(claim).owedFen == 10_000, story.trace)
+    if !isExchangedFirst { try await story.exchange() }
+    // A share that is held back gets no pooled money.
+    #expect(try isHeld(in: story) == isExchangedFirst, story.trace)
+    #expect(try story.state(claim).owedFen == (isExchangedFirst ? 10_000 : 20_000), story.trace)
+    try await story.hainan.step("revoke", Settlements.asset("460000:S1"), as: "insurance")
+    try await story.nation.settle()
+    #expect(try story.state(claim).owedFen == 0, story.trace)
   }
 
   @Test("The red invoice of an exchanged paper holds its share back")

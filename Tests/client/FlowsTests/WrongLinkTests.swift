@@ -124,4 +124,30 @@ import Testing
     try await story.issue(file.file)
     #expect(try story.state(name).stopCause == nil, story.trace)
   }
+
+  @Test("A red invoice with an unknown payer's code makes its printout's debt")
+  func redWithCode() async throws {
+    let story = try await PaperStory.atHainan()
+    let name = try await story.pay(story.file, at: story.hainan)
+    var file = story.file
+    file.person = "P20250001"
+    for text in [file.file, file.redFile] { try await story.issue(text) }
+    #expect(try story.state(name).owedFen == 80_000, story.trace)
+  }
+
+  @Test("A changed link neither keeps a red invoice out, nor lets another payer's in")
+  func redOfRelinked() async throws {
+    let story = try await PaperStory.atHainan()
+    let asset = InvoiceRelease.asset(story.file.key)
+    try await story.issue(story.file.file)
+    let (owner, reviewer) = (story.hainan.chain["insurance"], story.hainan.chain["review-1"])
+    try await owner.submit(owner.addReader("review-1", to: asset))
+    try await reviewer.submit(reviewer.attribute(asset, to: .person(stranger)))
+    var other = story.file
+    other.person = Visit(3).person
+    #expect(try await story.refusals(ofIssuing: other.redFile) == ["invoice.red_payer_differs"])
+    try await story.reverse()
+    #expect(try story.hainan.chain.value(InvoiceState.self, asset)?.status == .reversed)
+    #expect(try await story.refusals(ofIssuing: story.file.redFile) == [])
+  }
 }

@@ -20,7 +20,9 @@ extension EndToEnd {
         let text = try Samples.text("0010")
         let nobody = try InvoiceParser().parse(Array(Self.withoutPayer(text).utf8))
         let logs = ["one", "two"].map { network.folder.url.appending(path: "\($0).log") }
-        var services = try logs.map { try Self.service(on: network, log: $0) }
+        var services = [try Self.service(on: network, log: logs[0])]
+        try await Task.sleep(for: .seconds(6))
+        services.append(try Self.service(on: network, log: logs[1]))
         // They share their position, so one that starts late would skip what the other has read.
         for log in logs { try await Self.awaitLines(1, with: "started at position 0", in: log) }
         try await issuer.record(1...3)

@@ -64,6 +64,27 @@ import Testing
     #expect(await code { try await story.hainan.pick([makeUp]) } == "fund.unconfirmed")
   }
 
+  @Test("The invoice of an ended claim is claimed again once its MAKE_UP is repaid")
+  func endedBesideMakeUp() async throws {
+    let (story, claim) = try await paid()
+    let makeUp = try await correct(claim, to: 90, in: story)
+    try await story.hainan.pay([makeUp], in: story.nation)
+    try await story.hainan.bouncePayment(of: claim)
+    try await story.hainan.withdraw(claim)
+    try await story.nation.settle()
+    for name in [claim, makeUp] {
+      do { print("CORRECT", name, try await story.hainan.makeCorrection(of: name) as Any) } catch {
+        print("CORRECT", name, error)
+      }
+    }
+    try await story.hainan.recover(10_000, of: makeUp, from: story.file.person, as: "460000:R1")
+    try await story.nation.settle()
+    try await story.hainan.namePayee(of: "460000:R1")
+    try await story.hainan.pay(["460000:R1"], in: story.nation)
+    let new = try await story.pay(story.file, at: story.hainan, isTyped: false)
+    #expect(try story.state(new).grantedFen == 90_000, story.trace)
+  }
+
   private func expectStop(of makeUp: String, in story: PaperStory) async throws {
     let refusal = await code { try await story.hainan.pay([makeUp], in: story.nation) }
     try #require(refusal == "fund.not_approved")
