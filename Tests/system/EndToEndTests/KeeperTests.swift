@@ -20,11 +20,13 @@ extension EndToEnd {
         let text = try Samples.text("0010")
         let nobody = try InvoiceParser().parse(Array(Self.withoutPayer(text).utf8))
         let logs = ["one", "two"].map { network.folder.url.appending(path: "\($0).log") }
-        var services = [try Self.service(on: network, log: logs[0])]
-        try await Task.sleep(for: .seconds(6))
-        services.append(try Self.service(on: network, log: logs[1]))
-        // They share their position, so one that starts late would skip what the other has read.
-        for log in logs { try await Self.awaitLines(1, with: "started at position 0", in: log) }
+        // They share their position, so both start before there are invoices. The second may
+        // start behind the genesis records, which the first has read.
+        var services: [ChildProcess] = []
+        for (log, start) in zip(logs, ["started at position 0", "started at position"]) {
+          services.append(try Self.service(on: network, log: log))
+          try await Self.awaitLines(1, with: start, in: log)
+        }
         try await issuer.record(1...3)
         try await issuer.record(nobody, file: Array(Self.withoutPayer(text).utf8))
         try await issuer.record(Samples.invoice("0000"), file: Array("no invoice".utf8))
