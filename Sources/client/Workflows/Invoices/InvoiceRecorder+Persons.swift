@@ -110,6 +110,30 @@ extension InvoiceRecorder {
     return payers
   }
 
+  /// I5. A blue invoice may be linked to another tag than its file gives. So a red invoice that is
+  /// refused as another payer's is compared with that file, and sent again without subjects.
+  /// - Returns: `nil` if the file names another payer, or this member may not read it.
+  func resubmitIfSamePayer(_ red: Sealed) async throws -> ReceiptOutcome? {
+    guard let index, let name = red.invoice.related,
+      let use = try? await ledger.open(
+        [InvoiceContract.asset(code: name.code, number: name.number)],
+        because: AuthorisationReason("invoice import", by: person), by: identity),
+      let original = try? await ledger.read(
+        code: name.code, number: name.number, under: use, by: identity, timeMs: nowMs()),
+      case .invoice(let blue, _) = await onThread({ try? parser.read(original.file) }),
+      index.payer(of: blue) == index.payer(of: red.invoice)
+    else { return nil }
+    var put = red.call
+    try put.name(payer: [], isRed: true)
+    var calls = [put]
+    if try await ledger.standing().settings.rulesVersion > 1 {
+      calls += try await standardForms(of: [red])
+    }
+    let receipts = try await ledger.submit(
+      calls.map(\.call), attachments: calls.flatMap(\.attachments), by: identity)
+    return receipts.first.map { ReceiptOutcome($0) }
+  }
+
   /// Matches payers and opens accounts for the invoices that were recorded.
   func finish(_ batch: [Sealed], _ completed: Completed, recorded: [Int], _ done: inout Done)
     async throws

@@ -158,7 +158,10 @@ package struct InvoiceRecorder: Sendable {
       of: batch.filter { $0.invoice.otherFundsFen > 0 }.map(\.invoice))
     let receipts = try await ledger.submit(
       calls.map(\.call) + funds + links, attachments: calls.flatMap(\.attachments), by: identity)
-    let outcomes = zip(batch, receipts).map { ($0, ReceiptOutcome($1)) }
+    var outcomes = zip(batch, receipts).map { ($0, ReceiptOutcome($1)) }
+    for place in outcomes.indices where outcomes[place].1.code == "invoice.red_payer_differs" {
+      if let outcome = try await resubmitIfSamePayer(batch[place]) { outcomes[place].1 = outcome }
+    }
     for start in stride(from: 0, to: outcomes.count, by: Self.openedCount) {
       await note(outcomes[start...].prefix(Self.openedCount), &done)
     }
