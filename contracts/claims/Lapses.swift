@@ -125,9 +125,9 @@ extension InvoiceState {
       let held = postings.filter { !$0.claim.isEmpty && $0.belongs(to: claim) }
       return held.reduce(0) { $0 + excessFen(of: $1) }
     }
-    guard max(otherFundsFen, link.otherFundsFen) > 0 else { return 0 }
+    guard max(otherFundsFen, link.otherFundsFen, typed.copyFundsFen) > 0 else { return 0 }
     let linked = link.otherFundsFen + (link.differing.isEmpty ? link.pooledFen : 0)
-    var excess = postedFen + max(statedFundsFen, linked) - facts.amountFen
+    var excess = postedFen + max(statedFundsFen, linked, typed.copyFundsFen) - facts.amountFen
     var own: Int64 = 0
     for posting in postings.reversed() where !posting.claim.isEmpty && excess > 0 {
       if posting.belongs(to: claim) { own += min(excess, posting.amountFen) }

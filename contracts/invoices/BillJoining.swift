@@ -80,7 +80,7 @@ extension [AssetID] {
         state(asset).decoded(as: InvoiceSharedName.self)?.joined == true
       default:
         InvoiceState(at: asset, state).map {
-          !$0.head.hasOrigin && (isExchange || $0.hasPaper || $0.hasTyped || $0.hasBill)
+          $0.hasPaper || !$0.head.hasOrigin && (isExchange || $0.hasTyped || $0.hasBill)
         } ?? false
       }
     }.map { InvoiceContract.invoices.asset($0.key) }.distinct.map(\.key)
@@ -113,7 +113,7 @@ extension CallScope {
 
   /// Brings a bill's records and statuses up to date. It writes only what changes.
   mutating func join(bill name: String) throws(Refusal) {
-    guard let bill = bill(name) else { return }
+    guard let bill = bill(name) else { return try passFunds(ofCopy: name) }
     let details = RecordListed(bill.numbers[0].name)
     for (index, number) in bill.numbers.enumerated() {
       var paper = number.paper
@@ -138,6 +138,19 @@ extension CallScope {
       try append(
         to: InvoiceContract.nameAsset(number.name), "join", value: shared, details: details)
     }
+  }
+
+  /// Z12. The other funds of a copy's settlement also limit this chain's paper of that e-invoice.
+  /// The origin refuses a share without room, so the bill's status does not have them.
+  private mutating func passFunds(ofCopy name: String) throws(Refusal) {
+    let bill = BillEntry(name) { declared($0)?.value }
+    guard let copy = bill.invoice, copy.head.hasOrigin, var paper = bill.numbers.last?.invoice,
+      paper.hasTyped
+    else { return }
+    paper.typed.copyFundsFen = copy.link.ended ? 0 : copy.link.otherFundsFen
+    try store(joined: paper, details: RecordListed(copy.facts.name))
+    // If this chain gives the paper's number, its own status has these funds too.
+    if self.bill(paper.facts.name) != nil { try join(bill: paper.facts.name) }
   }
 
   /// Writes an invoice with a new status, which reaches its claims (CL16) and replacements (I36).

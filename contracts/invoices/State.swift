@@ -30,7 +30,7 @@ extension InvoiceState: Recorded {
   public var fundFen: Int64 {
     let linked = link.reserved ? link.pooledFen + link.otherFundsFen : 0
     let fen = max(pooledFen, statedFundsFen, linked, upload.pooledFen + upload.otherFundsFen)
-    return min(max(fen, bill.fundFen), max(0, facts.amountFen))
+    return min(max(fen, bill.fundFen, typed.copyFundsFen), max(0, facts.amountFen))
   }
 
   /// The pooled fund's part of `fundFen`. The invoice states it, or else the settlement that it was

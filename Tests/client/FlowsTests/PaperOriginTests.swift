@@ -125,8 +125,8 @@ import Testing
     story.nation.absentee = nil
     try await story.nation.settle()
     if !isExchangedFirst { try await story.exchange() }
-    // A share that is held back gets no pooled money.
-    #expect(try isHeld(in: story) == isExchangedFirst, story.trace)
+    #expect(try isHeld(in: story) == true, story.trace)
+    // The pooled share counts only if the origin has reserved it.
     #expect(try story.state(claim).owedFen == (isExchangedFirst ? 10_000 : 20_000), story.trace)
     try await story.hainan.step("revoke", Settlements.asset("460000:S1"), as: "insurance")
     try await story.nation.settle()

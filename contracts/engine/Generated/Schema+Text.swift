@@ -910,6 +910,7 @@ extension Schema {
     message yilian.invoices.v1.Typed
       1 reserved bool 票号已预留: at the chain of its range, or at the hub
       2 reports bool 入账须登记: that chain acknowledges each posting
+      3 copyFundsFen sint64
     message yilian.invoices.v1.EnterPaper
       1 name string CODE:NUMBER
       2 digest bytes of the facts and subjects that `putPaper` must bring

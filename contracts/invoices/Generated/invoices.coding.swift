@@ -274,11 +274,13 @@ extension InvoiceTyped: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.bool(1) { self.reserved = value }
     if let value = reader.bool(2) { self.reports = value }
+    if let value = reader.sint64(3) { self.copyFundsFen = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.bool(1, self.reserved)
     writer.bool(2, self.reports)
+    writer.sint64(3, self.copyFundsFen)
   }
 }
 

@@ -670,6 +670,9 @@ public nonisolated struct InvoiceTyped: Sendable {
   /// 入账须登记: that chain acknowledges each posting
   public var reports: Bool = false
 
+  /// 电子票据的其他基金支付: by the settlement on this chain's copy of its exchanged e-invoice
+  public var copyFundsFen: Int64 = 0
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -2710,7 +2713,7 @@ nonisolated extension InvoiceState.Status: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension InvoiceTyped: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Typed"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reserved\0\u{1}reports\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reserved\0\u{1}reports\0\u{3}copy_funds_fen\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2720,6 +2723,7 @@ nonisolated extension InvoiceTyped: SwiftProtobuf.Message, SwiftProtobuf._Messag
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularBoolField(value: &self.reserved) }()
       case 2: try { try decoder.decodeSingularBoolField(value: &self.reports) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.copyFundsFen) }()
       default: break
       }
     }
@@ -2732,12 +2736,16 @@ nonisolated extension InvoiceTyped: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.reports != false {
       try visitor.visitSingularBoolField(value: self.reports, fieldNumber: 2)
     }
+    if self.copyFundsFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.copyFundsFen, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: InvoiceTyped, rhs: InvoiceTyped) -> Bool {
     if lhs.reserved != rhs.reserved {return false}
     if lhs.reports != rhs.reports {return false}
+    if lhs.copyFundsFen != rhs.copyFundsFen {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -42,9 +42,7 @@ extension FlowContext {
             && ["receive", "unpost", "join"].contains($0.event.operation)
         }.assets)
       let unread = try await session.visible(Array(freed.subtracting(arrived.assets))).values
-      let told = records.filter { freed.contains($0.asset) } + unread
-      try await session.stateFunds(onPapersOf: told)
-      try await compareLimitedClaims(on: told)
+      try await compareLimitedClaims(on: records.filter { freed.contains($0.asset) } + unread)
       let changed = events.withoutOpenings.filter {
         $0.event.asset.namespace == Settlements.name || $0.event.operation == "compareCopy"
       }
