@@ -112,6 +112,27 @@ import Testing
     #expect(try !nation.holds(visit.invoice, on: "national"))
   }
 
+  @Test("An owed share's to-do outlasts a pause of its flow or partner", arguments: [true, false])
+  func pausedSync(keepsPartners: Bool) async throws {
+    let nation = try await nation()
+    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.settle(visit)
+    let (bureau, desk) = (Bureau(nation["hainan"]), nation.desk("hainan/insurance"))
+    try await bureau.approveMonth(of: visit)
+    try await bureau.step("revoke", visit.settlement, as: "insurance")
+    try await nation.settle()
+    for isPaused in [true, false] {
+      await desk.resume {
+        $0.flows = isPaused && keepsPartners ? [] : desk.member.flows
+        $0.partners = isPaused && !keepsPartners ? nil : desk.member.partners
+      }
+      nation.pass(seconds: 3_600)
+      try await nation.settle()
+      let causes = desk.todos.filter { $0.job.rule == "reserveShare" }.map(\.failure?.code)
+      #expect(causes == [isPaused ? "desk.turned_off" : "sync.share_owed"])
+    }
+  }
+
   @Test("A revoked share stays reserved until the hospital's debt has ended")
   func owedShare() async throws {
     let nation = try await nation()

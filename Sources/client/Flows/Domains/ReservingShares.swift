@@ -13,7 +13,15 @@ extension Rule {
     name: "reserveShare", role: .clerk, retries: true, isAutomatic: { _ in true },
     isDue: { context, job in
       if try await !context.waits(of: job.assets).isEmpty { return true }
-      return try await context.reservations(of: job.assets).contains(where: \.isStuck)
+      let due = try await context.reservations(of: job.assets)
+      // Without the flow or its partner, the desk cannot tell whether a failed packet is still due.
+      if due.isEmpty, let failure = context.todos[job.id]?.failure,
+        failure.code != "compare.not_reserved"
+      {
+        try context.rules.checkRuns("sync")
+        if context.toFinance == nil { throw Obstacle.turnedOff("partners", "finance") }
+      }
+      return due.contains(where: \.isStuck)
     },
     perform: { context, job in try await context.retryReservation(job, insists: false) },
     insist: { context, job in try await context.retryReservation(job, insists: true) })
