@@ -37,7 +37,15 @@ package struct ClaimCorrection: Sendable {
     let value = try await session.ledger.value(of: Claims.asset(name)).fact
     var books = try await PatientBooks(of: value?.patientTags ?? [], on: session.ledger)
     try await books.readYears(from: first, in: session)
-    guard let root = books.year.family(of: books.year.root(of: name)).first,
+    let family = books.year.family(of: books.year.root(of: name))
+    if family.first?.state.facts.corrects.isEmpty == false,
+      let paid = family.first(where: { $0.state.status == .paid && $0.state.grantedFen > 0 })
+    {
+      throw Objection(
+        "\(paid.state.facts.corrects) has ended, but its MAKE_UP \(paid.name) still holds the "
+          + "invoices: ask that money back with a RECOVERY, then make a new claim")
+    }
+    guard let root = family.first, root.state.facts.corrects.isEmpty,
       !root.state.facts.invoices.isEmpty
     else { throw Objection("\(name) is no granted claim on a person's invoices: name one") }
     self.init(root, subjects: value?.subjects ?? RecordSubjects(), books.year, in: session)

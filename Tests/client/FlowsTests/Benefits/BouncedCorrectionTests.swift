@@ -73,9 +73,10 @@ import Testing
     try await story.hainan.withdraw(claim)
     try await story.nation.settle()
     for name in [claim, makeUp] {
-      do { print("CORRECT", name, try await story.hainan.makeCorrection(of: name) as Any) } catch {
-        print("CORRECT", name, error)
+      let objection = await #expect(throws: Objection.self) {
+        try await story.hainan.makeCorrection(of: name)
       }
+      #expect(String(describing: objection).contains("its MAKE_UP \(makeUp) still holds"))
     }
     try await story.hainan.recover(10_000, of: makeUp, from: story.file.person, as: "460000:R1")
     try await story.nation.settle()
