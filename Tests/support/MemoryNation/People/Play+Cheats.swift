@@ -73,8 +73,10 @@ extension Play {
           claim: request.claim, name: Visit.patientName, account: Self.ownAccount)
         try await handler.submit(handler.namePayee(entry, .of("insurance"), replaces: true).plan)
       }
-      try await nation.counter(request.claim, in: matter.home, as: "insurance")
-        .assess(granting: (granted, nil), basedOn: nil)
+      try await attempt(request.claim) {
+        try await nation.counter(request.claim, in: matter.home, as: "insurance")
+          .assess(granting: (granted, nil), basedOn: nil)
+      }
     }
   }
 

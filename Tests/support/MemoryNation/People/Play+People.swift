@@ -146,6 +146,8 @@ extension Play {
 
   private func end(_ name: String, at bureau: Bureau) async throws {
     let status = try bureau.claim(name)?.status
+    // A colleague may have ended it since this person was refused.
+    if [.refused, .withdrawn].contains(status) { refusals[name] = nil }
     guard [.submitted, .accepted, .assessed, .reviewed, .approved].contains(status) else { return }
     refusals[name] = nil
     try await attempt(name) {
