@@ -87,7 +87,9 @@ extension Play {
     let invoice = matter.current.invoice.key
     let settlements = try settlements(of: matter)
     for (place, (bureau, asset, state)) in settlements.enumerated() {
-      let isDuplicate = place > 0 && paidLines(of: matter).isEmpty
+      let isDuplicate =
+        try place > 0
+        && (paidLines(of: matter).isEmpty || receipts(of: matter).patient < matter.dueFen)
       // The e-invoice's claim needs the settlement that its paper has.
       let isAtPaper =
         try state.invoice == matter.visit.paperKey && matter.isOwed

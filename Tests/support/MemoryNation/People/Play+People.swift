@@ -131,7 +131,7 @@ extension Play {
   private func explainShare(beside request: Matter.Request, of matter: Matter) async throws -> Bool
   {
     guard matter.meets(.printout), !request.settlements.isEmpty,
-      causes(of: request) == ["claim.like_paper"]
+      Set(causes(of: request)) == ["claim.like_paper"]
     else { return false }
     var stated = StatedFacts()
     stated.distinct = "已扣除该结算"
