@@ -104,8 +104,8 @@ struct PaperStory {
 
   func refusals(ofIssuing text: String) async throws -> [String] {
     let recorder = try await InvoiceRecorder(
-      issuer.ledger, as: issuer.identity, owner: nil, person: "", parser: InvoiceParser(),
-      signers: issuer.ledger.invoiceSigners(), nowMs: issuer.clock.nowMs)
+      issuer.ledger, as: issuer.identity, owner: nil, person: issuer.identity.member,
+      parser: InvoiceParser(), signers: issuer.ledger.invoiceSigners(), nowMs: issuer.clock.nowMs)
     let url = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).xml")
     try Data(text.utf8).write(to: url)
     defer { try? FileManager.default.removeItem(at: url) }
