@@ -91,6 +91,21 @@ import Testing
     #expect(refusal?.contains("paid the patient") == true, "\(refusal ?? "approved")")
   }
 
+  @Test(
+    "So does a settlement whose invoice has yet to come, unless it is another person's",
+    arguments: [1, 2], [true, false])
+  func settledWithoutInvoice(patient: Int, namesInvoice: Bool) async throws {
+    let office = try await Office(approving: visit)
+    try await office.pay(office.claim)
+    try await office.issue(visit.redFile())
+    let settled = Visit(patient, isSettled: true).reissued
+    try await office.nation.settle(settled, namesInvoice: namesInvoice)
+    let refusal = await code { _ = try await office.bureau.approveMonth(of: settled) }
+    #expect(
+      refusal?.contains("paid the patient") == (patient == 1 ? true : nil),
+      "\(refusal ?? "approved")")
+  }
+
   @Test("A reissued invoice's claim is not ordered if the bank paid the first claim after all")
   func reissuedAndPaidAfterAll() async throws {
     let office = try await Office(approving: visit)
