@@ -38,11 +38,12 @@ extension Session {
     guard !owing.isEmpty else { return [:] }
     let settlements = Dictionary(pairs.map { ($0.invoiceName, $0.name) }) { $1 }
     let institutions = Set(pairs.map(\.settlement.facts.institution))
-    let reversed = try await Set(
-      ledger.read(
-        InvoiceState.self, owing.flatMap(\.value.facts.invoices).map(InvoiceRelease.asset)
-      )
-      .filter { !$1.counts && institutions.contains($1.facts.institution) }.map(\.name))
+    let ended = try await ledger.read(
+      InvoiceState.self, owing.flatMap(\.value.facts.invoices).map(InvoiceRelease.asset)
+    ).filter { !$1.counts }
+    let alike = try await settlementsWithoutInvoices(among: pairs, like: ended)
+    let reversed = Set(ended.filter { institutions.contains($1.facts.institution) }.map(\.name))
+      .union(alike.keys)
     var causes: [String: Words] = [:]
     for (name, claim) in owing where !reversed.isDisjoint(with: claim.facts.invoices) {
       if claim.owedFen == 0, try await BankWord.stopping(name, in: self)?.isOpen != true {
@@ -54,13 +55,33 @@ extension Session {
       let settled = records.others.filter { codes.contains($0.facts.institution) }
         .map(\.asset.key).filter { settlements[$0] != nil }
       let found = try await reissues(of: claim, among: settled, for: "month", isWary: false)
-      for settlement in found.compactMap({ settlements[$0] }) {
+      let unpaired = claim.facts.invoices.flatMap { alike[$0] ?? [] }
+      for settlement in found.compactMap({ settlements[$0] }) + unpaired {
         causes[settlement] =
           "claim \(name) paid the patient for the treatment of settlement \(settlement): recover "
           + "or write off that debt first, or revoke the settlement"
       }
     }
     return causes
+  }
+
+  /// Z16. By invoice, its person's settlements that may be of its treatment, and have no invoice on
+  /// this chain whose file could tell.
+  private func settlementsWithoutInvoices(
+    among pairs: [SettlementPairing], like invoices: Named<InvoiceState>
+  ) async throws -> [String: [String]] {
+    let alone = pairs.filter { $0.invoice == nil && !$0.settlement.isLeftOut }
+    var found: [String: [String]] = [:]
+    for (name, invoice) in invoices {
+      let treatment = Treatment(invoice)
+      let alike = alone.filter { treatment.compare(with: $0.settlement) != .different }.map(\.name)
+      guard !alike.isEmpty else { continue }
+      let own = try await ledger.settlements(beside: [invoice]).joined().map(\.name)
+      for settlement in own where alike.contains(settlement) {
+        found[name, default: []].append(settlement)
+      }
+    }
+    return found
   }
 
   /// - Parameter isWary: Takes any later invoice for a replacement if a file cannot be opened.
