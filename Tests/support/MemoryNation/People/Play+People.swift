@@ -78,7 +78,13 @@ extension Play {
       for request in matter.requests
       where matter.meets(.meddler, .lowerBenefit, .higherBenefit) || !causes(of: request).isEmpty {
         if try await explainShare(beside: request, of: matter) { continue }
-        if try receipts(of: matter).patient < matter.dueFen { try await seekRest(of: request) }
+        // No ledger joins a reissued invoice to a held settlement that names the reversed one.
+        let isUnjoined =
+          try matter.has(.reissue) && matter.visit.otherFundsFen > 0
+          && settlements(of: matter).contains { $0.state.pair.differing == ["invoiceEnded"] }
+        if try isUnjoined || receipts(of: matter).patient < matter.dueFen {
+          try await seekRest(of: request)
+        }
         try await end(request.claim, at: bureau(request.province))
       }
       for bureau in bureaus {
@@ -110,8 +116,8 @@ extension Play {
     return rests == 1 || before != (nation.revision, matters.flatMap(\.requests).count)
   }
 
-  /// Staff follow the to-dos of a patient who has too little. Money that the bank paid besides a
-  /// grant comes back first.
+  /// Staff follow the to-dos of a patient who is due another amount. Money that the bank paid
+  /// besides a grant comes back first.
   private func seekRest(of request: Matter.Request) async throws {
     let (bureau, causes) = (bureau(request.province), causes(of: request))
     guard let claim = try bureau.claim(request.claim) else { return }
