@@ -74,6 +74,8 @@ extension Method {
       closed.particulars = call.calculation.encoded.data
       details.clearCalculation()
       try scope.revise(asset, closed: closed, details: details)
+    }.widened(in: RuleChange.cityPolicies.since) { (call: ClaimAssess) in
+      call.calculation != call.calculation.underThirdRules
     }
   }
 
@@ -89,6 +91,21 @@ extension Method {
       }
       try approve(&scope)
     }
+  }
+}
+
+extension ClaimCalculation {
+  /// Without the fields that version 3 of the rules lacks.
+  package var underThirdRules: ClaimCalculation {
+    var earlier = self
+    earlier.bills = bills.map { bill in
+      var bill = bill
+      // A client that cannot open the invoice must not calculate aid on another fund's money.
+      bill.limited = bill.limited || bill.otherFundsFen != 0
+      (bill.classBFen, bill.otherFundsFen, bill.deductedFen, bill.dueFen) = (0, 0, [], [])
+      return bill
+    }
+    return earlier
   }
 }
 
@@ -151,7 +168,10 @@ extension CallScope {
     try claim.check(granted, make: claim.coveredFen, "calculation.bills")
     for bill in calculation.bills {
       try bill.careDate.checkDate("calculation.bills.care_date")
-      for fen in bill.stated.parts + [bill.eligibleFen] { try fen.checkAmount("calculation.bills") }
+      let parts = [bill.eligibleFen, bill.classBFen, bill.otherFundsFen]
+      for fen in bill.stated.parts + parts + bill.deductedFen + bill.dueFen {
+        try fen.checkAmount("calculation.bills")
+      }
       guard claim.facts.isDated(from: bill.careDate, to: today) else {
         throw Refusal(ClaimContract.otherDate, field: "facts.date", value: "\(claim.facts.date)")
       }

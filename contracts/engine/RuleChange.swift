@@ -45,6 +45,8 @@ package enum RuleChange: CaseIterable, Sendable {
   case approvedPublications
   /// A consent covers its grantor's records under every index key.
   case consentTags
+  /// A policy's row has layers and further limits, and visits keep the facts that these need.
+  case cityPolicies
 
   /// The first version that has the change.
   package var since: UInt64 {
@@ -54,7 +56,7 @@ package enum RuleChange: CaseIterable, Sendable {
       .persons, .groundConditions, .benefits, .ownEnds:
       3
     case .billEntries, .oneMonth, .latestWord, .keptApplications, .approvedPublications,
-      .consentTags:
+      .consentTags, .cityPolicies:
       4
     }
   }

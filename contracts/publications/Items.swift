@@ -13,6 +13,8 @@ extension PublicationContract {
     public static let tiers = 16
     /// Rows of a policy's table for one insurance.
     public static let rows = 256
+    /// The deductibles of one row, and its groups.
+    package static let listed: Int = 16
     /// Rows of national pages about one code.
     public static let sources = 64
     /// Approved proposals of one publication: one a day for 44 years.
@@ -188,6 +190,8 @@ extension PublicationTerm {
 
 extension PublicationTerm {
   var isScheme: Bool { if case .scheme = what { true } else { false } }
+
+  package var needsFourthRules: Bool { scheme.rows.contains(where: \.needsFourthRules) }
 }
 
 extension PublicationSources {
@@ -216,22 +220,14 @@ extension PublicationScheme {
       throw Refusal(Records.malformed, field: "\(field).rows", value: "\(rows.count)")
     }
     for (index, row) in rows.enumerated() {
-      let field = "\(field).rows[\(index)]"
-      guard ClaimAmounts.funds.contains(row.fund),
-        PublicationRow.Place.allCases.contains(row.place),
-        row.care.count < RecordCare.allCases.count, !(row.yearly && row.hasAgain),
-        row.care.allSatisfy({ $0 != .unstated && RecordCare.allCases.contains($0) })
-      else { throw Refusal(Records.malformed, field: field, value: "\(row.fund.rawValue)") }
-      for word in [row.grade, row.group] where !word.isEmpty { try word.checkText(field) }
-      try row.benefit.check("\(field).benefit")
-      try row.again.deductibleFen.checkAmount("\(field).again.deductible_fen")
+      try row.check("\(field).rows[\(index)]")
     }
   }
 }
 
 extension PublicationBenefit {
   /// Tiers rise, so that each part of an amount is in one.
-  fileprivate func check(_ field: String) throws(Refusal) {
+  func check(_ field: String) throws(Refusal) {
     try deductibleFen.checkAmount("\(field).deductible_fen")
     try capFen.checkAmount("\(field).cap_fen")
     guard 1...PublicationContract.Limit.tiers ~= tiers.count,
@@ -246,7 +242,7 @@ extension PublicationBenefit {
 
 extension UInt32 {
   /// A share in 0.01 %, at most the whole.
-  fileprivate func checkShare(_ field: String) throws(Refusal) {
+  func checkShare(_ field: String) throws(Refusal) {
     guard self <= 10_000 else { throw Refusal(Records.malformed, field: field, value: "\(self)") }
   }
 }

@@ -42,6 +42,8 @@ public enum PublicationContract {
         }
       }.widened(in: RuleChange.benefits.since) { (call: PublicationSetItems) in
         call.items.contains { $0.term.isScheme || $0.hasSources }
+      }.widened(in: RuleChange.cityPolicies.since) { (call: PublicationSetItems) in
+        call.items.contains(where: \.term.needsFourthRules)
       },
       publications.step(
         "withdraw", by: .role(publisher), [.proposed, .inForce], to: .withdrawn,

@@ -166,6 +166,10 @@ extension ClaimBill: WireMessage {
     if let value = reader.uint32(12) { self.policy = value }
     if let value = reader.packed(13, WireReader.uint32(of:)) { self.rows = value }
     if let value = reader.bool(14) { self.limited = value }
+    if let value = reader.sint64(15) { self.classBFen = value }
+    if let value = reader.sint64(16) { self.otherFundsFen = value }
+    if let value = reader.packed(17, WireReader.sint64(of:)) { self.deductedFen = value }
+    if let value = reader.packed(18, WireReader.sint64(of:)) { self.dueFen = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -183,6 +187,10 @@ extension ClaimBill: WireMessage {
     writer.uint32(12, self.policy)
     writer.packed(13, self.rows, WireWriter.varint(of:))
     writer.bool(14, self.limited)
+    writer.sint64(15, self.classBFen)
+    writer.sint64(16, self.otherFundsFen)
+    writer.packed(17, self.deductedFen, WireWriter.varint(of:))
+    writer.packed(18, self.dueFen, WireWriter.varint(of:))
   }
 }
 

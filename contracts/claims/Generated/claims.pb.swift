@@ -552,6 +552,29 @@ public nonisolated struct ClaimBill: @unchecked Sendable {
     set {_uniqueStorage()._limited = newValue}
   }
 
+  /// From version 4 of the rules on.
+  public var classBFen: Int64 {
+    get {_storage._classBFen}
+    set {_uniqueStorage()._classBFen = newValue}
+  }
+
+  /// beside `stated`: of funds that no policy's table has
+  public var otherFundsFen: Int64 {
+    get {_storage._otherFundsFen}
+    set {_uniqueStorage()._otherFundsFen = newValue}
+  }
+
+  /// The visit's figures in the five layers, under a table that needs version 4.
+  public var deductedFen: [Int64] {
+    get {_storage._deductedFen}
+    set {_uniqueStorage()._deductedFen = newValue}
+  }
+
+  public var dueFen: [Int64] {
+    get {_storage._dueFen}
+    set {_uniqueStorage()._dueFen = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   /// Where the day of care comes from.
@@ -1899,7 +1922,7 @@ nonisolated extension ClaimCalculation.Policy: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Bill"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}visit\0\u{1}replaces\0\u{1}settlement\0\u{3}care_date\0\u{1}source\0\u{1}care\0\u{3}eligible_fen\0\u{1}granted\0\u{1}stated\0\u{1}region\0\u{1}policy\0\u{1}rows\0\u{1}limited\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}visit\0\u{1}replaces\0\u{1}settlement\0\u{3}care_date\0\u{1}source\0\u{1}care\0\u{3}eligible_fen\0\u{1}granted\0\u{1}stated\0\u{1}region\0\u{1}policy\0\u{1}rows\0\u{1}limited\0\u{3}class_b_fen\0\u{3}other_funds_fen\0\u{3}deducted_fen\0\u{3}due_fen\0")
 
   fileprivate class _StorageClass {
     var _invoice: String = String()
@@ -1916,6 +1939,10 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _policy: UInt32 = 0
     var _rows: [UInt32] = []
     var _limited: Bool = false
+    var _classBFen: Int64 = 0
+    var _otherFundsFen: Int64 = 0
+    var _deductedFen: [Int64] = []
+    var _dueFen: [Int64] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1940,6 +1967,10 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _policy = source._policy
       _rows = source._rows
       _limited = source._limited
+      _classBFen = source._classBFen
+      _otherFundsFen = source._otherFundsFen
+      _deductedFen = source._deductedFen
+      _dueFen = source._dueFen
     }
   }
 
@@ -1972,6 +2003,10 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 12: try { try decoder.decodeSingularUInt32Field(value: &_storage._policy) }()
         case 13: try { try decoder.decodeRepeatedUInt32Field(value: &_storage._rows) }()
         case 14: try { try decoder.decodeSingularBoolField(value: &_storage._limited) }()
+        case 15: try { try decoder.decodeSingularSInt64Field(value: &_storage._classBFen) }()
+        case 16: try { try decoder.decodeSingularSInt64Field(value: &_storage._otherFundsFen) }()
+        case 17: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._deductedFen) }()
+        case 18: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._dueFen) }()
         default: break
         }
       }
@@ -2026,6 +2061,18 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       if _storage._limited != false {
         try visitor.visitSingularBoolField(value: _storage._limited, fieldNumber: 14)
       }
+      if _storage._classBFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._classBFen, fieldNumber: 15)
+      }
+      if _storage._otherFundsFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._otherFundsFen, fieldNumber: 16)
+      }
+      if !_storage._deductedFen.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._deductedFen, fieldNumber: 17)
+      }
+      if !_storage._dueFen.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._dueFen, fieldNumber: 18)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2049,6 +2096,10 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._policy != rhs_storage._policy {return false}
         if _storage._rows != rhs_storage._rows {return false}
         if _storage._limited != rhs_storage._limited {return false}
+        if _storage._classBFen != rhs_storage._classBFen {return false}
+        if _storage._otherFundsFen != rhs_storage._otherFundsFen {return false}
+        if _storage._deductedFen != rhs_storage._deductedFen {return false}
+        if _storage._dueFen != rhs_storage._dueFen {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -374,6 +374,10 @@ extension Schema {
       12 policy uint32 from 1
       13 rows *uint32 of the three funds, from 1; 0 for none
       14 limited bool the invoice had no room for more
+      15 classBFen sint64 what the patient pays first of class B
+      16 otherFundsFen sint64 beside `stated`: of funds that no policy's table has
+      17 deductedFen *sint64
+      18 dueFen *sint64
     enum yilian.claims.v1.Bill.Source
       0 ISSUE - 开票日期
       1 DISCHARGE - 出院日期
@@ -1179,11 +1183,33 @@ extension Schema {
       6 yearly bool 按年度累计: else for each visit
       7 benefit yilian.publications.v1.Benefit 待遇: its cap is yearly
       8 again yilian.publications.v1.Again 再次就诊
+      9 further bool 大额或倾斜救助: the fund's further layer
+      10 laterDeductiblesFen *sint64 以后各次起付线: the last one repeats
+      11 deductibleCapFen sint64 起付线上限; 0: none
+      12 deductibleCare *yilian.records.v1.Care 起付线合并
+      13 capCare *yilian.records.v1.Care 限额合并
+      14 yearlyBands bool 年度分段: the deductible is for each visit
+      15 period yilian.publications.v1.Row.Period 限额周期
+      16 periodCapFen sint64 周期限额; 0: none
+      17 withClassB bool 含先行自付
+      18 withoutDeductible bool 不含起付线: the pooled fund's
+      19 firstSelfPaidBp uint32 先自付比例, in 0.01 %
+      20 reach yilian.publications.v1.Row.Reach 异地范围
+      21 furtherGroups *string 其他人员类别: all must hold
     enum yilian.publications.v1.Row.Place
       0 ANYWHERE - 不限
       1 LOCAL - 本地
       2 FILED - 异地备案
       3 UNFILED - 异地未备案
+    enum yilian.publications.v1.Row.Reach
+      0 UNLIMITED - 不限
+      1 PROVINCE - 省内
+      2 BEYOND - 省外
+    enum yilian.publications.v1.Row.Period
+      0 VISIT - 每次
+      1 DAY - 每日
+      2 MONTH - 每月
+      3 QUARTER - 每季
     message yilian.publications.v1.Again
       1 deductibleFen sint64 再次起付线
     message yilian.publications.v1.Tier

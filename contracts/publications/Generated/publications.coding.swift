@@ -172,6 +172,19 @@ extension PublicationRow: WireMessage {
     if let value = reader.bool(6) { self.yearly = value }
     if let value = reader.message(7, PublicationBenefit.self) { self.benefit = value }
     if let value = reader.message(8, PublicationAgain.self) { self.again = value }
+    if let value = reader.bool(9) { self.further = value }
+    if let value = reader.packed(10, WireReader.sint64(of:)) { self.laterDeductiblesFen = value }
+    if let value = reader.sint64(11) { self.deductibleCapFen = value }
+    if let value = reader.packed(12, WireReader.enumeration(of:)) { self.deductibleCare = value }
+    if let value = reader.packed(13, WireReader.enumeration(of:)) { self.capCare = value }
+    if let value = reader.bool(14) { self.yearlyBands = value }
+    if let value = reader.enumeration(15, Swift.type(of: self.period)) { self.period = value }
+    if let value = reader.sint64(16) { self.periodCapFen = value }
+    if let value = reader.bool(17) { self.withClassB = value }
+    if let value = reader.bool(18) { self.withoutDeductible = value }
+    if let value = reader.uint32(19) { self.firstSelfPaidBp = value }
+    if let value = reader.enumeration(20, Swift.type(of: self.reach)) { self.reach = value }
+    while let value = reader.string(21, evenEmpty: true) { self.furtherGroups.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -183,6 +196,19 @@ extension PublicationRow: WireMessage {
     writer.bool(6, self.yearly)
     if self.hasBenefit { writer.message(7, self.benefit) }
     if self.hasAgain { writer.message(8, self.again) }
+    writer.bool(9, self.further)
+    writer.packed(10, self.laterDeductiblesFen, WireWriter.varint(of:))
+    writer.sint64(11, self.deductibleCapFen)
+    writer.packed(12, self.deductibleCare, WireWriter.varint(of:))
+    writer.packed(13, self.capCare, WireWriter.varint(of:))
+    writer.bool(14, self.yearlyBands)
+    writer.enumeration(15, self.period)
+    writer.sint64(16, self.periodCapFen)
+    writer.bool(17, self.withClassB)
+    writer.bool(18, self.withoutDeductible)
+    writer.uint32(19, self.firstSelfPaidBp)
+    writer.enumeration(20, self.reach)
+    for value in self.furtherGroups { writer.string(21, value, evenEmpty: true) }
   }
 }
 

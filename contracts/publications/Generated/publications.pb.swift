@@ -496,7 +496,7 @@ public nonisolated struct PublicationBenefit: Sendable {
   public init() {}
 }
 
-/// A policy's table for one insurance. For each fund the first matching row counts.
+/// A policy's table for one insurance. For each layer the first matching row counts.
 public nonisolated struct PublicationScheme: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -511,48 +511,144 @@ public nonisolated struct PublicationScheme: Sendable {
 }
 
 /// An empty condition matches all visits.
-public nonisolated struct PublicationRow: Sendable {
+public nonisolated struct PublicationRow: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// 基金: POOLED, SERIOUS or AID
-  public var fund: RecordFund = .pooled
+  public var fund: RecordFund {
+    get {_storage._fund}
+    set {_uniqueStorage()._fund = newValue}
+  }
 
   /// 医疗类别
-  public var care: [RecordCare] = []
+  public var care: [RecordCare] {
+    get {_storage._care}
+    set {_uniqueStorage()._care = newValue}
+  }
 
   /// 医院等级
-  public var grade: String = String()
+  public var grade: String {
+    get {_storage._grade}
+    set {_uniqueStorage()._grade = newValue}
+  }
 
   /// 人员类别
-  public var group: String = String()
+  public var group: String {
+    get {_storage._group}
+    set {_uniqueStorage()._group = newValue}
+  }
 
   /// 就医地
-  public var place: PublicationRow.Place = .anywhere
+  public var place: PublicationRow.Place {
+    get {_storage._place}
+    set {_uniqueStorage()._place = newValue}
+  }
 
   /// 按年度累计: else for each visit
-  public var yearly: Bool = false
+  public var yearly: Bool {
+    get {_storage._yearly}
+    set {_uniqueStorage()._yearly = newValue}
+  }
 
   /// 待遇: its cap is yearly
   public var benefit: PublicationBenefit {
-    get {_benefit ?? PublicationBenefit()}
-    set {_benefit = newValue}
+    get {_storage._benefit ?? PublicationBenefit()}
+    set {_uniqueStorage()._benefit = newValue}
   }
   /// Returns true if `benefit` has been explicitly set.
-  public var hasBenefit: Bool {self._benefit != nil}
+  public var hasBenefit: Bool {_storage._benefit != nil}
   /// Clears the value of `benefit`. Subsequent reads from it will return its default value.
-  public mutating func clearBenefit() {self._benefit = nil}
+  public mutating func clearBenefit() {_uniqueStorage()._benefit = nil}
 
   /// 再次就诊
   public var again: PublicationAgain {
-    get {_again ?? PublicationAgain()}
-    set {_again = newValue}
+    get {_storage._again ?? PublicationAgain()}
+    set {_uniqueStorage()._again = newValue}
   }
   /// Returns true if `again` has been explicitly set.
-  public var hasAgain: Bool {self._again != nil}
+  public var hasAgain: Bool {_storage._again != nil}
   /// Clears the value of `again`. Subsequent reads from it will return its default value.
-  public mutating func clearAgain() {self._again = nil}
+  public mutating func clearAgain() {_uniqueStorage()._again = nil}
+
+  /// From version 4 of the rules on.
+  public var further: Bool {
+    get {_storage._further}
+    set {_uniqueStorage()._further = newValue}
+  }
+
+  /// 以后各次起付线: the last one repeats
+  public var laterDeductiblesFen: [Int64] {
+    get {_storage._laterDeductiblesFen}
+    set {_uniqueStorage()._laterDeductiblesFen = newValue}
+  }
+
+  /// 起付线上限; 0: none
+  public var deductibleCapFen: Int64 {
+    get {_storage._deductibleCapFen}
+    set {_uniqueStorage()._deductibleCapFen = newValue}
+  }
+
+  /// 起付线合并
+  public var deductibleCare: [RecordCare] {
+    get {_storage._deductibleCare}
+    set {_uniqueStorage()._deductibleCare = newValue}
+  }
+
+  /// 限额合并
+  public var capCare: [RecordCare] {
+    get {_storage._capCare}
+    set {_uniqueStorage()._capCare = newValue}
+  }
+
+  /// 年度分段: the deductible is for each visit
+  public var yearlyBands: Bool {
+    get {_storage._yearlyBands}
+    set {_uniqueStorage()._yearlyBands = newValue}
+  }
+
+  /// 限额周期
+  public var period: PublicationRow.Period {
+    get {_storage._period}
+    set {_uniqueStorage()._period = newValue}
+  }
+
+  /// 周期限额; 0: none
+  public var periodCapFen: Int64 {
+    get {_storage._periodCapFen}
+    set {_uniqueStorage()._periodCapFen = newValue}
+  }
+
+  /// 含先行自付
+  public var withClassB: Bool {
+    get {_storage._withClassB}
+    set {_uniqueStorage()._withClassB = newValue}
+  }
+
+  /// 不含起付线: the pooled fund's
+  public var withoutDeductible: Bool {
+    get {_storage._withoutDeductible}
+    set {_uniqueStorage()._withoutDeductible = newValue}
+  }
+
+  /// 先自付比例, in 0.01 %
+  public var firstSelfPaidBp: UInt32 {
+    get {_storage._firstSelfPaidBp}
+    set {_uniqueStorage()._firstSelfPaidBp = newValue}
+  }
+
+  /// 异地范围
+  public var reach: PublicationRow.Reach {
+    get {_storage._reach}
+    set {_uniqueStorage()._reach = newValue}
+  }
+
+  /// 其他人员类别: all must hold
+  public var furtherGroups: [String] {
+    get {_storage._furtherGroups}
+    set {_uniqueStorage()._furtherGroups = newValue}
+  }
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -606,10 +702,104 @@ public nonisolated struct PublicationRow: Sendable {
 
   }
 
+  /// Care outside the policy's region.
+  public nonisolated enum Reach: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 不限
+    case unlimited // = 0
+
+    /// 省内
+    case province // = 1
+
+    /// 省外
+    case beyond // = 2
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .unlimited
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unlimited
+      case 1: self = .province
+      case 2: self = .beyond
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .unlimited: return 0
+      case .province: return 1
+      case .beyond: return 2
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [PublicationRow.Reach] = [
+      .unlimited,
+      .province,
+      .beyond,
+    ]
+
+  }
+
+  public nonisolated enum Period: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 每次
+    case visit // = 0
+
+    /// 每日
+    case day // = 1
+
+    /// 每月
+    case month // = 2
+
+    /// 每季
+    case quarter // = 3
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .visit
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .visit
+      case 1: self = .day
+      case 2: self = .month
+      case 3: self = .quarter
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .visit: return 0
+      case .day: return 1
+      case .month: return 2
+      case .quarter: return 3
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [PublicationRow.Period] = [
+      .visit,
+      .day,
+      .month,
+      .quarter,
+    ]
+
+  }
+
   public init() {}
 
-  fileprivate var _benefit: PublicationBenefit? = nil
-  fileprivate var _again: PublicationAgain? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// The terms of a year's later visits.
@@ -1555,68 +1745,209 @@ nonisolated extension PublicationScheme: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension PublicationRow: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Row"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}fund\0\u{1}care\0\u{1}grade\0\u{1}group\0\u{1}place\0\u{1}yearly\0\u{1}benefit\0\u{1}again\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}fund\0\u{1}care\0\u{1}grade\0\u{1}group\0\u{1}place\0\u{1}yearly\0\u{1}benefit\0\u{1}again\0\u{1}further\0\u{3}later_deductibles_fen\0\u{3}deductible_cap_fen\0\u{3}deductible_care\0\u{3}cap_care\0\u{3}yearly_bands\0\u{1}period\0\u{3}period_cap_fen\0\u{3}with_class_b\0\u{3}without_deductible\0\u{3}first_self_paid_bp\0\u{1}reach\0\u{3}further_groups\0")
+
+  fileprivate class _StorageClass {
+    var _fund: RecordFund = .pooled
+    var _care: [RecordCare] = []
+    var _grade: String = String()
+    var _group: String = String()
+    var _place: PublicationRow.Place = .anywhere
+    var _yearly: Bool = false
+    var _benefit: PublicationBenefit? = nil
+    var _again: PublicationAgain? = nil
+    var _further: Bool = false
+    var _laterDeductiblesFen: [Int64] = []
+    var _deductibleCapFen: Int64 = 0
+    var _deductibleCare: [RecordCare] = []
+    var _capCare: [RecordCare] = []
+    var _yearlyBands: Bool = false
+    var _period: PublicationRow.Period = .visit
+    var _periodCapFen: Int64 = 0
+    var _withClassB: Bool = false
+    var _withoutDeductible: Bool = false
+    var _firstSelfPaidBp: UInt32 = 0
+    var _reach: PublicationRow.Reach = .unlimited
+    var _furtherGroups: [String] = []
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _fund = source._fund
+      _care = source._care
+      _grade = source._grade
+      _group = source._group
+      _place = source._place
+      _yearly = source._yearly
+      _benefit = source._benefit
+      _again = source._again
+      _further = source._further
+      _laterDeductiblesFen = source._laterDeductiblesFen
+      _deductibleCapFen = source._deductibleCapFen
+      _deductibleCare = source._deductibleCare
+      _capCare = source._capCare
+      _yearlyBands = source._yearlyBands
+      _period = source._period
+      _periodCapFen = source._periodCapFen
+      _withClassB = source._withClassB
+      _withoutDeductible = source._withoutDeductible
+      _firstSelfPaidBp = source._firstSelfPaidBp
+      _reach = source._reach
+      _furtherGroups = source._furtherGroups
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularEnumField(value: &self.fund) }()
-      case 2: try { try decoder.decodeRepeatedEnumField(value: &self.care) }()
-      case 3: try { try decoder.decodeSingularStringField(value: &self.grade) }()
-      case 4: try { try decoder.decodeSingularStringField(value: &self.group) }()
-      case 5: try { try decoder.decodeSingularEnumField(value: &self.place) }()
-      case 6: try { try decoder.decodeSingularBoolField(value: &self.yearly) }()
-      case 7: try { try decoder.decodeSingularMessageField(value: &self._benefit) }()
-      case 8: try { try decoder.decodeSingularMessageField(value: &self._again) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularEnumField(value: &_storage._fund) }()
+        case 2: try { try decoder.decodeRepeatedEnumField(value: &_storage._care) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._grade) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._group) }()
+        case 5: try { try decoder.decodeSingularEnumField(value: &_storage._place) }()
+        case 6: try { try decoder.decodeSingularBoolField(value: &_storage._yearly) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._benefit) }()
+        case 8: try { try decoder.decodeSingularMessageField(value: &_storage._again) }()
+        case 9: try { try decoder.decodeSingularBoolField(value: &_storage._further) }()
+        case 10: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._laterDeductiblesFen) }()
+        case 11: try { try decoder.decodeSingularSInt64Field(value: &_storage._deductibleCapFen) }()
+        case 12: try { try decoder.decodeRepeatedEnumField(value: &_storage._deductibleCare) }()
+        case 13: try { try decoder.decodeRepeatedEnumField(value: &_storage._capCare) }()
+        case 14: try { try decoder.decodeSingularBoolField(value: &_storage._yearlyBands) }()
+        case 15: try { try decoder.decodeSingularEnumField(value: &_storage._period) }()
+        case 16: try { try decoder.decodeSingularSInt64Field(value: &_storage._periodCapFen) }()
+        case 17: try { try decoder.decodeSingularBoolField(value: &_storage._withClassB) }()
+        case 18: try { try decoder.decodeSingularBoolField(value: &_storage._withoutDeductible) }()
+        case 19: try { try decoder.decodeSingularUInt32Field(value: &_storage._firstSelfPaidBp) }()
+        case 20: try { try decoder.decodeSingularEnumField(value: &_storage._reach) }()
+        case 21: try { try decoder.decodeRepeatedStringField(value: &_storage._furtherGroups) }()
+        default: break
+        }
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if self.fund != .pooled {
-      try visitor.visitSingularEnumField(value: self.fund, fieldNumber: 1)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._fund != .pooled {
+        try visitor.visitSingularEnumField(value: _storage._fund, fieldNumber: 1)
+      }
+      if !_storage._care.isEmpty {
+        try visitor.visitPackedEnumField(value: _storage._care, fieldNumber: 2)
+      }
+      if !_storage._grade.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._grade, fieldNumber: 3)
+      }
+      if !_storage._group.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._group, fieldNumber: 4)
+      }
+      if _storage._place != .anywhere {
+        try visitor.visitSingularEnumField(value: _storage._place, fieldNumber: 5)
+      }
+      if _storage._yearly != false {
+        try visitor.visitSingularBoolField(value: _storage._yearly, fieldNumber: 6)
+      }
+      try { if let v = _storage._benefit {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      try { if let v = _storage._again {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+      } }()
+      if _storage._further != false {
+        try visitor.visitSingularBoolField(value: _storage._further, fieldNumber: 9)
+      }
+      if !_storage._laterDeductiblesFen.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._laterDeductiblesFen, fieldNumber: 10)
+      }
+      if _storage._deductibleCapFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._deductibleCapFen, fieldNumber: 11)
+      }
+      if !_storage._deductibleCare.isEmpty {
+        try visitor.visitPackedEnumField(value: _storage._deductibleCare, fieldNumber: 12)
+      }
+      if !_storage._capCare.isEmpty {
+        try visitor.visitPackedEnumField(value: _storage._capCare, fieldNumber: 13)
+      }
+      if _storage._yearlyBands != false {
+        try visitor.visitSingularBoolField(value: _storage._yearlyBands, fieldNumber: 14)
+      }
+      if _storage._period != .visit {
+        try visitor.visitSingularEnumField(value: _storage._period, fieldNumber: 15)
+      }
+      if _storage._periodCapFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._periodCapFen, fieldNumber: 16)
+      }
+      if _storage._withClassB != false {
+        try visitor.visitSingularBoolField(value: _storage._withClassB, fieldNumber: 17)
+      }
+      if _storage._withoutDeductible != false {
+        try visitor.visitSingularBoolField(value: _storage._withoutDeductible, fieldNumber: 18)
+      }
+      if _storage._firstSelfPaidBp != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._firstSelfPaidBp, fieldNumber: 19)
+      }
+      if _storage._reach != .unlimited {
+        try visitor.visitSingularEnumField(value: _storage._reach, fieldNumber: 20)
+      }
+      if !_storage._furtherGroups.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._furtherGroups, fieldNumber: 21)
+      }
     }
-    if !self.care.isEmpty {
-      try visitor.visitPackedEnumField(value: self.care, fieldNumber: 2)
-    }
-    if !self.grade.isEmpty {
-      try visitor.visitSingularStringField(value: self.grade, fieldNumber: 3)
-    }
-    if !self.group.isEmpty {
-      try visitor.visitSingularStringField(value: self.group, fieldNumber: 4)
-    }
-    if self.place != .anywhere {
-      try visitor.visitSingularEnumField(value: self.place, fieldNumber: 5)
-    }
-    if self.yearly != false {
-      try visitor.visitSingularBoolField(value: self.yearly, fieldNumber: 6)
-    }
-    try { if let v = self._benefit {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
-    } }()
-    try { if let v = self._again {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
-    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: PublicationRow, rhs: PublicationRow) -> Bool {
-    if lhs.fund != rhs.fund {return false}
-    if lhs.care != rhs.care {return false}
-    if lhs.grade != rhs.grade {return false}
-    if lhs.group != rhs.group {return false}
-    if lhs.place != rhs.place {return false}
-    if lhs.yearly != rhs.yearly {return false}
-    if lhs._benefit != rhs._benefit {return false}
-    if lhs._again != rhs._again {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._fund != rhs_storage._fund {return false}
+        if _storage._care != rhs_storage._care {return false}
+        if _storage._grade != rhs_storage._grade {return false}
+        if _storage._group != rhs_storage._group {return false}
+        if _storage._place != rhs_storage._place {return false}
+        if _storage._yearly != rhs_storage._yearly {return false}
+        if _storage._benefit != rhs_storage._benefit {return false}
+        if _storage._again != rhs_storage._again {return false}
+        if _storage._further != rhs_storage._further {return false}
+        if _storage._laterDeductiblesFen != rhs_storage._laterDeductiblesFen {return false}
+        if _storage._deductibleCapFen != rhs_storage._deductibleCapFen {return false}
+        if _storage._deductibleCare != rhs_storage._deductibleCare {return false}
+        if _storage._capCare != rhs_storage._capCare {return false}
+        if _storage._yearlyBands != rhs_storage._yearlyBands {return false}
+        if _storage._period != rhs_storage._period {return false}
+        if _storage._periodCapFen != rhs_storage._periodCapFen {return false}
+        if _storage._withClassB != rhs_storage._withClassB {return false}
+        if _storage._withoutDeductible != rhs_storage._withoutDeductible {return false}
+        if _storage._firstSelfPaidBp != rhs_storage._firstSelfPaidBp {return false}
+        if _storage._reach != rhs_storage._reach {return false}
+        if _storage._furtherGroups != rhs_storage._furtherGroups {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1624,6 +1955,14 @@ nonisolated extension PublicationRow: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension PublicationRow.Place: SwiftProtobuf._ProtoNameProviding {
   public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ANYWHERE\0\u{1}LOCAL\0\u{1}FILED\0\u{1}UNFILED\0")
+}
+
+nonisolated extension PublicationRow.Reach: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0UNLIMITED\0\u{1}PROVINCE\0\u{1}BEYOND\0")
+}
+
+nonisolated extension PublicationRow.Period: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0VISIT\0\u{1}DAY\0\u{1}MONTH\0\u{1}QUARTER\0")
 }
 
 nonisolated extension PublicationAgain: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -67,7 +67,8 @@ enum ItemsMessage: PlainMessage {
     let limit = RelayContract.Limit.toldBytes
     guard let items = try? PublicationToldItems(strict: packet.told.octets, limit: limit).items,
       items.count == body.codes.count, !items.contains(where: { $0.hasSources || $0.hasProposal }),
-      scope.has(.benefits) || !items.flatMap(\.terms).contains(where: \.isScheme)
+      scope.has(.benefits) || !items.flatMap(\.terms).contains(where: \.isScheme),
+      scope.has(.cityPolicies) || !items.flatMap(\.terms).contains(where: \.needsFourthRules)
     else {
       throw Refusal(Records.malformed, field: "packet.told", value: "\(packet.told.count) bytes")
     }

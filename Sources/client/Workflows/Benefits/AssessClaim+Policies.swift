@@ -14,7 +14,7 @@ extension AssessClaim {
     to papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: inout Setting,
     into result: inout AssessedClaim, in session: Session
   ) async throws {
-    let read = try await Policies(policies, at: policyVersions, on: session.ledger)
+    var read = try await Policies(policies, at: policyVersions, on: session.ledger)
     try checkPolicies(fit: facts.insurance)
     try await chooseAmong(read, for: &papers, setting, on: session.ledger)
     let tables = papers.bills.flatMap { bill in
@@ -27,12 +27,17 @@ extension AssessClaim {
     if tables.contains(where: \.isYearly) || setting.root != nil {
       try await readYear(of: papers, into: &setting, isDetailed: hasSchemes, in: session)
     }
+    var institutions = papers.bills.map(\.invoice.facts.institution)
+    if tables.contains(where: \.needsFourthRules) {
+      let visits = setting.books.year.visits.filter { $0.insurance == facts.insurance }
+      institutions += visits.map(\.institution)
+      try await read.add(thoseOf: visits.flatMap(\.lines), on: session.ledger)
+    }
     let graded = tables.flatMap(\.rows).contains { !$0.grade.isEmpty }
+    let units = try await session.standings(ofUnits: graded ? institutions : [])
     let grants = VisitGrants(
       claim: claim, insurance: facts.insurance, root: setting.root, books: setting.books,
-      policies: read,
-      units: try await session.standings(
-        ofUnits: graded ? papers.bills.map(\.invoice.facts.institution) : []),
+      facts: VisitFacts(standings: setting.books.standings, units: units, policies: read),
       grade: result.calculation.grade)
     setRooms(of: &papers, facts, setting)
     let outcome = try grants.divide(papers.bills)
@@ -132,7 +137,10 @@ extension AssessClaim {
       outcome.bills.map(\.eligibleFen).sum != papers.bills.map(\.invoice.facts.amountFen).sum
     else { return }
     let terms = Set(outcome.visits.map { $0.steps.map { "\($0.conditions) \($0.bands)" } })
-    if terms.count > 1 { throw LedgerClientFault(BenefitCause.noParts, "claim", claim) }
+    let isPlain = outcome.visits.flatMap(\.steps).allSatisfy(\.terms.isEmpty)
+    if (isPlain ? terms.count : outcome.visits.count) > 1 {
+      throw LedgerClientFault(BenefitCause.noParts, "claim", claim)
+    }
   }
 }
 

@@ -39,6 +39,10 @@ package enum BenefitCause {
     "the amount depends on the kind of care or the funds of the named record, and the ledger "
       + "lacks them: have its settlement's owner assess the claim, or type the amount with a reason"
   )
+  static let yearUnclear: Refusal.Code = Refusal.Code(
+    "claim.year_unclear",
+    "the amount depends on the deductible, 先行自付 or policy row of the named record: enter its "
+      + "institution's grade, have its settlement's owner assess the claim, or type the amount")
   static let noParts: Refusal.Code = Refusal.Code(
     "claim.no_parts",
     "the invoices fall under different rows or years, so each needs its own eligible amount: use "

@@ -38,6 +38,9 @@ struct PersonYear: Sendable {
     var policy: String
     let place: Place
     let invoice: InvoiceState
+    var policyVersion: UInt64 = 0
+    /// As the handler stated it.
+    var grade: String = ""
   }
 
   struct Visit: Sendable {
@@ -158,10 +161,14 @@ struct PersonYear: Sendable {
         )
         take(fen, from: facts.corrects, isDebt: fen >= debt.lapsedFen - debt.setOffFen)
       }
-      for bill in isTyped ? claim.typedBills(invoices) : claim.calculation.bills {
-        let (key, policy) = ([bill.invoice, facts.insurance], claim.calculation.policy(of: bill))
-        guard let index = places[key] else {
-          places[key] = lines.count
+      for bill in claim.bills(invoices) {
+        let (key, used) = ([bill.invoice, facts.insurance], claim.calculation.policy(of: bill))
+        let (policy, index) = (used?.name ?? "", places[key] ?? lines.count)
+        defer {
+          lines[index].policyVersion = used?.version ?? 0
+          if !claim.calculation.grade.isEmpty { lines[index].grade = claim.calculation.grade }
+        }
+        guard places.updateValue(index, forKey: key) != nil else {
           lines.append(
             Line(
               bill: bill, insurance: facts.insurance, root: root, policy: policy,
@@ -171,6 +178,9 @@ struct PersonYear: Sendable {
         let (before, held) = (lines[index].bill, lines[index].bill.granted + bill.granted)
         if !policy.isEmpty { lines[index].bill = bill }
         (lines[index].bill.granted, lines[index].root, lines[index].policy) = (held, root, policy)
+        if bill.classBFen == 0, bill.eligibleFen == before.eligibleFen {
+          lines[index].bill.classBFen = before.classBFen
+        }
         if bill.replaces.isEmpty { lines[index].bill.replaces = before.replaces }
       }
       for setOff in claim.state.setOffs { take(setOff.fen, from: setOff.claim, isDebt: true) }
@@ -180,8 +190,23 @@ struct PersonYear: Sendable {
 }
 
 extension PersonYear.Claim {
+  /// Before version 4 of the rules, only the assessment has the first share of class B.
+  fileprivate func bills(_ invoices: [String: InvoiceState]) -> [ClaimBill] {
+    var bills = calculation.bills.isEmpty ? typedBills(invoices) : calculation.bills
+    let fen = state.facts.assessment.classBFen
+    guard fen != 0, bills.allSatisfy({ $0.classBFen == 0 }) else { return bills }
+    let outside = bills.map { bill -> Int64 in
+      guard state.facts.invoices.contains(bill.invoice) else { return 0 }
+      return max(0, (invoices[bill.invoice]?.facts.amountFen ?? 0) - bill.eligibleFen)
+    }
+    for (place, part) in (fen.apportioned(by: outside) ?? []).enumerated() {
+      bills[place].classBFen = part
+    }
+    return bills
+  }
+
   /// Its money counts as pooled, by its invoices and their days of issue.
-  fileprivate func typedBills(_ invoices: [String: InvoiceState]) -> [ClaimBill] {
+  private func typedBills(_ invoices: [String: InvoiceState]) -> [ClaimBill] {
     let own = state.facts.invoices.map { invoices[$0] ?? InvoiceState() }
     let amounts = own.map { max(1, $0.facts.amountFen) }
     let eligible = state.facts.assessment.eligibleFen.apportioned(by: amounts) ?? []
@@ -224,6 +249,19 @@ extension PersonYear.Visit {
     return settlement.particulars?.eligibleFen ?? settlement.state.facts.totalFen
   }
 
+  /// `nil` if a settlement does not say which part of the patient's own costs it is.
+  var classBFen: Int64? {
+    guard lines.isEmpty, let settlement else { return lines.map(\.bill.classBFen).sum }
+    return settlement.classBFen ?? (eligibleFen == settlement.state.facts.totalFen ? 0 : nil)
+  }
+
+  var otherFundsFen: Int64 { settlement?.outsideFen ?? lines.map(\.bill.otherFundsFen).sum }
+
+  var careRegion: String {
+    lines.first?.invoice.careRegion ?? institution.regionInCode
+      ?? settlement?.state.facts.carePlace ?? ""
+  }
+
   /// The funds' payment at the hospital.
   var paid: ClaimAmounts {
     settlement?.paid ?? lines.filter(\.invoice.counts).map(\.bill.stated).reduce(ClaimAmounts(), +)
@@ -244,12 +282,15 @@ extension KeptSettlement {
     let funds = particulars?.funds ?? SettlementFunds()
     return ClaimAmounts([state.facts.pooledFen, funds.seriousFen, funds.aidFen])
   }
+
+  /// The money of the funds that no policy's table has.
+  var outsideFen: Int64 { particulars.map { $0.funds.civilFen + $0.funds.otherFundsFen } ?? 0 }
 }
 
 extension ClaimCalculation {
-  /// Empty for a typed amount.
-  func policy(of bill: ClaimBill) -> String {
-    typed || bill.policy == 0 ? "" : policies.dropFirst(Int(bill.policy) - 1).first?.name ?? ""
+  /// `nil` for a typed amount.
+  func policy(of bill: ClaimBill) -> Policy? {
+    typed || bill.policy == 0 ? nil : policies.dropFirst(Int(bill.policy) - 1).first
   }
 }
 

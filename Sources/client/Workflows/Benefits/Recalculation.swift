@@ -238,9 +238,12 @@ extension AssessedClaim {
 
   /// The ledger has the same money for each invoice and fund, and the same base for later visits.
   fileprivate func check(against claim: ClaimState, _ stored: ClaimCalculation) throws {
+    let hasLayers = stored.bills.contains { !$0.dueFen.isEmpty }
     func figures(_ calculation: ClaimCalculation) -> [String: [Int64]] {
-      let all = calculation.bills.map {
-        ($0.invoice, $0.granted.parts + [$0.eligibleFen, Int64($0.careDate / 10_000)])
+      let all = calculation.bills.map { bill -> (String, [Int64]) in
+        let base = [bill.eligibleFen, Int64(bill.careDate / 10_000)]
+        let layers = [bill.deductedFen, bill.dueFen, [bill.classBFen, Int64(bill.careDate)]]
+        return (bill.invoice, bill.granted.parts + base + (hasLayers ? layers : []).joined())
       }
       return Dictionary(all) { first, _ in first }
     }

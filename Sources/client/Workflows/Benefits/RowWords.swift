@@ -83,3 +83,12 @@ extension String {
     return own.hasSuffix("级及以下") && rank <= limit || own.hasSuffix("级及以上") && rank >= limit
   }
 }
+
+extension PublicationRow {
+  /// Whether it matches every visit that another row matches.
+  func hides(_ other: PublicationRow) -> Bool {
+    fund == other.fund && [.anywhere, other.place].contains(place)
+      && ["", other.grade].contains(grade) && ["", other.group].contains(group)
+      && (care.isEmpty || !other.care.isEmpty && other.care.allSatisfy(care.contains))
+  }
+}

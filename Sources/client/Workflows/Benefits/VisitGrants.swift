@@ -67,9 +67,8 @@ struct VisitGrants {
   /// The claim that is corrected; `nil` for a first calculation.
   let root: String?
   let books: PatientBooks
-  let policies: Policies
-  /// The institutions' standings, and the grade that the handler stated for those without one.
-  let units: [String: Standings]
+  let facts: VisitFacts
+  /// The grade that the handler stated for institutions without one.
   let grade: String
 
   /// - Throws: The fact that decides the amount, and is missing.
@@ -86,6 +85,9 @@ struct VisitGrants {
     return outcome
   }
 
+  /// A visit's policy, and its conditions in the words of that policy's rows.
+  private typealias Choice = (policy: Policy, conditions: VisitConditions)
+
   /// The bills of one visit, with the year's visit that it adds to.
   private struct Visit {
     var bills: [Bill]
@@ -93,9 +95,21 @@ struct VisitGrants {
     var place: PersonYear.Place
     /// The money of the hospital and of other claims, and then also this calculation's.
     var holds: ClaimAmounts
+    var settlements: [KeptSettlement] = []
+    /// As the claim's later visits see it.
+    var calculated: OtherVisit?
     var care: RecordCare { bills.map(\.stored.care).first { $0 != .unstated } ?? .unstated }
     var day: UInt32 { bills.map(\.stored.careDate).max() ?? 0 }
     var eligibleFen: Int64 { bills.map(\.stored.eligibleFen).sum }
+
+    func facts(_ conditions: VisitConditions) -> BenefitVisit {
+      var facts = BenefitVisit(conditions, day: day, eligibleFen: eligibleFen)
+      (facts.classBFen, facts.holds) = (bills.map(\.stored.classBFen).sum, holds)
+      facts.otherFundsFen =
+        (settlements.isEmpty ? bills.map(\.stored.otherFundsFen) : settlements.map(\.outsideFen))
+        .sum
+      return facts
+    }
   }
 
   /// - Parameter assuming: Takes each unknown kind of care for this visit's, and unknown funds for
@@ -108,23 +122,28 @@ struct VisitGrants {
       visit.insurance == insurance && !taken.contains(index)
         && !(visit.isEnded && visit.lines.allSatisfy { replaced.contains($0.bill.invoice) })
     }.map(\.element)
+    let chosen = try visits.map(policy(for:))
     for turn in visits.indices {
       let (own, year) = (visits[turn], visits[turn].day / 10_000)
       var others = rest.filter { $0.careDate / 10_000 == year }.map { visit in
-        OtherVisit(
-          care: assuming && visit.care == .unstated ? own.care : visit.care,
-          eligibleFen: visit.eligibleFen,
-          holds: visit.paid + visit.granted + (assuming ? Self.unknown(visit.settlement) : .init()),
-          isEarlier: visit.place < own.place)
+        var other = facts.other(
+          visit, isEarlier: visit.place < own.place, under: chosen[turn].policy)
+        if assuming {
+          if visit.care == .unstated { other.visit.conditions.care = own.care }
+          other.visit.holds = other.visit.holds + Self.unknown(visit.settlement)
+        }
+        return (place: visit.place, visit: other)
       }
-      for (other, visit) in visits.enumerated() where other != turn && visit.day / 10_000 == year {
-        others.append(
-          OtherVisit(
-            care: visit.care, eligibleFen: visit.eligibleFen, holds: visit.holds,
-            isEarlier: other < turn))
+      for (index, visit) in visits.enumerated() where index != turn && visit.day / 10_000 == year {
+        var later = OtherVisit(visit.facts(chosen[index].conditions), isEarlier: false)
+        later.take(figuresOf: visit.settlements.first)
+        var other = visit.calculated ?? later
+        (other.name, other.table) = ("claim/\(claim)", chosen[index].policy.table)
+        others.append((visit.place, other))
       }
-      let claimed = visits.prefix(turn).map(\.eligibleFen).sum
-      try grant(&visits[turn], beside: others, claimedFen: claimed, into: &outcome)
+      try grant(
+        &visits[turn], by: chosen[turn], beside: others.sorted { $0.place < $1.place }.map(\.visit),
+        claimedFen: visits.prefix(turn).map(\.eligibleFen).sum, into: &outcome)
     }
     return outcome
   }
@@ -146,12 +165,12 @@ struct VisitGrants {
       let known = index.map { year.visits[$0].place } ?? year.line(of: bill.stored.replaces)?.place
       visits[place].place = min(visits[place].place, known ?? books.newPlace)
     }
-    for place in visits.indices { visits[place].holds = held(by: visits[place], assuming) }
+    for place in visits.indices { findMoney(of: &visits[place], assuming) }
     // Visits that stand at one place keep the order of their days.
     return visits.enumerated().sorted { ($0.1.place, $0.0) < ($1.1.place, $1.0) }.map(\.1)
   }
 
-  private func held(by visit: Visit, _ assuming: Bool) -> ClaimAmounts {
+  private func findMoney(of visit: inout Visit, _ assuming: Bool) {
     let known = visit.index.map { books.year.visits[$0] }
     var settlements: [String: KeptSettlement] = [:]
     for case let one? in visit.bills.map(\.settlement) + [known?.settlement] {
@@ -162,7 +181,8 @@ struct VisitGrants {
       settlements.values.map { $0.paid + (assuming ? Self.unknown($0) : ClaimAmounts()) }
       + (settlements.isEmpty ? visit.bills.map(\.stored.stated) : [])
     let others = known?.lines.filter { $0.root != root }.map(\.bill.granted) ?? []
-    return (paid + others).reduce(ClaimAmounts(), +)
+    visit.holds = (paid + others).reduce(ClaimAmounts(), +)
+    visit.settlements = settlements.values.sorted { $0.name < $1.name }
   }
 
   private static func unknown(_ settlement: KeptSettlement?) -> ClaimAmounts {
@@ -171,16 +191,16 @@ struct VisitGrants {
   }
 
   private func grant(
-    _ visit: inout Visit, beside others: [OtherVisit], claimedFen: Int64,
+    _ visit: inout Visit, by choice: Choice, beside others: [OtherVisit], claimedFen: Int64,
     into outcome: inout Outcome
   ) throws {
     guard let first = visit.bills.first else { return }
-    let (policy, conditions) = try policy(for: visit, first)
+    let (policy, conditions) = choice
     let obstacle = books.standings.obstacle(in: insurance, of: claim.placeOfRecord, on: visit.day)
     var steps: [BenefitStep] = []
     do throws(BenefitGap) {
       steps = try policy.table.steps(
-        for: conditions, eligibleFen: visit.eligibleFen, paid: visit.holds, beside: others,
+        for: visit.facts(conditions), beside: others,
         claimedFen: claimedFen)
     } catch { throw first.fault(error, under: policy.name) }
     // A single benefit says nothing of the other funds. The invoice's room bounds them.
@@ -205,10 +225,16 @@ struct VisitGrants {
       stored.rows = ClaimAmounts.funds.map { fund in
         UInt32(steps.first { $0.row.fund == fund }?.rowNumber ?? 0)
       }
+      let keepsLayers = policy.table.needsFourthRules
+      stored.deductedFen = keepsLayers ? steps.byLayer(\.deductedFen) : []
+      stored.dueFen = keepsLayers ? steps.byLayer(\.dueFen) : []
       (earlier, granted) = (earlier + fen - stored.granted.fen, granted + stored.granted.fen)
       visit.holds = visit.holds + target
       outcome.bills.append(stored)
     }
+    var calculated = OtherVisit(visit.facts(conditions), paidBy: steps)
+    calculated.visit.holds = visit.holds
+    visit.calculated = calculated
     outcome.isYearly = outcome.isYearly || steps.contains(where: \.row.readsYear)
     outcome.visits.append(
       ExplainedVisit(
@@ -221,7 +247,7 @@ struct VisitGrants {
 
   /// The entries that the conditions of a visit come from.
   private func entries(for visit: Visit, _ conditions: VisitConditions) -> [AccountStanding] {
-    let unit = visit.bills.first.flatMap { units[$0.invoice.facts.institution] }
+    let unit = visit.bills.first.flatMap { facts.units[$0.invoice.facts.institution] }
     return books.standings.groups(on: visit.day) + (unit?.entries(.licence, on: visit.day) ?? [])
       + (conditions.place == .filed ? books.standings.entries(.filing, on: visit.day) : [])
   }
@@ -236,14 +262,14 @@ struct VisitGrants {
   }
 
   /// The smallest region's policy among those with a matching row.
-  private func policy(for visit: Visit, _ first: Bill) throws -> (Policy, VisitConditions) {
+  private func policy(for visit: Visit) throws -> Choice {
+    let first = visit.bills[0]
     let enrolled = books.standings.enrolment(in: insurance, of: claim.placeOfRecord, on: visit.day)
     let institution = first.invoice.facts.institution
-    let grades = units[institution]?.entries(.licence, on: visit.day).map(\.scope) ?? []
-    var (found, words) = ([(Policy, VisitConditions)](), [String]())
+    var (found, words) = ([Choice](), [String]())
     for name in first.policies.sorted(by: { ($1.regionDepth, $0) < ($0.regionDepth, $1) }) {
       guard name.regionDepth >= found.first?.0.name.regionDepth ?? 0,
-        let policy = policies[name, on: visit.day]
+        let policy = facts.policies[name, on: visit.day]
       else { continue }
       if first.isPolicyNamed, let region = enrolled?.place, !name.regionContains(region),
         !region.regionContains(String(name.prefix(6)))
@@ -251,9 +277,10 @@ struct VisitGrants {
         throw LedgerClientFault(BenefitCause.otherPolicy, name, region)
       }
       guard first.isPolicyNamed || name.regionContains(first.homeRegion) else { continue }
-      var conditions = books.standings.conditions(
+      var conditions = facts.conditions(
         at: institution, in: first.invoice.careRegion, under: name, on: visit.day)
-      (conditions.care, conditions.grades) = (visit.care, grades)
+      conditions.care = visit.care
+      let grades = conditions.grades ?? []
       words = [visit.care.label] + grades + conditions.groups + [conditions.place?.label ?? ""]
       conditions = policy.table.spell(conditions, grade: grade)
       do throws(BenefitGap) {
@@ -288,6 +315,8 @@ extension VisitGrants.Bill {
     case .grade: LedgerClientFault(BenefitCause.noGrade, "institution", invoice.facts.institution)
     case .group: LedgerClientFault(BenefitCause.noGroup, "invoice", stored.invoice)
     case .place: LedgerClientFault(BenefitCause.noPlace, "institution", invoice.facts.institution)
+    case .classB: LedgerClientFault(BenefitCause.noDeductions, "invoice", stored.invoice)
+    case .other(let record): LedgerClientFault(BenefitCause.yearUnclear, "record", record)
     }
   }
 }

@@ -90,25 +90,17 @@ extension Session {
       .sorted { ($1.regionDepth, $0) < ($0.regionDepth, $1) }
     let policies = try await Policies(names, on: ledger)
     let units = try await self.standings(ofUnits: names.isEmpty ? [] : visits.map(\.institution))
-    let all = visits.map {
-      OtherVisit(
-        care: $0.care, eligibleFen: $0.eligibleFen, holds: $0.paid + $0.granted, isEarlier: true)
-    }
+    let facts = VisitFacts(standings: standings, units: units, policies: policies)
     var (limits, kinds) = ([YearReport.Limit](), Set<RecordCare>())
     for visit in visits.reversed() where !visit.isEnded && kinds.insert(visit.care).inserted {
       let (day, own) = (visit.careDate, visit.lines.map(\.policy).filter { !$0.isEmpty })
       let home =
         visit.lines.first?.bill.region ?? visit.settlement?.state.facts.enrolmentPlace ?? ""
       for name in own + names.filter({ $0.regionContains(home) }) {
-        let region =
-          visit.institution.regionInCode ?? visit.settlement?.state.facts.carePlace ?? home
-        var conditions = standings.conditions(
-          at: visit.institution, in: region, under: name, on: day)
-        conditions.care = visit.care
-        conditions.grades = units[visit.institution]?.entries(.licence, on: day).map(\.scope)
-        guard let table = policies[name, on: day]?.table,
-          let steps = try? table.steps(
-            for: table.spell(conditions), eligibleFen: 0, beside: all)
+        guard let policy = policies[name, on: day],
+          let steps = try? policy.table.steps(
+            for: BenefitVisit(facts.conditions(of: visit, under: policy), day: day, eligibleFen: 0),
+            beside: visits.map { facts.other($0, isEarlier: true, under: policy) })
         else { continue }
         limits += steps.compactMap { YearReport.Limit($0, of: name) }.filter { new in
           !limits.contains { $0.policy == new.policy && $0.conditions == new.conditions }
@@ -135,11 +127,14 @@ extension YearReport.Visit {
 
 extension YearReport.Limit {
   fileprivate init?(_ step: BenefitStep, of policy: String) {
-    let (cap, deductible) = (step.row.benefit.capFen, step.row.yearly ? step.deductibleFen : 0)
+    let cap = step.row.benefit.capFen
+    let (deductible, borne) =
+      step.row.yearly
+      ? (step.deductibleFen, step.beforeFen) : (step.row.deductibleCapFen, step.borneFen)
     guard cap > 0 || deductible > 0 else { return nil }
     self.init(
       policy: policy, conditions: step.row.conditionWords, deductibleFen: deductible,
-      deductibleLeftFen: max(0, deductible - step.beforeFen), capFen: cap, usedFen: step.usedFen,
+      deductibleLeftFen: max(0, deductible - borne), capFen: cap, usedFen: step.usedFen,
       capLeftFen: max(0, cap - step.usedFen))
   }
 }

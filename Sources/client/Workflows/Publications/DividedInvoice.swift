@@ -54,7 +54,8 @@ extension RemoteLedger {
     if policy?.conditions.care == .unstated {
       question?.conditions.care = RecordCare(written: invoice.medicalType)
     }
-    let steps = try await question?.steps(eligibleFen: sum.eligibleFen, on: day, self)
+    let steps = try await question?.steps(
+      eligibleFen: sum.eligibleFen, classBFen: sum.firstSelfPaidFen, on: day, self)
     return DividedInvoice(
       lines: zip(charges, divided.lines).map(DividedLine.init),
       overLimitYuan: "\(Fen(rawValue: sum.overLimitFen))",

@@ -45,6 +45,17 @@ struct Policies: Sendable {
     }
   }
 
+  /// Also reads the other policies under which some lines were granted, as they were then.
+  mutating func add(thoseOf lines: [PersonYear.Line], on ledger: RemoteLedger) async throws {
+    let versions = lines.reversed().filter { read[$0.policy] == nil }.map { line in
+      var used = ClaimCalculation.Policy()
+      (used.name, used.version) = (line.policy, line.policyVersion)
+      return used
+    }
+    let further = try await Policies(versions.map(\.name), at: versions, on: ledger)
+    read.merge(further.read) { own, _ in own }
+  }
+
   /// `nil` if the publication is not in force, or has no benefit on that day.
   subscript(name: String, on day: UInt32) -> Policy? {
     guard let (facts, item) = read[name], let facts, let item,
@@ -59,38 +70,11 @@ struct Policies: Sendable {
   }
 }
 
-/// One fund's step of a calculation, with the policy's row.
-package struct ExplainedStep: Encodable, Sendable {
-  package let fund: String
-  /// From 1, among the rows of the insurance.
-  package let row: Int
-  /// The row's conditions and bands, in the words of the table.
-  package let conditions: String
-  package let bands: String
-  package let baseFen: Int64
-  package let beforeFen: Int64
-  package let deductibleFen: Int64
-  package let deductedFen: Int64
-  package let bandedFen: Int64
-  /// 0 without a cap.
-  package let capFen: Int64
-  package let usedFen: Int64
-  package let dueFen: Int64
-
-  init(_ step: BenefitStep) {
-    (fund, row) = ("\(step.row.fund)", step.rowNumber)
-    (conditions, bands) = (step.row.conditionWords, step.row.bandWords)
-    (baseFen, beforeFen, deductibleFen) = (step.baseFen, step.beforeFen, step.deductibleFen)
-    (deductedFen, bandedFen) = (step.deductedFen, step.bandedFen)
-    (capFen, usedFen, dueFen) = (step.row.benefit.capFen, step.usedFen, step.dueFen)
-  }
-}
-
 /// A calculation without a person: the caller gives the conditions and the year's figures.
 package struct PolicyQuestion: Sendable {
   private let policy: String
   package var conditions: VisitConditions = VisitConditions()
-  /// The year's earlier visits of the same kind of care, as one.
+  /// The year's earlier visits of the same kind of care, as one visit of an earlier quarter.
   package var earlierEligibleFen: Int64 = 0
   package var earlierPaid: [Int64] = []
 
@@ -104,23 +88,33 @@ package struct PolicyQuestion: Sendable {
     conditions.care = try care.map(RecordCare.init(typed:)) ?? .unstated
     (conditions.grades, conditions.groups) = (grade.map { [$0] }, groups)
     let places = PublicationRow.Place.allCases.filter { $0 != .anywhere }
-    conditions.place = try place.map { word in
-      try places.first { $0.label == word } ?? choice(word, "place", of: places)
+    let reaches = PublicationRow.Reach.allCases.filter { $0 != .unlimited }
+    for word in place?.split(whereSeparator: \.isWhitespace).map(String.init) ?? [] {
+      if let reach = reaches.first(where: { [$0.label, "\($0)"].contains(word) }) {
+        conditions.reach = reach
+      } else {
+        conditions.place =
+          try places.first { $0.label == word } ?? choice(word, "place", of: places)
+      }
     }
+    if conditions.place == .local { conditions.reach = .province }
   }
 
-  package func steps(eligibleFen: Int64, on day: CalendarDate, _ ledger: RemoteLedger) async throws
+  package func steps(
+    eligibleFen: Int64, classBFen: Int64 = 0, on day: CalendarDate, _ ledger: RemoteLedger
+  ) async throws
     -> [ExplainedStep]
   {
     guard let table = try await Policies([policy], on: ledger)[policy, on: day.number]?.table else {
       throw try await ledger.absence(of: policy, on: day)
     }
-    let earlier = OtherVisit(
-      care: conditions.care, eligibleFen: earlierEligibleFen > 0 ? earlierEligibleFen : nil,
-      holds: ClaimAmounts(earlierPaid), isEarlier: true)
+    var visit = BenefitVisit(table.spell(conditions), day: day.number, eligibleFen: eligibleFen)
+    visit.classBFen = classBFen
+    var earlier = BenefitVisit(visit.conditions, eligibleFen: earlierEligibleFen)
+    earlier.holds = ClaimAmounts(earlierPaid)
     do throws(BenefitGap) {
       return try table.steps(
-        for: table.spell(conditions), eligibleFen: eligibleFen, beside: [earlier]
+        for: visit, beside: [OtherVisit(earlier, isEarlier: earlierEligibleFen > 0)]
       )
       .map(ExplainedStep.init)
     } catch .noRow {
@@ -149,22 +143,30 @@ extension RecordCare {
 }
 
 extension PublicationRow.Place {
-  var label: String {
-    Schema.label(
-      of: Schema.name(ofStatus: "\(self)"), in: "\(PublicationRow.protoMessageName).Place")
-  }
+  var label: String { PublicationRow.label(of: "\(self)", in: "Place") }
+}
+
+extension PublicationRow.Reach {
+  var label: String { PublicationRow.label(of: "\(self)", in: "Reach") }
+}
+
+extension PublicationRow.Period {
+  var label: String { PublicationRow.label(of: "\(self)", in: "Period") }
 }
 
 extension PublicationRow {
+  /// The words of the column 就医地.
+  var placeWords: [String] {
+    (reach == .unlimited ? [] : [reach.label]) + (place == .anywhere ? [] : [place.label])
+  }
+
   var conditionWords: String {
-    ([fund.label] + care.map(\.label) + [grade, group, place == .anywhere ? "" : place.label])
+    [[layer.label], care.map(\.label), [grade], groups, placeWords].joined()
       .filter { !$0.isEmpty }.joined(separator: " ")
   }
 
-  /// Such as `85%, 90% > 30000.00`.
-  fileprivate var bandWords: String {
-    benefit.tiers.map { $0.percent + ($0.aboveFen == 0 ? "" : " > \(Fen(rawValue: $0.aboveFen))") }
-      .joined(separator: ", ")
+  fileprivate static func label(of name: String, in enumeration: String) -> String {
+    Schema.label(of: Schema.name(ofStatus: name), in: "\(protoMessageName).\(enumeration)")
   }
 }
 

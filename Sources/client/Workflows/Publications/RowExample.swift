@@ -41,7 +41,7 @@ extension BenefitTable {
       for care in RecordCare.stated {
         for place in [PublicationRow.Place.local, .filed, .unfiled] {
           (visit.care, visit.place) = (care, place)
-          let steps = (try? steps(for: visit, eligibleFen: 0)) ?? []
+          let steps = (try? steps(for: BenefitVisit(visit, eligibleFen: 0))) ?? []
           if steps.contains(where: { $0.rowNumber == index + 1 }) { return visit }
         }
       }
@@ -53,9 +53,9 @@ extension BenefitTable {
   fileprivate func due(of fund: RecordFund, _ visit: VisitConditions, _ fen: Int64, second: Bool)
     -> Int64?
   {
-    guard let first = try? steps(for: visit, eligibleFen: fen) else { return nil }
-    let earlier = OtherVisit(care: visit.care, eligibleFen: fen, holds: first.dues, isEarlier: true)
-    let own = second ? try? steps(for: visit, eligibleFen: fen, beside: [earlier]) : first
+    let visit = BenefitVisit(visit, eligibleFen: fen)
+    guard let first = try? steps(for: visit) else { return nil }
+    let own = second ? try? steps(for: visit, beside: [OtherVisit(visit, paidBy: first)]) : first
     return own?.first { $0.row.fund == fund }?.dueFen
   }
 }

@@ -14,6 +14,7 @@ extension Desk {
     "fund": .string, "row": .whole, "conditions": .string, "bands": .string, "baseFen": .whole,
     "beforeFen": .whole, "deductibleFen": .whole, "deductedFen": .whole, "bandedFen": .whole,
     "capFen": .whole, "usedFen": .whole, "dueFen": .whole,
+    "terms": .array(.shape(["words": .string, "fen": .whole])),
   ])
   static let visitsField: JSON = .array(
     .shape([

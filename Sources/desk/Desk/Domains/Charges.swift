@@ -67,7 +67,9 @@ extension Desk {
     answer["height"] = divided.header.map { .number($0.height) }
     if let policy {
       let steps = try await Self.question(to: policy, call.fields)
-        .steps(eligibleFen: divided.sum.eligibleFen, on: day, ledger)
+        .steps(
+          eligibleFen: divided.sum.eligibleFen, classBFen: divided.sum.firstSelfPaidFen, on: day,
+          ledger)
       answer["paidFen"] = .number(steps.reduce(0) { $0 + $1.dueFen })
       answer["steps"] = try JSON(encoding: steps)
     }

@@ -114,6 +114,11 @@ extension Terminal {
     }
     Terminal.print(
       table: [["POLICY ROW", "BASE", "BEFORE", "DEDUCTIBLE", "RATIOS", "CAP LEFT", "DUE"]] + rows)
+    for step in steps {
+      for term in step.terms {
+        Terminal.print("row \(step.row)", "\(term.words) \(Fen(rawValue: term.fen))")
+      }
+    }
   }
 }
 

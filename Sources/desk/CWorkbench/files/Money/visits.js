@@ -6,7 +6,8 @@ import { amount, day, t, yuan } from '../words.js';
 
 /**
  * @typedef {{ row: number, conditions: string, bands: string, baseFen: number, beforeFen: number,
- *   deductedFen: number, capFen: number, usedFen: number, dueFen: number }} Step
+ *   deductedFen: number, capFen: number, usedFen: number, dueFen: number,
+ *   terms?: { words: string, fen: number }[] }} Step
  * @typedef {{ careDate: number, source: string, policy: string, eligibleFen: number, steps: Step[],
  *   obstacle?: string, paidFen: number, cutFen: number, earlierFen: number,
  *   grantedFen: number }} Visit
@@ -16,7 +17,8 @@ import { amount, day, t, yuan } from '../words.js';
 /** @param {Step} step */
 const stepRow = (step) => [
   [recorded(step.conditions),
-    h('small', t(`第 ${step.row} 行 · ${step.bands}`, `Row ${step.row} · ${step.bands}`))],
+    h('small', t(`第 ${step.row} 行 · ${step.bands}`, `Row ${step.row} · ${step.bands}`)),
+    step.terms?.map(({ words, fen }) => h('small', recorded(words), ` ${amount(fen)}`))],
   [amount(step.baseFen), step.beforeFen > 0
     && h('small', t(`此前 ${amount(step.beforeFen)}`, `after ${amount(step.beforeFen)}`))],
   amount(step.deductedFen),

@@ -55,7 +55,10 @@ const calculation = (visit) => pairs([
   ...visit.steps.map((/** @type {any} */ step) => [recorded(step.conditions), yuan(step.dueFen),
     h('small', t(`起付线 ${amount(step.deductedFen)}，比例 ${step.bands}`,
       `Deductible ${amount(step.deductedFen)}, then ${step.bands}`),
-    step.dueFen < step.bandedFen && t('，已到年度限额', "; the year's cap is reached"))]),
+    step.dueFen < step.bandedFen && step.capFen > 0 && step.usedFen + step.dueFen >= step.capFen
+      && t('，已到年度限额', "; the year's cap is reached")),
+    step.terms?.map((/** @type {{ words: string, fen: number }} */ { words, fen }) =>
+      h('small', recorded(words), ` ${amount(fen)}`))]),
   ...visit.paidFen > 0 ? [[t('此前已付', 'Paid already'), yuan(-visit.paidFen)]] : [],
   ...visit.cutFen > 0 ? [[t('超出票据余额', 'Above the invoice'), yuan(-visit.cutFen)]] : [],
   ...visit.earlierFen > 0 ? [[t('原已报销', 'Granted before'), yuan(-visit.earlierFen)]] : [],
