@@ -83,7 +83,10 @@ extension Method {
           (state.between, state.heldAtOrigin) = (true, waits && state.pair.awaitsOrigin)
         }
         try scope.moveInClearing(asset, from: nil, RecordClosed())
-      })
+      }
+    ).widened(in: RuleChange.cityPolicies.since, keepsBulk: true) { (call: SettlementPut) in
+      call.particulars.hasDetails
+    }
   }
 
   /// A method that ends a settlement.

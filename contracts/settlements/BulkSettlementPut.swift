@@ -15,6 +15,7 @@ struct BulkSettlementPut: Sendable {
   private let keepsPersons: Bool
   private let needsOrigin: Bool
   private let hasParticulars: Bool
+  private let hasDetails: Bool
   /// The encoded pair of a settlement that has met no invoice.
   private let pair: [UInt8]
 
@@ -25,7 +26,7 @@ struct BulkSettlementPut: Sendable {
       isReserving: rules >= RuleChange.reservations.since,
       keepsPersons: rules >= RuleChange.persons.since,
       needsOrigin: pair.needsOrigin, hasParticulars: rules >= RuleChange.benefits.since,
-      pair: pair.encoded)
+      hasDetails: rules >= RuleChange.cityPolicies.since, pair: pair.encoded)
     return BulkForm(
       inVersion: { form(in: $0) },
       name: { method.nameAssets(of: SettlementPutView($0), in: &$1) },
@@ -38,7 +39,8 @@ struct BulkSettlementPut: Sendable {
     let facts = put.facts
     let subjects = draft.subjects
     guard draft.isUsual, facts.isUsual,
-      hasParticulars ? put.hasUsualParticulars : !put.namesParticulars
+      hasParticulars ? put.hasUsualParticulars : !put.namesParticulars,
+      hasDetails ? put.hasUsualDetails : !put.particulars.namesDetails
     else { return false }
     table.name(in: Self.settlements) { $0.append(span: draft.name) }
     table.name(in: .members) { $0.append(span: draft.owner) }
@@ -148,6 +150,17 @@ extension SettlementPutView {
       && sums[10] == 0 && funded == facts.otherFen
   }
 
+  /// Whether the details pass their check, and have no lines.
+  fileprivate var hasUsualDetails: Bool {
+    let details = particulars.details
+    let total = facts.totalFen
+    return details.linesCount == 0
+      && min(details.deductedFen, details.classBFen, details.largeFen) >= 0
+      && max(details.deductedFen, details.classBFen) <= total
+      && details.largeFen <= particulars.funds.seriousFen
+      && (details.careCode.isEmpty || details.careCode.isElement(atMost: Records.Limit.numberBytes))
+  }
+
   fileprivate func writeState(
     by member: String, of organisation: String?, pair: [UInt8]?, to state: inout WireWriter
   ) {
@@ -161,6 +174,18 @@ extension SettlementPutView {
   fileprivate func writeDetails(to put: inout WireWriter) {
     put.nested(SettlementPutField.draft) { draft.writeDetails(to: &$0) }
     put.span(SettlementPutField.facts, facts.bytes)
+  }
+}
+
+extension SettlementParticularsView {
+  /// Also empty ones count.
+  fileprivate var namesDetails: Bool {
+    var cursor = FieldCursor()
+    _ = cursor.message(SettlementParticularsField.funds, in: bytes)
+    for field in SettlementParticularsField.care..<SettlementParticularsField.details {
+      _ = cursor.number(field, upTo: .max, in: bytes)
+    }
+    return cursor.position < bytes.count
   }
 }
 

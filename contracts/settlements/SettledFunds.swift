@@ -15,7 +15,7 @@ extension SettlementContract {
   )
 
   /// A settler who recorded or owns a settlement, or the owner of a copy, adds what its message
-  /// says. Nothing that is stated changes.
+  /// says. Of the stated values, only those change that rest on a code.
   static let supply: Method = Method(
     "supply", arguments: SettlementSupply.self,
     touches: { call in [settlements.asset(call.record)] },
@@ -27,6 +27,9 @@ extension SettlementContract {
     },
     perform: { (call, scope) throws(Refusal) in try scope.supply(call) }
   ).since(RuleChange.benefits.since).reachingClaims
+    .widened(in: RuleChange.cityPolicies.since) { (call: SettlementSupply) in
+      call.particulars.hasDetails
+    }
 }
 
 extension SettlementPut: Particular {
@@ -61,6 +64,7 @@ extension SettlementParticulars {
         SettlementContract.shareOutside, field: "particulars",
         value: "the total is \(facts.totalFen)")
     }
+    try details.check(within: amounts, funds)
   }
 
   package func fits(_ facts: SettlementFacts) -> Bool { (try? check(against: facts)) != nil }
@@ -127,6 +131,10 @@ extension CallScope {
     try call.particulars.check(against: before.facts)
     let closed = closedPart(of: asset)
     var new = closed.particulars(as: SettlementParticulars.self) ?? call.particulars
+    if call.particulars.hasDetails {
+      new.correct(by: call.particulars)
+      try new.check(against: before.facts)
+    }
     if !new.hasFunds, call.particulars.hasFunds { new.funds = call.particulars.funds }
     if new.care == .unstated { new.care = call.particulars.care }
     // Most messages have no day of care, which the invoice then tells.

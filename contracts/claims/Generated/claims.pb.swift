@@ -592,6 +592,9 @@ public nonisolated struct ClaimBill: @unchecked Sendable {
 
     /// 结算日期
     case settlement // = 3
+
+    /// 经办人填报
+    case handler // = 4
     case UNRECOGNIZED(Int)
 
     public init() {
@@ -604,6 +607,7 @@ public nonisolated struct ClaimBill: @unchecked Sendable {
       case 1: self = .discharge
       case 2: self = .visit
       case 3: self = .settlement
+      case 4: self = .handler
       default: self = .UNRECOGNIZED(rawValue)
       }
     }
@@ -614,6 +618,7 @@ public nonisolated struct ClaimBill: @unchecked Sendable {
       case .discharge: return 1
       case .visit: return 2
       case .settlement: return 3
+      case .handler: return 4
       case .UNRECOGNIZED(let i): return i
       }
     }
@@ -624,6 +629,7 @@ public nonisolated struct ClaimBill: @unchecked Sendable {
       .discharge,
       .visit,
       .settlement,
+      .handler,
     ]
 
   }
@@ -2110,7 +2116,7 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 }
 
 nonisolated extension ClaimBill.Source: SwiftProtobuf._ProtoNameProviding {
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ISSUE\0\u{1}DISCHARGE\0\u{1}VISIT\0\u{1}SETTLEMENT\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ISSUE\0\u{1}DISCHARGE\0\u{1}VISIT\0\u{1}SETTLEMENT\0\u{1}HANDLER\0")
 }
 
 nonisolated extension ClaimAmounts: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -383,6 +383,7 @@ extension Schema {
       1 DISCHARGE - 出院日期
       2 VISIT - 就诊日期
       3 SETTLEMENT - 结算日期
+      4 HANDLER - 经办人填报
     message yilian.claims.v1.Amounts
       1 pooledFen sint64 统筹
       2 seriousFen sint64 大病
@@ -1754,6 +1755,35 @@ extension Schema {
       2 care yilian.records.v1.Care 医疗类别
       3 eligibleFen sint64 政策范围内
       4 careDate uint32 就诊日期, yyyymmdd
+      5 details yilian.settlements.v1.Details 结算细目: from protocol version 4 on
+    message yilian.settlements.v1.Details
+      1 deductedFen sint64 实际支付起付线
+      2 statesDeducted bool
+      3 classBFen sint64 先行自付
+      4 statesClassB bool
+      5 largeFen sint64 大额补助支付: a part of `serious_fen`
+      6 statesEligible bool else `eligible_fen` is the total
+      7 retired bool 退休
+      8 working bool 在职
+      9 dayKnown bool its invoice has nothing to add to the day of care
+      10 careCode string 医疗类别代码, unless it is a national one
+      11 clearedAs yilian.records.v1.Care 清算类别, beside such a code
+      12 lines *yilian.settlements.v1.FundLine 地方基金
+    message yilian.settlements.v1.FundLine
+      1 code string 基金支付类型
+      2 fen sint64 金额
+      3 payer yilian.settlements.v1.FundLine.Payer 基金: as a publication states it
+      4 inSum bool the message's 基金支付总额 includes it
+    enum yilian.settlements.v1.FundLine.Payer
+      0 UNKNOWN - 未知
+      1 POOLED - 统筹
+      2 OTHER - 其他
+      3 SERIOUS - 大病
+      4 LARGE - 大额
+      5 CIVIL - 公务员
+      6 AID - 救助
+      7 INSTITUTION - 医院负担
+      8 ACCOUNT - 个账
     message yilian.settlements.v1.Funds
       1 seriousFen sint64 大病保险支付
       2 civilFen sint64 公务员补助支付

@@ -60,6 +60,7 @@ extension SettlementParticulars: WireMessage {
     if let value = reader.enumeration(2, Swift.type(of: self.care)) { self.care = value }
     if let value = reader.sint64(3) { self.eligibleFen = value }
     if let value = reader.uint32(4) { self.careDate = value }
+    if let value = reader.message(5, SettlementDetails.self) { self.details = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -67,6 +68,55 @@ extension SettlementParticulars: WireMessage {
     writer.enumeration(2, self.care)
     writer.sint64(3, self.eligibleFen)
     writer.uint32(4, self.careDate)
+    if self.hasDetails { writer.message(5, self.details) }
+  }
+}
+
+extension SettlementDetails: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.sint64(1) { self.deductedFen = value }
+    if let value = reader.bool(2) { self.statesDeducted = value }
+    if let value = reader.sint64(3) { self.classBFen = value }
+    if let value = reader.bool(4) { self.statesClassB = value }
+    if let value = reader.sint64(5) { self.largeFen = value }
+    if let value = reader.bool(6) { self.statesEligible = value }
+    if let value = reader.bool(7) { self.retired = value }
+    if let value = reader.bool(8) { self.working = value }
+    if let value = reader.bool(9) { self.dayKnown = value }
+    if let value = reader.string(10) { self.careCode = value }
+    if let value = reader.enumeration(11, Swift.type(of: self.clearedAs)) { self.clearedAs = value }
+    while let value = reader.message(12, SettlementFundLine.self) { self.lines.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.sint64(1, self.deductedFen)
+    writer.bool(2, self.statesDeducted)
+    writer.sint64(3, self.classBFen)
+    writer.bool(4, self.statesClassB)
+    writer.sint64(5, self.largeFen)
+    writer.bool(6, self.statesEligible)
+    writer.bool(7, self.retired)
+    writer.bool(8, self.working)
+    writer.bool(9, self.dayKnown)
+    writer.string(10, self.careCode)
+    writer.enumeration(11, self.clearedAs)
+    for value in self.lines { writer.message(12, value) }
+  }
+}
+
+extension SettlementFundLine: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.string(1) { self.code = value }
+    if let value = reader.sint64(2) { self.fen = value }
+    if let value = reader.enumeration(3, Swift.type(of: self.payer)) { self.payer = value }
+    if let value = reader.bool(4) { self.inSum = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.string(1, self.code)
+    writer.sint64(2, self.fen)
+    writer.enumeration(3, self.payer)
+    writer.bool(4, self.inSum)
   }
 }
 

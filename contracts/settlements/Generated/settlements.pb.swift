@@ -121,35 +121,203 @@ public nonisolated struct SettlementPut: @unchecked Sendable {
 }
 
 /// The facts of a settlement that only keepers see.
-public nonisolated struct SettlementParticulars: Sendable {
+public nonisolated struct SettlementParticulars: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// 其他支付明细; absent if the message leaves them open
   public var funds: SettlementFunds {
-    get {_funds ?? SettlementFunds()}
-    set {_funds = newValue}
+    get {_storage._funds ?? SettlementFunds()}
+    set {_uniqueStorage()._funds = newValue}
   }
   /// Returns true if `funds` has been explicitly set.
-  public var hasFunds: Bool {self._funds != nil}
+  public var hasFunds: Bool {_storage._funds != nil}
   /// Clears the value of `funds`. Subsequent reads from it will return its default value.
-  public mutating func clearFunds() {self._funds = nil}
+  public mutating func clearFunds() {_uniqueStorage()._funds = nil}
 
   /// 医疗类别
-  public var care: RecordCare = .unstated
+  public var care: RecordCare {
+    get {_storage._care}
+    set {_uniqueStorage()._care = newValue}
+  }
 
   /// 政策范围内
-  public var eligibleFen: Int64 = 0
+  public var eligibleFen: Int64 {
+    get {_storage._eligibleFen}
+    set {_uniqueStorage()._eligibleFen = newValue}
+  }
 
   /// 就诊日期, yyyymmdd
-  public var careDate: UInt32 = 0
+  public var careDate: UInt32 {
+    get {_storage._careDate}
+    set {_uniqueStorage()._careDate = newValue}
+  }
+
+  /// 结算细目: from protocol version 4 on
+  public var details: SettlementDetails {
+    get {_storage._details ?? SettlementDetails()}
+    set {_uniqueStorage()._details = newValue}
+  }
+  /// Returns true if `details` has been explicitly set.
+  public var hasDetails: Bool {_storage._details != nil}
+  /// Clears the value of `details`. Subsequent reads from it will return its default value.
+  public mutating func clearDetails() {_uniqueStorage()._details = nil}
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
-  fileprivate var _funds: SettlementFunds? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// The counter's further figures, and the codes that a province gives a meaning of its own.
+public nonisolated struct SettlementDetails: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 实际支付起付线
+  public var deductedFen: Int64 = 0
+
+  public var statesDeducted: Bool = false
+
+  /// 先行自付
+  public var classBFen: Int64 = 0
+
+  public var statesClassB: Bool = false
+
+  /// 大额补助支付: a part of `serious_fen`
+  public var largeFen: Int64 = 0
+
+  /// else `eligible_fen` is the total
+  public var statesEligible: Bool = false
+
+  /// 退休
+  public var retired: Bool = false
+
+  /// 在职
+  public var working: Bool = false
+
+  /// its invoice has nothing to add to the day of care
+  public var dayKnown: Bool = false
+
+  /// 医疗类别代码, unless it is a national one
+  public var careCode: String = String()
+
+  /// 清算类别, beside such a code
+  public var clearedAs: RecordCare = .unstated
+
+  /// 地方基金
+  public var lines: [SettlementFundLine] = []
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// A line of the message's funds that neither its sums nor its name explain.
+public nonisolated struct SettlementFundLine: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 基金支付类型
+  public var code: String = String()
+
+  /// 金额
+  public var fen: Int64 = 0
+
+  /// 基金: as a publication states it
+  public var payer: SettlementFundLine.Payer = .unknown
+
+  /// the message's 基金支付总额 includes it
+  public var inSum: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  /// Lists count the first three as other funds.
+  public nonisolated enum Payer: SwiftProtobuf.Enum, Swift.CaseIterable {
+    public typealias RawValue = Int
+
+    /// 未知
+    case unknown // = 0
+
+    /// 统筹
+    case pooled // = 1
+
+    /// 其他
+    case other // = 2
+
+    /// 大病
+    case serious // = 3
+
+    /// 大额
+    case large // = 4
+
+    /// 公务员
+    case civil // = 5
+
+    /// 救助
+    case aid // = 6
+
+    /// 医院负担
+    case institution // = 7
+
+    /// 个账
+    case account // = 8
+    case UNRECOGNIZED(Int)
+
+    public init() {
+      self = .unknown
+    }
+
+    public init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .unknown
+      case 1: self = .pooled
+      case 2: self = .other
+      case 3: self = .serious
+      case 4: self = .large
+      case 5: self = .civil
+      case 6: self = .aid
+      case 7: self = .institution
+      case 8: self = .account
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    public var rawValue: Int {
+      switch self {
+      case .unknown: return 0
+      case .pooled: return 1
+      case .other: return 2
+      case .serious: return 3
+      case .large: return 4
+      case .civil: return 5
+      case .aid: return 6
+      case .institution: return 7
+      case .account: return 8
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    public static let allCases: [SettlementFundLine.Payer] = [
+      .unknown,
+      .pooled,
+      .other,
+      .serious,
+      .large,
+      .civil,
+      .aid,
+      .institution,
+      .account,
+    ]
+
+  }
+
+  public init() {}
 }
 
 /// The parts of `other_fen`. The institution bears the rest.
@@ -443,7 +611,7 @@ public nonisolated struct SettlementNumber: Sendable {
   public init() {}
 }
 
-/// Adds the particulars that a settlement lacks.
+/// Adds the particulars that a settlement lacks, and the meanings of its codes.
 public nonisolated struct SettlementSupply: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -804,7 +972,105 @@ nonisolated extension SettlementPut: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension SettlementParticulars: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Particulars"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}funds\0\u{1}care\0\u{3}eligible_fen\0\u{3}care_date\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}funds\0\u{1}care\0\u{3}eligible_fen\0\u{3}care_date\0\u{1}details\0")
+
+  fileprivate class _StorageClass {
+    var _funds: SettlementFunds? = nil
+    var _care: RecordCare = .unstated
+    var _eligibleFen: Int64 = 0
+    var _careDate: UInt32 = 0
+    var _details: SettlementDetails? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _funds = source._funds
+      _care = source._care
+      _eligibleFen = source._eligibleFen
+      _careDate = source._careDate
+      _details = source._details
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._funds) }()
+        case 2: try { try decoder.decodeSingularEnumField(value: &_storage._care) }()
+        case 3: try { try decoder.decodeSingularSInt64Field(value: &_storage._eligibleFen) }()
+        case 4: try { try decoder.decodeSingularUInt32Field(value: &_storage._careDate) }()
+        case 5: try { try decoder.decodeSingularMessageField(value: &_storage._details) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._funds {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if _storage._care != .unstated {
+        try visitor.visitSingularEnumField(value: _storage._care, fieldNumber: 2)
+      }
+      if _storage._eligibleFen != 0 {
+        try visitor.visitSingularSInt64Field(value: _storage._eligibleFen, fieldNumber: 3)
+      }
+      if _storage._careDate != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._careDate, fieldNumber: 4)
+      }
+      try { if let v = _storage._details {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+      } }()
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementParticulars, rhs: SettlementParticulars) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._funds != rhs_storage._funds {return false}
+        if _storage._care != rhs_storage._care {return false}
+        if _storage._eligibleFen != rhs_storage._eligibleFen {return false}
+        if _storage._careDate != rhs_storage._careDate {return false}
+        if _storage._details != rhs_storage._details {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Details"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}deducted_fen\0\u{3}states_deducted\0\u{3}class_b_fen\0\u{3}states_class_b\0\u{3}large_fen\0\u{3}states_eligible\0\u{1}retired\0\u{1}working\0\u{3}day_known\0\u{3}care_code\0\u{3}cleared_as\0\u{1}lines\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -812,43 +1078,128 @@ nonisolated extension SettlementParticulars: SwiftProtobuf.Message, SwiftProtobu
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularMessageField(value: &self._funds) }()
-      case 2: try { try decoder.decodeSingularEnumField(value: &self.care) }()
-      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.eligibleFen) }()
-      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.careDate) }()
+      case 1: try { try decoder.decodeSingularSInt64Field(value: &self.deductedFen) }()
+      case 2: try { try decoder.decodeSingularBoolField(value: &self.statesDeducted) }()
+      case 3: try { try decoder.decodeSingularSInt64Field(value: &self.classBFen) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.statesClassB) }()
+      case 5: try { try decoder.decodeSingularSInt64Field(value: &self.largeFen) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.statesEligible) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.retired) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.working) }()
+      case 9: try { try decoder.decodeSingularBoolField(value: &self.dayKnown) }()
+      case 10: try { try decoder.decodeSingularStringField(value: &self.careCode) }()
+      case 11: try { try decoder.decodeSingularEnumField(value: &self.clearedAs) }()
+      case 12: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       default: break
       }
     }
   }
 
   public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    try { if let v = self._funds {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-    } }()
-    if self.care != .unstated {
-      try visitor.visitSingularEnumField(value: self.care, fieldNumber: 2)
+    if self.deductedFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.deductedFen, fieldNumber: 1)
     }
-    if self.eligibleFen != 0 {
-      try visitor.visitSingularSInt64Field(value: self.eligibleFen, fieldNumber: 3)
+    if self.statesDeducted != false {
+      try visitor.visitSingularBoolField(value: self.statesDeducted, fieldNumber: 2)
     }
-    if self.careDate != 0 {
-      try visitor.visitSingularUInt32Field(value: self.careDate, fieldNumber: 4)
+    if self.classBFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.classBFen, fieldNumber: 3)
+    }
+    if self.statesClassB != false {
+      try visitor.visitSingularBoolField(value: self.statesClassB, fieldNumber: 4)
+    }
+    if self.largeFen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.largeFen, fieldNumber: 5)
+    }
+    if self.statesEligible != false {
+      try visitor.visitSingularBoolField(value: self.statesEligible, fieldNumber: 6)
+    }
+    if self.retired != false {
+      try visitor.visitSingularBoolField(value: self.retired, fieldNumber: 7)
+    }
+    if self.working != false {
+      try visitor.visitSingularBoolField(value: self.working, fieldNumber: 8)
+    }
+    if self.dayKnown != false {
+      try visitor.visitSingularBoolField(value: self.dayKnown, fieldNumber: 9)
+    }
+    if !self.careCode.isEmpty {
+      try visitor.visitSingularStringField(value: self.careCode, fieldNumber: 10)
+    }
+    if self.clearedAs != .unstated {
+      try visitor.visitSingularEnumField(value: self.clearedAs, fieldNumber: 11)
+    }
+    if !self.lines.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 12)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  public static func ==(lhs: SettlementParticulars, rhs: SettlementParticulars) -> Bool {
-    if lhs._funds != rhs._funds {return false}
-    if lhs.care != rhs.care {return false}
-    if lhs.eligibleFen != rhs.eligibleFen {return false}
-    if lhs.careDate != rhs.careDate {return false}
+  public static func ==(lhs: SettlementDetails, rhs: SettlementDetails) -> Bool {
+    if lhs.deductedFen != rhs.deductedFen {return false}
+    if lhs.statesDeducted != rhs.statesDeducted {return false}
+    if lhs.classBFen != rhs.classBFen {return false}
+    if lhs.statesClassB != rhs.statesClassB {return false}
+    if lhs.largeFen != rhs.largeFen {return false}
+    if lhs.statesEligible != rhs.statesEligible {return false}
+    if lhs.retired != rhs.retired {return false}
+    if lhs.working != rhs.working {return false}
+    if lhs.dayKnown != rhs.dayKnown {return false}
+    if lhs.careCode != rhs.careCode {return false}
+    if lhs.clearedAs != rhs.clearedAs {return false}
+    if lhs.lines != rhs.lines {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
+}
+
+nonisolated extension SettlementFundLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".FundLine"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}fen\0\u{1}payer\0\u{3}in_sum\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.code) }()
+      case 2: try { try decoder.decodeSingularSInt64Field(value: &self.fen) }()
+      case 3: try { try decoder.decodeSingularEnumField(value: &self.payer) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.inSum) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.code.isEmpty {
+      try visitor.visitSingularStringField(value: self.code, fieldNumber: 1)
+    }
+    if self.fen != 0 {
+      try visitor.visitSingularSInt64Field(value: self.fen, fieldNumber: 2)
+    }
+    if self.payer != .unknown {
+      try visitor.visitSingularEnumField(value: self.payer, fieldNumber: 3)
+    }
+    if self.inSum != false {
+      try visitor.visitSingularBoolField(value: self.inSum, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: SettlementFundLine, rhs: SettlementFundLine) -> Bool {
+    if lhs.code != rhs.code {return false}
+    if lhs.fen != rhs.fen {return false}
+    if lhs.payer != rhs.payer {return false}
+    if lhs.inSum != rhs.inSum {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension SettlementFundLine.Payer: SwiftProtobuf._ProtoNameProviding {
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0UNKNOWN\0\u{1}POOLED\0\u{1}OTHER\0\u{1}SERIOUS\0\u{1}LARGE\0\u{1}CIVIL\0\u{1}AID\0\u{1}INSTITUTION\0\u{1}ACCOUNT\0")
 }
 
 nonisolated extension SettlementFunds: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

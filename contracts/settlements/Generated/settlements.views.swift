@@ -88,6 +88,8 @@ struct SettlementParticularsView: ~Escapable {
   let care: UInt64
   let eligibleFen: Int64
   let careDate: UInt32
+  private let detailsRange: Range<Int>
+  var details: SettlementDetailsView { @_lifetime(copy self) get { SettlementDetailsView(bytes.extracting(detailsRange)) } }
 
   @_lifetime(copy bytes)
   init(_ bytes: Span<UInt8>) {
@@ -97,11 +99,93 @@ struct SettlementParticularsView: ~Escapable {
     self.care = cursor.number(2, upTo: 5, in: bytes)
     self.eligibleFen = WireReader.sint64(of: cursor.number(3, upTo: .max, in: bytes)) ?? 0
     self.careDate = UInt32(cursor.number(4, upTo: UInt64(UInt32.max), in: bytes))
+    self.detailsRange = cursor.message(5, in: bytes) ?? 0..<0
     self.isWhole = cursor.position == bytes.count
   }
 
   /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
-  var isCanonical: Bool { isWhole && funds.isCanonical }
+  var isCanonical: Bool { isWhole && funds.isCanonical && details.isCanonical }
+}
+
+/// The fields of an encoded `SettlementDetails`. They count only if it `isCanonical`.
+struct SettlementDetailsView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  let deductedFen: Int64
+  let statesDeducted: Bool
+  let classBFen: Int64
+  let statesClassB: Bool
+  let largeFen: Int64
+  let statesEligible: Bool
+  let retired: Bool
+  let working: Bool
+  let dayKnown: Bool
+  private let careCodeRange: Range<Int>
+  var careCode: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(careCodeRange) } }
+  let clearedAs: UInt64
+  private let linesStart: Int
+  private(set) var linesCount: Int = 0
+  @_lifetime(copy self)
+  func lines(_ index: Int) -> SettlementFundLineView {
+    var cursor = FieldCursor(at: linesStart)
+    for _ in 0..<index { _ = cursor.message(12, in: bytes) }
+    return SettlementFundLineView(bytes.extracting(cursor.message(12, in: bytes) ?? 0..<0))
+  }
+  private var linesAreCanonical: Bool {
+    var cursor = FieldCursor(at: linesStart)
+    while let range = cursor.message(12, in: bytes) {
+      guard SettlementFundLineView(bytes.extracting(range)).isCanonical else { return false }
+    }
+    return true
+  }
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.deductedFen = WireReader.sint64(of: cursor.number(1, upTo: .max, in: bytes)) ?? 0
+    self.statesDeducted = cursor.number(2, upTo: 1, in: bytes) == 1
+    self.classBFen = WireReader.sint64(of: cursor.number(3, upTo: .max, in: bytes)) ?? 0
+    self.statesClassB = cursor.number(4, upTo: 1, in: bytes) == 1
+    self.largeFen = WireReader.sint64(of: cursor.number(5, upTo: .max, in: bytes)) ?? 0
+    self.statesEligible = cursor.number(6, upTo: 1, in: bytes) == 1
+    self.retired = cursor.number(7, upTo: 1, in: bytes) == 1
+    self.working = cursor.number(8, upTo: 1, in: bytes) == 1
+    self.dayKnown = cursor.number(9, upTo: 1, in: bytes) == 1
+    self.careCodeRange = cursor.bytes(10, in: bytes)
+    self.clearedAs = cursor.number(11, upTo: 5, in: bytes)
+    self.linesStart = cursor.position
+    while cursor.message(12, in: bytes) != nil { linesCount += 1 }
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole && careCode.isUTF8 && linesAreCanonical }
+}
+
+/// The fields of an encoded `SettlementFundLine`. They count only if it `isCanonical`.
+struct SettlementFundLineView: ~Escapable {
+  let bytes: Span<UInt8>
+  private let isWhole: Bool
+  private let codeRange: Range<Int>
+  var code: Span<UInt8> { @_lifetime(copy self) get { bytes.extracting(codeRange) } }
+  let fen: Int64
+  let payer: UInt64
+  let inSum: Bool
+
+  @_lifetime(copy bytes)
+  init(_ bytes: Span<UInt8>) {
+    var cursor = FieldCursor()
+    self.bytes = bytes
+    self.codeRange = cursor.bytes(1, in: bytes)
+    self.fen = WireReader.sint64(of: cursor.number(2, upTo: .max, in: bytes)) ?? 0
+    self.payer = cursor.number(3, upTo: 8, in: bytes)
+    self.inSum = cursor.number(4, upTo: 1, in: bytes) == 1
+    self.isWhole = cursor.position == bytes.count
+  }
+
+  /// Whether the bytes are the one encoding of a message whose enumerations have known cases.
+  var isCanonical: Bool { isWhole && code.isUTF8 }
 }
 
 /// The fields of an encoded `SettlementFunds`. They count only if it `isCanonical`.
@@ -134,6 +218,14 @@ enum SettlementPutField {
   static let draft: Int = 1
   static let facts: Int = 2
   static let particulars: Int = 3
+}
+
+enum SettlementParticularsField {
+  static let funds: Int = 1
+  static let care: Int = 2
+  static let eligibleFen: Int = 3
+  static let careDate: Int = 4
+  static let details: Int = 5
 }
 
 enum SettlementNumberField {

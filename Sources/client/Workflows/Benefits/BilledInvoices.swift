@@ -79,6 +79,11 @@ struct BilledInvoices: Sendable {
     files[invoice].flatMap { PersonClues($0.invoice) }
   }
 
+  /// The day of admission; `nil` if the file is closed, or states none.
+  func admitted(_ invoice: String) -> UInt32? {
+    files[invoice].flatMap { $0.visit.discharged == nil ? nil : $0.visit.firstDay }
+  }
+
   /// Whether every invoice's file is at hand.
   var isOpen: Bool { files.count == bills.count }
 

@@ -92,6 +92,37 @@ struct KeptSettlement: Sendable {
   /// Whether it is known which funds paid its `other_fen`.
   var knowsFunds: Bool { state.facts.otherFen == 0 || particulars?.hasFunds == true }
 
+  private var details: SettlementDetails { particulars?.details ?? SettlementDetails() }
+
+  /// The counter's own figures; `nil` where the message states none.
+  var deductedFen: Int64? { details.statesDeducted ? details.deductedFen : nil }
+  var classBFen: Int64? { details.statesClassB ? details.classBFen : nil }
+  var statedEligibleFen: Int64? { details.statesEligible ? particulars?.eligibleFen : nil }
+  var isRetired: Bool? { details.retired == details.working ? nil : details.retired }
+
+  /// The part of 大额 in the money for serious illness.
+  var largeFen: Int64? { particulars?.hasDetails == true && knowsFunds ? details.largeFen : nil }
+
+  /// The money of which nobody has said which fund paid it.
+  var openFundsFen: Int64 {
+    knowsFunds ? details.lines.filter { $0.payer == .unknown }.map(\.fen).sum : state.otherFundsFen
+  }
+
+  /// Its kind of care, or all that it may have.
+  var possibleCare: [RecordCare] {
+    if let care = particulars?.care, care != .unstated { return [care] }
+    return switch details.clearedAs {
+    case .inpatient: [.inpatient, .maternity]
+    case .outpatient, .pharmacy: RecordCare.stated.filter { $0 != .inpatient }
+    default: RecordCare.stated
+    }
+  }
+
+  /// The refusal of an amount that depends on its open funds or kind of care.
+  var openFault: LedgerClientFault {
+    LedgerClientFault(BenefitCause.yearOpen, "record", "\(Settlements.asset(name))")
+  }
+
   func fen(of fund: RecordFund) -> Int64 { Int64(clamping: fund.fen(in: state.amounts(closed))) }
 }
 
