@@ -119,10 +119,14 @@ struct ColumnNotes: Hashable, Sendable {
     list.append(Note(place: place(), value: value, meaning: meaning))
   }
 
-  /// A row that has no values of its own; the first five of its kind tell of all.
-  mutating func add(remark meaning: String, of row: TableRow) {
-    guard (0..<5).contains(where: { habits.insert(.remark(meaning, $0)).inserted }) else { return }
-    list.append(Note(place: row.place, value: row.texts(most: 1).first ?? "", meaning: meaning))
+  /// A row that has no values of its own. The thirtieth of its kind tells of all later ones.
+  mutating func add(remark meaning: String, of row: TableRow, cells: Int = 1) {
+    let most = 30
+    guard let number = (1...most).first(where: { habits.insert(.remark(meaning, $0)).inserted })
+    else { return }
+    let text = row.texts(most: cells).joined(separator: " ")
+    let meaning = number < most ? meaning : "\(meaning); later ones are not named"
+    list.append(Note(place: row.place, value: text, meaning: meaning))
   }
 
   /// A day that cannot have come yet.

@@ -54,6 +54,11 @@ struct KnownTables {
       all.append(more)
       content = .catalogue(all)
     }
+    let names =
+      if case .catalogue = content { CatalogueEntry.fields.columnNames } else {
+        SettlementLine.fields.columnNames
+      }
+    try file.checkSheets(beside: found.map(\.form), names)
     for note in left { notes.add(note) }
     return content
   }

@@ -7,6 +7,8 @@ struct ColumnUsage: Sendable {
     /// The identity number of the insured person, or of somebody else.
     case person, furtherPerson
     case personName
+    /// The amount of one line. The rows of a record's lines repeat its other amounts.
+    case lineAmount
     /// The payee's account; the name or bank of that account.
     case account, holder
     /// A last day or a limit, of which there may be none.
@@ -141,6 +143,9 @@ struct ColumnUsage: Sendable {
     "返回码": ColumnUsage("", role: .result),
     "原进账单号": ColumnUsage("原进帐单号|原拨付单号"),
     "币种": ColumnUsage("币别|货币"),
+    // Paper invoices.
+    "基金支付": ColumnUsage("", .yuan), "其中大病保险": ColumnUsage("", .yuan),
+    "其中医疗救助": ColumnUsage("", .yuan), "项目金额": ColumnUsage("", .yuan, role: .lineAmount),
     // Claims and enrolments.
     "身份证号": ColumnUsage("身份证号码|公民身份号码|证件号码|证件号|身份证|社会保障号码", hints: "证件|身份", role: .person),
     "代办人身份证号": ColumnUsage("", role: .furtherPerson),

@@ -6,6 +6,8 @@ package struct FormColumn: Sendable {
 
   /// The template's sheet that explains the columns.
   package static let guideSheet: String = "填写说明"
+  /// A part of the name of a sheet with worked examples, which are no rows of the table.
+  package static let exampleSheet: String = "算例"
 
   package let column: TableColumn
   package let content: Content

@@ -1,21 +1,28 @@
 /// A table that people made: titles, a row of headings, then rows of values, in a text or a sheet.
 package struct HeadedTable: Sendable {
   /// Says which columns are read as what, and what is unusual above the values.
-  package var notes: [Note] { headings.notes(of: form) + form.notes.list }
+  package var notes: [Note] { headings.notes(of: form) + form.notes.list + sheetNotes }
 
   let form: TableForm
   let titles: [TableRow]
   var headings: Headings
   /// The columns whose sums must be right.
   package var summed: [TableColumn] = []
+  /// For the only table of a file, the notes about the sheets that are left out.
+  var sheetNotes: [Note] = []
+  /// The refusal of a sheet with amounts that is left out.
+  var unreadSheet: DocumentFault?
 
   /// The tables of a file that have the wanted columns.
+  /// - Parameter sheets: Chooses sheets by name, which a text lacks. The others get no note.
   /// - Parameter isWanted: Decides by the columns that a table has.
   /// - Returns: No table for a file of another kind; notes about the sheets that are left out.
   package static func all(
-    in source: ByteSource, columns: [TableColumn], where isWanted: (Set<TableColumn>) -> Bool
+    in source: ByteSource, columns: [TableColumn], sheets: (String?) -> Bool = { _ in true },
+    where isWanted: (Set<TableColumn>) -> Bool
   ) throws(DocumentFault) -> (tables: [HeadedTable], notes: [Note]) {
-    guard let file = try TableFile.read(source, today: nil) else { return ([], []) }
+    guard var file = try TableFile.read(source, today: nil) else { return ([], []) }
+    file.tables.removeAll { !sheets($0.first?.sheet?.name) }
     return try all(in: file, columns: columns, where: isWanted)
   }
 
@@ -24,7 +31,7 @@ package struct HeadedTable: Sendable {
     where isWanted: (Set<TableColumn>) -> Bool
   ) throws(DocumentFault) -> (tables: [HeadedTable], notes: [Note]) {
     let names = ColumnNames(columns)
-    return try file.read { form throws(DocumentFault) in
+    var found = try file.read { form throws(DocumentFault) -> HeadedTable? in
       let head = try TableHead(form, namesMin: namesMin) { names.match($0) != nil }
       guard let header = head.header else { return nil }
       let headings = Headings(header, names, isLiteral: isLiteral)
@@ -32,6 +39,10 @@ package struct HeadedTable: Sendable {
       try headings.check(head.form, titles: head.titles)
       return HeadedTable(form: head.form, titles: head.titles, headings: headings)
     }
+    if let sheet = try file.checkSheets(beside: found.tables.map(\.form), names) {
+      found.tables[0].unreadSheet = sheet
+    }
+    return found
   }
 
   /// The only table of a file that has a column.
@@ -40,10 +51,12 @@ package struct HeadedTable: Sendable {
   ) throws(DocumentFault) -> HeadedTable? {
     guard let file = try TableFile.read(source, today: nil) else { return nil }
     let columns = [column] + others
-    let (tables, _) = try all(in: file, columns: columns, namesMin: 1) { $0.contains(column) }
+    let (tables, notes) = try all(in: file, columns: columns, namesMin: 1) { $0.contains(column) }
     guard tables.count < 2 else { throw .severalSheets(tables.map(\.form)) }
-    try tables.first?.needAtMostOne(of: columns)
-    return tables.first
+    var table = tables.first
+    try table?.needAtMostOne(of: columns)
+    table?.sheetNotes = notes
+    return table
   }
 
   package func has(_ column: TableColumn) -> Bool { !headings[column].isEmpty }
@@ -69,18 +82,6 @@ package struct HeadedTable: Sendable {
 
   /// Refuses a column that is not read, and looks like a missing one on which money depends.
   package func checkLookalikes() throws(DocumentFault) { try headings.checkLookalikes(of: form) }
-
-  /// Refuses a column that is not read, for tables in which any column may decide money.
-  package func checkAllRead(except remarks: [String]) throws(DocumentFault) {
-    for place in headings.unread where !remarks.contains(Heading(headings.texts[place]).key) {
-      let (text, column) = (headings.texts[place], form.place(ofColumn: place))
-      throw DocumentFault(
-        code: "table.unread_column", place: column, value: text,
-        description:
-          "\(column) has the heading “\(DocumentFault.clipped(text))”, which is not read.",
-        remedy: "Name it with --column, or give it the heading 备注 if it decides nothing.")
-    }
-  }
 
   /// Begins at the first row of values.
   package func rows() throws(DocumentFault) -> Rows {

@@ -19,6 +19,8 @@ struct RowRoles: Sendable {
   /// The columns of amounts, with the name of each.
   let amounts: [(column: Int, label: String)]
   let keys: [Int]
+  /// The columns in which a row equals one that it repeats.
+  let repeated: [Int]
   private let read: Set<Int>
   private let firstColumn: Int
   /// The column 序号.
@@ -33,6 +35,9 @@ struct RowRoles: Sendable {
       headings[column].first.map { ($0, column.label) }
     }
     keys = columns.filter(\.usage.isKey).flatMap { headings[$0] }.sorted()
+    let lines = columns.filter { $0.usage.role == .lineAmount }.flatMap { headings[$0] }
+    let whole = amounts.map(\.column).filter { !lines.contains($0) }
+    repeated = (lines.isEmpty ? [0] : []) + keys + whole
     read = Set(columns.flatMap { headings[$0] })
     firstColumn = headings.texts.firstIndex { !$0.isEmpty } ?? 0
     serial = headings.texts.firstIndex { Heading($0).key == "序号" }

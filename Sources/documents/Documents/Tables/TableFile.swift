@@ -1,7 +1,7 @@
 /// The tables of a file: one in a text, and one for each sheet of a workbook.
 struct TableFile: Sendable {
   /// For each table, the forms that it may have.
-  let tables: [[TableForm]]
+  var tables: [[TableForm]]
   /// `nil` for a workbook.
   let text: TextSource?
   /// Notes on the workbook's hidden sheets.

@@ -44,7 +44,7 @@ struct TableSums {
     while let row = try rows.next() {
       switch roles.role(of: row) {
       case .values:
-        let cells = ([0] + roles.keys + roles.amounts.map(\.column)).map { row[$0] }
+        let cells = roles.repeated.map { row[$0] }
         let isNew = seen.count >= PaymentText.paymentsMax || seen.insert(cells).inserted
         add(row, isCounted: isNew && form.sheet?.unseen.rows[row.line] == nil)
       case .sum(let label):
