@@ -103,6 +103,7 @@ extension ClaimCalculation {
       // A client that cannot open the invoice must not calculate aid on another fund's money.
       bill.limited = bill.limited || bill.otherFundsFen != 0
       (bill.classBFen, bill.otherFundsFen, bill.deductedFen, bill.dueFen) = (0, 0, [], [])
+      bill.admissionDate = 0
       return bill
     }
     return earlier

@@ -170,6 +170,7 @@ extension ClaimBill: WireMessage {
     if let value = reader.sint64(16) { self.otherFundsFen = value }
     if let value = reader.packed(17, WireReader.sint64(of:)) { self.deductedFen = value }
     if let value = reader.packed(18, WireReader.sint64(of:)) { self.dueFen = value }
+    if let value = reader.uint32(19) { self.admissionDate = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -191,6 +192,7 @@ extension ClaimBill: WireMessage {
     writer.sint64(16, self.otherFundsFen)
     writer.packed(17, self.deductedFen, WireWriter.varint(of:))
     writer.packed(18, self.dueFen, WireWriter.varint(of:))
+    writer.uint32(19, self.admissionDate)
   }
 }
 

@@ -575,6 +575,12 @@ public nonisolated struct ClaimBill: @unchecked Sendable {
     set {_uniqueStorage()._dueFen = newValue}
   }
 
+  /// 0 if the papers state none
+  public var admissionDate: UInt32 {
+    get {_storage._admissionDate}
+    set {_uniqueStorage()._admissionDate = newValue}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   /// Where the day of care comes from.
@@ -1928,7 +1934,7 @@ nonisolated extension ClaimCalculation.Policy: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Bill"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}visit\0\u{1}replaces\0\u{1}settlement\0\u{3}care_date\0\u{1}source\0\u{1}care\0\u{3}eligible_fen\0\u{1}granted\0\u{1}stated\0\u{1}region\0\u{1}policy\0\u{1}rows\0\u{1}limited\0\u{3}class_b_fen\0\u{3}other_funds_fen\0\u{3}deducted_fen\0\u{3}due_fen\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invoice\0\u{1}visit\0\u{1}replaces\0\u{1}settlement\0\u{3}care_date\0\u{1}source\0\u{1}care\0\u{3}eligible_fen\0\u{1}granted\0\u{1}stated\0\u{1}region\0\u{1}policy\0\u{1}rows\0\u{1}limited\0\u{3}class_b_fen\0\u{3}other_funds_fen\0\u{3}deducted_fen\0\u{3}due_fen\0\u{3}admission_date\0")
 
   fileprivate class _StorageClass {
     var _invoice: String = String()
@@ -1949,6 +1955,7 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _otherFundsFen: Int64 = 0
     var _deductedFen: [Int64] = []
     var _dueFen: [Int64] = []
+    var _admissionDate: UInt32 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1977,6 +1984,7 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _otherFundsFen = source._otherFundsFen
       _deductedFen = source._deductedFen
       _dueFen = source._dueFen
+      _admissionDate = source._admissionDate
     }
   }
 
@@ -2013,6 +2021,7 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 16: try { try decoder.decodeSingularSInt64Field(value: &_storage._otherFundsFen) }()
         case 17: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._deductedFen) }()
         case 18: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._dueFen) }()
+        case 19: try { try decoder.decodeSingularUInt32Field(value: &_storage._admissionDate) }()
         default: break
         }
       }
@@ -2079,6 +2088,9 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       if !_storage._dueFen.isEmpty {
         try visitor.visitPackedSInt64Field(value: _storage._dueFen, fieldNumber: 18)
       }
+      if _storage._admissionDate != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._admissionDate, fieldNumber: 19)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2106,6 +2118,7 @@ nonisolated extension ClaimBill: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._otherFundsFen != rhs_storage._otherFundsFen {return false}
         if _storage._deductedFen != rhs_storage._deductedFen {return false}
         if _storage._dueFen != rhs_storage._dueFen {return false}
+        if _storage._admissionDate != rhs_storage._admissionDate {return false}
         return true
       }
       if !storagesAreEqual {return false}

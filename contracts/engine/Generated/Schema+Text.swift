@@ -378,6 +378,7 @@ extension Schema {
       16 otherFundsFen sint64 beside `stated`: of funds that no policy's table has
       17 deductedFen *sint64
       18 dueFen *sint64
+      19 admissionDate uint32 0 if the papers state none
     enum yilian.claims.v1.Bill.Source
       0 ISSUE - 开票日期
       1 DISCHARGE - 出院日期
