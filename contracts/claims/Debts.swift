@@ -5,6 +5,7 @@ internal import Wire
 
 extension ClaimContract {
   /// Its trail names, as `KIND/NAME`, each claim and each debtor that ever was stopped or in debt.
+  /// From version 4 on, it also names each invoice that was `isOwedElsewhere`.
   package static let debtList: AssetID = AssetID(namespace: "claim.debts", key: "all")
 
   static let debtAssets: [AssetKind] = [

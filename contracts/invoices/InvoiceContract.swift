@@ -48,7 +48,8 @@ public enum InvoiceContract {
     name,
     methods: [
       reservingPutBlue.replacingPrintout.joiningBills,
-      namingPutRed.listingUnderNewKey.listingReversed.reachingClaims.joiningBills, putDetail,
+      namingPutRed.listingUnderNewKey.listingReversed.reachingClaims.joiningBills
+        .listingOwedElsewhere, putDetail,
       print, exchangePaper.notingPaper.joiningBills, lock, unlock, enterPaper,
       putPaper.joiningBills,
       post.postingCompared.postingWithKin(InvoicePost.self) { [$0] }.joiningBills,

@@ -9,7 +9,7 @@ package enum TreatmentDays {
     around(day, before: toCorrect, after: toCorrect)
   }
 
-  static func around(_ day: UInt32, before: Int = 0, after: Int) -> ClosedRange<UInt32> {
+  package static func around(_ day: UInt32, before: Int = 0, after: Int) -> ClosedRange<UInt32> {
     guard day.isCalendarDate else { return day...day }
     var (first, last) = (day, day)
     for _ in 0..<before { first = first.dayBefore }

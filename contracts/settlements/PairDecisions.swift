@@ -170,8 +170,10 @@ extension CallScope {
       has(.originReservations)
       && (state.paidInvoice.isEmpty || recordedInvoice(state.partner)?.status == .reversed
         || invoice?.facts.amountFen == state.facts.totalFen)
+    // CL18. A debt on a reversed invoice holds a month that may have its treatment.
+    let mayBeOwed = has(.oneMonth) && invoice?.counts == false
     guard
-      isLinked || isPartner || isAlike
+      isLinked || isPartner || isAlike || mayBeOwed
         || InvoiceContract.tenDigitSpelling(of: state.namedInvoice) == spelling
     else { throw Refusal(SettlementContract.otherInvoice, field: "invoice", value: name) }
     if isPartner, let claim = state.claims.first {
