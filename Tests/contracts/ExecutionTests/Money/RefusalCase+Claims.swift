@@ -304,7 +304,7 @@ extension RefusalCase {
     chain.claim("1", .scattered, 100, invoices: ["1"], settlements: ["1"])
   }
 
-  @Sendable private static func accepted(_ chain: inout TestChain) throws {
+  @Sendable static func accepted(_ chain: inout TestChain) throws {
     try chain.givenSettledInvoice("1")
     try chain.given("handler", claim(on: chain))
     try chain.given("handler", chain.take("claim", "accept", "1"))
