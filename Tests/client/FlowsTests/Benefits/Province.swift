@@ -13,6 +13,8 @@ struct Province {
   let nation: Nation
   let bureau: Bureau
   let person = Visit(1).person
+  /// In place of the policy DY.
+  var policies: [String]?
 
   /// - Parameter rows: Those of the policy's table.
   init(_ rows: [String] = ["统筹,310,,,,,每次,0,,,80%"], enrolledIn insurance: String? = "310")
@@ -48,7 +50,7 @@ struct Province {
   @discardableResult
   func grant(_ bill: Bill) async throws -> (name: String, fen: Int64) {
     let name = try await bureau.submit(bill)
-    try await bureau.assess(name)
+    try await bureau.assess(name) { $0.policies = policies ?? $0.policies }
     try await approve(name)
     return (name, try state(name).grantedFen)
   }

@@ -30,6 +30,8 @@ struct Bill {
   var lines: [Line]?
   /// The number of the first invoice of its visit.
   var visit: Int?
+  /// Further or other fields of its settlement's reply.
+  var reply: [String: String] = [:]
 
   init(_ number: Int, of person: String, fen: Int64, change: (inout Bill) -> Void = { _ in }) {
     (self.number, self.person, totalFen) = (number, person, fen)
@@ -64,7 +66,7 @@ struct Bill {
       "medfee_sumamt": yuan(totalFen), "inscp_scp_amt": yuan(totalFen), "hifp_pay": yuan(pooledFen),
       "fund_pay_sumamt": yuan(fundsFen), "psn_part_amt": yuan(totalFen - fundsFen),
       "acct_pay": yuan(accountFen), "psn_cash_pay": yuan(cashFen),
-    ].merging(fields.mapValues { yuan(funds[$0] ?? 0) }) { $1 }
+    ].merging(fields.mapValues { yuan(funds[$0] ?? 0) }) { $1 }.merging(self.reply) { $1 }
     let detail = funds.sorted(by: <).map { ["fund_pay_type": $0, "fund_payamt": yuan($1)] }
     let reply: [String: Any] = ["infcode": 0, "output": ["setlinfo": info, "setldetail": detail]]
     return String(

@@ -200,6 +200,6 @@ extension Nation {
 extension MemoryChain {
   /// A number with the province's region code before it.
   func recordName(_ number: String) -> String {
-    "\(ledger.genesis.members[0].region.code):\(number)"
+    number.contains(":") ? number : "\(ledger.genesis.members[0].region.code):\(number)"
   }
 }
