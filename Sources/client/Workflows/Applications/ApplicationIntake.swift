@@ -207,6 +207,7 @@ package struct ApplicationIntake: Sendable {
     // A correction also opens the corrected claim's invoices, which this use does not cover.
     if !facts.corrects.isEmpty { (assessing.use, assessing.decision) = (nil, Decision(by: person)) }
     (assessing.choosingFor, assessing.namesPolicy) = (region, stated.policy != nil)
+    assessing.careDate = stated.careDate
     (assessing.care, assessing.grade, assessing.distinct) = (
       stated.care, stated.grade, stated.distinct
     )
@@ -218,6 +219,8 @@ package struct ApplicationIntake: Sendable {
 package struct StatedFacts: Sendable {
   package var care: RecordCare = .unstated
   package var grade: String = ""
+  /// As yyyymmdd, for an invoice whose day of care is unreadable; 0 for none.
+  package var careDate: UInt32 = 0
   /// The reason why bills that nothing tells apart are different ones.
   package var distinct: String = ""
   /// One of several policies that fit equally, as PLACE:NUMBER/CODE.

@@ -30,7 +30,9 @@ extension Session {
     let files = try await ledger.invoiceFiles(
       of: asset, under: use, by: identity, timeMs: clock.nowMs())
     return try await onThread {
-      Result { (try files.invoice(readBy: parser), InvoiceVisit(of: files.original)) }
+      Result {
+        (try files.invoice(readBy: parser), InvoiceVisit(of: files.original, readBy: parser))
+      }
     }.get()
   }
 

@@ -341,6 +341,7 @@ extension ClaimState {
 extension AssessClaim {
   fileprivate mutating func repeatStatements(of calculation: ClaimCalculation) {
     (care, grade) = (calculation.care, calculation.grade)
+    careDate = calculation.bills.first { $0.source == .handler }?.careDate ?? 0
     // A policy that the handler chose among equals is still one of those in force.
     let chosen = calculation.policies.map(\.name).filter(policies.contains)
     let depths = Set(chosen.map(\.regionDepth))

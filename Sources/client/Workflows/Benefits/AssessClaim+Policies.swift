@@ -26,6 +26,11 @@ extension AssessClaim {
     }
     if tables.contains(where: \.isYearly) || setting.root != nil {
       try await readYear(of: papers, into: &setting, isDetailed: hasSchemes, in: session)
+      if hasSchemes, opens, stored == nil {
+        try await setting.books.inspect(
+          withNewest: tables.flatMap(\.rows).contains { !$0.groups.isEmpty },
+          for: "claim/\(claim)", in: session)
+      }
     }
     var institutions = papers.bills.map(\.invoice.facts.institution)
     if tables.contains(where: \.needsFourthRules) {
@@ -105,7 +110,9 @@ extension AssessClaim {
     let from = setting.books.lists.map(\.year).min()
     if first < from ?? .max { try await setting.books.readYears(from: first, in: session) }
     if stored == nil,
-      try await setting.books.supply(isDetailed: isDetailed, for: "claim/\(claim)", in: session)
+      try await setting.books.supply(
+        isDetailed: isDetailed, besides: papers.bills.map(\.stored), for: "claim/\(claim)",
+        in: session)
     {
       try await setting.books.readYears(from: min(first, from ?? first), in: session)
     }

@@ -146,7 +146,9 @@ extension AssessClaim {
     }
     let stated = care == .unstated ? setting.earlier.care : care
     try await papers.describe(
-      known: setting.known, care: stated, supplies: stored == nil && !policies.isEmpty)
+      known: setting.known,
+      stated: .init(care: stated, isNew: stored == nil && care != .unstated, day: careDate),
+      supplies: stored == nil && !policies.isEmpty)
     let standings = setting.books.standings
     for place in papers.bills.indices {
       let bill = papers.bills[place].stored
@@ -251,10 +253,9 @@ extension AssessClaim {
 }
 
 extension ClaimCalculation {
-  /// The handler's own statements, and a difference from the papers.
+  /// The handler's grade, and a difference from the papers.
   var notes: [LedgerClientFault] {
-    let stated = [("care", care == .unstated ? "" : care.label), ("grade", grade)]
-    return stated.filter { !$1.isEmpty }.map { LedgerClientFault(BenefitCause.statedFact, $0, $1) }
+    (grade.isEmpty ? [] : [LedgerClientFault(BenefitCause.statedFact, "grade", grade)])
       + (insurance.isEmpty
         ? [] : [LedgerClientFault(BenefitCause.otherInsurance, "insurance", insurance)])
   }

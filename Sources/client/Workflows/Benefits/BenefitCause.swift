@@ -23,7 +23,22 @@ package enum BenefitCause {
     "the claim is of the named region or insurance: use a policy of that one")
   static let noCare: Refusal.Code = Refusal.Code(
     "claim.no_care",
-    "the papers name no kind of care, and the policy needs it: state it with --care")
+    "the papers name no known kind of care, and the policy needs it: state it with --care")
+  static let noDay: Refusal.Code = Refusal.Code(
+    "claim.no_day",
+    "the invoice's day of care is unreadable: state one from admission to today with --care-date. "
+      + "Claim invoices with different unreadable days separately")
+  static let otherDayUnread: Refusal.Code = Refusal.Code(
+    "claim.other_day_unread",
+    "the year of the patient's stay on the named invoice is unreadable: claim that invoice first, "
+      + "with --care-date, or type the amount with a reason")
+  static let noQuantity: Refusal.Code = Refusal.Code(
+    "claim.no_quantity",
+    "the named code may be above its price limit, and its line has neither quantity nor price: "
+      + "assess the claim with figures")
+  static let unusedOption: Refusal.Code = Refusal.Code(
+    "claim.unused_option",
+    "the named statement has no effect, since the papers decide that fact: leave it out")
   static let noGrade: Refusal.Code = Refusal.Code(
     "claim.no_grade",
     "the policy needs the institution's grade: enter it with 'account set licence --unit', or "

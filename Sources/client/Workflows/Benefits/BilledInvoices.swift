@@ -13,6 +13,15 @@ struct BilledInvoices: Sendable {
   /// Gives the use under which invoices are opened.
   typealias Opening = @Sendable ([AssetID]) async throws -> AssetID
 
+  /// The handler's words on the visits.
+  struct Statements {
+    let care: RecordCare
+    /// Whether the kind of care is stated for this calculation. An earlier word keeps its bills.
+    let isNew: Bool
+    /// As yyyymmdd, for an unreadable day of care; 0 for none.
+    let day: UInt32
+  }
+
   var bills: [VisitGrants.Bill] = []
   var notes: [LedgerClientFault] = []
   /// The invoices' rooms, with the shares of all funds that this member can learn of.
@@ -59,7 +68,9 @@ struct BilledInvoices: Sendable {
           try await session.check(typed: sealed.original, of: asset)
         }
         let read = await onThread {
-          Result { (try sealed.invoice(readBy: parser), InvoiceVisit(of: sealed.original)) }
+          Result {
+            (try sealed.invoice(readBy: parser), InvoiceVisit(of: sealed.original, readBy: parser))
+          }
         }
         guard let file = isNeeded ? try read.get() : try? read.get() else { continue }
         files[asset.key] = file
@@ -79,9 +90,16 @@ struct BilledInvoices: Sendable {
     files[invoice].flatMap { PersonClues($0.invoice) }
   }
 
-  /// The day of admission; `nil` if the file is closed, or states none.
+  /// The day of admission; `nil` if the file is closed, or states none. An unreadable one may lie
+  /// anywhere in the year before the day of care.
   func admitted(_ invoice: String) -> UInt32? {
-    files[invoice].flatMap { $0.visit.discharged == nil ? nil : $0.visit.firstDay }
+    guard let visit = files[invoice]?.visit else { return nil }
+    guard visit.hasUnreadAdmission else {
+      return visit.discharged == nil ? visit.admitted : visit.firstDay
+    }
+    let day = bills.first { $0.stored.invoice == invoice }?.stored.careDate
+    return day.flatMap(CalendarDate.init(number:))
+      .map { CalendarDate(daysSince1970: $0.daysSince1970 - 365).number }
   }
 
   /// Whether every invoice's file is at hand.
@@ -98,47 +116,100 @@ struct BilledInvoices: Sendable {
   /// Gives each bill its visit, day and kind of care.
   /// - Parameters:
   ///   - known: Earlier results, which stand in for files that are not open.
-  ///   - care: The handler's word, for papers that name none.
   ///   - supplies: Has the ledger keep the settlements' particulars.
-  mutating func describe(known: [ClaimBill], care: RecordCare, supplies: Bool) async throws {
+  mutating func describe(known: [ClaimBill], stated: Statements, supplies: Bool) async throws {
     let assets = Set(paying.joined()).sorted().map(Settlements.asset)
     var kept = try await session.visible(assets).values.compactMap(KeptSettlement.init)
     if supplies, try await !session.supply(kept).isEmpty {
       kept = try await session.visible(assets).values.compactMap(KeptSettlement.init)
     }
+    kept = try await session.ledger.applyingMeanings(to: kept)
+    if supplies, !files.isEmpty { kept = try await session.inspect(kept, for: purpose) }
+    let meanings = try await session.ledger.meanings(of: bills.compactMap(careCode))
     for place in bills.indices {
       let (invoice, name) = (bills[place].invoice, bills[place].invoice.asset.key)
       let own = kept.filter { paying[place].contains($0.name) }
       let settlement = own.max { $0.state.fundsFen < $1.state.fundsFen }
       var bill = known.first { $0.invoice == name } ?? ClaimBill()
       if let file = files[name] {
-        bill.take(file.invoice, file.visit, settlement)
-        bill.visit = visit(of: bill, before: place) ?? (isOpen ? "" : bill.visit)
+        if let text = file.visit.unreadDay {
+          let earlier = bill.source == .handler ? bill.careDate : 0
+          bill.careDate = try day(stated.day, else: earlier, for: text, of: name)
+          bill.source = .handler
+        } else {
+          bill.setDay(of: file.invoice, file.visit, settlement)
+        }
+        let meant = careCode(of: bills[place]).flatMap { meanings[$0] }
+        bill.care = RecordCare(written: meant ?? file.invoice.medicalType)
+        bill.takeFunds(of: file.invoice)
       } else if bill.invoice.isEmpty || bill.source == .issue {
         bill.setDay(of: settlement, else: invoice.facts.issueDate)
       }
       (bill.invoice, bill.settlement) = (name, settlement?.name ?? "")
-      bill.care =
-        [settlement?.particulars?.care ?? .unstated, bill.care, care].first { $0 != .unstated }
-        ?? .unstated
+      bill.care = settlement?.statedCare ?? bill.care
+      if settlement != nil { bill.otherFundsFen = 0 }
       bill.stated = typedParts[name] ?? bill.stated
       let within = invoice.hasTyped ? bill.stated.seriousFen + bill.stated.aidFen : 0
       bill.stated.pooledFen = max(bill.stated.pooledFen, counted[place].pooledFen - within)
       if settlement != nil || bill.stated.fen == 0 { bill.clearStated() }
       (bills[place].stored, bills[place].settlement) = (bill, settlement)
-      insurances += [files[name]?.visit.insurance, settlement?.state.facts.insurance].compactMap(
-        \.self)
+      let settled = settlement.map { $0.meantInsurance ?? $0.state.facts.insurance }
+      insurances += [files[name]?.visit.insurance, settled].compactMap(\.self)
       if invoice.hasTyped, invoice.head.contents.count < 2 {
         notes.append(LedgerClientFault(BenefitCause.noScan, "invoice", name))
       }
     }
+    apply(stated, known: known)
+    for (place, bill) in bills.map(\.stored).enumerated() where files[bill.invoice] != nil {
+      bills[place].stored.visit = visit(of: bill, before: place) ?? (isOpen ? "" : bill.visit)
+    }
+  }
+
+  /// The handler's kind of care goes before an invoice's, and after a settlement's. Where some bills
+  /// have none, it is meant for those.
+  private mutating func apply(_ stated: Statements, known: [ClaimBill]) {
+    let isForAll = stated.isNew && bills.allSatisfy { $0.stored.care != .unstated }
+    let places = bills.indices.filter { place in
+      let bill = bills[place].stored
+      let hadIt = known.contains { $0.invoice == bill.invoice && $0.care == stated.care }
+      return stated.care != .unstated && bills[place].settlement?.statedCare == nil
+        && (isForAll || hadIt || bill.care == .unstated)
+    }
+    for place in places { bills[place].stored.care = stated.care }
+    if stated.care != .unstated {
+      let cause = places.isEmpty ? BenefitCause.unusedOption : BenefitCause.statedFact
+      notes.append(LedgerClientFault(cause, "care", stated.care.label))
+    }
+    let days = Set(bills.map(\.stored).filter { $0.source == .handler }.map(\.careDate))
+    for day in days.union([stated.day]).sorted() where day != 0 {
+      let cause = days.contains(day) ? BenefitCause.statedFact : BenefitCause.unusedOption
+      notes.append(LedgerClientFault(cause, "careDate", day.dayWords))
+    }
+  }
+
+  /// One stated day stands for one unreadable text.
+  private func day(_ stated: UInt32, else earlier: UInt32, for text: String, of invoice: String)
+    throws -> UInt32
+  {
+    let isOnly = files.values.allSatisfy { [nil, text].contains($0.visit.unreadDay) }
+    let day = isOnly && stated != 0 ? stated : earlier
+    guard CalendarDate(number: day) != nil, files[invoice]?.visit.admitted ?? 0 <= day,
+      day <= session.today.number
+    else { throw LedgerClientFault(BenefitCause.noDay, invoice, text.asFact) }
+    return day
+  }
+
+  private func careCode(of bill: VisitGrants.Bill) -> OwnCode? {
+    guard let text = files[bill.invoice.asset.key]?.invoice.medicalType, UInt64(text) != nil,
+      Settlement.nationalTreatment(text) == nil
+    else { return nil }
+    return OwnCode(.care, text, of: bill.invoice.facts.region)
   }
 
   /// An invoice on which other funds paid, if neither a settlement nor its file says which.
   var withUnknownFunds: String? {
     zip(bills, counted).first { bill, room in
-      let stated =
-        bill.stored.stated.fen + (files[bill.stored.invoice]?.invoice.namedOutsideFen ?? 0)
+      let stated = bill.stored.stated.fen + bill.stored.otherFundsFen
       return bill.settlement == nil && files[bill.stored.invoice] != nil && room.fundFen > stated
     }?.0.stored.invoice
   }
@@ -184,8 +255,8 @@ extension ClaimBill {
     care == .inpatient && other.care == .inpatient && careDate == other.careDate
   }
 
-  fileprivate mutating func take(
-    _ file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?
+  fileprivate mutating func setDay(
+    of file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?
   ) {
     if let day = visit.discharged ?? visit.day {
       (careDate, source) = (day, visit.discharged == nil ? .visit : .discharge)
@@ -194,8 +265,11 @@ extension ClaimBill {
     } else {
       setDay(of: settlement, else: file.issueDate.number)
     }
-    care = RecordCare(written: file.medicalType)
-    stated = ClaimAmounts([0, file.namedFen(of: .serious), file.namedFen(of: .aid)])
+  }
+
+  fileprivate mutating func takeFunds(of file: Invoice) {
+    stated = ClaimAmounts([0, file.namedFen(of: .serious, .large), file.namedFen(of: .aid)])
+    otherFundsFen = file.namedFen(of: .civil, .other)
   }
 
   fileprivate mutating func setDay(of settlement: KeptSettlement?, else issued: UInt32) {
@@ -204,11 +278,8 @@ extension ClaimBill {
 }
 
 extension Invoice {
-  fileprivate func namedFen(of fund: Documents.Fund) -> Int64 {
-    (payment?.furtherFunds ?? []).filter { Documents.Fund(name: $0.name) == fund }
+  fileprivate func namedFen(of funds: Documents.Fund?...) -> Int64 {
+    (payment?.furtherFunds ?? []).filter { funds.contains(Documents.Fund(name: $0.name)) }
       .map { max(0, $0.amount.rawValue) }.sum
   }
-
-  /// The money of the named funds that no policy's table has.
-  fileprivate var namedOutsideFen: Int64 { namedFen(of: .civil) + namedFen(of: .other) }
 }

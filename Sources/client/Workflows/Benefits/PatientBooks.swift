@@ -77,6 +77,11 @@ struct PatientBooks: Sendable {
     invoices = Dictionary(
       uniqueKeysWithValues: try await session.ledger.read(
         InvoiceState.self, named.map(InvoiceRelease.asset)))
+    take(try await session.ledger.applyingMeanings(to: settlements.map(\.settlement)), claims)
+  }
+
+  private mutating func take(_ changed: [KeptSettlement], _ claims: [PersonYear.Claim]) {
+    settlements = zip(changed, settlements).map { ($0, $1.place) }
     year = PersonYear(settlements: settlements, claims: claims, invoices: invoices)
   }
 
@@ -94,15 +99,32 @@ struct PatientBooks: Sendable {
   }
 
   /// Has the ledger keep the facts that its settlements lack.
-  /// - Parameter isDetailed: Also their kinds of care and funds.
+  /// - Parameters:
+  ///   - isDetailed: Also their kinds of care and funds.
+  ///   - bills: The claim's own, which have their days.
   /// - Returns: Whether one has changed.
-  func supply(isDetailed: Bool, for purpose: String, in session: Session) async throws -> Bool {
+  func supply(
+    isDetailed: Bool, besides bills: [ClaimBill], for purpose: String, in session: Session
+  ) async throws -> Bool {
     let all = settlements.map(\.settlement)
     let changed = try await isDetailed ? session.supply(all) : []
     let kept =
       try await all.filter { !changed.contains($0.name) }
       + session.ledger.settlements(named: changed.sorted())
-    return try await !session.supplyDays(of: kept, for: purpose).union(changed).isEmpty
+    let dated = Set(
+      (bills + year.visits.flatMap(\.lines).map(\.bill))
+        .filter { ![.issue, .settlement].contains($0.source) }.map(\.settlement))
+    let undated = kept.filter { !dated.contains($0.name) }
+    return try await !session.supplyDays(of: undated, for: purpose).union(changed).isEmpty
+  }
+
+  /// - Parameter withNewest: Also opens the newest, which says whether the patient is retired.
+  mutating func inspect(withNewest: Bool, for purpose: String, in session: Session) async throws {
+    let all = settlements.map(\.settlement)
+    guard !all.allSatisfy(\.hasDetails) else { return }
+    let newest = all.filter(\.state.isInForce).sorted { $0.careDate < $1.careDate }
+      .suffix(withNewest ? 1 : 0)
+    take(try await session.inspect(all, named: newest.map(\.name), for: purpose), year.claims)
   }
 
   /// Takes the particulars that the ledger lacks from the messages that the member can open.
@@ -114,7 +136,7 @@ struct PatientBooks: Sendable {
       guard let particulars = found[settlements[index].settlement.name] else { continue }
       settlements[index].settlement.particulars = particulars
     }
-    year = PersonYear(settlements: settlements, claims: year.claims, invoices: invoices)
+    take(try await session.ledger.applyingMeanings(to: settlements.map(\.settlement)), year.claims)
   }
 
   /// - Returns: For each settlement its first event, and for each claim that of its approval.

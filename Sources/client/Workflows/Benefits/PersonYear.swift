@@ -74,7 +74,10 @@ struct PersonYear: Sendable {
       (settled[settlement.name], numbered[number]) = (twin ?? visits.count, twin ?? visits.count)
       if !invoice.isEmpty { billed[invoice] = twin ?? visits.count }
       guard twin == nil else { continue }
-      visits.append(Visit(insurance: state.facts.insurance, place: place, settlement: settlement))
+      // A bureau may keep its claims under the province's own code too.
+      let isClaimed = claims.contains { $0.state.facts.insurance == state.facts.insurance }
+      let insurance = (isClaimed ? nil : settlement.meantInsurance) ?? state.facts.insurance
+      visits.append(Visit(insurance: insurance, place: place, settlement: settlement))
     }
     for line in lines(invoices) { add(line) }
   }
@@ -280,11 +283,16 @@ extension KeptSettlement {
 
   var paid: ClaimAmounts {
     let funds = particulars?.funds ?? SettlementFunds()
-    return ClaimAmounts([state.facts.pooledFen, funds.seriousFen, funds.aidFen])
+    return ClaimAmounts([
+      state.facts.pooledFen + fen(ofLines: .pooled), funds.seriousFen, funds.aidFen,
+    ])
   }
 
   /// The money of the funds that no policy's table has.
-  var outsideFen: Int64 { particulars.map { $0.funds.civilFen + $0.funds.otherFundsFen } ?? 0 }
+  var outsideFen: Int64 {
+    let all = particulars.map { $0.funds.civilFen + $0.funds.otherFundsFen } ?? 0
+    return max(0, all - fen(ofLines: .pooled) - openFundsFen)
+  }
 }
 
 extension ClaimCalculation {

@@ -73,14 +73,16 @@ struct VisitGrants {
 
   /// - Throws: The fact that decides the amount, and is missing.
   func divide(_ bills: [Bill]) throws -> Outcome {
-    let outcome = try divide(bills, assuming: false)
+    let outcome = try divide(bills, assuming: Assumption())
     let years = Set(bills.map { $0.stored.careDate / 10_000 })
-    let open = books.year.visits.first {
-      $0.insurance == insurance && years.contains($0.careDate / 10_000)
-        && ($0.care == .unstated || $0.settlement?.knowsFunds == false)
+    let visits = books.year.visits.filter {
+      ($0.insurance == insurance || $0.settlement?.hasOpenInsurance == true)
+        && years.contains($0.careDate / 10_000)
     }
-    if let open, try divide(bills, assuming: true).bills != outcome.bills {
-      throw LedgerClientFault(BenefitCause.yearOpen, "record", open.record)
+    let own = bills.compactMap(\.settlement)
+    for (assumption, fault) in Assumption.all(about: visits, own, in: insurance)
+    where (try? divide(bills, assuming: assumption))?.bills != outcome.bills {
+      throw fault
     }
     return outcome
   }
@@ -112,14 +114,12 @@ struct VisitGrants {
     }
   }
 
-  /// - Parameter assuming: Takes each unknown kind of care for this visit's, and unknown funds for
-  ///   the policy's. If that changes nothing, they do not matter.
-  private func divide(_ bills: [Bill], assuming: Bool) throws -> Outcome {
+  private func divide(_ bills: [Bill], assuming: Assumption) throws -> Outcome {
     var (visits, outcome) = (visits(of: bills, assuming: assuming), Outcome())
     let taken = Set(visits.compactMap(\.index))
     let replaced = Set(bills.map(\.stored.replaces))
     let rest = books.year.visits.enumerated().filter { index, visit in
-      visit.insurance == insurance && !taken.contains(index)
+      (visit.insurance == insurance || assuming.joins(visit)) && !taken.contains(index)
         && !(visit.isEnded && visit.lines.allSatisfy { replaced.contains($0.bill.invoice) })
     }.map(\.element)
     let chosen = try visits.map(policy(for:))
@@ -128,10 +128,8 @@ struct VisitGrants {
       var others = rest.filter { $0.careDate / 10_000 == year }.map { visit in
         var other = facts.other(
           visit, isEarlier: visit.place < own.place, under: chosen[turn].policy)
-        if assuming {
-          if visit.care == .unstated { other.visit.conditions.care = own.care }
-          other.visit.holds = other.visit.holds + Self.unknown(visit.settlement)
-        }
+        other.visit.conditions.care = assuming.care(of: visit)
+        other.visit.holds = other.visit.holds + assuming.paid(by: visit.settlement)
         return (place: visit.place, visit: other)
       }
       for (index, visit) in visits.enumerated() where index != turn && visit.day / 10_000 == year {
@@ -148,7 +146,7 @@ struct VisitGrants {
     return outcome
   }
 
-  private func visits(of bills: [Bill], assuming: Bool) -> [Visit] {
+  private func visits(of bills: [Bill], assuming: Assumption) -> [Visit] {
     var visits: [Visit] = []
     for bill in bills.sorted(by: { $0.order < $1.order }) {
       let year = books.year
@@ -170,7 +168,7 @@ struct VisitGrants {
     return visits.enumerated().sorted { ($0.1.place, $0.0) < ($1.1.place, $1.0) }.map(\.1)
   }
 
-  private func findMoney(of visit: inout Visit, _ assuming: Bool) {
+  private func findMoney(of visit: inout Visit, _ assuming: Assumption) {
     let known = visit.index.map { books.year.visits[$0] }
     var settlements: [String: KeptSettlement] = [:]
     for case let one? in visit.bills.map(\.settlement) + [known?.settlement] {
@@ -178,16 +176,11 @@ struct VisitGrants {
       settlements[one.name.settlementNumber] = one
     }
     let paid =
-      settlements.values.map { $0.paid + (assuming ? Self.unknown($0) : ClaimAmounts()) }
+      settlements.values.map { $0.paid + assuming.paid(by: $0) }
       + (settlements.isEmpty ? visit.bills.map(\.stored.stated) : [])
     let others = known?.lines.filter { $0.root != root }.map(\.bill.granted) ?? []
     visit.holds = (paid + others).reduce(ClaimAmounts(), +)
     visit.settlements = settlements.values.sorted { $0.name < $1.name }
-  }
-
-  private static func unknown(_ settlement: KeptSettlement?) -> ClaimAmounts {
-    guard let settlement, !settlement.knowsFunds else { return ClaimAmounts() }
-    return ClaimAmounts([0, settlement.state.otherFundsFen, settlement.state.otherFundsFen])
   }
 
   private func grant(

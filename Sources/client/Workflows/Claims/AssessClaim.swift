@@ -70,6 +70,8 @@ package struct AssessClaim: Sendable {
   /// The handler's word on facts that the papers and the ledger lack.
   package var care: RecordCare = .unstated
   package var grade: String = ""
+  /// As yyyymmdd, for an invoice whose day of care is unreadable; 0 for none.
+  package var careDate: UInt32 = 0
   /// The reason why bills that nothing tells apart are different ones.
   package var distinct: String = ""
   /// Parts of the grant, by item of the budget.

@@ -48,7 +48,7 @@ package struct RecordImport<Kind: RecordDomain> {
   package var judged: (_ place: String, _ record: String?, Verdict) -> Void = { _, _, _ in }
   /// Whether lines of JSON may name files of this machine: not if somebody else sent them.
   package var readsNamedFiles = false
-  /// Told how a table is read, before its rows are judged.
+  /// Told how a table is read, and of unknown codes, before the records are judged.
   package var tableNoted: (_ file: String, Words) -> Void = { _, _ in }
   /// Most rows of all tables.
   package var rowsLeft = Int.max
@@ -60,6 +60,7 @@ package struct RecordImport<Kind: RecordDomain> {
   private var outcome = Outcome()
   /// The entries that rows have set: a second row would overwrite the first.
   private var entries: Set<String> = []
+  private var unknownCodes: Set<String> = []
   /// Files that add to a record. They come last, as their record may be in a later file.
   private var additions: [OriginalFile] = []
 
@@ -247,8 +248,12 @@ package struct RecordImport<Kind: RecordDomain> {
   private mutating func submit() async throws {
     try await report()
     guard !batch.isEmpty else { return }
-    let records = batch.map(\.record)
-    sent = (batch, Task { [submitter] in try await submitter.submit(records) })
+    var records = batch.map(\.record)
+    for unknown in try await Kind.applyMeanings(to: &records, on: submitter.ledger)
+    where unknownCodes.insert("\(unknown)").inserted {
+      tableNoted(Kind.name, "\(unknown)")
+    }
+    sent = (batch, Task { [submitter, records] in try await submitter.submit(records) })
     (batch, batched) = ([], (0, 0))
   }
 

@@ -23,7 +23,7 @@ extension Session {
     if reserving, facts.fund != .pooled {
       let names = try await ledger.listed(in: month.days.map(\.list))
       for names in names.chunks(of: WholeMonth.settlementsAtOnce) {
-        try await supply(ledger.settlements(named: Array(names)).filter { !$0.knowsFunds })
+        try await supply(ledger.settlements(named: Array(names)).filter(\.mayChangeFunds))
       }
       month = try await read()
     }

@@ -28,7 +28,7 @@ extension WholeMonth {
         for (settlement, place) in placed { rows[place].count(settlement, dividing: hasFunds) }
         let counted = placed.filter { $0.counts(in: rows[$1].month.facts) }
         let bare = counted.filter { settlement, place in
-          supplies && !settlement.knowsFunds
+          supplies && settlement.mayChangeFunds
             && (!rows[place].month.isClaimedWithoutFunds || fund != nil)
         }
         let supplied = try await session.supply(bare.map(\.0))

@@ -18,7 +18,9 @@ struct BillLine: Sendable {
   ) {
     (self.code, self.name, self.amount) = (code, name, amount.millionths)
     // Some hospitals write a return's sign on the price, or only on the amount.
-    let units = quantity.map { abs($0.millionths) }
+    let units =
+      quantity.map { abs($0.millionths) }
+      ?? price.flatMap { $0 == .zero ? nil : abs(amount.millionths * 1_000_000 / $0.millionths) }
     self.quantity = units.map { amount < .zero ? -$0 : $0 }
     self.price =
       price.map { abs($0.millionths) }

@@ -42,6 +42,11 @@ struct Catalogues: Sendable {
       }
       let divided = try await ledger.divide(
         charges, by: isNamed ? names : holding, codes: ownCodes, on: date)
+      for (charge, line) in zip(charges, divided.lines) where charge.quantity == nil {
+        let one = Deduction(of: charge.amount.rawValue, quantity: 10_000, by: line.meaning)
+        guard one.overLimitFen > 0 else { continue }
+        throw LedgerClientFault(BenefitCause.noQuantity, bill.stored.invoice, line.code)
+      }
       let listing = divided.lines.map(\.catalogue).filter { !$0.isEmpty }
       guard !listing.isEmpty || !holding.isEmpty else {
         throw LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", day.dayWords)

@@ -43,6 +43,10 @@ extension RemoteLedger {
     guard !invoice.auxiliaryItems.isEmpty else {
       throw Objection("the invoice has no breakdown (收费明细)")
     }
+    if let text = visit.unreadDay {
+      throw Objection(
+        "the invoice's day of care '\(text.asFact)' is unreadable: assess a claim on it")
+    }
     let day =
       (visit.discharged ?? visit.day).flatMap(CalendarDate.init(number:)) ?? invoice.issueDate
     let unlisted = invoice.itemsWithoutLines.map { $0.amount.nearestFen?.rawValue ?? 0 }.sum

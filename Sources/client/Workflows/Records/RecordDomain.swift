@@ -35,6 +35,11 @@ package protocol RecordDomain: Sendable {
   /// Leaves out of a call what the chain's rules do not know.
   static func fit(_ call: inout any Recording, to settings: ChainSettings)
 
+  /// Gives a province's own codes their published meanings.
+  /// - Returns: A note for each use of a code that has none.
+  static func applyMeanings(to records: inout [NewRecord], on ledger: RemoteLedger) async throws
+    -> [LedgerClientFault]
+
   /// Whether a file is one more message about a record that is there, and agrees with it.
   static func agrees(_ call: any Recording, with record: any Recorded) -> Bool
 
@@ -103,6 +108,10 @@ extension RecordDomain {
   package static func complete(_ record: inout NewRecord, content: [UInt8]?) throws {}
 
   package static func fit(_ call: inout any Recording, to settings: ChainSettings) {}
+
+  package static func applyMeanings(to records: inout [NewRecord], on ledger: RemoteLedger)
+    async throws -> [LedgerClientFault]
+  { [] }
 
   package static func agrees(_ call: any Recording, with record: any Recorded) -> Bool { false }
 

@@ -1,28 +1,28 @@
 package import BuiltinContracts
-internal import Clocks
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
-package import LightVerifier
+internal import LightVerifier
 internal import Wording
 
 // A settlement's kind of care, eligible amount and funds, from its message. Z12
 
 extension RecordCare {
-  /// The kind of a national code (医疗类别), or of an invoice's words for it.
+  /// By the national codes (医疗类别), which provinces divide by further digits.
+  private static let codes: [Substring: RecordCare] = [
+    "11": .outpatient, "12": .outpatient, "13": .outpatient, "14": .chronic, "21": .inpatient,
+    "22": .inpatient, "23": .inpatient, "24": .inpatient, "41": .pharmacy, "51": .maternity,
+    "52": .maternity, "53": .maternity,
+  ]
+  private static let shortNames: [String: RecordCare] = [
+    "门急诊": .outpatient, "门慢": .chronic, "门特": .chronic, "门诊慢性病": .chronic,
+    "门诊特殊病": .chronic, "药店购药": .pharmacy,
+  ]
+
+  /// The kind of a code, or of a whole name. Any other text states none.
   init(written text: String?) {
     let text = text ?? ""
-    let codes: KeyValuePairs<String, RecordCare> = [
-      "14": .chronic, "1": .outpatient, "2": .inpatient, "41": .pharmacy, "5": .maternity,
-    ]
-    let words: KeyValuePairs<String, RecordCare> = [
-      "生育": .maternity, "住院": .inpatient, "慢": .chronic, "特病": .chronic, "门特": .chronic,
-      "特殊病": .chronic, "购药": .pharmacy, "药店": .pharmacy, "门诊": .outpatient, "急诊": .outpatient,
-    ]
-    let isCode = text.utf8.count > 1 && UInt32(text) != nil
-    self =
-      (isCode ? codes.first { text.hasPrefix($0.key) } : words.first { text.contains($0.key) })?
-      .value ?? .unstated
+    self = (UInt64(text) == nil ? Self(named: text) : Self.codes[text.prefix(2)]) ?? .unstated
   }
 
   /// The kinds that a policy or a handler can name.
@@ -33,10 +33,11 @@ extension RecordCare {
     Schema.label(of: Schema.name(ofStatus: "\(self)"), in: "yilian.records.v1.Care")
   }
 
-  /// The kind with this English name, or this name of tables.
+  /// The kind with this whole name: in English, of tables, or of the national list.
   package init?(named name: String) {
-    guard let care = Self.stated.first(where: { [$0.label, "\($0)"].contains(name.lowercased()) })
-    else { return nil }
+    let national = Settlement.nationalTreatment(name).flatMap { Self.codes[$0.prefix(2)] }
+    let own = Self.stated.first { [$0.label, "\($0)"].contains(name.lowercased()) }
+    guard let care = own ?? national ?? Self.shortNames[name] else { return nil }
     self = care
   }
 }
@@ -63,14 +64,79 @@ extension SettlementParticulars {
     care = RecordCare(written: message.treatment)
     careDate = min(message.end?.number ?? facts.date, facts.date)
     let shares = message.shares
-    let rest = facts.totalFen &- (shares.uncovered?.rawValue ?? 0)
+    let rest = [shares.uncovered, shares.overLimit, shares.firstSelfPaid]
+      .reduce(facts.totalFen) { $0 &- ($1?.rawValue ?? 0) }
     eligibleFen = max(0, min(shares.eligible?.rawValue ?? rest, facts.totalFen))
+    details = SettlementDetails(message, totalFen: facts.totalFen)
     guard let further = message.furtherShares?.mapValues(\.rawValue) else { return }
-    funds = SettlementFunds()
-    (funds.seriousFen, funds.civilFen) = (further[.serious] ?? 0, further[.civil] ?? 0)
+    let undivided = self
+    details.largeFen = further[.large] ?? 0
+    details.lines = message.openLines.map(SettlementFundLine.init)
+    funds.seriousFen = (further[.serious] ?? 0) &+ details.largeFen
     (funds.aidFen, funds.otherFundsFen) = (further[.aid] ?? 0, further[.other] ?? 0)
-    funds.familyFen = further[.account] ?? 0
-    if !fits(facts) { clearFunds() }
+    (funds.civilFen, funds.familyFen) = (further[.civil] ?? 0, further[.account] ?? 0)
+    if !fits(facts) { self = undivided }
+  }
+
+  /// - Parameter isUnknown: Only those that have no meaning yet.
+  func ownCodes(of settlement: String, isUnknown: Bool = false) -> [OwnCode] {
+    let lines = details.lines.filter { !isUnknown || $0.payer == .unknown }
+    let codes =
+      lines.map { OwnCode(.fund, $0.code, of: settlement) }
+      + (isUnknown && care != .unstated ? [] : [OwnCode(.care, details.careCode, of: settlement)])
+    return codes.filter { !$0.code.isEmpty }
+  }
+
+  func applying(_ meanings: [OwnCode: String], of settlement: String) -> SettlementParticulars {
+    var meant = self
+    let word = meanings[OwnCode(.care, details.careCode, of: settlement)]
+    meant.care = word.flatMap(RecordCare.init(named:)) ?? care
+    for (place, line) in details.lines.enumerated() {
+      let payer = SettlementFundLine.Payer(
+        named: meanings[OwnCode(.fund, line.code, of: settlement)])
+      if payer != .unknown { meant.assign(lineAt: place, to: payer) }
+    }
+    return meant
+  }
+}
+
+extension SettlementDetails {
+  fileprivate init(_ message: Settlement, totalFen: Int64) {
+    self.init()
+    let shares = message.shares
+    func part(_ amount: Fen?) -> (Int64, isStated: Bool) {
+      guard let fen = amount?.rawValue, fen >= 0, fen <= totalFen else { return (0, false) }
+      return (fen, true)
+    }
+    (deductedFen, statesDeducted) = part(shares.deductible)
+    (classBFen, statesClassB) = part(shares.firstSelfPaid)
+    statesEligible = (shares.eligible ?? shares.uncovered) != nil
+    // The national groups of persons (人员类别), which provinces divide by further digits.
+    let group = message.person.group?.prefix(2)
+    (working, retired, dayKnown) = (group == "11", group == "12", message.end != nil)
+    guard let code = message.treatment, Settlement.nationalTreatment(code) == nil else { return }
+    (careCode, clearedAs) = (RecordNumber.of(code), RecordCare(written: message.clearing))
+  }
+}
+
+extension SettlementFundLine {
+  fileprivate init(_ line: FundShare) {
+    self.init()
+    (code, fen) = (line.fund.map(RecordNumber.of) ?? "", line.amount?.rawValue ?? 0)
+    (payer, inSum) = (Payer(named: line.payer?.rawValue), line.isBesideSum)
+  }
+}
+
+extension SettlementFundLine.Payer {
+  fileprivate init(named name: String?) {
+    self = Self.allCases.first { "\($0)" == name } ?? .unknown
+  }
+}
+
+extension SettlementFacts {
+  var ownInsurance: OwnCode? {
+    Settlement.isNational(insurance: insurance)
+      ? nil : OwnCode(.insurance, insurance, of: carePlace)
   }
 }
 
@@ -80,6 +146,11 @@ struct KeptSettlement: Sendable {
   let state: SettlementState
   let closed: RecordClosed
   var particulars: SettlementParticulars?
+  /// The meaning of a province's own code of its insurance.
+  fileprivate(set) var meantInsurance: String?
+  /// For one without details: its opened message, and the funds that this does not bear out.
+  private var message: SettlementParticulars?
+  private var doubtedFen: Int64 = 0
 
   init?(_ value: ProvenValue) {
     guard value.asset.namespace == Settlements.name,
@@ -92,25 +163,58 @@ struct KeptSettlement: Sendable {
   /// Whether it is known which funds paid its `other_fen`.
   var knowsFunds: Bool { state.facts.otherFen == 0 || particulars?.hasFunds == true }
 
+  var hasDetails: Bool { particulars?.hasDetails == true }
+  var ownCodes: [OwnCode] { particulars?.ownCodes(of: name) ?? [] }
   private var details: SettlementDetails { particulars?.details ?? SettlementDetails() }
 
   /// The counter's own figures; `nil` where the message states none.
   var deductedFen: Int64? { details.statesDeducted ? details.deductedFen : nil }
   var classBFen: Int64? { details.statesClassB ? details.classBFen : nil }
   var statedEligibleFen: Int64? { details.statesEligible ? particulars?.eligibleFen : nil }
-  var isRetired: Bool? { details.retired == details.working ? nil : details.retired }
+  var isRetired: Bool? {
+    let details = message?.details ?? details
+    return details.retired == details.working ? nil : details.retired
+  }
 
   /// The part of 大额 in the money for serious illness.
-  var largeFen: Int64? { particulars?.hasDetails == true && knowsFunds ? details.largeFen : nil }
+  var largeFen: Int64? { hasDetails && knowsFunds ? details.largeFen : nil }
 
   /// The money of which nobody has said which fund paid it.
   var openFundsFen: Int64 {
-    knowsFunds ? details.lines.filter { $0.payer == .unknown }.map(\.fen).sum : state.otherFundsFen
+    knowsFunds ? fen(ofLines: .unknown) + doubtedFen : state.otherFundsFen
   }
+
+  /// Whether that may be the pooled fund's, since the message has no sums that rule it out.
+  var mayBePooled: Bool { details.lines.contains { $0.payer == .unknown && !$0.inSum } }
+
+  var hasOpenInsurance: Bool { meantInsurance == nil && state.facts.ownInsurance != nil }
+
+  func fen(ofLines payer: SettlementFundLine.Payer) -> Int64 {
+    details.lines.filter { $0.payer == payer }.map(\.fen).sum
+  }
+
+  /// Whether `supply` may divide its funds otherwise.
+  var mayChangeFunds: Bool {
+    guard knowsFunds else { return true }
+    return hasDetails
+      ? !details.lines.isEmpty : state.unfundedFen > 0 || particulars?.funds.otherFundsFen ?? 0 > 0
+  }
+
+  /// - Parameter message: `nil` if the member cannot open it.
+  func compared(with message: SettlementParticulars?) -> KeptSettlement {
+    var (checked, read) = (self, self)
+    (checked.message, read.particulars) = (message, message)
+    checked.doubtedFen =
+      message?.hasFunds == true
+      ? read.openFundsFen + max(0, read.paid.fen - paid.fen) : particulars?.funds.otherFundsFen ?? 0
+    return checked
+  }
+
+  var statedCare: RecordCare? { particulars?.care == .unstated ? nil : particulars?.care }
 
   /// Its kind of care, or all that it may have.
   var possibleCare: [RecordCare] {
-    if let care = particulars?.care, care != .unstated { return [care] }
+    if let statedCare { return [statedCare] }
     return switch details.clearedAs {
     case .inpatient: [.inpatient, .maternity]
     case .outpatient, .pharmacy: RecordCare.stated.filter { $0 != .inpatient }
@@ -118,9 +222,9 @@ struct KeptSettlement: Sendable {
     }
   }
 
-  /// The refusal of an amount that depends on its open funds or kind of care.
-  var openFault: LedgerClientFault {
-    LedgerClientFault(BenefitCause.yearOpen, "record", "\(Settlements.asset(name))")
+  var unknownCodes: [OwnCode] {
+    ((message ?? particulars)?.ownCodes(of: name, isUnknown: true) ?? [])
+      + [state.facts.ownInsurance].compactMap { meantInsurance == nil ? $0 : nil }
   }
 
   func fen(of fund: RecordFund) -> Int64 { Int64(clamping: fund.fen(in: state.amounts(closed))) }
@@ -139,127 +243,23 @@ extension Settlement {
 }
 
 extension RemoteLedger {
+  /// Every reader applies the meanings, so no amount waits for a settler's `supply`.
+  func applyingMeanings(to settlements: [KeptSettlement]) async throws -> [KeptSettlement] {
+    let meanings = try await meanings(
+      of: settlements.flatMap(\.ownCodes) + settlements.compactMap(\.state.facts.ownInsurance))
+    guard !meanings.isEmpty else { return settlements }
+    return settlements.map { settlement in
+      var meant = settlement
+      meant.particulars = settlement.particulars?.applying(meanings, of: settlement.name)
+      meant.meantInsurance = settlement.state.facts.ownInsurance.flatMap { meanings[$0] }
+      return meant
+    }
+  }
+
   func settlements(named names: [String]) async throws -> [KeptSettlement] {
     try await allValues(of: names.map(Settlements.asset)).compactMap {
       $0.flatMap(KeptSettlement.init)
     }
-  }
-}
-
-extension Session {
-  /// The messages of those settlements that the member can open, each with all its files.
-  func messages(of settlements: [KeptSettlement], for purpose: String) async throws
-    -> [String: [Settlement]]
-  {
-    var found: [String: [Settlement]] = [:]
-    let readable = settlements.filter {
-      !$0.state.head.contents(readableBy: identity.member).isEmpty
-    }
-    for part in readable.chunks(of: AuthorisationContract.Limit.records) {
-      let use = try await open(part.map { Settlements.asset($0.name) }, for: purpose, by: nil)
-      for settlement in part {
-        let files = try await ledger.files(
-          of: Settlements.asset(settlement.name), under: use, by: identity, timeMs: clock.nowMs())
-        found[settlement.name] = await onThread { files.compactMap(Settlement.init(file:)) }
-      }
-    }
-    return found
-  }
-
-  /// The particulars that the sealed messages give, as far as the member can open them.
-  func particulars(of settlements: [KeptSettlement], for purpose: String) async throws
-    -> [String: SettlementParticulars]
-  {
-    let messages = try await messages(of: settlements, for: purpose)
-    var found: [String: SettlementParticulars] = [:]
-    for settlement in settlements {
-      let facts = settlement.state.facts
-      let all = (messages[settlement.name] ?? [])
-        .filter { $0.shares.total?.rawValue == facts.totalFen }
-        .map { SettlementParticulars($0, facts) }
-      found[settlement.name] = all.first(where: \.hasFunds) ?? all.first
-    }
-    return found
-  }
-
-  /// Adds those of adopted copies: a packet brings only a settlement's facts and its message.
-  package func supply(copiesAmong values: [ProvenValue]) async throws {
-    try await supply(
-      values.compactMap(KeptSettlement.init).filter {
-        $0.state.head.hasOrigin && $0.state.head.packet == nil
-      })
-  }
-
-  /// Adds the particulars that settlements lack, as far as the member may.
-  /// - Returns: The names of those that have changed.
-  @discardableResult
-  func supply(_ settlements: [KeptSettlement]) async throws -> Set<String> {
-    let open = settlements.filter { $0.state.isInForce && $0.particulars == nil }
-    let own = try await suppliable(among: open)
-    return try await supply(particulars(of: own, for: "settlement supply"))
-  }
-
-  /// Gives stays that were settled early in a year their invoices' days of discharge, which may lie
-  /// in the year before.
-  /// - Returns: The names of those that have changed.
-  func supplyDays(of settlements: [KeptSettlement], for purpose: String) async throws -> Set<String>
-  {
-    let stays = try await suppliable(
-      among: settlements.filter { settlement in
-        let (state, known) = (settlement.state, settlement.particulars)
-        return state.isInForce && !state.paidInvoice.isEmpty && known?.care == .inpatient
-          && known?.careDate == state.facts.date && state.facts.date % 10_000 <= Self.lateStayDay
-      })
-    let readable = try await visible(stays.map { InvoiceRelease.asset($0.state.paidInvoice) })
-      .values.filter {
-        Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
-      }
-    var found: [String: SettlementParticulars] = [:]
-    for part in readable.map(\.asset).chunks(of: AuthorisationContract.Limit.records) {
-      let use = try await open(part, for: purpose, by: nil)
-      for invoice in part {
-        let files = try await ledger.invoiceFiles(
-          of: invoice, under: use, by: identity, timeMs: clock.nowMs())
-        guard let day = await onThread({ InvoiceVisit(of: files.original).discharged }) else {
-          continue
-        }
-        for stay in stays where stay.state.paidInvoice == invoice.key && day < stay.careDate {
-          found[stay.name] = stay.particulars
-          found[stay.name]?.careDate = day
-        }
-      }
-    }
-    return try await supply(found)
-  }
-
-  /// As mmdd: the last day of a year on which a stay of the year before is looked for.
-  private static let lateStayDay: UInt32 = 630
-
-  private func suppliable(among settlements: [KeptSettlement]) async throws -> [KeptSettlement] {
-    guard !settlements.isEmpty, try await ledger.standing().settings.has(.benefits) else {
-      return []
-    }
-    let settles = try await member().roles.contains(SettlementContract.settler)
-    var seen: Set<String> = []
-    return settlements.filter { settlement in
-      let head = settlement.state.head
-      guard seen.insert(settlement.name).inserted else { return false }
-      return head.hasOrigin
-        ? head.owner == identity.member
-        : settles && (head.hands + [head.owner]).contains(identity.member)
-    }
-  }
-
-  private func supply(_ found: [String: SettlementParticulars]) async throws -> Set<String> {
-    var changed: Set<String> = []
-    for part in found.sorted(by: { $0.key < $1.key }).chunks(of: Self.reservationsAtOnce) {
-      let calls = part.flatMap { name, particulars in
-        SettlementMethods.supply { ($0.record, $0.particulars) = (name, particulars) }.calls
-      }
-      let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
-      changed.formUnion(zip(part, outcomes).filter(\.1.done).map(\.0.key))
-    }
-    return changed
   }
 }
 

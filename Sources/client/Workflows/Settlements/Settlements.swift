@@ -107,9 +107,30 @@ package enum Settlements: RecordDomain {
   }
 
   package static func fit(_ call: inout any Recording, to settings: ChainSettings) {
-    guard !settings.has(.benefits), var put = call as? SettlementPut else { return }
-    put.clearParticulars()
+    guard !settings.has(.cityPolicies), var put = call as? SettlementPut, put.hasParticulars
+    else { return }
+    put.particulars.clearDetails()
+    if !settings.has(.benefits) { put.clearParticulars() }
     call = put
+  }
+
+  package static func applyMeanings(to records: inout [NewRecord], on ledger: RemoteLedger)
+    async throws -> [LedgerClientFault]
+  {
+    let puts = records.map { $0.call as? SettlementPut ?? SettlementPut() }
+    let codes = puts.map { put in
+      put.particulars.ownCodes(of: put.draft.name) + [put.facts.ownInsurance].compactMap(\.self)
+    }
+    let meanings = try await ledger.meanings(of: codes.flatMap(\.self))
+    for (place, var put) in puts.enumerated() where put.hasParticulars && !codes[place].isEmpty {
+      // The contract refuses faulty ones, which a line of JSON may have.
+      guard put.particulars.fits(put.facts) else { continue }
+      put.particulars = put.particulars.applying(meanings, of: put.draft.name)
+      if put.particulars.fits(put.facts) { records[place].call = put }
+    }
+    return codes.joined().filter {
+      meanings[$0] == nil && ($0.list != .care || RecordCare(written: $0.code) == .unstated)
+    }.map(\.fault)
   }
 
   /// The list (4101), the answer (2207, 2304) and the voucher of one settlement each leave out

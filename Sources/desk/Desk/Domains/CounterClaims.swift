@@ -109,7 +109,7 @@ extension Desk {
   private static let handlers: [[String]] = [["handler"]] + .only(.opener)
   private static let statedFields: JSON = [
     "care": .string, "grade": .string, "policy": .string, "overLimitFen": .whole,
-    "classBFen": .whole, "uncoveredFen": .whole,
+    "classBFen": .whole, "uncoveredFen": .whole, "careDate": .whole,
   ]
   private static let makeFields: JSON =
     applicationFields + grantFields + ["relation": Call.relation, "version": .whole]
@@ -143,6 +143,7 @@ extension Desk {
       call.fields.word("grade") ?? "", call.fields.word("policy")
     )
     (stated.deductions, stated.relation) = try (call.deductions(), call.statedRelation())
+    stated.careDate = try UInt32(clamping: call.fields.wholeNumber("careDate") ?? 0)
     stated.distinct = try call.fields.word("distinct") ?? ""
     return Counter(
       flows.intake(at: position, in: session), claim: call.key, by: call.user.person,

@@ -60,6 +60,18 @@ extension CatalogueEntry {
     return entry
   }
 
+  /// The class, if it is a code that only its province can explain.
+  package var ownGrade: String? {
+    statedGrade.flatMap { isCharge && ChargeClass($0) == nil && UInt32($0) != nil ? $0 : nil }
+  }
+
+  /// The same entry with another class.
+  package func reclassed(as other: String) -> CatalogueEntry {
+    var entry = self
+    entry.grade = other
+    return entry
+  }
+
   /// The share that the person pays first, from its own column or from beside the class.
   package var statedShare: DecimalNumber? {
     selfPaidShare ?? grade.flatMap(ChargeClass.init)?.share

@@ -60,11 +60,11 @@ extension FieldReader {
       lines.filter { funds.contains(Fund(name: $0.name)) }
         .reduce(0) { $0 + Int128($1.amount.rawValue) }
     }
-    let others: [Fund?] = [.serious, .civil, .aid, .other]
+    let others: [Fund?] = ([nil] + Fund.allCases).filter(\.isFund)
     let within = named.filter { !payment.furtherFunds.contains($0) }
     let (other, rest) = (Int128(payment.other.rawValue), Int128(payment.unexplained.rawValue))
     let accounts = max(0, sum(within, [.account]) - Int128(payment.account.rawValue))
-    let unnamed = other + (countsRest ? rest : 0) - accounts - sum(within, [nil])
+    let unnamed = other + (countsRest ? rest : 0) - accounts - sum(within, [.institution])
     let least = min(sum(within, others), other + rest)
     let fen = sum(payment.furtherFunds, others) + max(0, unnamed, least)
     return Fen(rawValue: Int64(clamping: max(0, fen)))

@@ -21,6 +21,7 @@ public struct InvoiceTrace: Sendable {
   public let notes: [Note]
   /// Why the file is refused after these fields, if it is.
   public let fault: DocumentFault?
+  let dateFormats: [DateFormat]
 
   init(_ fields: FieldReader, notes: [Note], fault: DocumentFault?) {
     let document = fields.values.document
@@ -29,6 +30,7 @@ public struct InvoiceTrace: Sendable {
     }
     var seen: Set<Int> = []
     dialectName = fields.dialect.name
+    dateFormats = fields.dialect.dateFormats
     taken = fields.taken.filter { seen.insert($0.node).inserted }
       .map { entry($0.field.description, $0.node) }
     others = document.nodes.indices

@@ -3,14 +3,18 @@ package struct InvoiceVisit: Sendable {
   /// 业务流水号: the institution's number of the visit.
   private let number: String?
   /// The days of admission and discharge, and the day of an outpatient visit, as yyyymmdd.
-  private let admitted: UInt32?
+  package let admitted: UInt32?
   package let discharged: UInt32?
   package let day: UInt32?
   /// 医保类型: the national code of the basic insurance, if the file names one.
   package let insurance: String?
+  /// The text of the day of care, if it is there and is no day.
+  package let unreadDay: String?
+  package let hasUnreadAdmission: Bool
 
-  package init(of file: [UInt8]) {
-    let entries = (try? InvoiceParser().trace(file))?.others ?? []
+  package init(of file: [UInt8], readBy parser: InvoiceParser = InvoiceParser()) {
+    let trace = try? parser.trace(file)
+    let entries = trace?.others ?? []
     func text(_ name: String) -> String? {
       entries.first { entry in
         let last = entry.place.split { !$0.isLetter && $0 != "_" }.last ?? ""
@@ -18,18 +22,25 @@ package struct InvoiceVisit: Sendable {
       }?.value
     }
     func date(_ name: String) -> UInt32? {
-      text(name).flatMap { UInt32($0.filter(\.isNumber).prefix(8)) }
-        .flatMap(CalendarDate.init(number:))?.number
+      guard let text = text(name) else { return nil }
+      let own = trace?.dateFormats.lazy.compactMap { $0.read(text) }.first
+      return (own ?? WrittenDate(text)?.date)?.number
+    }
+    func unread(_ name: String) -> String? {
+      guard let text = text(name), date(name) == nil else { return nil }
+      // Programs fill the place of a day that does not apply.
+      let isFiller = text.lowercased() == "null" || text.allSatisfy("0-—/.: 无".contains)
+      return isFiller ? nil : text
     }
     number = text("businessnumber") ?? text("bizcode")
     (admitted, discharged) = (date("inhospitaldate"), date("outhospitaldate"))
     day = date("medicaldate")
-    let words: KeyValuePairs<String, String> = [
-      "310": "310", "390": "390", "居民": "390", "新农合": "390", "职工": "310",
-    ]
-    insurance = text("medicalinsurancetype").flatMap { type in
-      words.first { type.contains($0.key) }?.value
-    }
+    unreadDay = unread("outhospitaldate") ?? (discharged == nil ? unread("medicaldate") : nil)
+    hasUnreadAdmission = unread("inhospitaldate") != nil
+    // A remark may stand beside it, as in 职工医保(在职).
+    insurance =
+      text("medicalinsurancetype")?.split { !$0.isLetter && !$0.isNumber }
+      .compactMap { CodeList.insurance(named: String($0)) }.first
   }
 
   /// No invoice of the visit was issued before this day.
@@ -43,6 +54,7 @@ package struct InvoiceVisit: Sendable {
   }
 
   private var days: ClosedRange<UInt32>? {
+    guard unreadDay == nil, !hasUnreadAdmission else { return nil }
     let stated = [admitted, discharged, day].compactMap(\.self)
     guard let first = stated.min(), let last = stated.max() else { return nil }
     return first...last

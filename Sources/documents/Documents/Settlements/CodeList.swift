@@ -20,6 +20,16 @@ struct CodeList: Sendable {
     "390": "城乡居民基本医疗保险", "392": "城乡居民大病医疗保险", "510": "生育保险",
   ])
 
+  /// The national code of an insurance's whole name, or of its usual short form.
+  static func insurance(named name: String) -> String? {
+    var stem = name.trimmingPrefix("城镇").trimmingPrefix("城乡")
+    for ending in ["医保", "保险", "医疗", "基本"] where stem.hasSuffix(ending) {
+      stem = stem.dropLast(ending.count)
+    }
+    return ["职工": "310", "居民": "390", "新农合": "390", "生育": "510"][stem]
+      ?? insurances.code(of: name)
+  }
+
   /// Funds that pay (基金支付类型).
   static let funds = CodeList([
     "310100": "职工基本医疗保险统筹基金", "310200": "职工基本医疗保险个人账户基金",
@@ -28,7 +38,7 @@ struct CodeList: Sendable {
     "370100": "企业补充医疗保险基金", "390100": "城乡居民基本医疗保险基金",
     "390200": "城乡居民大病医疗保险基金", "391100": "城乡居民大病医疗保险基金",
     "311800": "城乡居民大病医疗保险基金", "510100": "生育基金", "610100": "医疗救助基金",
-    "310201": "个人账户", "999996": "医院负担", "999997": "医院负担",
+    "310201": "个人账户",
   ])
 
   /// Ways of treatment (医疗类别).
@@ -58,14 +68,21 @@ struct CodeList: Sendable {
   /// Sexes (性别).
   static let sexes = CodeList(["0": "未知", "1": "男", "2": "女", "9": "未说明"])
 
-  /// Outcomes of a reconciliation (对账结果); places use one digit or six.
+  /// Outcomes of a reconciliation (对账结果); places use six digits, or one in senses of their own.
   static let reconciliations = CodeList([
     "000000": "一致", "000101": "中心多", "000102": "医药机构多", "000103": "数据不一致", "0": "一致",
-    "1": "中心多", "2": "医药机构多", "3": "数据不一致",
+    "1": "不一致", "2": "不一致", "3": "不一致",
   ])
 }
 
 extension Settlement {
   /// The national codes of the kinds of insurance.
   package static var insurances: [String] { CodeList.insurances.meanings.keys.sorted() }
+
+  package static func isNational(insurance code: String) -> Bool { CodeList.insurances[code] != nil }
+
+  /// The national code of a way of treatment, given by that code or by its whole name.
+  package static func nationalTreatment(_ text: String) -> String? {
+    CodeList.treatments.code(of: text)
+  }
 }

@@ -37,6 +37,7 @@ extension ContentReader {
   ) throws(DocumentFault) -> SettlementVoucher {
     var voucher: SettlementVoucher = try read(at: body)
     voucher.settlement.add(envelope)
+    voucher.settlement.findPayers()
     let shares = voucher.settlement.shares
     if let amount = voucher.amount, let total = shares.total, amount != total {
       let place = path(of: \SettlementVoucher.amount) ?? ""
@@ -64,17 +65,14 @@ extension ContentReader {
 
   /// Platforms list the account and the institution's share among the funds.
   private mutating func addUpFunds(of settlement: inout Settlement) throws(DocumentFault) {
-    let funds = settlement.amounts(of: [.pool, .otherFund])
+    for other in settlement.findPayers() {
+      note("fund_pay_type", other.fund ?? "", "no fund: its amount is that of another share")
+    }
+    let funds = settlement.fundAmounts
     if let stated = settlement.shares.fund {
       let withAccount = funds + settlement.amounts(of: [.account])
       let all = withAccount + settlement.amounts(of: [.institution])
       if try [sum(all), sum(withAccount), sum(funds)].contains(stated) { return }
-      if let others = settlement.sharesAmongFunds(beside: stated) {
-        for other in others {
-          note("fund_pay_type", other.fund ?? "", "no fund: its amount is that of another share")
-        }
-        return
-      }
     }
     settlement.shares.fund = try whole(
       settlement.shares.fund, \SettlementShares.fund, of: funds, \FundShare.amount)

@@ -1,20 +1,5 @@
 // Each payer's amount, however a platform spreads it over the shares and the list of funds.
 
-extension FundShare {
-  enum Payer {
-    case pool, otherFund, account, institution
-  }
-
-  var payer: Payer {
-    switch Fund(code: fund ?? "") {
-    case .pooled: .pool
-    case .serious, .civil, .aid, .other: .otherFund
-    case .account: .account
-    case nil: .institution
-    }
-  }
-}
-
 extension Settlement {
   /// Whether it reverses a settlement. The flag alone does not tell, unless no money moved.
   package var reverses: Bool {
@@ -27,12 +12,12 @@ extension Settlement {
   /// message leaves that open.
   package var pooledFund: Fen? {
     if let pooled = shares.pooled { return pooled }
-    let lines = funds.filter { [.pool, .otherFund].contains($0.payer) && $0.amount != .zero }
+    let lines = funds.filter { $0.payer.isFund && $0.amount != .zero }
     if !lines.isEmpty {
-      guard lines.allSatisfy({ $0.fund != nil && ($0.amount != nil || $0.payer != .pool) }) else {
+      guard lines.allSatisfy({ $0.fund != nil && ($0.amount != nil || $0.payer != .pooled) }) else {
         return nil
       }
-      return amounts(of: [.pool]).sum.fen
+      return amounts(of: [.pooled]).sum.fen
     }
     return shares.fund == .zero || shares.fund == nil && isAccountedFor ? .zero : nil
   }
@@ -41,22 +26,34 @@ extension Settlement {
   package var otherFunds: Fen? {
     guard let stated = shares.fund, let pooled = pooledFund else { return nil }
     // The stated sum may include lines that are no fund's.
-    let lines = amounts(of: [.pool, .otherFund])
+    let lines = fundAmounts
     let all = lines.isEmpty ? stated : min(stated, lines.sum.fen ?? stated)
     return Fen(rawValue: Int64(clamping: max(0, Int128(all.rawValue) - Int128(pooled.rawValue))))
+  }
+
+  /// The lines that need their code's meaning. Those of funds lie within the share `other`.
+  package var openLines: [FundShare] {
+    let lines = funds.filter { ($0.payer == nil || $0.isAssumed) && $0.amount ?? .zero > .zero }
+    guard !lines.isEmpty, furtherShares?[.other] == .zero else { return lines }
+    return lines.filter { !$0.payer.isFund }
   }
 
   /// The shares beside the pooled fund and the person's own account; `nil` if the message leaves
   /// them open, or contradicts itself.
   package var furtherShares: [Fund: Fen]? {
+    guard let found = furtherShares(withFields: true), let other = found[.other] else { return nil }
+    // The fields may have only a part of the unknown lines.
+    return other == .zero || amounts(of: [nil]).sum <= DecimalNumber(other)
+      ? found : furtherShares(withFields: false)
+  }
+
+  private func furtherShares(withFields: Bool) -> [Fund: Fen]? {
     guard let all = otherFunds?.rawValue else { return nil }
-    let stated: [Fund: [Fen?]] = [
-      .serious: [shares.serious, shares.large], .civil: [shares.civil], .aid: [shares.aid],
-    ]
     var found: [Fund: Fen] = [:]
-    for (fund, fields) in stated {
-      let lines = funds.filter { Fund(code: $0.fund ?? "") == fund }.compactMap(\.amount)
-      found[fund] = (lines.isEmpty ? fields.compactMap(\.self) : lines).sum.fen
+    for (fund, field) in statedShares where fund != .pooled {
+      let kin: [Fund?] = [.serious, .large].contains(fund) ? [.serious, .large] : [fund]
+      let isListed = !withFields || amounts(of: kin).sum != .zero
+      found[fund] = isListed ? amounts(of: [fund]).sum.fen : field
     }
     guard let named = Array(found.values).sum.fen?.rawValue, 0...all ~= named else { return nil }
     found[.other] = Fen(rawValue: all - named)
@@ -75,26 +72,11 @@ extension Settlement {
     return shares.cash == nil ? "个人现金支付" : shares.account == nil ? "个人账户支出" : nil
   }
 
-  func amounts(of payers: [FundShare.Payer]) -> [Fen] {
+  func amounts(of payers: [Fund?]) -> [Fen] {
     funds.filter { payers.contains($0.payer) }.compactMap(\.amount)
   }
 
-  /// Lines with a province's own code that each repeat another share, and without which the list
-  /// makes the stated sum of the funds.
-  func sharesAmongFunds(beside stated: Fen) -> [FundShare]? {
-    var unknown = funds.filter { $0.payer == .otherFund && CodeList.funds[$0.fund ?? ""] == nil }
-    var repeats: [FundShare] = []
-    let others = [
-      shares.account, shares.familyAccount, shares.wallet, shares.cash, shares.institution,
-      shares.institutionOfUncovered,
-    ]
-    for case let share? in others where share != .zero {
-      guard let place = unknown.firstIndex(where: { $0.amount == share }) else { continue }
-      repeats.append(unknown.remove(at: place))
-    }
-    let listed = amounts(of: [.pool, .otherFund]).sum
-    return repeats.subsets.first { ($0.compactMap(\.amount) + [stated]).sum == listed }
-  }
+  var fundAmounts: [Fen] { funds.filter(\.payer.isFund).compactMap(\.amount) }
 
   /// The amounts that the account and the institution's share lack for the total to be right.
   var sharesStatedElsewhere: [(slot: WritableKeyPath<SettlementShares, Fen?>, amount: Fen)] {
@@ -143,7 +125,7 @@ extension [Fen] {
 
 extension Array {
   /// The empty one first. For the few shares of a settlement only: there are 2ⁿ.
-  fileprivate var subsets: [[Element]] {
+  var subsets: [[Element]] {
     reduce([[]]) { subsets, element in subsets + subsets.map { $0 + [element] } }
   }
 }

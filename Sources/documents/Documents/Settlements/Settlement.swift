@@ -154,5 +154,12 @@ public struct FundShare: Hashable, Sendable {
   /// What the policy covers (符合政策范围金额).
   public internal(set) var eligible: Fen?
 
+  /// `nil` if the message does not show it.
+  package internal(set) var payer: Fund?
+  /// Whether the message's sums do not bear out its payer.
+  var isAssumed: Bool = false
+  /// Whether the message states the sum of the funds.
+  package internal(set) var isBesideSum: Bool = false
+
   init() {}
 }

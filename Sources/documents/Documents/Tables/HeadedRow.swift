@@ -143,7 +143,7 @@ package struct HeadedRow {
   /// The national code of an insurance (险种), which the cell may give by its name.
   package func insurance(_ column: TableColumn) throws(DocumentFault) -> String? {
     guard let text = try text(column) else { return nil }
-    if let code = CodeText.read(text) ?? Self.insurances[text] { return code }
+    if let code = CodeText.read(text) ?? CodeList.insurance(named: text) { return code }
     throw unknown(text, in: column, accepted: "a code such as 310, or 职工医保, 居民医保 or 生育保险")
   }
 
@@ -161,12 +161,6 @@ package struct HeadedRow {
   func place(of column: TableColumn) -> String {
     headings[column].first.map { row.place(of: $0, named: headings.texts[$0]) } ?? row.place
   }
-
-  private static let insurances: [String: String] = [
-    "职工基本医疗保险": "310", "城镇职工基本医疗保险": "310", "职工医保": "310", "职工": "310",
-    "城乡居民基本医疗保险": "390", "城乡居民医保": "390", "居民医保": "390", "城乡居民": "390",
-    "居民": "390", "生育保险": "510", "生育": "510",
-  ]
 }
 
 extension DocumentFault {

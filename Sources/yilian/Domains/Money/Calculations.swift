@@ -12,8 +12,10 @@ struct CalculationOptions: ParsableArguments {
   var codes: [String] = []
   @Option(help: "The policy: REGION:NUMBER and the code of its benefit, separated by a slash.")
   var policy: [String] = []
-  @Option(help: "The kind of care (医疗类别), if the papers name none: 门诊, 住院, 慢特病, 购药 or 生育.")
+  @Option(help: "The kind of care (医疗类别), in the place of the invoice's: 门诊, 住院, 慢特病, 购药 or 生育.")
   var care: String?
+  @Option(help: "The day of discharge or of the visit, if the invoice's is unreadable.")
+  var careDate: String?
   @Option(help: "The institution's grade (医院等级), if the ledger has none.")
   var grade: String = ""
   @Option(help: "Why a bill is no duplicate of a like one. It is kept for ever: name no person.")
@@ -25,6 +27,12 @@ struct CalculationOptions: ParsableArguments {
     if !catalogue.isEmpty { work.costs = .catalogues(catalogue, codes: codes) }
     (work.policies, work.grade, work.parser) = (policy, grade, try dialects.parser())
     work.care = try care.map(RecordCare.init(typed:)) ?? .unstated
+    if let careDate {
+      guard let day = WrittenDate(careDate) else {
+        throw Objection.usage("--care-date is '\(careDate)': write a day such as 2025-09-10")
+      }
+      work.careDate = day.date.number
+    }
     work.distinct = distinct
     return work
   }
@@ -126,6 +134,7 @@ extension ExplainedVisit {
   fileprivate var dayWords: Words {
     switch source {
     case "discharge": "day of discharge"
+    case "handler": "day that the handler stated"
     case "visit": "day of the visit"
     case "settlement": "day of the settlement"
     default: "day of issue"

@@ -19,8 +19,10 @@ export const careChoices = () => us.choices.care.map((/** @type {string} */ name
 export function statedControls(typed) {
   const [field, money] = [optional(typed), { type: 'sint64' }];
   return {
-    care: field('care', t('医疗类别（票据没写时）', 'Kind of care, if the invoice has none'),
+    care: field('care', t('医疗类别（票据没写或写错时）', "Kind of care, in the place of the invoice's"),
       { choices: careChoices() }),
+    careDate: field('careDate', t('出院或就诊日期（票据上无法识别时）', 'Day of care, if it is unreadable'),
+      { type: 'uint32' }),
     grade: field('grade', t('医院等级（链上没有时）', "Institution's grade, if the ledger has none")),
     policy: field('policy', t('适用政策（有多个时）', 'Policy, if several fit')),
     overLimitFen: field('overLimitFen', t('按纸质清单：超限价', 'By the fee list: above price limits'), money),

@@ -31,6 +31,7 @@ function visitTable(visit) {
   /** @type {Record<string, string>} */
   const sources = {
     discharge: t('出院', 'Discharged'), visit: t('就诊', 'Visit'),
+    handler: t('经办人填报', 'Stated by the handler'),
     settlement: t('结算', 'Settled'), issue: t('开票', 'Issued'),
   };
   /** @type {[string, number][]} */
