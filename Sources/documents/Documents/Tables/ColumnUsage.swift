@@ -13,6 +13,10 @@ struct ColumnUsage: Sendable {
     case account, holder
     /// A last day or a limit, of which there may be none.
     case bound
+    /// A policy's deductible, or the start of a band. It is never the sum of several rows.
+    case threshold
+    /// A policy's limit, of which there may be none.
+    case cap
     /// A word in it is never taken for an empty cell.
     case status
     case quantity
@@ -50,6 +54,9 @@ struct ColumnUsage: Sendable {
   /// Whether all columns that could be this one must agree.
   var isCompared: Bool { isIdentity || role == .account || measure == .yuan }
 
+  /// Whether `HeadedRow.figures` reads it.
+  var isFigure: Bool { role == .threshold || role == .cap }
+
   /// Whether a table may have the same value for several parties.
   var hasOwner: Bool { !owners.isEmpty }
 
@@ -70,6 +77,8 @@ struct ColumnUsage: Sendable {
     case .status: text.isMarkOfNothing && !text.contains(where: \.isLetter)
     case .bound:
       text.isMarkOfNothing || ["长期", "长期有效", "永久", "至今", "不限", "不限价", "无限制"].contains(text)
+    case .cap:
+      text.isMarkOfNothing || text.wholeMatch(of: /不设|上?(不设?|无|没有)(封顶线?|上?限[额制价]?)/) != nil
     default: text.isMarkOfNothing
     }
   }
@@ -82,7 +91,23 @@ struct ColumnUsage: Sendable {
   }
 
   /// By the usual name of each column.
-  static let all: [String: ColumnUsage] = [
+  static let all: [String: ColumnUsage] = ofRecords.merging(ofPolicies) { first, _ in first }
+
+  private static var ofPolicies: [String: ColumnUsage] {
+    var all = [
+      "起付线": ColumnUsage("起付标准|起付金额|首次起付线", .yuan, role: .threshold),
+      "年度限额": ColumnUsage("年度最高支付限额|最高支付限额|年度支付限额|年度封顶线", .yuan, role: .cap),
+      "起付线上限": ColumnUsage("", .yuan, role: .cap), "周期限额": ColumnUsage("", .yuan, role: .cap),
+      "支付比例": ColumnUsage("报销比例|基金支付比例|补偿比例|比例1"),
+      "医院等级": ColumnUsage("医疗机构等级|医院级别|医疗机构级别"),
+    ]
+    for name in ["再次起付线"] + (2...16).map({ "起点\($0)" }) {
+      all[name] = ColumnUsage("", .yuan, role: .threshold)
+    }
+    return all
+  }
+
+  private static let ofRecords: [String: ColumnUsage] = [
     // Catalogues.
     "目录编码": ColumnUsage(
       "医疗目录编码|医保编码|医保代码|国家医保编码|国家医保代码|国家编码|国家码|医保药品代码|医保药品编码|"
@@ -116,11 +141,6 @@ struct ColumnUsage: Sendable {
       "结束时间|截止日期|截止时间|终止日期|终止时间|失效日期|失效时间|停用日期|停保日期|作废日期|废止日期|有效期至",
       hints: "结束|失效|截止|终止|有效期|作废|废止", .period, role: .bound),
     "有效标志": ColumnUsage("是否有效|有效标识|状态|启用状态|是否启用", hints: "停用|启用", .period, role: .status),
-    // Policies.
-    "起付线": ColumnUsage("起付标准", .yuan), "再次起付线": ColumnUsage("", .yuan),
-    "年度限额": ColumnUsage("年度最高支付限额|最高支付限额", .yuan, role: .bound), "起点2": ColumnUsage("", .yuan),
-    "起点3": ColumnUsage("", .yuan), "起点4": ColumnUsage("", .yuan), "起点5": ColumnUsage("", .yuan),
-    "起点6": ColumnUsage("", .yuan),
     // Settlements.
     "结算ID": ColumnUsage("结算编号|结算流水号|医保结算ID|结算号", role: .key),
     "就诊ID": ColumnUsage("就诊编号|就诊流水号|医保就诊ID", role: .key),

@@ -15,13 +15,17 @@ package struct FormColumn: Sendable {
   package let isNeeded: Bool
   /// Says what to write, in the language of the headings.
   package let guidance: String
+  /// The usual values, which the template offers in a list.
+  package let choices: [String]
 
   package init(
-    column: TableColumn, content: Content = .text, isNeeded: Bool = false, guidance: String
+    column: TableColumn, content: Content = .text, isNeeded: Bool = false, guidance: String,
+    choices: [String] = []
   ) {
     self.column = column
     self.content = content
     self.isNeeded = isNeeded
     self.guidance = guidance
+    self.choices = choices
   }
 }

@@ -20,6 +20,8 @@ package struct HeadedRow {
   func shown(_ form: FormColumn) throws(DocumentFault) -> String? {
     switch form.content {
     case .text: try name(form.column)
+    case .yuan where form.column.usage.isFigure:
+      try figures(form.column).map(\.description).joined(separator: " ")
     case .yuan: try amount(form.column)?.description
     case .date: try date(form.column)?.description
     }
@@ -158,7 +160,7 @@ package struct HeadedRow {
     .unknownValue(text, at: place(of: column), accepted: accepted)
   }
 
-  func place(of column: TableColumn) -> String {
+  package func place(of column: TableColumn) -> String {
     headings[column].first.map { row.place(of: $0, named: headings.texts[$0]) } ?? row.place
   }
 }

@@ -49,7 +49,9 @@ extension Headings {
   private func checkUnits(of form: TableForm, titles: [TableRow]) throws(DocumentFault) {
     let amounts = columns.filter { $0.usage.measure == .yuan }.flatMap { self[$0] }
     guard !amounts.isEmpty else { return }
+    let figures = columns.filter(\.usage.isFigure).flatMap { self[$0] }
     for place in amounts where Heading(texts[place]).otherUnit != nil {
+      if figures.contains(place), Heading(texts[place]).isInWan { continue }
       throw .otherUnit(place: form.place(ofColumn: place), value: texts[place])
     }
     for title in titles { try title.checkUnit() }

@@ -79,7 +79,8 @@ struct Headings: Sendable {
     at place: Int, in row: TableRow, _ usage: ColumnUsage, isAmount: Bool = false
   ) throws(DocumentFault) -> String? {
     let maySum = isAmount || usage.measure == .yuan || usage.role == .quantity
-    let text = try row.value(at: place, named: texts[place], maySum: maySum)
+    let text = try row.value(
+      at: place, named: texts[place], maySum: maySum && usage.role != .threshold)
     return isLiteral ? text : text.flatMap { usage.isNoValue($0) ? nil : $0 }
   }
 

@@ -13,7 +13,7 @@ extension String {
   }
 
   /// With ordinary letters, digits and signs for the wide ones of East Asian keyboards.
-  var withoutWideLetters: String {
+  package var withoutWideLetters: String {
     guard utf8.contains(where: { $0 >= 0x80 }) else { return self }
     var narrow = String.UnicodeScalarView()
     for scalar in unicodeScalars {

@@ -164,7 +164,8 @@ struct SheetBuilder {
     let top = position(ofLine: first.row + 1)
     guard top < rows.count, rows[top].line == first.row + 1, let text = rows[top][first.column]
     else { return }
-    let flaw = rows[top].flaws[first.column] ?? (DecimalNumber(text) == nil ? nil : .merged)
+    let isNumber = DecimalNumber(text) != nil || Fen(figure: text) != nil
+    let flaw = rows[top].flaws[first.column] ?? (isNumber ? .merged : nil)
     // Some programs keep the values that a merged cell covers.
     for cell in try filledCells(from: Address(row: first.row, column: first.column + 1), to: last)
     where rows[position(ofLine: cell.row + 1)][cell.column] != text {

@@ -3,25 +3,37 @@ package import Documents
 extension WorkbookWriter {
   /// A sheet with its headings and any rows, and one that says what to write. Columns of numbers
   /// that are names are formatted as text, so that they keep their digits.
+  /// - Parameter examples: The columns of a third sheet, for worked examples.
   package static func template(
-    _ title: String, columns: [FormColumn], rows: [[String]] = []
+    _ title: String, columns: [FormColumn], rows: [[String]] = [], examples: [FormColumn] = []
   ) throws(WorkbookFault) -> [UInt8] {
-    let empty = columns.map { column in
-      switch column.content {
-      case .text: Worksheet.Column(column.column.label, .text, width: 22)
-      case .yuan: Worksheet.Column(column.column.label, .number(decimals: 2), width: 14)
-      case .date: Worksheet.Column(column.column.label, .date, width: 14)
+    func help(_ columns: [FormColumn], prefix: String = "") -> [[Worksheet.Cell]] {
+      columns.map {
+        [.text(prefix + $0.column.label), .text($0.isNeeded ? "是" : ""), .text($0.guidance)]
       }
     }
     let filled = rows.map { row in zip(columns, row).map { Worksheet.Cell($1, in: $0) } }
-    let help: [[Worksheet.Cell]] = columns.map {
-      [.text($0.column.label), .text($0.isNeeded ? "是" : ""), .text($0.guidance)]
-    }
-    let headings = ["列名", "必填", "填写说明"].map { Worksheet.Column($0) }
-    return try file([
-      Worksheet(title, columns: empty, rows: filled),
-      Worksheet(FormColumn.guideSheet, columns: headings, rows: help),
-    ])
+    let sheets = [
+      Worksheet(title, columns: columns.map(\.inSheet), rows: filled),
+      Worksheet(
+        FormColumn.guideSheet, columns: ["列名", "必填", "填写说明"].map { Worksheet.Column($0) },
+        rows: help(columns) + help(examples, prefix: FormColumn.exampleSheet + "：")),
+      Worksheet(FormColumn.exampleSheet, columns: examples.map(\.inSheet)),
+    ]
+    return try file(sheets.dropLast(examples.isEmpty ? 1 : 0))
+  }
+}
+
+extension FormColumn {
+  fileprivate var inSheet: Worksheet.Column {
+    var own =
+      switch content {
+      case .text: Worksheet.Column(column.label, .text, width: choices.isEmpty ? 22 : 14)
+      case .yuan: Worksheet.Column(column.label, .number(decimals: 2), width: 14)
+      case .date: Worksheet.Column(column.label, .date, width: 14)
+      }
+    (own.prompt, own.choices) = (guidance, choices)
+    return own
   }
 }
 

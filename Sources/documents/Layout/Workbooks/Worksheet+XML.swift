@@ -5,6 +5,7 @@ extension Worksheet {
   private static let rowsMax: Int = 1_048_576
   private static let columnsMax: Int = 16_384
   private static let charactersMax: Int = 32_767
+  private static let promptMax: Int = 255
 
   /// The sheet's part of a workbook.
   func xml(styles: inout CellStyles, bytesMax: Int) throws(WorkbookFault) -> [UInt8] {
@@ -33,8 +34,23 @@ extension Worksheet {
       }
       xml += "</row>".utf8
     }
-    xml += "</sheetData></worksheet>".utf8
+    xml += "</sheetData>\(promptsXML)</worksheet>".utf8
     return xml
+  }
+
+  private var promptsXML: String {
+    let all = columns.enumerated().filter { !$1.prompt.isEmpty }.map { index, column in
+      let letters = Self.letters(of: index)
+      let prompt = String(column.prompt.prefix(Self.promptMax)).escapedForWorkbook
+      let list = column.choices.joined(separator: ",").escapedForWorkbook
+      let rest = list.isEmpty ? ">" : #" type="list"><formula1>"\#(list)"</formula1>"#
+      return """
+        <dataValidation allowBlank="1" showInputMessage="1" prompt="\(prompt)" \
+        sqref="\(letters)2:\(letters)\(Self.rowsMax)"\(rest)</dataValidation>
+        """
+    }
+    guard !all.isEmpty else { return "" }
+    return #"<dataValidations count="\#(all.count)">\#(all.joined())</dataValidations>"#
   }
 
   private static func inline(_ text: String) -> String {

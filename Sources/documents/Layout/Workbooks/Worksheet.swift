@@ -7,6 +7,10 @@ package struct Worksheet: Sendable {
     let heading: String
     let format: Format
     let width: Int?
+    /// A spreadsheet shows it beside the selected cell.
+    var prompt: String = ""
+    /// Words without commas that a spreadsheet offers beside a prompt. Others can still be typed.
+    var choices: [String] = []
 
     /// - Parameter width: In digits; by default that of the column's longest cell, within bounds.
     package init(_ heading: String, _ format: Format = .text, width: Int? = nil) {
