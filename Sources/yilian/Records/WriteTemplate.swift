@@ -35,13 +35,14 @@ extension ParsableCommand {
 
   /// Writes a table that people fill in, and names the command that reads it.
   static func write(
-    _ title: String, _ columns: [FormColumn], rows: [[String]] = [], to file: String,
-    for command: String
+    _ title: String, _ columns: [FormColumn], rows: [[String]] = [], examples: [FormColumn] = [],
+    to file: String, for command: String
   ) throws {
     guard !FileManager.default.fileExists(atPath: file) else {
       throw Failure.usage("\(file) exists, and may be filled in: name a new file")
     }
-    let workbook = try WorkbookWriter.template(title, columns: columns, rows: rows)
+    let workbook = try WorkbookWriter.template(
+      title, columns: columns, rows: rows, examples: examples)
     try Files.write(workbook, to: URL(filePath: file))
     Terminal.print("wrote \(file): fill it in, and give it to 'yilian \(command)'")
   }

@@ -43,7 +43,7 @@ extension AssessClaim {
     let grants = VisitGrants(
       claim: claim, insurance: facts.insurance, root: setting.root, books: setting.books,
       facts: VisitFacts(standings: setting.books.standings, units: units, policies: read),
-      grade: result.calculation.grade)
+      grade: result.calculation.grade, isRepeated: stored != nil)
     setRooms(of: &papers, facts, setting)
     let outcome = try grants.divide(papers.bills)
     try checkParts(outcome, result, papers)

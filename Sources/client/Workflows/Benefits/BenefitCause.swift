@@ -41,8 +41,8 @@ package enum BenefitCause {
     "the named statement has no effect, since the papers decide that fact: leave it out")
   static let noGrade: Refusal.Code = Refusal.Code(
     "claim.no_grade",
-    "the policy needs the institution's grade: enter it with 'account set licence --unit', or "
-      + "state it with --grade")
+    "the policy needs the institution's grade, such as 三级 or 未定级: enter it with "
+      + "'account set licence --unit', or state it with --grade")
   static let noGroup: Refusal.Code = Refusal.Code(
     "claim.no_group", "of the patient's aid identities none is chosen: 'account set aid --chosen'")
   static let noPlace: Refusal.Code = Refusal.Code(
@@ -91,6 +91,10 @@ package enum BenefitCause {
     "claim.unconfirmed_entry",
     "one person made the named entry, and the policy's row depends on it: check it against its "
       + "papers, and confirm it with 'account confirm'")
+  static let unreadCondition: Refusal.Code = Refusal.Code(
+    "claim.unread_condition",
+    "a row of the policy has a word that is no grade or group, and may match nobody: check the "
+      + "claim's row, and have the table exported, corrected and imported again")
   static let unmatchedEntry: Refusal.Code = Refusal.Code(
     "claim.unmatched_entry",
     "no row of the policy has the named entry's word: if a row means it, correct the word in the "

@@ -4,91 +4,81 @@ internal import BuiltinContracts
 // group in several ways.
 
 extension BenefitTable {
+  /// The stored conditions that an import would refuse or spell otherwise, and few entries match.
+  var unreadWords: [String] {
+    rowGrades.filter { HospitalGrade(stored: $0) == nil && !$0.namesInstitutions }
+      + rowGroups.filter { !$0.namesGroup }
+  }
+
+  var rowGrades: [String] { Set(rows.map(\.grade)).subtracting([""]).sorted() }
+  private var rowGroups: [String] { Set(rows.flatMap(\.groups)).sorted() }
+
   /// The conditions of a visit in the words of these rows.
-  /// - Parameter grade: The handler's word, which counts only if no licence names a grade.
-  func spell(_ visit: VisitConditions, grade: String = "") -> VisitConditions {
+  /// - Parameters:
+  ///   - grade: The handler's word, which counts only if no licence names a grade.
+  ///   - isRepeated: A stored calculation keeps its row, also if its grade cannot be read.
+  func spell(_ visit: VisitConditions, grade: String = "", isRepeated: Bool = false)
+    -> VisitConditions
+  {
     var own = visit
-    own.grades = grades(licensed: visit.grades ?? [], stated: grade)
+    let (licensed, stated) = (visit.grades ?? [], grade.isEmpty ? [] : [grade])
+    own.grades = grades(of: licensed) ?? grades(of: stated)
+    if own.grades == nil, !(licensed + stated).isEmpty {
+      // A kind of institution answers a table that asks only for kinds.
+      let isOtherKind =
+        (licensed + stated).contains(where: \.namesInstitutions)
+        && rowGrades.allSatisfy(\.namesInstitutions)
+      if isOtherKind || isRepeated { own.grades = [] }
+    }
     (own.groups, own.doubtfulGroups) = (
       groups(among: visit.groups), groups(among: visit.doubtfulGroups)
     )
     return own
   }
 
-  /// The rows' grades that an institution has: 三级甲等 is 三级. `nil` if nothing says.
-  private func grades(licensed scopes: [String], stated: String) -> [String]? {
-    func fitting(_ words: [String]) -> [String] {
-      rows.map(\.grade).filter { grade in words.contains { grade.isGrade(of: $0) } }
-    }
-    guard fitting(scopes).isEmpty, !scopes.contains(where: { $0.plain.contains("级") }) else {
-      return fitting(scopes)
-    }
-    return !stated.isEmpty ? fitting([stated]) : scopes.isEmpty ? nil : []
+  /// The rows' grades that an institution has: 三级甲等 is 三级. `nil` if its licences do not say.
+  func grades(of licences: [String]) -> [String]? {
+    let fitting = rowGrades.filter { grade in licences.contains { grade.isGrade(of: $0) == true } }
+    return fitting.isEmpty && licences.allSatisfy { HospitalGrade($0) == nil } ? nil : fitting
   }
 
   /// The rows' groups that some entries name.
-  private func groups(among scopes: [String]) -> [String] {
-    rows.map(\.group).filter { group in scopes.contains { $0.plain == group.plain } }
+  func groups(among scopes: [String]) -> [String] {
+    let words = Set(scopes.map(\.plainWord))
+    return words.isEmpty ? [] : rowGroups.filter { words.contains($0.plainWord) }
   }
 
   /// Whether a row depends on an entry.
   func asks(for entry: AccountStanding) -> Bool {
     switch entry.kind {
     case .filing: rows.contains { $0.place != .anywhere }
-    case .licence: rows.contains { !$0.grade.isEmpty }
+    case .licence: !rowGrades.isEmpty
     default: !entry.scope.isEmpty && !groups(among: [entry.scope]).isEmpty
     }
   }
 
   /// Whether no row names an entry, although one may mean it in other words.
   func misses(_ entry: AccountStanding) -> Bool {
-    let scope = entry.scope.plain
-    let words = rows.map { entry.kind == .licence ? $0.grade : $0.group }.filter { !$0.isEmpty }
+    let (scope, words) = (entry.scope.plainWord, entry.kind == .licence ? rowGrades : rowGroups)
     guard !scope.isEmpty, !words.isEmpty else { return false }
     guard entry.kind != .licence else {
-      return !words.contains { $0.isGrade(of: scope) }
-        && (scope.rank == nil || words.contains { $0.plain.rank == nil })
+      let answers = words.map { $0.isGrade(of: entry.scope) }
+      return answers.contains(nil)
+        || !answers.contains(true) && (words + [scope]).contains { HospitalGrade($0) == nil }
     }
     return !asks(for: entry)
       && (entry.kind == .aid
-        || words.map(\.plain).contains { $0.contains(scope) || scope.contains($0) })
+        || words.map(\.plainWord).contains { $0.contains(scope) || scope.contains($0) })
   }
 }
 
 extension String {
-  private static let numerals: [Character] = ["一", "二", "三", "1", "2", "3"]
-
-  /// Without a general noun at its end, and with a grade spelt out: 3级医院 is 三级, and 三甲 is 三级甲等.
-  fileprivate var plain: String {
-    let noun = ["人员", "对象", "医院", "医疗机构"].first(where: hasSuffix) ?? ""
-    let word = dropLast(noun.count)
-    guard let digit = word.first.flatMap(Self.numerals.firstIndex) else { return String(word) }
-    let (numeral, rest) = (Self.numerals[digit % 3], word.dropFirst())
-    if ["甲", "乙", "丙"].contains(rest) { return "\(numeral)级\(rest)等" }
-    return rest.hasPrefix("级") ? "\(numeral)\(rest)" : String(word)
-  }
-
-  /// 0 for an institution without a grade; `nil` for a word that names none.
-  fileprivate var rank: Int? {
-    if ["未定级", "未评级", "无等级"].contains(self) { return 0 }
-    return ["一级", "二级", "三级"].firstIndex(where: hasPrefix).map { $0 + 1 }
-  }
-
-  /// Whether a row with this grade is for an institution with that licence.
-  fileprivate func isGrade(of licence: String) -> Bool {
-    let (own, other) = (plain, licence.plain)
-    guard !own.isEmpty else { return false }
-    if own == other || own.hasSuffix("级") && other.hasPrefix(own) { return true }
-    guard let limit = own.rank, let rank = other.rank else { return false }
-    return own.hasSuffix("级及以下") && rank <= limit || own.hasSuffix("级及以上") && rank >= limit
-  }
-}
-
-extension PublicationRow {
-  /// Whether it matches every visit that another row matches.
-  func hides(_ other: PublicationRow) -> Bool {
-    fund == other.fund && [.anywhere, other.place].contains(place)
-      && ["", other.grade].contains(grade) && ["", other.group].contains(group)
-      && (care.isEmpty || !other.care.isEmpty && other.care.allSatisfy(care.contains))
+  /// Whether a row with this grade is for an institution; `nil` if its licence lacks the class.
+  fileprivate func isGrade(of licence: String) -> Bool? {
+    if let own = HospitalGrade(stored: self), let other = HospitalGrade(licence) {
+      return own.includes(other)
+    }
+    let (own, other) = (plainWord, licence.plainWord)
+    return !own.isEmpty && (own == other || own.hasSuffix("级") && other.hasPrefix(own))
   }
 }

@@ -51,6 +51,8 @@ struct VisitGrants {
     /// Entries that one person made and a row depends on, and entries that no row names.
     var unconfirmed: [AccountStanding] = []
     var unmatched: [AccountStanding] = []
+    /// The policies' conditions that may match nobody.
+    var unreadWords: Set<String> = []
 
     var fen: Int64 { bills.map(\.granted.fen).sum }
 
@@ -58,7 +60,7 @@ struct VisitGrants {
       [(BenefitCause.unconfirmedEntry, unconfirmed), (BenefitCause.unmatchedEntry, unmatched)]
         .flatMap { cause, entries in
           entries.map { LedgerClientFault(cause, "\($0.kind)", "\($0.number) \($0.scope)") }
-        }
+        } + unreadWords.sorted().map { LedgerClientFault(BenefitCause.unreadCondition, "word", $0) }
     }
   }
 
@@ -70,6 +72,8 @@ struct VisitGrants {
   let facts: VisitFacts
   /// The grade that the handler stated for institutions without one.
   let grade: String
+  /// Whether a stored calculation is made again.
+  let isRepeated: Bool
 
   /// - Throws: The fact that decides the amount, and is missing.
   func divide(_ bills: [Bill]) throws -> Outcome {
@@ -248,6 +252,7 @@ struct VisitGrants {
   private func note(
     _ entries: [AccountStanding], under table: BenefitTable, in outcome: inout Outcome
   ) {
+    outcome.unreadWords.formUnion(table.unreadWords)
     for entry in entries where !(outcome.unconfirmed + outcome.unmatched).contains(entry) {
       if entry.status == .proposed, table.asks(for: entry) { outcome.unconfirmed.append(entry) }
       if entry.kind != .filing, table.misses(entry) { outcome.unmatched.append(entry) }
@@ -275,7 +280,7 @@ struct VisitGrants {
       conditions.care = visit.care
       let grades = conditions.grades ?? []
       words = [visit.care.label] + grades + conditions.groups + [conditions.place?.label ?? ""]
-      conditions = policy.table.spell(conditions, grade: grade)
+      conditions = policy.table.spell(conditions, grade: grade, isRepeated: isRepeated)
       do throws(BenefitGap) {
         if try policy.table.row(of: .pooled, for: conditions) != nil {
           found.append((policy, conditions))

@@ -60,6 +60,7 @@ package struct ChangedRow: Encodable, Sendable {
   private static func rows(_ old: BenefitTable?, _ new: BenefitTable?) -> [ChangedRow] {
     let (before, after) = (old?.rows.map(\.conditions) ?? [], new?.rows.map(\.conditions) ?? [])
     let orders = [before.filter(after.contains), after.filter(before.contains)]
+    let visits = [old, new].map { $0.map(RowVisits.init) }
     var seen: Set<PublicationRow> = []
     return (after + before).filter { seen.insert($0).inserted }.compactMap { conditions in
       let ranks = orders.map { $0.firstIndex(of: conditions) }
@@ -69,22 +70,15 @@ package struct ChangedRow: Encodable, Sendable {
         return [("序号", hasMoved ? "\(index + 1)" : "")] + cells(of: table.rows[index], in: table)
       }
       var row = ChangedRow(sides[0], sides[1], title: conditions.conditionWords)
-      row?.example = RowExample(for: conditions, old: old, new: new)
+      row?.example = RowExample(for: conditions, old: visits[0], new: visits[1])
       return row
     }
   }
 
   private static func cells(of row: PublicationRow, in table: BenefitTable) -> Cells {
-    var cells: Cells = [
-      ("累计方式", table.isSingle ? "每张报销单" : row.yearly ? "年度" : "每次"),
-      ("起付线", yuan(row.benefit.deductibleFen)),
-      ("再次起付线", row.hasAgain ? yuan(row.again.deductibleFen) : ""),
-      ("年度限额", row.benefit.capFen > 0 ? yuan(row.benefit.capFen) : ""),
-    ]
-    for (number, tier) in zip(1..., row.benefit.tiers) {
-      cells.append(("起点\(number)", tier.aboveFen > 0 ? yuan(tier.aboveFen) : ""))
-      cells.append((number == 1 ? "支付比例" : "比例\(number)", tier.percent))
-    }
+    var cells: Cells = row.figureCells.map { ($0.column.label, $0.text) }
+    if table.isSingle { cells[0].text = "每张报销单" }
+    if let fen = row.benefit.tiers.first?.aboveFen, fen > 0 { cells.append(("起点1", yuan(fen))) }
     return cells
   }
 
@@ -123,10 +117,9 @@ package struct ChangedRow: Encodable, Sendable {
 extension PublicationRow {
   /// The row without its figures.
   var conditions: PublicationRow {
-    var row = self
-    row.yearly = false
-    row.clearBenefit()
-    row.clearAgain()
+    var row = PublicationRow()
+    (row.layer, row.care, row.grade, row.groups) = (layer, care, grade, groups)
+    (row.place, row.reach) = (place, reach)
     return row
   }
 }
@@ -144,10 +137,13 @@ extension ChangedRow {
     guard let example else { return [line] }
     let eligible = Self.yuan(example.eligibleFen)
     let paid = "\(Self.yuan(example.oldFen)) → \(Self.yuan(example.newFen))"
-    let words: Words =
-      example.second
-      ? "example: of a second visit's \(eligible) eligible yuan, this fund pays \(paid)"
-      : "example: of \(eligible) eligible yuan, this fund pays \(paid)"
-    return [line, Words(finished: "    \(words)")]
+    var words: [Words] = ["example: of \(eligible) eligible yuan, this fund pays \(paid)"]
+    if example.classBFen > 0 { words.append("with \(Self.yuan(example.classBFen)) of 先行自付") }
+    if example.earlier > 0 {
+      words.append(
+        "\(example.daysBefore) days after \(example.earlier) × \(example.earlierCare) of that amount"
+      )
+    }
+    return [line, Words(finished: "    \(words.listed)")]
   }
 }

@@ -54,14 +54,18 @@ extension Desk {
     summary: "A policy's table as the workbook that the import of items reads."
   ) { desk, call in
     try await workbook(
-      PolicyTable.title, PolicyTable.columns, rows: desk.ledger.policyRows(of: call.key))
+      PolicyTable.title, PolicyTable.columns, rows: desk.ledger.policyRows(of: call.key),
+      examples: PolicyTable.exampleColumns)
   }
 
   static let benefitRoutes: [Route] = [
     Route(
       method: "GET", path: "/v1/templates/policy", name: "policyTemplate",
       summary: "An empty workbook with the columns of a policy's table."
-    ) { _, _ in try await workbook(PolicyTable.title, PolicyTable.columns) },
+    ) { _, _ in
+      try await workbook(
+        PolicyTable.title, PolicyTable.columns, examples: PolicyTable.exampleColumns)
+    },
     Route(
       method: "GET", path: "/v1/templates/paper", name: "paperTemplate",
       summary: "An empty workbook with the columns of paper invoices."
@@ -126,11 +130,13 @@ extension Desk {
       ])),
   ])
 
-  static func workbook(_ title: String, _ columns: [FormColumn], rows: [[String]] = []) async throws
+  static func workbook(
+    _ title: String, _ columns: [FormColumn], rows: [[String]] = [], examples: [FormColumn] = []
+  ) async throws
     -> WebResponse
   {
     let file = try await blocking {
-      try WorkbookWriter.template(title, columns: columns, rows: rows)
+      try WorkbookWriter.template(title, columns: columns, rows: rows, examples: examples)
     }
     return WebResponse(contentType: WorkbookWriter.contentType, file)
   }

@@ -27,7 +27,8 @@ extension Desk {
       "code": .string, "fromDate": .whole, "untilDate": .whole, "title": .string,
       "cells": .array(.shape(["column": .string, "old": .string, "new": .string])),
       "example": .shape([
-        "eligibleFen": .whole, "second": .boolean, "oldFen": .whole, "newFen": .whole,
+        "eligibleFen": .whole, "classBFen": .whole, "earlier": .whole, "earlierCare": .string,
+        "daysBefore": .whole, "oldFen": .whole, "newFen": .whole,
       ]),
     ]))
 

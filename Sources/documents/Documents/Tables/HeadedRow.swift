@@ -1,5 +1,5 @@
 /// A row of a `HeadedTable`. Each value is `nil` for an empty cell, and a fault names its cell.
-package struct HeadedRow {
+package struct HeadedRow: Sendable {
   let row: TableRow
   let headings: Headings
 

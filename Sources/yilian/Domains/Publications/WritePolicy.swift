@@ -22,6 +22,7 @@ struct WritePolicy: AsyncParsableCommand {
       try await withLedger(connection) { rows = try await $0.policyRows(of: policy) }
     }
     try Self.write(
-      PolicyTable.title, PolicyTable.columns, rows: rows, to: file, for: "publication items")
+      PolicyTable.title, PolicyTable.columns, rows: rows, examples: PolicyTable.exampleColumns,
+      to: file, for: "publication items")
   }
 }

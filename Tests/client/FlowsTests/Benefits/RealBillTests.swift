@@ -147,7 +147,7 @@ import Testing
 
   @Test(
     "A column that is not read, or is in another unit, refuses a policy's table",
-    arguments: ["人员类型", "封顶", "年度限额(万元)"])
+    arguments: ["人员类型", "封顶", "年度限额(千元)"])
   func unreadColumn(heading: String) throws {
     let table = Array("基金,险种,累计方式,起付线,支付比例,\(heading)\n统筹,310,每次,0,80%,10\n".utf8)
     let day = try #require(CalendarDate(number: 20_250_101))

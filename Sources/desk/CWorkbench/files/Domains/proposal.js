@@ -25,16 +25,23 @@ export const mayApprove = ({ value: { head, proposal, status, facts } }) =>
 const readChanges = ({ kind, key }, query) =>
   call('GET', `${pathOf(kind, key)}/changes?${new URLSearchParams(query)}`);
 
+/** @param {any} example */
+function exampleWords({ eligibleFen, classBFen, earlier, earlierCare, daysBefore, oldFen, newFen }) {
+  const [eligible, paid] = [yuan(eligibleFen), `${yuan(oldFen)} → ${yuan(newFen)}`];
+  return [t(`算例：范围内 ${eligible}，支付 ${paid}`, `Example: of ${eligible} eligible, it pays ${paid}`),
+    classBFen > 0 && t(`，另有先行自付 ${yuan(classBFen)}`, `, with ${yuan(classBFen)} paid first`),
+    earlier > 0 && t(`，${daysBefore > 0 ? `${daysBefore} 天前` : '当天'}已有 ${earlier} 次同额就医：`,
+      `, ${daysBefore} days after ${earlier} × that amount for `),
+    earlier > 0 && recorded(earlierCare)];
+}
+
 /** @param {any} row */
 function subject({ code, title, fromDate, untilDate, example }) {
   if (!code) return t('登记内容', 'Facts');
-  const paid = example && `${yuan(example.oldFen)} → ${yuan(example.newFen)}`;
   return [recorded(`${code} ${title}`),
     h('small', untilDate ? `${day(fromDate)} – ${day(untilDate)}`
       : t(`${day(fromDate)} 起`, `From ${day(fromDate)}`)),
-    example && h('small', example.second ? t('算例（年内第二次）：', 'Example, second visit: ')
-      : t('算例：', 'Example: '), t(`范围内 ${yuan(example.eligibleFen)}，支付 ${paid}`,
-      `of ${yuan(example.eligibleFen)} eligible, it pays ${paid}`))];
+    example && h('small', exampleWords(example))];
 }
 
 /** @param {any[]} rows */
