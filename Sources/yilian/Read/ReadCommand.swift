@@ -11,7 +11,8 @@ struct ReadCommand: ParsableCommand {
     abstract: "Shows the content of files from hospitals, platforms, banks and archives, offline.",
     discussion: """
       Reads e-invoices, settlements and their lists, reconciliations, vouchers, catalogues, \
-      accounting forms, archive packages, payments, and tables of payees, claims and enrolments. \
+      accounting forms, archive packages, payments, and tables of payees, claims, enrolments, \
+      policies and paper invoices. A table is checked as its import checks it. \
       Files about the same settlement or invoice are compared. \
       Exit code 1: a file was refused, or files differ.
       """)
@@ -62,14 +63,15 @@ struct ReadCommand: ParsableCommand {
     _ file: OriginalFile, of list: FileList, by reader: FileReader, on output: inout any ReadOutput
   ) throws(DocumentFault) -> FileContent? {
     let source = try list.source(of: file)
-    let reading: FileReading
-    do {
-      reading = try reader.read(source, in: list.folder(of: file))
-    } catch {
-      guard error.isUnknownFile, let table = try ImportTable(source) else { throw error }
+    let known = Result { () throws(DocumentFault) in
+      try reader.read(source, in: list.folder(of: file))
+    }
+    let today = CalendarDate(atMs: nowMs())
+    if let table = try ImportTable(source, named: file.name, today: today, known: known) {
       output.show(file.name, table)
       return nil
     }
+    let reading = try known.get()
     try output.show(file.name, reading)
     return reading.content
   }

@@ -67,7 +67,9 @@ struct OfficeLayoutTests {
       }
     } catch {
       guard error.isUnknownFile else { throw error }
-      whole = try ImportTable(source)?.outline
+      whole = try ImportTable(
+        source, named: name, today: CalendarDate(daysSince1970: 21_000), known: .failure(error))?
+        .outline
     }
     for case .list(let own) in whole?.entries.map(\.value) ?? [] { rows += own }
     return rows.map { $0.entries.filter { $0.key != "applicant" }.compactMap(\.value.words) }

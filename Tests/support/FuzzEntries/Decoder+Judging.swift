@@ -83,6 +83,7 @@ extension Decoder {
     let previews = try [.bankAnswer, .catalogue, PayeeTable.sought].map {
       try TablePreview(source, $0)
     }
+    _ = try? PayeeTable.recognised(in: source)
     _ = try? readFile(input)
     return previews.contains { $0 != nil } ? .accepted : .refused
   }

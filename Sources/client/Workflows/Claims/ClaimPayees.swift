@@ -43,10 +43,10 @@ package struct PayeeEntry: Sendable {
   /// - Parameter noted: Told which columns are read as what.
   package static func all(
     in file: [UInt8], region: String?, choices: TableChoices = TableChoices(),
-    noted: (Words) -> Void = { _ in }
+    noted: (Note) -> Void = { _ in }
   ) throws -> [PayeeEntry] {
     let table = try PayeeTable(file, for: .holders, choices: choices)
-    for note in table.notes { noted(Words(note: note)) }
+    for note in table.notes { noted(note) }
     try table.checkNames()
     return try table.payees.flatMap { payee in
       try payee.claims.map { claim in

@@ -3,7 +3,7 @@ package import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
-package import Wording
+internal import Wording
 
 /// Claims as clerks list them.
 enum ClaimTable {
@@ -58,7 +58,7 @@ enum ClaimTable {
     ], checks: [currency], marks: [[number], [business, asked]],
     assumptions: { table, defaults in
       table.has(agency)
-        ? [] : ["the table has no column 经办机构: the agency is \(defaults.owner.organisation)"]
+        ? [] : ["the table has no column 经办机构: the agency is \(defaults.organisation)"]
     }, record: record)
 
   /// A claim's name, with the region code of the row if it has none of its own.
@@ -82,7 +82,7 @@ enum ClaimTable {
     var call = ClaimSubmit()
     call.draft.name = try name(in: row, region: row.region(region, defaults))
     call.facts = try facts(in: row, of: call.draft.name)
-    call.facts.agency = try row.text(agency) ?? defaults.owner.organisation
+    call.facts.agency = try row.text(agency) ?? defaults.organisation
     var record = NewRecord(call: call)
     record.notes = row.note(onInsurance: insurance).map { [Words(note: $0)] } ?? []
     let parts: [(RecordSubject.Part, TableColumn)] = [
@@ -131,7 +131,7 @@ extension Claims {
   /// The claims that a file lists: in a table's column 受理单号, or as all its values.
   /// - Parameter noted: Told which columns are read as what, and what is left out.
   package static func names(
-    in file: [UInt8], choices: TableChoices = TableChoices(), noted: (Words) -> Void = { _ in }
+    in file: [UInt8], choices: TableChoices = TableChoices(), noted: (Note) -> Void = { _ in }
   ) throws(DocumentFault) -> [String] {
     let (number, region) = (ClaimTable.number, ClaimTable.region)
     let source = ByteSource(file, choices: choices)
@@ -143,7 +143,7 @@ extension Claims {
     while let row = try rows.next() {
       names.append(try ClaimTable.name(in: row, region: row.code(region)))
     }
-    for note in table.notes + rows.notes { noted(Words(note: note)) }
+    for note in table.notes + rows.notes { noted(note) }
     return names
   }
 }

@@ -4,7 +4,7 @@ package import LedgerModel
 package import Wording
 
 /// Why a file is refused, or of another kind.
-package struct FileFault: Encodable {
+package struct FileFault: Encodable, Error {
   package var code: String
   package var place: String
   package var value: Words

@@ -23,6 +23,8 @@ package struct RecordImport<Kind: RecordDomain> {
     package var refused: [Refusal] = []
     /// What was found besides, such as an invoice that differs.
     package var findings: [String] = []
+    /// For tables: their columns, and what was left out.
+    package var notes: [Words]?
 
     package init() {}
   }
@@ -143,9 +145,11 @@ package struct RecordImport<Kind: RecordDomain> {
     case .line(let line): try await add(line: line, at: file, of: original, in: list)
     case .addition: additions.append(original)
     case .tables(let tables):
-      let defaults = RecordTable.Defaults(owner: submitter.owner, region: region)
+      let defaults = RecordTable.Defaults(organisation: submitter.owner.organisation, region: region)
       do { try await add(tables, of: file, defaults) } catch let fault as DocumentFault {
         refuse(file, FileFault(fault))
+      } catch let fault as FileFault {
+        refuse(file, fault)
       }
     case .otherKind(let kind):
       outcome.others += 1
@@ -187,19 +191,10 @@ package struct RecordImport<Kind: RecordDomain> {
     _ found: RecordTable.File, of file: String, _ defaults: RecordTable.Defaults
   ) async throws {
     guard let form = Kind.table else { return }
-    let (count, notes) = try found.survey()
-    guard 1...max(1, rowsLeft) ~= count, rowsLeft > 0 else {
-      let reason: Words =
-        count == 0
-        ? "the table has no row below its headings"
-        : "the table has \(count) rows, and \(rowsLeft) are taken at once: divide it"
-      return refuse(file, FileFault(reason: reason))
-    }
-    rowsLeft -= count
-    let assumed = found.tables.flatMap { form.assumptions($0, defaults) }
-    for note in notes.map(Words.init(note:)) + assumed {
-      tableNoted(file, note)
-    }
+    let reading = try form.survey(found, defaults, rowsMax: rowsLeft)
+    rowsLeft -= reading.count ?? 0
+    for note in reading.lines { tableNoted(file, note) }
+    outcome.notes = (outcome.notes ?? []) + reading.lines.map { "\(file): \($0)" }
     for table in found.tables {
       var rows = try table.rows()
       while let row = try rows.next() {
@@ -214,18 +209,9 @@ package struct RecordImport<Kind: RecordDomain> {
 
   private mutating func add(_ new: NewRecord, from place: String) async throws {
     var record = new
-    for person in new.persons {
-      do { try person.owner.checkNumber(at: "\(person.part)") } catch {
-        return refuse(place, FileFault(error))
-      }
-    }
-    if let entry = new.entry {
-      let name = submitter.name(of: new)
-      guard entries.insert("\(name) \(entry.name)").inserted else {
-        return refuse(place, FileFault(reason: "an earlier row sets \(entry.name) too: keep one"))
-      }
-      record.further += entry.calls(name)
-    }
+    let name = new.entry == nil ? "" : submitter.name(of: new)
+    do { try new.check(named: name, after: &entries) } catch { return refuse(place, error) }
+    record.further += new.entry?.calls(name) ?? []
     guard record.contents.count <= Limits.attachmentsPerCall,
       record.contents.allSatisfy({ $0.bytes.count <= SealedContent.bytesMax })
     else {
@@ -328,5 +314,16 @@ extension FileFault {
     self.init(
       code: code.name, place: "person", value: "", remedy: Words(remedy: code.remedy, of: code.name)
     )
+  }
+}
+
+extension NewRecord {
+  /// Refuses a number that identifies nobody, and an entry that an earlier row has set.
+  func check(named name: String, after entries: inout Set<String>) throws(FileFault) {
+    for person in persons {
+      do { try person.owner.checkNumber(at: "\(person.part)") } catch { throw FileFault(error) }
+    }
+    guard let entry, !entries.insert("\(name) \(entry.name)").inserted else { return }
+    throw FileFault(reason: "an earlier row sets \(entry.name) too: keep one")
   }
 }

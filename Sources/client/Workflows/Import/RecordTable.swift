@@ -1,14 +1,14 @@
 internal import BuiltinContracts
 package import Documents
-package import LedgerModel
+internal import LedgerModel
 internal import Wording
 
 /// The table form of a kind of record: each row is one record.
 package struct RecordTable: Sendable {
   /// The import's values for cells that a row leaves out.
   package struct Defaults: Sendable {
-    /// The member who owns the records.
-    package let owner: Member
+    /// The organisation of the member who owns the records.
+    package let organisation: String
     package let region: String?
   }
 
@@ -16,19 +16,6 @@ package struct RecordTable: Sendable {
   package struct File: Sendable {
     package let tables: [HeadedTable]
     let notes: [Note]
-
-    /// Reads all rows once, so that a broken table is refused before any row is recorded.
-    package func survey() throws(DocumentFault) -> (rows: Int, notes: [Note]) {
-      var count = 0
-      var notes = notes
-      for table in tables {
-        notes += table.notes
-        var rows = try table.rows()
-        while try rows.next() != nil { count += 1 }
-        notes += rows.notes
-      }
-      return (count, notes)
-    }
   }
 
   /// The table's name on forms, such as 申报.
@@ -43,9 +30,7 @@ package struct RecordTable: Sendable {
   let record: @Sendable (HeadedRow, Defaults) throws(DocumentFault) -> NewRecord
 
   package var sought: SoughtTable {
-    var table = SoughtTable(columns + checks.map { FormColumn(column: $0, guidance: "") })
-    table.summed = columns.filter { $0.content == .yuan }.map(\.column)
-    return table
+    SoughtTable(columns + checks.map { FormColumn(column: $0, guidance: "") })
   }
 
   /// - Returns: `nil` for a file of another kind.
@@ -55,13 +40,55 @@ package struct RecordTable: Sendable {
     var (tables, notes) = try HeadedTable.all(in: source, columns: all) { present in
       marks.allSatisfy { !$0.isDisjoint(with: present) }
     }
-    for place in tables.indices { tables[place].summed = sought.summed }
+    for place in tables.indices {
+      tables[place].summed = columns.filter { $0.content == .yuan }.map(\.column)
+    }
     for table in tables {
       try table.need(columns.filter(\.isNeeded).map(\.column))
       try table.needAtMostOne(of: all)
       try table.checkLookalikes()
     }
     return tables.isEmpty ? nil : File(tables: tables, notes: notes)
+  }
+
+  /// Reads all rows once, so that a broken table is refused before any row is recorded.
+  func survey(_ file: File, _ defaults: Defaults, rowsMax: Int) throws -> TableReading {
+    var (count, notes) = (0, file.notes)
+    for table in file.tables {
+      var rows = try table.rows()
+      while try rows.next() != nil { count += 1 }
+      notes += table.notes + rows.notes
+    }
+    guard count > 0 else { throw FileFault(reason: "the table has no row below its headings") }
+    guard count <= rowsMax else {
+      throw FileFault(
+        reason: "the table has \(count) rows, and \(rowsMax) are taken at once: divide it")
+    }
+    return TableReading(
+      count: count, notes: notes, assumed: file.tables.flatMap { assumptions($0, defaults) })
+  }
+
+  /// Makes each row's record as `RecordImport` does, and submits none.
+  func read(_ source: ByteSource, _ options: TableReading.Options) throws -> TableReading {
+    guard let file = try file(source) else {
+      throw try sought.lack(in: source) ?? DocumentFault.unknownFile(places: [])
+    }
+    let defaults = Defaults(organisation: options.organisation, region: options.region)
+    var reading = try survey(file, defaults, rowsMax: options.rowsMax)
+    let shownColumns = sought.columns
+    var (entries, shown) = (Set<String>(), [[String]]())
+    for table in file.tables {
+      var rows = try table.rows()
+      while let row = try rows.next() {
+        let new = try record(row, defaults)
+        try new.check(named: new.persons.first?.identifier.uppercased() ?? "", after: &entries)
+        if shown.count < ImportTable.rowsMax {
+          shown.append(try shownColumns.map { try row.shown($0) ?? "" })
+        }
+      }
+    }
+    reading.rows = shown
+    return reading
   }
 }
 

@@ -70,19 +70,23 @@ package struct PaperInvoice: Sendable {
   package var name: String { facts.asset.key }
 
   /// Reads all rows, so that a faulty table enters nothing.
+  /// - Parameter noted: Told which columns are read as what, and what is left out.
   package static func all(
-    in file: [UInt8], today: CalendarDate, choices: TableChoices = TableChoices()
+    in file: [UInt8], today: CalendarDate, choices: TableChoices = TableChoices(),
+    noted: (Note) -> Void = { _ in }
   ) throws -> [PaperInvoice] {
     let all = columns.map(\.column)
     let source = ByteSource(file, choices: choices)
     guard
-      let table = try HeadedTable.one(in: source, with: number, beside: all.filter { $0 != number })
+      var table = try HeadedTable.one(in: source, with: number, beside: all.filter { $0 != number })
     else {
-      if let fault = try TablePreview(source, SoughtTable(columns))?.fault { throw fault }
+      if let fault = try SoughtTable(columns).lack(in: source) { throw fault }
       throw Objection.usage("the file is no table with a column 票据号码: see 'invoice paper --help'")
     }
     try table.need(columns.filter(\.isNeeded).map(\.column))
     try table.checkLookalikes()
+    try table.checkAmountsRead(except: ["备注", "说明"])
+    table.summed = columns.filter { $0.content == .yuan }.map(\.column)
     var (papers, places) = ([PaperInvoice](), [String: Int]())
     var rows = try table.rows()
     while let row = try rows.next() {
@@ -107,6 +111,7 @@ package struct PaperInvoice: Sendable {
           "the lines of \(paper.name) make \(sum) yuan, not its 金额: enter all of them, or none")
       }
     }
+    (table.notes + rows.notes).forEach(noted)
     return papers
   }
 

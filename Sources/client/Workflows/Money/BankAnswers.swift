@@ -151,14 +151,8 @@ extension Session {
   private func newResults(
     in file: ByteSource, named fileName: String, of name: String, needsNumber: Bool
   ) async throws -> [FundResult] {
-    let reading: FileReading
-    do { reading = try FileReader().read(file) } catch {
-      throw error.explained(in: file, as: .bankAnswer)
-    }
-    for note in reading.notes { notify("note: \(Words(note: note))") }
-    let content = reading.content
-    guard case .payments(let answer) = content else {
-      throw Objection("\(fileName) is a \(Words(finished: content.kind.words))")
+    let answer = try PaymentBatch(answer: file, named: fileName) {
+      notify("note: \(Words(note: $0))")
     }
     let batch = try await WholeBatch(name, on: ledger)
     guard [.ordered, .answered, .reconciled].contains(batch.state.status) else {
@@ -216,5 +210,20 @@ extension Payment.Status {
     case .refused, .returned: status == .failed || status == .bounced
     case .pending: true
     }
+  }
+}
+
+extension PaymentBatch {
+  /// Reads a bank's answer in any of its forms.
+  init(answer file: ByteSource, named name: String, noted: (Note) -> Void) throws {
+    let reading: FileReading
+    do { reading = try FileReader().read(file) } catch {
+      throw error.explained(in: file, as: .bankAnswer)
+    }
+    reading.notes.forEach(noted)
+    guard case .payments(let answer) = reading.content else {
+      throw Objection("\(name) is a \(Words(finished: reading.content.kind.words))")
+    }
+    self = answer
   }
 }

@@ -1,9 +1,10 @@
 package import Documents
+internal import Wording
 
 /// A table that people fill in for a command, as `yilian read` shows it.
 package struct ImportTable {
   /// The rows that are kept to be shown.
-  private static let rowsMax: Int = 10_000
+  static let rowsMax: Int = 10_000
 
   /// The name of the kind: for programs, for people, and on forms.
   package let kind: (key: String, words: String, label: String)
@@ -12,37 +13,106 @@ package struct ImportTable {
 }
 
 extension ImportTable {
-  /// Reads payees, claims or enrolments.
-  /// - Returns: `nil` for a file of another kind.
-  package init?(_ source: ByteSource) throws(DocumentFault) {
-    if let payees = try PayeeTable.recognised(in: source) {
-      self.init(
-        kind: ("payeeTable", "payee table", "收款明细表"), outline: payees.outline,
-        notes: payees.notes)
-    } else if let file = try ClaimTable.form.file(source) {
-      try self.init(file, ClaimTable.form, key: "claimTable", words: "table of claims")
-    } else if let file = try EnrolmentTable.form.file(source) {
-      try self.init(file, EnrolmentTable.form, key: "enrolmentTable", words: "table of enrolments")
-    } else {
+  /// Reads a file as its import would.
+  /// - Parameter known: The outcome of `FileReader` for the file.
+  /// - Returns: `nil` for a file of which that outcome tells all.
+  /// - Throws: The import's refusal.
+  package init?(
+    _ source: ByteSource, named name: String, today: CalendarDate,
+    known: Result<FileReading, DocumentFault>
+  ) throws(DocumentFault) {
+    guard let kind = try TableKind(source, known: known) else { return nil }
+    var options = TableReading.Options(today: today)
+    // The import takes these from its options, so they refuse nothing here.
+    (options.region, options.grade) = ("000000", "A")
+    let reading: TableReading
+    do {
+      reading = try kind.read(source, named: name, options)
+    } catch let fault as DocumentFault {
+      throw fault
+    } catch let objection as Objection where objection.cause == "table.repeated_code" {
+      // The import's --only may choose among such rows.
       return nil
+    } catch {
+      let fault = error as? FileFault
+      let code = fault?.code ?? (error as? Objection)?.cause ?? "record.unusable_file"
+      let reason = fault?.reason.description ?? "\(error)"
+      throw DocumentFault(
+        code: code, place: fault?.place ?? "file", value: "",
+        description: String(reason.trimmingPrefix(code).drop(while: ":： ".contains)), remedy: "")
     }
+    guard let names = kind.names else { return nil }
+    self.init(
+      kind: names, outline: try Self.outline(of: source, kind, reading), notes: reading.notes)
   }
 
-  private init(
-    _ file: RecordTable.File, _ form: RecordTable, key: String, words: String
-  ) throws(DocumentFault) {
-    let (count, notes) = try file.survey()
-    var shown: [Outline] = []
-    for table in file.tables {
-      var rows = try table.rows()
-      while shown.count < Self.rowsMax, let row = try rows.next() {
-        shown.append(try row.outline(of: form.columns))
+  private static func outline(of source: ByteSource, _ kind: TableKind, _ reading: TableReading)
+    throws(DocumentFault) -> Outline
+  {
+    if kind == .payees, let table = try PayeeTable.recognised(in: source) { return table.outline }
+    let sought = kind.sought
+    let shown = reading.rows == nil ? try TablePreview(source, sought, rowsMax: rowsMax) : nil
+    let rows = (reading.rows ?? shown?.rows ?? []).map { cells in
+      Outline(
+        zip(sought.columns.map(\.column), cells).filter { !$1.isEmpty }.map { column, text in
+          Outline.Entry(key: column.names.last ?? "", label: column.label, value: .text(text))
+        })
+    }
+    return Outline([
+      Outline.Entry(key: "count", label: "行数", value: .count(reading.count ?? shown?.count ?? 0)),
+      Outline.Entry(key: "rows", label: "明细", value: .list(rows)),
+    ])
+  }
+}
+
+extension TableKind {
+  /// The kind of a table by its headings; `nil` for a file without known ones.
+  fileprivate init?(_ source: ByteSource, known: Result<FileReading, DocumentFault>)
+    throws(DocumentFault)
+  {
+    func first(of kinds: TableKind...) -> TableKind? {
+      SoughtTable.first(of: kinds.map(\.sought), in: source).map { kinds[$0] }
+    }
+    var kind: TableKind?
+    switch known {
+    case .success(let file) where file.inside == nil:
+      switch file.content {
+      // The lines of paper invoices have codes and names, as a catalogue has.
+      case .catalogue(let list) where list.call == nil: kind = first(of: .paper) ?? .catalogue
+      case .settlements(let table) where !file.headings.isEmpty && !table.isResult:
+        kind = .settlements
+      default: break
+      }
+    case .success: break
+    case .failure(let fault):
+      kind = first(of: .policy, .paper)
+      guard kind == nil, fault.isUnknownFile else { break }
+      if try PayeeTable.recognised(in: source) != nil {
+        kind = .payees
+      } else if try ClaimTable.form.file(source) != nil {
+        kind = .claim
+      } else if try EnrolmentTable.form.file(source) != nil {
+        kind = .account
+      } else {
+        kind = first(of: .claimPayees, .monthPayees, .claimList)
       }
     }
-    let outline = Outline([
-      Outline.Entry(key: "count", label: "行数", value: .count(count)),
-      Outline.Entry(key: "rows", label: "明细", value: .list(shown)),
-    ])
-    self.init(kind: (key, words, form.title + "表"), outline: outline, notes: notes)
+    guard let kind else { return nil }
+    self = kind
+  }
+
+  /// `nil` for the kinds that `FileContent` has.
+  fileprivate var names: (key: String, words: String, label: String)? {
+    switch self {
+    case .claim: ("claimTable", "table of claims", ClaimTable.form.title + "表")
+    case .account: ("enrolmentTable", "table of enrolments", EnrolmentTable.form.title + "表")
+    case .payees: ("payeeTable", "payee table", "收款明细表")
+    case .policy: ("policyTable", "table of a policy", PolicyTable.title + "表")
+    case .paper: ("paperTable", "table of paper invoices", PaperInvoice.title + "表")
+    case .claimPayees: (rawValue, "payees of claims", "收款账户表")
+    case .monthPayees: (rawValue, "payees of institutions", "机构收款账户表")
+    case .claimList: (rawValue, "list of claims", "受理单号清单")
+    case .answer, .catalogue, .settlements: nil
+    }
   }
 }

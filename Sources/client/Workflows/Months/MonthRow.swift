@@ -291,6 +291,8 @@ package struct MonthReport: Encodable, Sendable {
   package let refused: Int
   package let pairs: ComparisonCounts
   package let unknownAtOrigin: Int
+  /// For a step that reads a table: its columns, and what was left out.
+  var notes: [Words]?
 
   init(_ period: UInt32, _ rows: [MonthRow]) {
     self.period = period

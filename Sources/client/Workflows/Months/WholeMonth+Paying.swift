@@ -8,6 +8,8 @@ extension WholeMonth {
   private static let code: TableColumn = TableColumn("医疗机构", "定点医药机构编号", "institution")
   private static let holder: TableColumn = TableColumn("收款人", "户名", "name")
   private static let account: TableColumn = TableColumn("收款账号", "账号", "account")
+  static let soughtPayees: SoughtTable = SoughtTable(
+    [code, holder, account], needing: [code, holder, account])
 
   /// Enters or confirms the payee of each claim that is in no payment, from a table of
   /// institutions. The same table serves every month.
@@ -16,8 +18,12 @@ extension WholeMonth {
   ) async throws
     -> MonthReport
   {
-    let payees = try Self.payees(in: ByteSource(file, choices: choices))
-    return try await report(comparingAgain: false) { rows in
+    var notes: [Words] = []
+    let payees = try Self.payees(in: ByteSource(file, choices: choices)) {
+      notes.append(Words(note: $0))
+    }
+    for note in notes { session.notify("note: \(note)") }
+    var named = try await report(comparingAgain: false) { rows in
       var entries: [(place: Int, entry: PayeeEntry)] = []
       for (place, row) in rows.enumerated() {
         for (name, claim) in row.claims where claim.status == .approved || name == row.open?.name {
@@ -41,6 +47,8 @@ extension WholeMonth {
         rows[place].isChanged = rows[place].claims.map(\.value.payee) != versions[place]
       }
     }
+    named.notes = notes
+    return named
   }
 
   /// Makes one batch of the month's approved claims, as `generate(batch:paying:_:)` does.
@@ -84,14 +92,11 @@ extension WholeMonth {
     return MonthReport(period, rows)
   }
 
-  private static func payees(in source: ByteSource) throws -> [String: (
+  static func payees(in source: ByteSource, noted: (Note) -> Void) throws -> [String: (
     name: String, account: String
   )] {
     guard let table = try HeadedTable.one(in: source, with: code, beside: [holder, account]) else {
-      let columns = [code, holder, account].map {
-        FormColumn(column: $0, isNeeded: true, guidance: "")
-      }
-      if let fault = try TablePreview(source, SoughtTable(columns))?.fault { throw fault }
+      if let fault = try soughtPayees.lack(in: source) { throw fault }
       throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号")
     }
     try table.need([holder, account])
@@ -104,6 +109,7 @@ extension WholeMonth {
         throw row.unknown(institution, in: code, accepted: "one row for each institution")
       }
     }
+    (table.notes + rows.notes).forEach(noted)
     return payees
   }
 }

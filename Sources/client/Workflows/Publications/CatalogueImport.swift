@@ -1,4 +1,4 @@
-internal import BuiltinContracts
+package import BuiltinContracts
 package import Documents
 package import LedgerClient
 internal import LedgerModel
@@ -24,6 +24,9 @@ package struct CatalogueImport {
   /// The operator, who then does not approve the publication.
   package var person: String?
   package var choice = RowChoice()
+  /// The facts of a publication that may not exist yet. It is made together with its first codes,
+  /// so that a refused file leaves no empty one.
+  package var newFacts: PublicationFacts?
 
   private let publication: String
   private let first: CalendarDate
@@ -32,6 +35,8 @@ package struct CatalogueImport {
   private let identity: Identity
   private var items: [PublicationItem] = []
   private var count = 0
+  /// The call that makes the publication, until it is sent.
+  private var opening: [Transaction.Call] = []
   /// What `CataloguePages.mark` has; `nil` for a catalogue without pages.
   private var pagesMark: PublicationSource?
   private var sent: [(codes: Set<String>, done: Task<Void, any Error>)] = []
@@ -54,9 +59,10 @@ package struct CatalogueImport {
     if let grade, ChargeClass(grade) == nil {
       throw Objection.usage("the class '\(grade)' is unknown: use A, B or C")
     }
-    let isPolicy =
-      try await ledger.message(PublicationState.self, of: Publications.asset(publication)).message?
-      .facts.sort == .policy
+    let sorts = try await prepare()
+    var options = TableReading.Options(today: first)
+    options.first = first
+    (options.grade, options.classBPercent, options.choice) = (grade, classBPercent, choice)
     for file in list.files where file.name.hasSuffix(".jsonl") {
       var lines = try TextLines(list.source(of: file))
       var number = 0
@@ -69,47 +75,53 @@ package struct CatalogueImport {
     pagesMark = try await states(of: [CataloguePages.mark])[0]?.sources.rows.first
     var pages = CataloguePages(of: publication, from: first, classB: classBPercent * 100, choice)
     for file in list.files where !file.name.hasSuffix(".jsonl") {
-      if isPolicy, let table = try PolicyTable(list.source(of: file), from: first) {
-        try await set(table)
-        continue
-      }
-      let reading = try Self.read(list.source(of: file), named: file.name, isPolicy: isPolicy)
-      switch reading.content {
-      case .catalogue(let catalogue):
-        try await add(catalogue, of: file.name, notes: reading.headings + reading.notes)
-      case .cataloguePage(let entries):
-        try pages.add(entries.filter { !$0.isMapping }, of: file.name, page: reading.page)
+      let read = try ItemsFile(list.source(of: file), named: file.name, as: sorts, options)
+      for note in read.reading.lines { noted("\(file.name): \(note)") }
+      switch read.content {
+      case .policy(let table):
+        try await submitWhole(table.plan(for: publication, on: ledger))
+        count += table.count
+      case .catalogue(let catalogue, let survey): try await add(catalogue, survey)
+      case .page(let entries, let number):
+        try pages.add(entries.filter { !$0.isMapping }, of: file.name, page: number)
         for item in entries.filter(\.isMapping).compactMap(item) { try await add(item) }
-      case let other:
-        throw Objection("\(file.name) is a \(Words(finished: other.kind.words))")
       }
       try await send()
     }
     try await add(pages)
     for batch in sent { try await batch.done.value }
+    guard opening.isEmpty else { throw Objection("the file has no entry, so nothing is published") }
     return count
   }
 
-  /// A faulty file for a policy was meant to be its table, and no catalogue.
-  private static func read(_ source: ByteSource, named name: String, isPolicy: Bool) throws
-    -> FileReading
-  {
-    do { return try FileReader().read(source) } catch {
-      guard isPolicy else { throw error.explained(in: source, as: .catalogue) }
-      throw Objection(
-        "\(name) is no policy's table: it needs the headings 基金, 险种, 累计方式, 起付线 and 支付比例, "
-          + "and a cell under each heading in every row. "
-          + "'yilian publication template policy' writes one"
-      )
+  /// Prepares a new publication.
+  /// - Returns: The sorts of table that the publication takes.
+  private mutating func prepare() async throws -> [PublicationFacts.Sort] {
+    let known = try await ledger.message(PublicationState.self, of: Publications.asset(publication))
+      .message
+    guard let newFacts else {
+      // A publication that names no sort is a policy, and may hold a catalogue.
+      return known?.facts.sort == .policy ? [.policy, .catalogue] : [.catalogue]
     }
+    if let known, known.status != .annulled {
+      guard known.facts == newFacts else {
+        throw Objection(
+          "\(publication) is published already as “\(known.facts.title)”: choose another number, "
+            + "or import the table into that publication")
+      }
+    } else {
+      var put = PublicationPut()
+      (put.facts, put.draft.name, put.draft.operator) = (newFacts, publication, person ?? "")
+      opening = [ledger.preparePublic("put", of: Publications.name, put, documents: []).call]
+    }
+    return [newFacts.sort == .policy ? .policy : .catalogue]
   }
 
-  /// All of a policy's table takes effect, or none of it.
-  private mutating func set(_ table: PolicyTable) async throws {
-    guard table.count > 0 else { throw Objection("the policy's table has no row: fill it in") }
+  /// All calls take effect, or none.
+  private mutating func submitWhole(_ changes: [Transaction.Call]) async throws {
     let staff = try await ledger.author(person)
-    let calls = try await table.plan(for: publication, on: ledger).map { $0.naming(staff) }
-    count += table.count
+    let calls = opening + changes.map { $0.naming(staff) }
+    opening = []
     guard !calls.isEmpty else { return }
     let height = min(try await ledger.status().height, .max / 2)
     let transaction = try ledger.sign(
@@ -130,20 +142,8 @@ package struct CatalogueImport {
     }
   }
 
-  private mutating func add(_ catalogue: CatalogueFile, of file: String, notes: [Note]) async throws
-  {
-    try catalogue.checkHeadings()
-    var survey = CatalogueSurvey(isHeaded: catalogue.call == nil)
+  private mutating func add(_ catalogue: CatalogueFile, _ survey: CatalogueSurvey) async throws {
     var entries = try catalogue.entries()
-    while let entry = try entries.next() {
-      guard choice.takes(entry) else { continue }
-      try survey.add(entry.classed(as: grade), at: entries.place)
-    }
-    let assumed = try survey.assumptions(of: file, classBPercent: classBPercent)
-    for note in (notes + entries.notes).map(Words.init(note:)) + assumed {
-      noted("\(file): \(note)")
-    }
-    entries = try catalogue.entries()
     var position = 0
     var counting: [CatalogueEntry] = []
     while let entry = try entries.next() {
@@ -282,18 +282,19 @@ package struct CatalogueImport {
       try await sent.removeFirst().done.value
     }
     progress(count)
-    let done = Task { [items, publication, ledger, identity, person] in
+    let calls = Self.groups(of: items).flatMap { [publication] items in
+      PublicationMethods.setItems { ($0.record, $0.items) = (publication, items) }.calls
+    }
+    items = []
+    guard opening.isEmpty else { return try await submitWhole(calls) }
+    let done = Task { [ledger, identity, person] in
       let staff = try await ledger.author(person)
-      let calls = Self.groups(of: items).flatMap { items in
-        PublicationMethods.setItems { ($0.record, $0.items) = (publication, items) }.calls
-      }
       let receipts = try await ledger.submit(calls.map { $0.naming(staff) }, by: identity)
       for outcome in receipts.map({ ReceiptOutcome($0) }) where !outcome.done {
         throw Objection(outcome.sentence)
       }
     }
     sent.append((codes, done))
-    items = []
   }
 
   /// The items of each call: it has a code once, and a file may have several periods of it.

@@ -94,7 +94,7 @@ extension RemoteLedger {
 
     var report = ReconciliationReport()
     let inForce = listed.filter(\.state.isInForce)
-    report.notes = files.notes
+    report.notes = files.notes + lines.notes.map(Words.init(note:))
     report.proven = ProvenState(header)
     report.reversedEarlier = earlier.map(\.asset.key)
     report.unopened = (inForce + earlier)

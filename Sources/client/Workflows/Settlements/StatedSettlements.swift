@@ -43,6 +43,8 @@ struct StatedSettlements {
   private(set) var pairs: UInt64 = 0
   /// The numbers under which the other reversals stand in `amounts`.
   private(set) var unpaired: [String] = []
+  /// Names the remarks and sums that were left out, and unusual values.
+  private(set) var notes: [Note] = []
 
   /// - Parameters:
   ///   - reversed: For the number of a reversal, that of its settlement, as replies tell it.
@@ -64,6 +66,7 @@ struct StatedSettlements {
         try amounts[RecordNumber.of(id), default: Amounts()].add(line)
         if line.visit != nil { alike[Likeness(line), default: []].append(RecordNumber.of(id)) }
       }
+      notes += lines.notes
     }
     let named = Set(reversals.map(\.number))
     let settled = Set(amounts.keys)

@@ -6,6 +6,7 @@ internal import Layout
 internal import LedgerClient
 internal import NetworkLayout
 internal import Wire
+internal import Wording
 internal import Workflows
 
 // A claim's calculation and its correction, a person's year, policies' tables and paper invoices.
@@ -80,7 +81,7 @@ extension Desk {
           .shape([
             "invoice": .string, "entry": .choice(["entered", "recorded", "known"]),
             "refusal": .string,
-          ])), "receipts": .array(.shape(receiptFields)),
+          ])), "receipts": .array(.shape(receiptFields)), "notes": .array(.string),
       ]), once: .answer, bodyBytes: evidenceBytes
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.enterPapers(call) }
     },
@@ -174,8 +175,12 @@ extension Desk {
       }
     }
     let (table, scan, today) = (try file("table") ?? [], try file("scan"), today)
-    let papers = try await blocking {
-      try PaperInvoice.all(in: table, today: today, choices: call.tableChoices())
+    let (papers, notes) = try await blocking {
+      var notes: [Note] = []
+      let papers = try PaperInvoice.all(in: table, today: today, choices: call.tableChoices()) {
+        notes.append($0)
+      }
+      return (papers, notes)
     }
     guard scan == nil || papers.count == 1 else {
       throw Problem.invalid("scan", "", remedy: "send a scan with a table of one invoice")
@@ -185,7 +190,10 @@ extension Desk {
       session.ledger = ledger
       return try await session.enter(papers, by: call.user.person) { _ in scan }
     }
-    return WebResponse(["invoices": try JSON(encoding: results), "receipts": .list(receipts)])
+    return WebResponse([
+      "invoices": try JSON(encoding: results), "receipts": .list(receipts),
+      "notes": .texts(notes.map { "\(Words(note: $0))" }),
+    ])
   }
 
   private func personYear(_ call: Call) async throws -> WebResponse {

@@ -10,17 +10,19 @@ internal import Wording
 internal import Workflows
 
 extension Desk {
+  static let itemsParameters: JSON = [
+    "fromDate": .whole, "classBPercent": .whole, "class": .string, "only": .string,
+  ]
+
   static let catalogueRoute = Route(
     method: "POST", path: "/v1/\(Publications.name)/{key}/items",
     name: "\(Publications.name)Items",
     summary:
       "Sets the codes of a publication from catalogues (1301 to 1319), or a policy's table. "
-      + "Repeating is safe.",
+      + "With a title, sort and fromDate it makes the publication too. Repeating is safe.",
     roles: [Publications.contract.method("setItems")?.roles ?? []],
-    parameters: [
-      "name": .string, "fromDate": .whole, "classBPercent": .whole, "class": .string,
-      "only": .string,
-    ] + tableParameters,
+    parameters: itemsParameters + ["name": .string, "title": .string, "sort": .string]
+      + tableParameters,
     body: .file,
     answer: .shape([
       "entries": .whole, "notes": .array(.string), "receipts": .array(.shape(receiptFields)),
@@ -62,20 +64,24 @@ extension Desk {
   }
 
   private func importCatalogue(_ call: Call) async throws -> WebResponse {
-    let record = try await ledger.record(Publications.asset(call.key)).record
-    guard let publication = record as? PublicationState else { throw Problem.absent(call.key) }
-    let day = try call.number("fromDate").map { UInt32(clamping: $0) } ?? publication.facts.fromDate
-    guard let first = CalendarDate(number: day) else {
-      throw Problem.invalid("fromDate", .number(day), remedy: "give a day as yyyymmdd")
+    var newFacts: PublicationFacts?
+    if let title = call.query["title"]?.text {
+      let sort = try choice(
+        call.query["sort"]?.text?.lowercased() ?? "", "sort",
+        of: [PublicationFacts.Sort.policy, .catalogue, .codes])
+      let day = UInt32(clamping: try call.number("fromDate") ?? 0)
+      newFacts = PublicationFacts(sort, title: title, document: "", from: day, until: 0)
     }
-    let classB = UInt32(try call.number("classBPercent", in: 0...100) ?? 0)
+    let known = try await ledger.record(Publications.asset(call.key)).record as? PublicationState
+    guard let facts = newFacts ?? known?.facts else { throw Problem.absent(call.key) }
+    let options = try tableOptions(of: call, from: facts.fromDate)
     var notes: [String] = []
     let (count, receipts) = try await importing(call) { list, ledger, folder in
       var catalogue = CatalogueImport(
-        into: call.key, from: first, classBPercent: classB, on: ledger, by: identity)
-      catalogue.person = call.user.person
-      catalogue.choice = try RowChoice(call.parts(of: "only"))
-      catalogue.grade = call.query["class"]?.text
+        into: call.key, from: options.first, classBPercent: options.classBPercent, on: ledger,
+        by: identity)
+      (catalogue.person, catalogue.newFacts) = (call.user.person, newFacts)
+      (catalogue.choice, catalogue.grade) = (options.choice, options.grade)
       catalogue.noted = { notes.append("\($0)".replacing(folder.path + "/", with: "")) }
       return try await offThePool { try await catalogue.run(list) }
     }

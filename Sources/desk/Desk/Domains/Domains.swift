@@ -22,7 +22,7 @@ extension Kind {
       kind.importer = Importer(Publications.self)
       kind.furtherRoutes = [
         Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute, Desk.policyTableRoute,
-        Desk.publicationChangesRoute,
+        Desk.publicationChangesRoute, Desk.publicationRowsRoute,
       ]
     case Settlements.name:
       (kind.importer, kind.hasLayout) = (.settlements, true)

@@ -100,7 +100,7 @@ extension Desk {
   ])
   private static let monthAnswer: JSON = .shape([
     "period": .whole, "rows": .array(monthRow), "changed": .whole, "changedFen": .whole,
-    "refused": .whole, "pairs": pairCounts, "unknownAtOrigin": .whole,
+    "refused": .whole, "pairs": pairCounts, "unknownAtOrigin": .whole, "notes": .array(.string),
   ])
 
   /// Runs a workflow on the month that a request names.

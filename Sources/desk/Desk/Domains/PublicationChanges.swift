@@ -18,6 +18,18 @@ extension Desk {
     ])
   ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.changes(call) } }
 
+  static let publicationRowsRoute: Route = Route(
+    method: "GET", path: "/v1/\(Publications.name)/{key}/rows", name: "\(Publications.name)Rows",
+    summary: "The approved rows of a policy, of the 200 codes changed last, or of one code.",
+    parameters: ["code": .string], answer: .shape(["rows": changedRows, "partial": .boolean])
+  ) { desk, call in
+    try await desk.readers.use(by: call.user) {
+      let rows = try await PublishedRows(
+        of: call.key, code: call.query["code"]?.text, on: desk.ledger)
+      return WebResponse(try JSON(encoding: rows))
+    }
+  }
+
   private static let historyEntry: JSON = .shape([
     "timeMs": .whole, "member": .string, "operator": .string, "rows": changedRows,
     "outcome": .choice(PublicationHistory.Outcome.allCases.map(\.rawValue)),

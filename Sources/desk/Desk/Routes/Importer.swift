@@ -72,7 +72,7 @@ struct Importer: Sendable {
 
 extension Desk {
   /// Of what a ZIP archive holds: the answer has a receipt for each record.
-  fileprivate static let most = (files: 1_024, bytes: 64 << 20)
+  static let most = (files: 1_024, bytes: 64 << 20)
 
   /// Runs an import on the files in a request's body.
   /// - Returns: Also the proven receipts of what `work` submitted through the ledger that it got.

@@ -100,7 +100,6 @@ extension SoughtTable {
   package static var catalogue: SoughtTable {
     let columns = CatalogueEntry.fields.columnNames.columns
     var table = SoughtTable(columns)
-    table.single = []
     table.alternatives = [columns.filter(\.usage.isKey)]
     return table
   }

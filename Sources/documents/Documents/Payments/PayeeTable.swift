@@ -91,7 +91,7 @@ public struct PayeeTable: Sendable {
     }
     guard var table = found.tables.first else {
       let sought = SoughtTable(Column.single + further, needing: [first])
-      throw try TablePreview(source, sought)?.fault ?? .missing(first.label, sought: first.names)
+      throw try sought.lack(in: source) ?? .missing(first.label, sought: first.names)
     }
     guard found.tables.count == 1 else { throw .severalSheets(found.tables.map(\.form)) }
     try checkColumns(of: &table)
@@ -133,12 +133,15 @@ public struct PayeeTable: Sendable {
 
   /// The columns of a batch's table.
   package static var sought: SoughtTable {
-    var table = SoughtTable(
+    SoughtTable(
       Column.single + [Column.bank, Column.city],
       needing: [Column.payment, Column.claims, Column.amount])
-    table.single = Column.single
-    table.summed = [Column.amount]
-    return table
+  }
+
+  /// The columns of a table of claims' payees.
+  package static var soughtHolders: SoughtTable {
+    let needed = [Column.claims, Column.name, Column.account]
+    return SoughtTable(needed + [Column.bank, Column.city, Column.region], needing: needed)
   }
 
   private func checkColumns(of table: inout HeadedTable) throws(DocumentFault) {

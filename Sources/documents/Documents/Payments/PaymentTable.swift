@@ -29,9 +29,7 @@ enum PaymentTable {
 
   static var sought: SoughtTable {
     var table = SoughtTable(columns, needing: [account])
-    table.single = single
     table.alternatives = [[amount, paid], [result, isPaid, code]]
-    table.summed = [amount]
     return table
   }
 

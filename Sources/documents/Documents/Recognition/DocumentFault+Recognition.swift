@@ -38,7 +38,7 @@ extension DocumentFault {
   package var isUnknownFile: Bool { code == "file.unknown_kind" || code == "file.other_kind" }
 
   /// Nothing in the file is known; `places` lists the first elements.
-  static func unknownFile(places: [String]) -> DocumentFault {
+  package static func unknownFile(places: [String]) -> DocumentFault {
     let elements = places.isEmpty ? "no elements" : places.joined(separator: ", ")
     return DocumentFault(
       code: "file.unknown_kind", place: "file", value: elements,

@@ -100,3 +100,9 @@ public struct SettlementTableReader: ~Copyable {
   /// The next line, or `nil` at the end.
   public mutating func next() throws(DocumentFault) -> SettlementLine? { try rows.next() }
 }
+
+extension SoughtTable {
+  package static var settlements: SoughtTable {
+    SoughtTable(SettlementLine.fields.columnNames.columns)
+  }
+}

@@ -36,6 +36,11 @@ public struct ByteSource: Sendable {
   /// Begins at the first byte.
   func start() throws(DocumentFault) -> Next { try open() }
 
+  /// All bytes of a file that is no larger than a document may be.
+  package func document() throws(DocumentFault) -> [UInt8] {
+    try bytes(most: FileLimits.document.bytes)
+  }
+
   /// The first bytes, which tell the file's form.
   func head() throws(DocumentFault) -> [UInt8] {
     let headBytes = 4_096

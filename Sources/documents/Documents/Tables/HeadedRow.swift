@@ -6,18 +6,8 @@ package struct HeadedRow: Sendable {
   /// Such as `line 7`, or `sheet 明细, row 7`.
   package var place: String { row.place }
 
-  /// The values of the columns that are read.
-  package func outline(of columns: [FormColumn]) throws(DocumentFault) -> Outline {
-    var outline = Outline()
-    for form in columns {
-      outline.add(
-        form.column.names.last ?? "", form.column.label, try shown(form).map { .text($0) })
-    }
-    return outline
-  }
-
   /// A value as it was understood.
-  func shown(_ form: FormColumn) throws(DocumentFault) -> String? {
+  package func shown(_ form: FormColumn) throws(DocumentFault) -> String? {
     switch form.content {
     case .text: try name(form.column)
     case .yuan where form.column.usage.isFigure:

@@ -6,6 +6,11 @@ internal import Wording
 internal import Workflows
 
 struct EnterPapers: AsyncParsableCommand {
+  private struct Outcome: Encodable {
+    let invoices: [PaperResult]
+    let notes: [Words]
+  }
+
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "paper", abstract: "Enters paper and tax invoices from a table (纸质票据录入).",
     discussion: """
@@ -31,12 +36,19 @@ struct EnterPapers: AsyncParsableCommand {
     }
     let table = URL(filePath: file)
     try await connection.act(as: Claims.recorder) { session in
+      var notes: [Words] = []
       let papers = try PaperInvoice.all(
-        in: Files.read(table), today: session.today, choices: reading.choices())
+        in: Files.read(table), today: session.today, choices: reading.choices()
+      ) { notes.append(Words(note: $0)) }
+      for note in notes { Terminal.error("note: \(note)") }
       let results = try await session.enter(papers, by: staff.person) { paper in
         try paper.scan.map { try Files.read(table.deletingLastPathComponent().appending(path: $0)) }
       }
-      if json { try Terminal.json(["invoices": results]) } else { results.forEach(show) }
+      if json {
+        try Terminal.json(Outcome(invoices: results, notes: notes))
+      } else {
+        results.forEach(show)
+      }
       let refused = results.count { $0.refusal != nil }
       guard refused == 0 else { throw Failure.refused("\(refused) were refused: see the reasons") }
     }

@@ -73,7 +73,7 @@ struct NamePayees: AsyncParsableCommand {
     let entries = try PayeeEntry.all(
       in: Files.read(URL(filePath: file)), region: place, choices: table.choices()
     ) {
-      Terminal.error("note: \($0)")
+      Terminal.error("note: \(Words(note: $0))")
     }
     var (entered, confirmed, refused) = (0, 0, 0)
     try await connection.act(as: Claims.recorder) { session in

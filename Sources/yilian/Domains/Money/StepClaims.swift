@@ -42,7 +42,7 @@ extension TableOptions {
   /// The names in a file of claims.
   func claimNames(in file: String) throws -> [String] {
     try Claims.names(in: Files.read(URL(filePath: file)), choices: choices()) {
-      Terminal.error("note: \($0)")
+      Terminal.error("note: \(Words(note: $0))")
     }
   }
 }

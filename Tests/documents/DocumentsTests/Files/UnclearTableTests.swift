@@ -185,16 +185,18 @@ struct UnclearTableTests {
     #expect(codes == ["file.unknown_kind", "file.other_kind"])
   }
 
-  @Test("A preview has the rows as read, the headings and the first fault")
+  @Test("A preview has the rows as read, and the headings of a table that lacks a column")
   func preview() throws {
     let file = Array(Self.plain.replacing("金额", with: "应发数").utf8)
     let open = try #require(try TablePreview(ByteSource(file), PayeeTable.sought))
-    #expect(open.headings.last == "应发数" && open.fault?.place == "金额" && open.count == 2)
+    #expect(open.headings.last == "应发数" && open.count == 2)
+    #expect(try PayeeTable.sought.lack(in: ByteSource(file))?.place == "金额")
     let choices = try TableChoices(cells: nil, columns: ["金额=E"])
     let named = try #require(
       try TablePreview(ByteSource(file, choices: choices), PayeeTable.sought))
     #expect(
-      named.fault == nil && named.rows.map { $0[4] } == ["5.00", "7.00"] && named.letters[4] == "E")
+      named.rows.map { $0[4] } == ["5.00", "7.00"] && named.letters[4] == "E")
+    #expect(try PayeeTable.sought.lack(in: ByteSource(file, choices: choices)) == nil)
     #expect(try TablePreview(ByteSource(Array("<CMS/>".utf8)), .bankAnswer) == nil)
   }
 }

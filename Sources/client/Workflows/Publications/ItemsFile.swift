@@ -1,0 +1,59 @@
+internal import BuiltinContracts
+internal import Documents
+internal import Wording
+
+/// A file for a publication's codes, after every check that needs no ledger.
+struct ItemsFile {
+  enum Content {
+    case policy(PolicyTable)
+    case catalogue(CatalogueFile, CatalogueSurvey)
+    /// Pages are checked together, by `CataloguePages`.
+    case page([CatalogueEntry], number: (number: Int, of: Int)?)
+  }
+
+  let content: Content
+  private(set) var reading: TableReading = TableReading()
+
+  /// - Parameter sorts: The sorts of table that the publication takes: a policy's, a catalogue.
+  init(
+    _ source: ByteSource, named name: String, as sorts: [PublicationFacts.Sort],
+    _ options: TableReading.Options
+  ) throws {
+    if sorts.contains(.policy), let table = try PolicyTable(source, from: options.first) {
+      guard table.count > 0 else { throw Objection("the policy's table has no row: fill it in") }
+      content = .policy(table)
+      reading = TableReading(count: table.count)
+      return
+    }
+    let noPolicy = Objection(
+      "\(name) is no policy's table: it needs the headings 基金, 险种, 累计方式, 起付线 and 支付比例, "
+        + "and a cell under each heading in every row. "
+        + "'yilian publication template policy' writes one"
+    )
+    guard sorts.contains(.catalogue) else { throw noPolicy }
+    let file: FileReading
+    do { file = try FileReader().read(source) } catch {
+      // A faulty file for a policy was meant to be its table, and no catalogue.
+      guard sorts.contains(.policy) else { throw error.explained(in: source, as: .catalogue) }
+      throw noPolicy
+    }
+    switch file.content {
+    case .catalogue(let catalogue):
+      try catalogue.checkHeadings()
+      var survey = CatalogueSurvey(isHeaded: catalogue.call == nil)
+      var entries = try catalogue.entries()
+      while let entry = try entries.next() {
+        guard options.choice.takes(entry) else { continue }
+        try survey.add(entry.classed(as: options.grade), at: entries.place)
+        reading.count = (reading.count ?? 0) + 1
+      }
+      reading.notes = file.headings + file.notes + entries.notes
+      reading.assumed = try survey.assumptions(of: name, classBPercent: options.classBPercent)
+      content = .catalogue(catalogue, survey)
+    case .cataloguePage(let entries):
+      reading.count = entries.count
+      content = .page(entries, number: file.page)
+    case let other: throw Objection("\(name) is a \(Words(finished: other.kind.words))")
+    }
+  }
+}
