@@ -94,6 +94,16 @@ private struct GateStory {
       let name = try await assess(record(1))
       try await publish(percent: 50)
       try await trial(name).expect(first: .refuses, last: .refuses, completion: .refuses)
+    case "claim.part_of_stay":
+      try await publish()
+      let name = try await assess(record(1) { $0.admitted = 20_250_901 })
+      try await bureau.enter(
+        .suspension, "", for: .person(Visit(1).person), from: 20_250_903, until: 20_250_905)
+      try await trial(name).expect(first: .refuses, last: .refuses, completion: .refuses)
+    case "claim.other_funds":
+      try await nation.publish(rows: ["统筹,310,,,,,每次,0,,,60%", "大病,310,,,,,每次,0,,,50%"])
+      let name = try await assess(record(1)) { $0.items = [("stays", 80_000)] }
+      try await trial(name).expect(first: .warns, last: .warns)
     case "claim.unconfirmed_entry":
       try await publish()
       let owner = AccountOwner.person(Visit(1).person)

@@ -89,7 +89,8 @@ extension FlowContext {
       let yuan = "\(Fen(rawValue: outcome.differenceFen))"
       try await leave(
         Job(.correctClaim, [Claims.asset(outcome.claim)]),
-        because: Obstacle(fault: LedgerClientFault(BenefitCause.differs, "difference", yuan)))
+        because: Obstacle(
+          fault: outcome.openFact ?? LedgerClientFault(BenefitCause.differs, "difference", yuan)))
     }
   }
 

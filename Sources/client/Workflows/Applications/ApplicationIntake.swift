@@ -203,7 +203,7 @@ package struct ApplicationIntake: Sendable {
           "\(facts.totalFen - eligibleFen), the total is \(facts.totalFen)")
       }
     }
-    (assessing.parser, assessing.use) = (release.parser, use)
+    (assessing.parser, assessing.use, assessing.items) = (release.parser, use, stated.items)
     // A correction also opens the corrected claim's invoices, which this use does not cover.
     if !facts.corrects.isEmpty { (assessing.use, assessing.decision) = (nil, Decision(by: person)) }
     (assessing.choosingFor, assessing.namesPolicy) = (region, stated.policy != nil)
@@ -227,6 +227,8 @@ package struct StatedFacts: Sendable {
   package var policy: String?
   /// Typed figures in the place of the catalogues.
   package var deductions: AssessClaim.Costs?
+  /// The parts of 大病 and 救助 in a typed amount.
+  package var items: [(item: String, fen: Int64)] = []
   /// The holder's relation to the patient. The second person checks it.
   package var relation: PayeeRelation?
 

@@ -225,6 +225,7 @@ package struct Counter: Sendable {
       throw papers.obstacle ?? LedgerClientFault(ApplicationCause.malformed, "invoices", "0")
     }
     guard let reason = grant.reason else {
+      if let fact = result?.openFacts.first { throw fact.fault }
       guard grant.fen == assessment.grantedFen else {
         throw LedgerClientFault(
           ApplicationCause.otherAmount, "grantedFen", "\(assessment.grantedFen)")
@@ -296,6 +297,11 @@ package struct Counter: Sendable {
       let (reasons, _) = try await session.checkTreatments(
         of: claim, named: name, by: intake.person)
       papers.calculation?.notes += reasons
+      guard let facts = papers.calculation?.openFacts, !facts.isEmpty else { return }
+      let stated = try await StatedReasons(in: [name], session)
+      papers.calculation?.notes += facts.flatMap { fact in
+        stated.reason(for: fact).map([fact].notes) ?? [fact.fault]
+      }
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
       papers.obstacle = fault
     }
@@ -322,7 +328,8 @@ package struct Counter: Sendable {
       }
       papers.work = work
       papers.calculation = try await work.calculate(facts, in: session)
-      papers.obstacle = papers.calculation?.doubts.first?.fault
+      papers.obstacle =
+        papers.calculation?.openFacts.first?.fault ?? papers.calculation?.doubts.first?.fault
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
       papers.obstacle = fault
     }

@@ -9,9 +9,9 @@ package import Wording
 /// Compares each aided person's own share of a year with the warning line of their aid identity
 /// (医疗救助监测预警).
 package struct AidCheck: Sendable {
-  /// The amount of a settlement that counts as the person's own share.
+  /// The amount of a visit that counts as the person's own share, less the grants of claims.
   package enum Measure: String, CaseIterable, Sendable {
-    /// 个人自付, as the settlement states it.
+    /// 个人自付, as the settlement states it or the claim calculates it.
     case selfPaid
     /// 个人账户支付 and 个人现金支付.
     case paid
@@ -129,7 +129,9 @@ package struct AidCheck: Sendable {
   {
     let aided = accounts.map { name, account in
       let former = account.tags.filter { $0.kind == .former }.map(\.tag)
-      let tags = Set([name] + former + others[name, default: []]).compactMap { [UInt8](hex: $0) }
+      let tags = Set([name] + former + others[name, default: []]).sorted().compactMap {
+        [UInt8](hex: $0).flatMap { Digest($0) }
+      }
       return (name: name, tags: tags, entries: entries(of: account))
     }.filter { !$0.entries.isEmpty || !persons.isEmpty }
     let codes = Set(aided.flatMap(\.entries).map(\.scope)).subtracting([""]).sorted()
@@ -140,37 +142,43 @@ package struct AidCheck: Sendable {
     for (code, term) in zip(codes, terms) {
       if case .threshold(let threshold) = term?.what { lines[code] = threshold.most }
     }
-    let books = try await ReadAhead(aided.flatMap { lists(of: $0.tags) }, on: ledger)
+    let known = try await ReadAhead(aided.flatMap { lists(of: $0.tags) }, on: ledger)
     var compared: [Person] = []
     for (name, tags, entries) in aided {
-      let listed = try await books.listed(in: lists(of: tags))
-      let settlements = try await ledger.read(SettlementState.self, listed.map(Settlements.asset))
-      compared.append(
-        try await verdict(name, entries, own(settlements, of: tags), lines: lines))
+      var books = PatientBooks(tags: tags)
+      if try await known.bytes(of: lists(of: tags)).contains(where: { $0 != nil }) {
+        try await books.readYears(from: UInt32(day.year), in: session)
+      }
+      let visits = books.year.visits.filter { !$0.isEnded && $0.careDate / 10_000 == day.year }
+      compared.append(verdict(name, entries, visits, lines: lines))
     }
     return compared
   }
 
-  /// The settlements in force of the year that still name the person: a list keeps the events of
-  /// those that were corrected to somebody else.
-  private func own(_ settlements: Named<SettlementState>, of tags: [[UInt8]])
-    async throws -> [SettlementFacts]
-  {
-    let current = settlements.filter { $1.isInForce && Int($1.facts.date / 10_000) == day.year }
-    let values = try await ledger.allValues(of: current.map { Settlements.asset($0.name) })
-    return zip(current, values).filter { _, value in
-      value?.subjects?.subjects.contains { $0.part == .person && tags.contains($0.tag.octets) }
-        ?? false
-    }.map(\.0.value.facts)
+  /// The own share, and the money of which the settlements do not say whether it is 个人自付.
+  private func shares(of visits: [PersonYear.Visit]) -> (ownFen: Int64, openFen: Int64) {
+    // Claims of two insurances make two visits of one treatment.
+    let treatments = Dictionary(grouping: visits) { visit in
+      let bill = visit.lines.first?.bill ?? ClaimBill()
+      return visit.settlement?.name ?? (bill.settlement.isEmpty ? bill.invoice : bill.settlement)
+    }
+    return treatments.values.reduce(into: (0, 0)) { sums, visits in
+      let granted = visits.map(\.granted.fen).sum
+      if let fen = visits[0].borneFen(by: measure) {
+        sums.ownFen &+= max(0, fen - granted)
+      } else {
+        sums.openFen &+= max(0, (visits[0].borneFen(by: .paid) ?? 0) - granted)
+      }
+    }
   }
 
   private func verdict(
-    _ name: String, _ entries: [AccountStanding],
-    _ settlements: [SettlementFacts], lines: [String: Int64]
+    _ name: String, _ entries: [AccountStanding], _ visits: [PersonYear.Visit],
+    lines: [String: Int64]
   ) -> Person {
     var person = Person(account: name)
-    person.settlements = settlements.count
-    person.ownFen = settlements.reduce(0) { $0 &+ (measure == .paid ? $1.paidFen : $1.selfPaidFen) }
+    let (own, open) = shares(of: visits)
+    (person.settlements, person.ownFen) = (visits.count { $0.settlement != nil }, own)
     let chosen = entries.count == 1 ? entries : entries.filter(\.chosen)
     person.number = (chosen.first ?? entries.first)?.number ?? ""
     person.place = (chosen.first ?? entries.first)?.place ?? ""
@@ -188,8 +196,6 @@ package struct AidCheck: Sendable {
     }
     person.lineFen = line
     person.overFen = max(0, person.ownFen &- line)
-    let unstated = settlements.filter { measure == .selfPaid && $0.selfPaidFen == 0 }
-    let open = unstated.reduce(0) { $0 &+ $1.paidFen }
     guard person.overFen > 0 || person.ownFen &+ open <= line else {
       person.reason =
         "the person paid \(Fen(rawValue: open)) yuan in settlements that state no 个人自付: "
@@ -208,11 +214,21 @@ package struct AidCheck: Sendable {
     }
   }
 
-  private func lists(of tags: [[UInt8]]) -> [AssetID] {
-    tags.map { Records.list(of: Settlements.name, tag: $0, year: UInt32(day.year)) }
+  private func lists(of tags: [Digest]) -> [AssetID] {
+    PatientBooks.lists(of: tags, from: UInt32(day.year), to: session.today).map(\.asset)
   }
 }
 
-extension SettlementFacts {
-  fileprivate var paidFen: Int64 { accountFen + cashFen }
+extension PersonYear.Visit {
+  /// The patient's share before any claim; `nil` if nothing states it.
+  fileprivate func borneFen(by measure: AidCheck.Measure) -> Int64? {
+    if lines.count <= 1, let facts = settlement?.state.facts {
+      if measure == .paid { return facts.accountFen + facts.cashFen }
+      if facts.selfPaidFen != 0 { return facts.selfPaidFen }
+    }
+    let costs = lines.map {
+      measure == .paid ? $0.invoice.facts.amountFen : $0.bill.eligibleFen + $0.bill.classBFen
+    }
+    return lines.isEmpty ? nil : costs.sum - paid.fen - otherFundsFen
+  }
 }

@@ -24,7 +24,8 @@ extension AssessClaim {
     if hasSchemes, let invoice = papers.withUnknownFunds {
       throw LedgerClientFault(BenefitCause.yearOpen, "record", "\(InvoiceRelease.asset(invoice))")
     }
-    if tables.contains(where: \.isYearly) || setting.root != nil {
+    let asksSettlements = setting.books.isKnown && tables.contains(where: \.asksSettlements)
+    if tables.contains(where: \.isYearly) || asksSettlements || setting.root != nil {
       try await readYear(of: papers, into: &setting, isDetailed: hasSchemes, in: session)
       if hasSchemes, opens, stored == nil {
         try await setting.books.inspect(
@@ -53,6 +54,7 @@ extension AssessClaim {
     result.lists = setting.books.lists
     result.calculation.yearFen = result.lists.fen
     result.notes += outcome.notes
+    result.openFacts += grants.openFacts(of: papers.bills, outcome)
     if result.calculation.catalogues.isEmpty, setting.root == nil, typedFen == nil {
       let yuan = "\(Fen(rawValue: result.assessment.eligibleFen))"
       result.notes.append(LedgerClientFault(BenefitCause.undivided, "eligible", yuan))

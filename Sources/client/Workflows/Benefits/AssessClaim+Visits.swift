@@ -37,12 +37,20 @@ extension AssessClaim {
     var result = AssessedClaim()
     try await describe(&papers, facts, setting, into: &result, in: session)
     try await divide(&papers, facts, setting, into: &result, in: session)
+    for bill in papers.bills {
+      guard let stated = papers.statedEligible(of: bill), stated.isSettled,
+        stated.fen < bill.stored.eligibleFen
+      else { continue }
+      result.openFacts.append(
+        OpenFact(OpenFact.aboveSettlement, bill.stored.invoice, "\(Fen(rawValue: stated.fen))"))
+    }
     result.calculation.bills = papers.bills.map(\.stored)
     if !policies.isEmpty {
       try await applyPolicies(to: &papers, facts, &setting, into: &result, in: session)
     }
+    try await closeFacts(of: &result, setting, in: session)
     let own = Array(papers.counted.prefix(facts.invoices.count))
-    if let typedFen { try type(typedFen, on: own, into: &result) }
+    if let typedFen { try await type(typedFen, on: own, facts, into: &result, in: session) }
     let fen = result.calculation.bills.map(\.granted.fen).sum
     if stored == nil, !own.isEmpty { try own.check(granted: fen) }
     // No counter or flow lets reviewers read a correction's invoices.
@@ -127,7 +135,7 @@ extension AssessClaim {
     }
   }
 
-  /// Reads the papers, and checks the patient's entitlement on each day of care.
+  /// Reads the papers, and checks the patient's entitlement on each day of each stay.
   private func describe(
     _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting,
     into result: inout AssessedClaim, in session: Session
@@ -149,13 +157,21 @@ extension AssessClaim {
       known: setting.known,
       stated: .init(care: stated, isNew: stored == nil && care != .unstated, day: careDate),
       supplies: stored == nil && !policies.isEmpty)
-    let standings = setting.books.standings
+    let right = Entitlement(
+      standings: setting.books.standings, insurance: facts.insurance, region: claim.placeOfRecord)
     for place in papers.bills.indices {
-      let bill = papers.bills[place].stored
-      let enrolled = standings.enrolment(
-        in: facts.insurance, of: claim.placeOfRecord, on: bill.careDate)
-      papers.bills[place].stored.region = enrolled?.place ?? claim.placeOfRecord
-      papers.bills[place].homeRegion = enrolled?.place ?? choosingFor ?? claim.placeOfRecord
+      var bill = papers.bills[place].stored
+      if let admitted = papers.admitted(bill.invoice) {
+        bill.admissionDate = admitted
+      } else if bill.admissionDate == 0, !papers.isOpen {
+        bill.admissionDate = try await right.admission(
+          of: bill, statedIn: answering(setting), session)
+      }
+      let day = right.day(of: bill)
+      bill.region = right.home(on: day) ?? claim.placeOfRecord
+      (papers.bills[place].stored, papers.bills[place].entitledDay) = (bill, day)
+      papers.bills[place].homeRegion = right.home(on: day) ?? choosingFor ?? claim.placeOfRecord
+      result.openFacts += right.openFacts(of: bill)
       if let old = setting.replacements.invoices[bill.invoice] {
         papers.bills[place].stored.replaces = old
       }
@@ -167,7 +183,7 @@ extension AssessClaim {
     let new = papers.bills.map(\.stored).filter { bill in
       setting.root == nil || setting.books.year.line(of: bill.invoice) == nil
     }
-    result.notes += try await session.checkEntitlement(to: new, of: facts, named: claim, standings)
+    result.notes += try await right.check(new, on: session.ledger)
     var calculation = ClaimCalculation()
     calculation.tags = setting.otherTags.map(\.bytes.data)
     (calculation.care, calculation.grade) = (stated, grade.isEmpty ? setting.earlier.grade : grade)
@@ -207,12 +223,31 @@ extension AssessClaim {
     }
     let amounts = open.map { max(1, papers.bills[$0].invoice.facts.amountFen) }
     var parts = typedParts(of: open.count == own.count ? facts.totalFen : amounts.sum)
-    for (place, fen) in zip(open, parts.eligibleFen.apportioned(by: amounts) ?? []) {
-      let kept = hasFigures ? nil : try keptEligibleFen(of: papers.bills[place], setting)
-      papers.bills[place].stored.eligibleFen = kept ?? fen
+    var eligible = zip(open, amounts).map { papers.statedEligible(of: papers.bills[$0])?.fen ?? $1 }
+    var classB = zip(open, zip(amounts, eligible)).map {
+      min($1.0 - $1.1, papers.bills[$0].settlement?.classBFen ?? 0)
+    }
+    // Without figures the papers divide the costs, unless a typed amount goes beyond them.
+    if !hasFigures, typedFen ?? 0 <= eligible.sum,
+      case let outside = parts.eligibleFen - eligible.sum, outside > 0
+    {
+      (parts.eligibleFen, parts.classBFen) = (eligible.sum, min(outside, classB.sum))
+      parts.uncoveredFen = outside - parts.classBFen
+    }
+    if parts.eligibleFen > eligible.sum { eligible = amounts }
+    eligible = parts.eligibleFen.apportioned(by: eligible) ?? eligible
+    classB = parts.classBFen.apportioned(by: classB.sum > 0 ? classB : amounts) ?? classB
+    for (index, place) in open.enumerated() {
+      let kept = hasFigures ? nil : try keptDeductions(of: papers.bills[place], setting)
+      papers.bills[place].stored.eligibleFen = kept?.eligibleFen ?? eligible[index]
+      papers.bills[place].stored.classBFen = kept?.classBFen ?? classB[index]
     }
     if open.count < own.count || setting.root != nil && !hasFigures {
       parts.eligibleFen = min(facts.totalFen, own.map { papers.bills[$0].stored.eligibleFen }.sum)
+      if !hasFigures {
+        let fen = own.map { papers.bills[$0].stored.classBFen }.sum
+        parts.classBFen = min(fen, facts.totalFen - parts.eligibleFen)
+      }
       parts.uncoveredFen = facts.totalFen - parts.eligibleFen - parts.overLimitFen - parts.classBFen
     }
     result.assessment = parts
@@ -220,7 +255,7 @@ extension AssessClaim {
 
   /// Typed deductions go on only to a reissued invoice of the same amount.
   /// - Returns: `nil` if the corrected claim had none.
-  private func keptEligibleFen(of bill: VisitGrants.Bill, _ setting: Setting) throws -> Int64? {
+  private func keptDeductions(of bill: VisitGrants.Bill, _ setting: Setting) throws -> ClaimBill? {
     let lines = setting.books.year.visits.flatMap(\.lines).filter { $0.root == setting.root }
     guard lines.contains(where: { $0.bill.eligibleFen < $0.invoice.facts.amountFen }) else {
       return nil
@@ -228,27 +263,7 @@ extension AssessClaim {
     guard let old = lines.first(where: { $0.bill.invoice == bill.stored.replaces }),
       old.invoice.facts.amountFen == bill.invoice.facts.amountFen
     else { throw LedgerClientFault(BenefitCause.noDeductions, "invoice", bill.stored.invoice) }
-    return old.bill.eligibleFen
-  }
-
-  /// A typed amount counts as pooled, on the claim's own invoices.
-  private func type(_ fen: Int64, on own: [InvoiceRoom], into result: inout AssessedClaim)
-    throws
-  {
-    let rooms = own.map { $0.fen(for: [claim]) }
-    let parts = fen.apportioned(by: rooms) ?? fen.apportioned(by: rooms.map { _ in 1 }) ?? []
-    let bills = result.calculation.bills
-    result.calculation.bills = zip(own.map(\.invoice), parts).compactMap { invoice, part in
-      var bill = bills.first { $0.invoice == invoice.asset.key }
-      bill?.granted = ClaimAmounts([part])
-      bill?.limited = false
-      return bill
-    }
-    result.calculation.typed = true
-    result.shares = fen == 0 ? rooms.map { _ in 0 } : []
-    guard !policies.isEmpty, result.calculatedFen != fen else { return }
-    let yuan = "\(Fen(rawValue: result.calculatedFen))"
-    result.notes.append(LedgerClientFault(BenefitCause.typed, "calculated", yuan))
+    return old.bill
   }
 }
 
@@ -262,29 +277,6 @@ extension ClaimCalculation {
 }
 
 extension Session {
-  /// Refuses a day of care on which the patient had no right to the claim's insurance.
-  /// - Returns: The doubts that reviewers are told.
-  func checkEntitlement(
-    to bills: [ClaimBill], of facts: ClaimFacts, named name: String, _ standings: Standings
-  ) async throws -> [LedgerClientFault] {
-    var notes: [LedgerClientFault] = []
-    for bill in bills {
-      let day = bill.careDate
-      if let cause = standings.obstacle(in: facts.insurance, of: name.placeOfRecord, on: day) {
-        throw LedgerClientFault(cause, bill.invoice, day.dayWords)
-      }
-      if Set(standings.entries(.enrolment, on: day).map(\.scope)).isSuperset(of: ["310", "390"]) {
-        notes.append(LedgerClientFault(BenefitCause.twoEnrolments, bill.invoice, day.dayWords))
-      }
-    }
-    guard !standings.knowsEnrolment, !bills.isEmpty else { return notes }
-    let unknown = LedgerClientFault(BenefitCause.noEnrolment, "insurance", facts.insurance)
-    guard try await !ledger.standing().settings.safeguards.contains(.enrolments) else {
-      throw unknown
-    }
-    return [unknown]
-  }
-
   /// No day of care of a claim or its corrections lies before this year.
   func firstYear(ofFamily name: String) async throws -> UInt32 {
     var value = try await ledger.value(of: Claims.asset(name)).fact

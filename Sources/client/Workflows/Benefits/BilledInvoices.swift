@@ -102,6 +102,24 @@ struct BilledInvoices: Sendable {
       .map { CalendarDate(daysSince1970: $0.daysSince1970 - 365).number }
   }
 
+  /// The eligible amount that a bill's papers state, if they exclude anything (CL25).
+  func statedEligible(of bill: VisitGrants.Bill) -> (fen: Int64, isSettled: Bool)? {
+    let amount = bill.invoice.facts.amountFen
+    // A figure below the pooled fund's payment only fills its field.
+    if let facts = bill.settlement?.state.facts,
+      let fen = bill.settlement?.particulars?.eligibleFen,
+      facts.pooledFen <= fen, fen < min(amount, facts.totalFen)
+    {
+      return (fen + max(0, amount - facts.totalFen), true)
+    }
+    guard let payment = files[bill.stored.invoice]?.invoice.payment,
+      let own = payment.selfFunded?.rawValue, own > 0
+    else { return nil }
+    // A hospital that settles nothing calls everything 自费.
+    let isSettled = payment.settlementID != nil || payment.pooledFund > .zero
+    return isSettled || own < amount ? (max(0, amount - own), isSettled) : nil
+  }
+
   /// Whether every invoice's file is at hand.
   var isOpen: Bool { files.count == bills.count }
 

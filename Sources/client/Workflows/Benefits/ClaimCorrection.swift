@@ -1,7 +1,7 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
-internal import LedgerClient
+package import LedgerClient
 internal import LedgerModel
 package import LightVerifier
 internal import SwiftProtobuf
@@ -19,6 +19,10 @@ package struct ClaimCorrection: Sendable {
     /// Below 0 if money comes back.
     package var differenceFen: Int64 = 0
     package var visits: [ExplainedVisit] = []
+    /// A fact against the amount, for which no handler has given a reason.
+    package var openFact: LedgerClientFault?
+
+    private enum CodingKeys: CodingKey { case claim, correction, differenceFen, visits }
   }
 
   /// Publications and facts in the place of the claim's own. Its name does not count.
@@ -96,6 +100,7 @@ package struct ClaimCorrection: Sendable {
       try await session.fitPostings(of: claim.state, named: claim.name)
     }
     let result = try await calculate()
+    try assessing.check(result.openFacts)
     let own = Outcome(claim: root.name, differenceFen: result.calculatedFen, visits: result.visits)
     if invoice == nil, let next = try await session.nextDifference(in: year, knowing: own),
       next.claim != root.name
@@ -111,7 +116,10 @@ package struct ClaimCorrection: Sendable {
   /// The difference, without a claim for it.
   package func difference() async throws -> Outcome {
     let result = try await calculate()
-    return Outcome(claim: root.name, differenceFen: result.calculatedFen, visits: result.visits)
+    if assessing.opens { session.show(result.openFacts.map(\.fault)) }
+    return Outcome(
+      claim: root.name, differenceFen: result.calculatedFen, visits: result.visits,
+      openFact: result.openFacts.first?.fault)
   }
 
   /// Whether the ledger knows the policy of each of its invoices.
@@ -234,11 +242,13 @@ extension Session {
   /// The patient's calculated claim that is corrected next: the newest that is due another amount.
   /// If its 大病 or 救助 measures what older visits left to the patient, those go first, except for one
   /// that only the newer claim's money pushes over a cap.
-  /// - Parameter known: One claim's difference. If that is 0, older claims are left out.
+  /// - Parameter known: One claim's difference. If that is 0, older claims are left out. Without
+  ///   it, a claim with an open fact comes after all differences.
   func nextDifference(in year: PersonYear, knowing known: ClaimCorrection.Outcome? = nil)
     async throws -> ClaimCorrection.Outcome?
   {
     var next: ClaimCorrection.Outcome?
+    var doubted: ClaimCorrection.Outcome?
     for claim in year.claims.reversed()
     where claim.state.isGranted && claim.state.facts.corrects.isEmpty {
       var correction = ClaimCorrection(claim, subjects: RecordSubjects(), year, in: self)
@@ -246,9 +256,10 @@ extension Session {
       let isKnown = claim.name == known?.claim
       if isKnown, next == nil, known?.differenceFen == 0 { return nil }
       guard isKnown || correction.isCalculated,
-        let outcome = isKnown ? known : try await correction.knownDifference(),
-        outcome.differenceFen != 0
+        let outcome = isKnown ? known : try await correction.knownDifference()
       else { continue }
+      if known == nil, doubted == nil, outcome.openFact != nil { doubted = outcome }
+      guard outcome.differenceFen != 0 else { continue }
       let steps = outcome.visits.flatMap(\.steps)
       if next == nil, !steps.contains(where: { $0.fund != "pooled" && $0.beforeFen > 0 }) {
         return outcome
@@ -256,7 +267,7 @@ extension Session {
       let isOverCap = outcome.differenceFen < 0 && steps.contains { $0.dueFen < $0.bandedFen }
       if next == nil || !isOverCap { next = outcome }
     }
-    return next
+    return next ?? doubted
   }
 
   /// The same for the patients of some records, if they have granted claims.

@@ -32,6 +32,9 @@ struct PatientBooks: Sendable {
     (standings, self.tags) = try await ledger.standings(of: tags)
   }
 
+  /// Without the standings.
+  init(tags: [Digest]) { self.tags = tags }
+
   /// A patient's lists from a year on, without their totals.
   static func lists(of tags: [Digest], from first: UInt32, to today: CalendarDate)
     -> [ClaimCheckYear.List]

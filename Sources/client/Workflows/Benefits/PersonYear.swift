@@ -56,6 +56,8 @@ struct PersonYear: Sendable {
   /// The visits by their settlements' names, and by their invoices in ten digits.
   private var settled: [String: Int] = [:]
   private var billed: [String: Int] = [:]
+  /// The lines that `takeBack` changes.
+  private var held: [Line] = []
 
   init(
     settlements: [(settlement: KeptSettlement, place: Place)] = [], claims: [Claim] = [],
@@ -79,7 +81,26 @@ struct PersonYear: Sendable {
       let insurance = (isClaimed ? nil : settlement.meantInsurance) ?? state.facts.insurance
       visits.append(Visit(insurance: insurance, place: place, settlement: settlement))
     }
-    for line in lines(invoices) { add(line) }
+    held = lines(invoices)
+    for line in held { add(line) }
+  }
+
+  /// The funds to which a further RECOVERY or set-off gives a claim's money back. The visits stay.
+  mutating func takeBack(_ fen: Int64, from name: String, preferring wanted: ClaimAmounts)
+    -> ClaimAmounts
+  {
+    let facts = claims.first { $0.name == name }?.state.facts ?? ClaimFacts()
+    return held.take(fen, of: facts, preferring: wanted, isDebt: true)
+  }
+
+  /// The money of a claim in whose proportions a RECOVERY goes back: that of its ended invoices, if
+  /// they hold any. A debt for a late share of the hospital's is taken from the first fund on.
+  func owing(_ name: String) -> ClaimAmounts {
+    guard let claim = claims.first(where: { $0.name == name })?.state else { return ClaimAmounts() }
+    let own = held.places(of: claim.facts).map { held[$0] }
+    let ended = own.filter { !$0.invoice.counts && $0.bill.granted.fen > 0 }
+    return (ended.isEmpty && claim.openToSetOffFen <= 0 ? own : ended).map(\.bill.granted).reduce(
+      ClaimAmounts(), +)
   }
 
   /// The visit to which an invoice belongs, if the year has it.
@@ -143,16 +164,13 @@ struct PersonYear: Sendable {
     let left = Set(
       granted.filter { $0.state.status == .recovered && !calculated.contains($0.name) }.map(\.name))
     var (lines, places) = ([Line](), [[String]: Int]())
-    func take(_ fen: Int64, from name: String, isDebt: Bool) {
-      guard let facts = named[name]?.state.facts, !left.contains(name) else { return }
-      let own = facts.invoices.reversed().compactMap { places[[$0, facts.insurance]] }
-      let order = own.filter { !lines[$0].invoice.counts } + own.filter { lines[$0].invoice.counts }
-      for (index, part) in zip(order, fen.filling(order.map { lines[$0].bill.granted.fen })) {
-        let held = lines[index].bill.granted
-        lines[index].bill.granted = held - held.prefix(part)
-        // No later calculation pays back what a person decided to recover.
-        if part > 0, lines[index].invoice.counts || !isDebt { lines[index].policy = "" }
+    @discardableResult
+    func take(_ fen: Int64, from name: String, _ wanted: ClaimAmounts, isDebt: Bool) -> ClaimAmounts
+    {
+      guard let facts = named[name]?.state.facts, !left.contains(name) else {
+        return ClaimAmounts()
       }
+      return lines.take(fen, of: facts, preferring: wanted, isDebt: isDebt)
     }
     for claim in granted where !left.contains(claim.name) {
       let facts = claim.state.facts
@@ -162,7 +180,8 @@ struct PersonYear: Sendable {
         let (fen, debt) = (
           -claim.state.grantedFen, named[facts.corrects]?.state.debt ?? ClaimDebt()
         )
-        take(fen, from: facts.corrects, isDebt: fen >= debt.lapsedFen - debt.setOffFen)
+        let wanted = facts.assessment.items.funds?.negated ?? ClaimAmounts()
+        take(fen, from: facts.corrects, wanted, isDebt: fen >= debt.lapsedFen - debt.setOffFen)
       }
       for bill in claim.bills(invoices) {
         let (key, used) = ([bill.invoice, facts.insurance], claim.calculation.policy(of: bill))
@@ -186,9 +205,39 @@ struct PersonYear: Sendable {
         }
         if bill.replaces.isEmpty { lines[index].bill.replaces = before.replaces }
       }
-      for setOff in claim.state.setOffs { take(setOff.fen, from: setOff.claim, isDebt: true) }
+      var due = claim.calculation.granted
+      for setOff in claim.state.setOffs {
+        due = due - take(setOff.fen, from: setOff.claim, due, isDebt: true)
+      }
     }
     return lines
+  }
+}
+
+extension [PersonYear.Line] {
+  /// The lines of a claim's invoices, the last first.
+  fileprivate func places(of facts: ClaimFacts) -> [Int] {
+    facts.invoices.reversed().compactMap { invoice in
+      firstIndex { $0.bill.invoice == invoice && $0.insurance == facts.insurance }
+    }
+  }
+
+  /// Takes money from a claim's ended invoices, and then from the others: of the wanted funds as
+  /// far as they reach, and the rest from the first fund on.
+  fileprivate mutating func take(
+    _ fen: Int64, of facts: ClaimFacts, preferring wanted: ClaimAmounts, isDebt: Bool
+  ) -> ClaimAmounts {
+    var taken = ClaimAmounts()
+    for (counts, isWanted) in [(false, true), (false, false), (true, true), (true, false)] {
+      for index in places(of: facts) where self[index].invoice.counts == counts {
+        let held = self[index].bill.granted
+        let part = (isWanted ? held.within(wanted - taken) : held).prefix(fen - taken.fen)
+        (self[index].bill.granted, taken) = (held - part, taken + part)
+        // No later calculation pays back what a person decided to recover.
+        if part.fen > 0, counts || !isDebt { self[index].policy = "" }
+      }
+    }
+    return taken
   }
 }
 
@@ -208,7 +257,7 @@ extension PersonYear.Claim {
     return bills
   }
 
-  /// Its money counts as pooled, by its invoices and their days of issue.
+  /// Its money counts by its items, its invoices and their days of issue.
   private func typedBills(_ invoices: [String: InvoiceState]) -> [ClaimBill] {
     let own = state.facts.invoices.map { invoices[$0] ?? InvoiceState() }
     let amounts = own.map { max(1, $0.facts.amountFen) }
@@ -216,10 +265,12 @@ extension PersonYear.Claim {
     let granted =
       state.coveredFen.apportioned(by: own.map { $0.postedFen(for: name) })
       ?? state.coveredFen.apportioned(by: amounts) ?? []
+    var left = (state.facts.assessment.items.funds ?? ClaimAmounts()).making(state.coveredFen)
     return own.enumerated().map { place, invoice in
       var bill = ClaimBill()
       (bill.invoice, bill.careDate) = (state.facts.invoices[place], invoice.facts.issueDate)
-      (bill.eligibleFen, bill.granted.pooledFen) = (eligible[place], granted[place])
+      (bill.eligibleFen, bill.granted) = (eligible[place], left.scaled(to: granted[place]))
+      left = left - bill.granted
       bill.settlement =
         state.facts.settlements.first(where: invoice.names) ?? invoice.link.settlement
       bill.stated.pooledFen = invoice.pooledFen

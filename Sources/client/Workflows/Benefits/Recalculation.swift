@@ -25,6 +25,9 @@ struct Recalculation {
   /// The first call of an approval, if the amount depends on the patient's year.
   var year: Plan?
   var notes: [LedgerClientFault] = []
+  /// The facts that the handler's reason does not cover.
+  var openFacts: [OpenFact] = []
+  var stored: ClaimCalculation = ClaimCalculation()
 }
 
 extension ClaimState {
@@ -51,14 +54,14 @@ extension Session {
     }
     let stored = value.calculation
     guard !stored.bills.isEmpty else {
-      return try await Recalculation(
-        notes: checkUncalculated(claim, named: name, tags: value.patientTags, opens, by: person))
+      return try await checkUncalculated(
+        claim, named: name, tags: value.patientTags, opens, by: person)
     }
     var work = AssessClaim(repeating: stored, of: name)
     if stored.typed || work.policies.isEmpty { work.typedFen = claim.coveredFen }
     if opens { try await letOpen(&work, claim, stored, by: person) }
     let result = try await calculateAgain(work, claim.facts)
-    var found = Recalculation(notes: result.notes)
+    var found = Recalculation(notes: result.notes, openFacts: result.openFacts, stored: stored)
     guard work.typedFen == nil else { return found }
     try result.check(against: claim, stored)
     if result.isUnopened { try await BackdatedClaims(among: [value], in: self).checkCatalogues() }
@@ -81,6 +84,7 @@ extension Session {
     guard claim.isGranted else {
       var result = try await work.calculate(claim.facts, in: self)
       if result.coveredFen != claim.coveredFen { result.notes.append(result.change(of: claim)) }
+      result.notes += result.openFacts.map(\.fault)
       return result
     }
     var today: AssessedClaim?
@@ -168,10 +172,9 @@ extension Session {
   }
 
   /// Checks a claim of earlier rules, or one whose assessment a program gave as it is.
-  /// - Returns: The notes for reviewers.
   private func checkUncalculated(
     _ claim: ClaimState, named name: String, tags: [Digest], _ opens: Bool, by person: String?
-  ) async throws -> [LedgerClientFault] {
+  ) async throws -> Recalculation {
     let parts = claim.facts.assessment
     var work = AssessClaim(name)
     work.costs = .figures(
@@ -194,11 +197,12 @@ extension Session {
       guard !checksPayers, !(work.opens && mayOpen), causes.contains(fault.refusalCode ?? "") else {
         throw fault
       }
-      return [fault]
+      return Recalculation(notes: [fault])
     }
     let isCut = result.visits.flatMap(\.steps).contains { $0.dueFen < $0.bandedFen }
     guard isCut, result.calculatedFen < claim.coveredFen else {
-      return result.notes.filter { $0.refusalCode != BenefitCause.typed.name }
+      let notes = result.notes.filter { $0.refusalCode != BenefitCause.typed.name }
+      return Recalculation(notes: notes, openFacts: result.openFacts)
     }
     var lower = result
     lower.assessment.grantedFen = result.calculatedFen
@@ -206,10 +210,7 @@ extension Session {
   }
 
   private func policies(inReasonOf name: String) async throws -> [String] {
-    let event = try await ledger.events(of: Claims.asset(name), since: 0).last {
-      $0.operation == "assess"
-    }
-    let reason = ClaimAssess(stored: event?.details)?.reason ?? ""
+    let reason = try await ledger.reason(ofAssessment: name)
     guard let start = reason.ranges(of: AssessedClaim.reasonPrefix).last?.upperBound else {
       return []
     }

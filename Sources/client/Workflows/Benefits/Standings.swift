@@ -20,6 +20,7 @@ struct Standings: Sendable {
   /// One that waits for a second person has the status `proposed`, and the first one as `by`.
   private var entries: [AccountStanding] = []
   private var proposed: [AccountStanding] = []
+  private var supposed: [UInt32: [AccountStanding]] = [:]
 
   /// - Parameter trails: The events of each account, the oldest first.
   init(trails: [[AssetEvent]] = []) {
@@ -33,7 +34,21 @@ struct Standings: Sendable {
   static func basicInsurance(of code: String) -> String { basic[code] ?? code }
 
   func entries(_ kind: AccountStanding.Kind, on day: UInt32) -> [AccountStanding] {
-    entries.filter { $0.kind == kind && $0.overlaps(day, day) }
+    entries(on: day).filter { $0.kind == kind }
+  }
+
+  func entries(on day: UInt32) -> [AccountStanding] {
+    supposed[day] ?? entries.filter { $0.overlaps(day, day) }
+  }
+
+  /// Gives a day other entries, to learn whether an amount depends on them.
+  mutating func suppose(_ entries: [AccountStanding], on day: UInt32) { supposed[day] = entries }
+
+  /// The days after a stay's admission on which an entry begins or has just ended, in order.
+  func changes(within stay: ClaimBill) -> [UInt32] {
+    guard stay.admissionDate > 0 else { return [] }
+    return Set(entries.flatMap { [$0.fromDate, Self.day($0.untilDate, plus: 1)] })
+      .filter { stay.admissionDate < $0 && $0 <= stay.careDate }.sorted()
   }
 
   var isEmpty: Bool { entries.isEmpty }
@@ -150,8 +165,11 @@ struct Standings: Sendable {
     }
   }
 
-  private static func day(before day: UInt32) -> UInt32 {
-    CalendarDate(number: day).map { CalendarDate(daysSince1970: $0.daysSince1970 - 1).number } ?? 0
+  static func day(before day: UInt32) -> UInt32 { Self.day(day, plus: -1) }
+
+  private static func day(_ day: UInt32, plus days: Int) -> UInt32 {
+    CalendarDate(number: day).map { CalendarDate(daysSince1970: $0.daysSince1970 + days).number }
+      ?? 0
   }
 }
 

@@ -3,9 +3,9 @@ internal import BuiltinContracts
 /// Turns the ledger's entries and a year's visits into the facts that a policy's table reads.
 struct VisitFacts: Sendable {
   /// The patient's.
-  let standings: Standings
+  var standings: Standings
   /// The institutions', by their codes.
-  let units: [String: Standings]
+  var units: [String: Standings]
   let policies: Policies
 
   /// The conditions of a visit in the entries' own words, without its kind of care.

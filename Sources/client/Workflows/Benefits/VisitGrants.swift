@@ -40,6 +40,8 @@ struct VisitGrants {
     var settlement: KeptSettlement?
     /// The region whose publications apply.
     var homeRegion: String = ""
+    /// The day by which the patient's entitlement is judged.
+    var entitledDay: UInt32 = 0
   }
 
   struct Outcome: Sendable {
@@ -69,7 +71,7 @@ struct VisitGrants {
   /// The claim that is corrected; `nil` for a first calculation.
   let root: String?
   let books: PatientBooks
-  let facts: VisitFacts
+  var facts: VisitFacts
   /// The grade that the handler stated for institutions without one.
   let grade: String
   /// Whether a stored calculation is made again.
@@ -106,6 +108,7 @@ struct VisitGrants {
     var calculated: OtherVisit?
     var care: RecordCare { bills.map(\.stored.care).first { $0 != .unstated } ?? .unstated }
     var day: UInt32 { bills.map(\.stored.careDate).max() ?? 0 }
+    var entitledDay: UInt32 { bills.map(\.entitledDay).max() ?? 0 }
     var eligibleFen: Int64 { bills.map(\.stored.eligibleFen).sum }
 
     func facts(_ conditions: VisitConditions) -> BenefitVisit {
@@ -193,7 +196,8 @@ struct VisitGrants {
   ) throws {
     guard let first = visit.bills.first else { return }
     let (policy, conditions) = choice
-    let obstacle = books.standings.obstacle(in: insurance, of: claim.placeOfRecord, on: visit.day)
+    let obstacle = books.standings.obstacle(
+      in: insurance, of: claim.placeOfRecord, on: visit.entitledDay)
     var steps: [BenefitStep] = []
     do throws(BenefitGap) {
       steps = try policy.table.steps(
@@ -262,7 +266,8 @@ struct VisitGrants {
   /// The smallest region's policy among those with a matching row.
   private func policy(for visit: Visit) throws -> Choice {
     let first = visit.bills[0]
-    let enrolled = books.standings.enrolment(in: insurance, of: claim.placeOfRecord, on: visit.day)
+    let enrolled = books.standings.enrolment(
+      in: insurance, of: claim.placeOfRecord, on: visit.entitledDay)
     let institution = first.invoice.facts.institution
     var (found, words) = ([Choice](), [String]())
     for name in first.policies.sorted(by: { ($1.regionDepth, $0) < ($0.regionDepth, $1) }) {

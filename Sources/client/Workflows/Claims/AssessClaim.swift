@@ -25,6 +25,8 @@ package struct AssessedClaim: Sendable {
   var forReviewers: [AssetID] = []
   /// The records that stop it until the handler gives a reason.
   var doubts: [TreatmentDoubt] = []
+  /// The facts that do so too.
+  var openFacts: [OpenFact] = []
   /// Whether a catalogue lists any of its codes.
   var isListed: Bool = false
   /// The patient's lists as they were read.
@@ -56,7 +58,7 @@ package struct AssessClaim: Sendable {
     /// The claim's invoices are opened and divided. `codes` translates the institution's own codes.
     case catalogues([String], codes: [String])
     case figures(overLimitFen: Int64, classBFen: Int64, uncoveredFen: Int64)
-    /// Nothing is deducted. A correction keeps the deductions of the claim that it corrects.
+    /// Only what the papers exclude is deducted. A correction keeps the corrected claim's deductions.
     case whole
   }
 
@@ -74,7 +76,7 @@ package struct AssessClaim: Sendable {
   package var careDate: UInt32 = 0
   /// The reason why bills that nothing tells apart are different ones.
   package var distinct: String = ""
-  /// Parts of the grant, by item of the budget.
+  /// Parts of the grant, by item of the budget. The items `serious` and `aid` are those funds.
   package var items: [(item: String, fen: Int64)] = []
   package var decision: Decision = Decision()
   /// The region of insurance, if catalogues and policies are candidates, and nobody's choice.
@@ -96,11 +98,17 @@ package struct AssessClaim: Sendable {
 
   package func prepare(in session: Session) async throws -> (plan: Plan, result: AssessedClaim) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
-    let result = try await calculate(state.facts, in: session)
+    var result = try await calculate(state.facts, in: session)
+    try check(result.openFacts)
+    try await book(&result, state.facts, in: session)
     let distinct = try result.doubts.check(
       distinct: distinct, typed: typedFen == nil ? nil : decision.reason)
-    let reason = try await session.reason(
+    var reason = try await session.reason(
       distinct, after: decision.reason, covering: result.doubts, in: claim)
+    if !result.openFacts.isEmpty {
+      reason += try await StatedReasons(in: [], session).marks(for: result.openFacts, in: claim)
+      result.notes += result.openFacts.notes(reason: decision.reason)
+    }
     let settings = try await session.ledger.standing().settings
     let keepsVisits = settings.has(.benefits)
     session.show(result.setOffs)
@@ -113,7 +121,10 @@ package struct AssessClaim: Sendable {
         $0.reason = result.reason(after: $0.reason)
       }
       guard keepsVisits else { return }
-      if !result.calculation.bills.isEmpty { $0.calculation = result.calculation }
+      if !result.calculation.bills.isEmpty {
+        $0.calculation =
+          settings.has(.cityPolicies) ? result.calculation : result.calculation.underThirdRules
+      }
       ($0.sharesFen, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
     }
     plan.forReviewers = state.forReviewers(beside: result.forReviewers, under: settings)
@@ -122,14 +133,10 @@ package struct AssessClaim: Sendable {
 
   /// The claim need not exist yet.
   func calculate(_ facts: ClaimFacts, in session: Session) async throws -> AssessedClaim {
-    var result: AssessedClaim
-    if !facts.invoices.isEmpty || !policies.isEmpty && facts.business == .recovery {
-      result = try await calculateVisits(facts, in: session)
-    } else {
-      result = try await withoutInvoices(facts, in: session)
+    guard !facts.invoices.isEmpty || !policies.isEmpty && facts.business == .recovery else {
+      return try await withoutInvoices(facts, in: session)
     }
-    result.assessment.items = items.map { StatementLine($0, fen: $1) }
-    return result
+    return try await calculateVisits(facts, in: session)
   }
 
   private func withoutInvoices(_ facts: ClaimFacts, in session: Session) async throws

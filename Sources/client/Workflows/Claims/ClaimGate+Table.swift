@@ -39,6 +39,15 @@ extension ClaimGate {
         $0.claim, named: $0.name, opens: opens, by: $0.person)
       return []
     },
+    Row("claim.part_of_stay", "CL25", at: ClaimStep.allCases, .refuses) {
+      $0.recalculation.openFacts.map(\.fault)
+    },
+    Row("claim.other_funds", "CL26", at: ClaimStep.reviews, .warns) {
+      let stored = $0.recalculation.stored
+      return [
+        try await ClaimFunds(claim: $0.claim, calculation: stored, session: $0.session).check()
+      ]
+    },
     Row(
       "claim.unconfirmed_entry", "CL24", at: ClaimStep.allCases, .refuses,
       when: { $0.has(.authors) }, check: { $0.recalculation.notes.filter(\.isUnconfirmedEntry) }),

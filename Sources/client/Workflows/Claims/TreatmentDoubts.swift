@@ -94,8 +94,7 @@ extension Session {
   /// The handler's reason for a dry run, which opens no file and so finds no rival.
   func statedReason(in claim: String) async throws -> [LedgerClientFault] {
     let asset = Claims.asset(claim)
-    let event = try await ledger.events(of: asset, since: 0).last { $0.operation == "assess" }
-    let whole = ClaimAssess(stored: event?.details)?.reason ?? ""
+    let whole = try await ledger.reason(ofAssessment: claim)
     return whole.ranges(of: Self.marksPrefix).suffix(1).map {
       LedgerClientFault(BenefitCause.statedDistinct, "\(asset)", String(whole[..<$0.lowerBound]))
     }

@@ -56,6 +56,7 @@ struct Catalogues: Sendable {
         used.append(name)
       }
       papers.bills[place].stored.eligibleFen = divided.sum.eligibleFen
+      papers.bills[place].stored.classBFen = divided.sum.firstSelfPaidFen
       guard own ~= place else { continue }
       sum = sum + divided.sum
       result.lines += zip(charges, divided.lines).map(DividedLine.init)

@@ -259,7 +259,8 @@ extension Session {
     let name = value.asset.key
     let lines =
       claim.regions.isEmpty ? try await regions(of: claim, named: name) ?? [] : claim.regions
-    let aid = value.calculation.bills.map(\.granted.aidFen).sum
+    let booked = claim.facts.institution.isEmpty ? claim.facts.assessment.items.funds : nil
+    let aid = (booked ?? value.calculation.granted).aidFen
     guard aid != 0 || lines.isEmpty else { return lines }
     let fen = claim.grantedFen &- aid
     return RegionSums(lines).dividing(fen) ?? [ClaimRegion(name.placeOfRecord, fen: fen)]

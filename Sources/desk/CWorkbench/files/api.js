@@ -160,6 +160,21 @@ function forClerks({ code, field, value, remedy }) {
       t('请银行再更正一次。如果仍未生效，受理岗在待办里点“轧平差额”。负数是收款方应退的金额。',
         'Ask the bank to repeat its correction. If this stays, a handler chooses Even out in the '
         + 'to-do. Below 0 the payee owes.')];
+    case 'claim.part_of_stay':
+      return [t(`住院期间，待遇资格在 ${value} 有变化。`, `The entitlement changes on ${value}, within the stay.`),
+        t('请更正登记，或由受理岗按有资格的天数手工核定。已支付的请办理追回。',
+          'Correct the entry, or a handler assesses the entitled days by hand. If it is paid, recover the rest.')];
+    case 'claim.changed_in_stay':
+      return [t(`住院期间，影响金额的登记在 ${value} 有变化。`,
+        `An entry on which the amount depends changes on ${value}, within the stay.`),
+      t('请更正登记，或由受理岗核定时写明理由。', 'Correct the entry, or a handler assesses with a reason.')];
+    case 'claim.above_settlement':
+      return [t(`医院结算时只有 ${value} 元计入政策范围内。`, `The hospital's settlement found only ${value} yuan eligible.`),
+        t('请在“补充说明”里按结算单填各项扣除，或核定时写明理由。已支付的请办理追回。',
+          'Type its deductions under "Further facts", or assess with a reason. If it is paid, recover the rest.')];
+    case 'claim.other_group':
+      return [t('医院结算上的退休或救助身份与登记不符。', 'A settlement and the entries differ on retirement or medical aid.'),
+        t('请更正登记，或由受理岗核定时写明理由。', 'Correct the entry, or a handler assesses with a reason.')];
     case 'claim.differs':
       return [t(`按现在的情况应差 ${value} 元。`, `It is due a difference of ${value} yuan today.`),
         t('重算差额会生成一张补差或追回单。', 'Correcting it makes one make-up or recovery.')];

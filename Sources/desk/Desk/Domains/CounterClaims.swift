@@ -114,7 +114,10 @@ extension Desk {
   private static let makeFields: JSON =
     applicationFields + grantFields + ["relation": Call.relation, "version": .whole]
   private static let grantFields: JSON =
-    statedFields + ["grantedFen": .whole, "reason": .string, "distinct": .string]
+    statedFields + [
+      "grantedFen": .whole, "reason": .string, "distinct": .string, "seriousFen": .whole,
+      "aidFen": .whole,
+    ]
   private static let changeFields: JSON = .shape(["receipts": .array(.shape(receiptFields))])
   private static let papersFields: JSON = [
     "payers": .array(.string), "payee": .shape(["name": .string, "account": .string]),
@@ -145,6 +148,7 @@ extension Desk {
     (stated.deductions, stated.relation) = try (call.deductions(), call.statedRelation())
     stated.careDate = try UInt32(clamping: call.fields.wholeNumber("careDate") ?? 0)
     stated.distinct = try call.fields.word("distinct") ?? ""
+    stated.items = try call.typedFunds()
     return Counter(
       flows.intake(at: position, in: session), claim: call.key, by: call.user.person,
       stating: stated)

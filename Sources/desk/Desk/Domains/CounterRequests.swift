@@ -39,6 +39,20 @@ extension Call {
       overLimitFen: parts[0] ?? 0, classBFen: parts[1] ?? 0, uncoveredFen: parts[2] ?? 0)
   }
 
+  /// The parts of 大病 and 救助 in an amount that the handler typed.
+  func typedFunds() throws -> [(item: String, fen: Int64)] {
+    var left = try fields.wholeNumber("grantedFen") ?? 0
+    return try ["serious", "aid"].compactMap { fund in
+      guard let fen = try fields.wholeNumber("\(fund)Fen") else { return nil }
+      guard 0 <= fen, fen <= left, try fields.word("reason") != nil else {
+        throw Problem.invalid(
+          "\(fund)Fen", .number(fen), remedy: "give a part of the granted amount, and a reason")
+      }
+      left -= fen
+      return (fund, fen)
+    }
+  }
+
   var claimNumber: String { String(key.drop { $0 != ":" }.dropFirst()) }
 
   /// The claim's number is the application's.

@@ -62,7 +62,7 @@ struct AssessClaimCommand: AsyncParsableCommand {
   var classB: Yuan?
   @Option(help: "Yuan outside the catalogue (全自费).")
   var uncovered: Yuan?
-  @Option(help: "A part of the granted amount, by item of the budget: ITEM=YUAN.")
+  @Option(help: "A part of the granted amount, by fund (大病, 救助) or budget item: ITEM=YUAN.")
   var item: [String] = []
   @OptionGroup var decision: StepOptions
   @OptionGroup var options: CallOptions

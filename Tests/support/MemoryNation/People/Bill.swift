@@ -27,6 +27,9 @@ struct Bill {
   var issued: UInt32?
   /// If it is before the day of its settlement.
   var discharged: UInt32?
+  var admitted: UInt32?
+  /// 个人自费, as its invoice states it.
+  var selfFundedFen: Int64?
   var lines: [Line]?
   /// The number of the first invoice of its visit.
   var visit: Int?
@@ -91,6 +94,7 @@ struct Bill {
     let further = tags([
       "BusinessNumber": "V\(visit ?? number)", "MedicalType": care,
       care == "住院" ? "OutHospitalDate" : "MedicalDate": discharged ?? day,
+      "InHospitalDate": admitted, "SelfpaymentCost": selfFundedFen.map(yuan),
       "SettlementID": isSettled ? "S\(visit ?? number)" : nil,
       "SettlementDate": isSettled ? day : nil,
       "FundPayAmount": yuan(pooledFen), "AccountPayAmount": yuan(accountFen),

@@ -25,7 +25,7 @@ import { askForPayee, checkedPayee, payeeSection } from './payee.js';
 import { causesOf, lateNote, setOffOf } from './debts.js';
 import { statedControls } from './entries.js';
 import { gateMessages, gateVerdict, overrideControls } from './gate.js';
-import { BY_HAND, doubtControl } from './grant.js';
+import { BY_HAND, OPEN_FACTS, doubtControl, fundControls } from './grant.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
 import { noteMessages, visitTables } from './visits.js';
@@ -214,7 +214,7 @@ const statementDialog = (stated = {}) => dialog(t('补充说明', 'Further facts
 
 /** @type {(record: Proven, papers: any, stated: any, isMain: boolean) => unknown} */
 function grantButton(record, { calculation, problem }, stated, isMain) {
-  const grantedFen = calculation?.grantedFen;
+  const grantedFen = OPEN_FACTS.includes(problem?.code) ? undefined : calculation?.grantedFen;
   const isByHand = grantedFen === undefined;
   const title = isByHand ? t('手工核定并送审', 'Assess by hand') : t('核定并送审', 'Assess and send for review');
   const controls = () => [
@@ -222,6 +222,7 @@ function grantButton(record, { calculation, problem }, stated, isMain) {
       grantedFen),
     control({ name: 'reason', type: 'string', required: isByHand,
       title: isByHand ? t('理由', 'Reason') : t('改金额的理由', 'Reason for a change') }, ''),
+    ...fundControls(),
     ...(problem ? [doubtControl(!isByHand)] : []),
   ];
   const question = isByHand ? t('算不出金额。审核岗会看到提示。', 'Nothing is calculated. The reviewers see a mark.')

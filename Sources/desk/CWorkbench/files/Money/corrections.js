@@ -21,13 +21,14 @@ export function correctButton(record) {
       await call('POST', `${pathOf(record.kind, record.key)}/correct?rehearse=true`, {});
     const invoice = control({ name: 'invoice', type: 'string',
       title: t('重开或补开的票据（代码:号码）', 'A reissued or further invoice (CODE:NUMBER)') }, undefined);
+    const reason = control({ name: 'reason', type: 'string', title: t('理由', 'Reason') }, undefined);
     ask(title, t(`按现在的情况，差额是 ${yuan(differenceFen)}。`,
       `Today the difference is ${yuan(differenceFen)}.`), async (values, say) => {
       const { correction } = await run(record, 'correct', values, 'assess', say);
       closeDialogs();
       if (correction) await go(addressOf({ kind: record.kind, key: correction }));
       else announce(badge('reported'), t('金额无误，不用补差或追回。', 'The amount is right.'));
-    }, { controls: [invoice, doubtControl(false)], above: visitTables(visits) });
+    }, { controls: [invoice, reason, doubtControl(false)], above: visitTables(visits) });
   }
   return status === 'PAID' && !facts.corrects && worksAs('handler') && button(title, propose);
 }

@@ -16,7 +16,7 @@ import { button, heading, us } from '../typed.js';
 import { day, dayAt, duration, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
 import { draftOf, entryControls, keepDraft, statedControls } from './entries.js';
-import { BY_HAND, grantForm } from './grant.js';
+import { BY_HAND, OPEN_FACTS, grantForm } from './grant.js';
 import { refusal } from './refusals.js';
 import { newName, run } from './work.js';
 
@@ -216,7 +216,8 @@ export function counterPage(kind, { state, query }, returned) {
       fill(result, refusal(answer.problem), grantForm(undefined, action, send));
     } else {
       fill(result, answer.problem && refusal(answer.problem), decision(answer, body),
-        grantForm(answer.calculation.grantedFen, action, send, Boolean(answer.problem)));
+        OPEN_FACTS.includes(answer.problem?.code) ? grantForm(undefined, action, send)
+          : grantForm(answer.calculation.grantedFen, action, send, Boolean(answer.problem)));
     }
   }
 

@@ -14,6 +14,17 @@ export const BY_HAND = [
   'claim.no_quantity', 'claim.other_day_unread', 'publication.unknown_code',
 ];
 
+/** The facts against a calculated amount, after which the handler types an amount and a reason. */
+export const OPEN_FACTS = [
+  'claim.part_of_stay', 'claim.changed_in_stay', 'claim.above_settlement', 'claim.other_group',
+];
+
+/** The funds' parts of a typed amount. Without them the policy's dues are filled in order. */
+export const fundControls = () => [
+  control({ name: 'seriousFen', type: 'sint64', title: t('其中大病', 'Of which serious illness') }, undefined),
+  control({ name: 'aidFen', type: 'sint64', title: t('其中救助', 'Of which medical aid') }, undefined),
+];
+
 /**
  * The handler's reason where another bill may be of the same visit.
  * @param {boolean} required
@@ -34,6 +45,7 @@ export function grantForm(calculatedFen, action, send, isDoubted = false) {
     control({ name: 'grantedFen', type: 'sint64', required: isByHand,
       title: isByHand ? t('核定支付', 'Granted') : t('改为', 'Grant instead') }, undefined),
     control({ name: 'reason', type: 'string', title: t('理由', 'Reason'), required: isByHand }, undefined),
+    ...fundControls(),
   ];
   const label = (/** @type {number | undefined} */ fen) =>
     (fen === undefined ? action : `${action}${t(' ', ': ')}${yuan(fen)}`);

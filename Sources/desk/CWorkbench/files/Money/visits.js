@@ -1,8 +1,10 @@
 // Each visit's way from its eligible amount to its grant, with the rows of the policy.
 
+import { Problem } from '../api.js';
 import { h, joined } from '../dom.js';
 import { message, note, recorded, table } from '../parts.js';
 import { amount, day, t, yuan } from '../words.js';
+import { OPEN_FACTS } from './grant.js';
 
 /**
  * @typedef {{ row: number, conditions: string, bands: string, baseFen: number, beforeFen: number,
@@ -67,6 +69,8 @@ export const noteMessages = (notes = []) => notes.map(({ code, field, value, rem
       `The handler stated "${value}". Check it against the papers.`),
     'claim.stated_distinct': t(`${field} 可能是同一次就医。经办人的理由：“${value}”。请对照两份原件。`,
       `${field} may be of the same visit. The handler's reason: "${value}". Compare both originals.`),
+    'claim.stated_reason': t(`经办人的理由：“${value}”。请对照材料。`,
+      `The handler's reason: "${value}". Check it against the papers.`),
     'claim.unconfirmed_entry': t(`登记“${value}”决定适用的政策行，但只有一人经手。请对照材料，并在账户页复核。`,
       `One person made the entry "${value}", on which the policy's row depends. Check its papers, and confirm it on the account's page.`),
     'claim.unmatched_entry': t(`政策表中没有一行写着登记“${value}”的用词。如果某一行指的就是它，请更正登记或政策表。`,
@@ -78,5 +82,6 @@ export const noteMessages = (notes = []) => notes.map(({ code, field, value, rem
     'claim.differs': t(`按现在的情况应差 ${value} 元，请受理岗重算差额。`,
       `Today it is due a difference of ${value} yuan. A handler corrects it.`),
   };
+  if (OPEN_FACTS.includes(code)) return message('wait', new Problem({ code, field, value }).what);
   return message('wait', sentences[code] ?? `${value}: ${remedy}`);
 });

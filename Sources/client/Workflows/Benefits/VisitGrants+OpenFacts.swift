@@ -1,0 +1,88 @@
+internal import BuiltinContracts
+internal import LedgerModel
+
+// CL25. A visit's rows follow the entries of its day of care. Other days of the stay, and the
+// hospital's settlements, may say something else. That matters only if it changes the money.
+
+extension VisitGrants {
+  func openFacts(of bills: [Bill], _ outcome: Outcome) -> [OpenFact] {
+    outcome.visits.filter { $0.obstacle == nil }.flatMap { visit -> [OpenFact] in
+      let own = bills.filter { visit.invoices.contains($0.stored.invoice) }
+      return (otherDays(of: own, visit.careDate) + otherGroups(of: own, visit)).filter { _, facts in
+        var supposed = self
+        supposed.facts = facts
+        return (try? supposed.divide(bills))?.bills.map(\.granted) != outcome.bills.map(\.granted)
+      }.map(\.0)
+    }
+  }
+
+  /// The entries as they were before each change within a stay.
+  private func otherDays(of bills: [Bill], _ day: UInt32) -> [(OpenFact, VisitFacts)] {
+    guard let first = bills.first else { return [] }
+    let code = first.invoice.facts.institution
+    var stay = first.stored
+    stay.careDate = day
+    stay.admissionDate = bills.map(\.stored.admissionDate).filter { $0 > 0 }.min() ?? 0
+    let changes =
+      facts.standings.changes(within: stay) + (facts.units[code]?.changes(within: stay) ?? [])
+    return Set(changes).sorted().map { change in
+      var other = facts
+      let before = Standings.day(before: change)
+      other.standings.suppose(facts.standings.entries(on: before), on: day)
+      other.units[code]?.suppose(facts.units[code]?.entries(on: before) ?? [], on: day)
+      return (OpenFact(OpenFact.changedInStay, stay.invoice, change.dayWords), other)
+    }
+  }
+
+  /// The entries as a settlement has them that contradicts those of its own day.
+  private func otherGroups(of bills: [Bill], _ visit: ExplainedVisit) -> [(OpenFact, VisitFacts)] {
+    let (day, standings) = (visit.careDate, facts.standings)
+    guard let table = facts.policies[visit.policy, on: day]?.table else { return [] }
+    let all = (books.year.visits.compactMap(\.settlement) + bills.compactMap(\.settlement))
+      .filter { $0.state.facts.insurance == Standings.basicInsurance(of: insurance) }
+      .sorted { $0.careDate < $1.careDate }
+    /// The last one up to the visit, or else the first one after it; and the newest.
+    func nearest(_ some: [KeptSettlement]) -> [KeptSettlement] {
+      guard let newest = some.last else { return [] }
+      let near = some.last { $0.careDate <= day } ?? some[0]
+      return near.name == newest.name ? [near] : [near, newest]
+    }
+    var supposed: [(KeptSettlement, [AccountStanding])] = []
+    let entries = standings.entries(on: day)
+    for one in nearest(all.filter { $0.isRetired != nil })
+    where one.isRetired != standings.groups(on: one.careDate).contains(where: \.isRetirement) {
+      let retired = one.isRetired == true ? [AccountStanding(.benefit, "退休")] : []
+      guard retired.isEmpty || !entries.contains(where: \.isRetirement) else { continue }
+      supposed.append((one, entries.filter { !$0.isRetirement } + retired))
+    }
+    // The hospital paid aid, and no row of aid fits the patient.
+    let groups = table.rows.filter { $0.fund == .aid }.flatMap(\.groups)
+    for one in nearest(all.filter { $0.paid.aidFen > 0 })
+    where [one.careDate, day].allSatisfy({ standings.entries(.aid, on: $0).isEmpty })
+      && !visit.steps.contains(where: { $0.fund == "\(RecordFund.aid)" })
+    {
+      supposed.append((one, entries + groups.map { AccountStanding(.benefit, $0) }))
+    }
+    return supposed.map { settlement, entries in
+      var other = facts
+      other.standings.suppose(entries, on: day)
+      return (OpenFact(OpenFact.otherGroup, visit.invoices.first ?? "", settlement.name), other)
+    }
+  }
+}
+
+extension BenefitTable {
+  /// Whether a row is for a group that the patient's settlements can show.
+  var asksSettlements: Bool {
+    rows.contains { $0.groups.joined().contains("退休") || $0.fund == .aid && !$0.groups.isEmpty }
+  }
+}
+
+extension AccountStanding {
+  fileprivate init(_ kind: Kind, _ scope: String) {
+    self.init()
+    (self.kind, self.scope, status) = (kind, scope, .inForce)
+  }
+
+  fileprivate var isRetirement: Bool { kind == .benefit && scope.contains("退休") }
+}
