@@ -75,6 +75,9 @@ static const unsigned char file_static_Domains_proposal_js[] = {
 static const unsigned char file_static_Domains_publication_js[] = {
 #embed "files/Domains/publication.js"
 };
+static const unsigned char file_static_Domains_publishing_js[] = {
+#embed "files/Domains/publishing.js"
+};
 static const unsigned char file_static_Domains_qr_js[] = {
 #embed "files/Domains/qr.js"
 };
@@ -419,6 +422,7 @@ static const struct {
     {"/static/Domains/money.js", file_static_Domains_money_js, sizeof file_static_Domains_money_js},
     {"/static/Domains/proposal.js", file_static_Domains_proposal_js, sizeof file_static_Domains_proposal_js},
     {"/static/Domains/publication.js", file_static_Domains_publication_js, sizeof file_static_Domains_publication_js},
+    {"/static/Domains/publishing.js", file_static_Domains_publishing_js, sizeof file_static_Domains_publishing_js},
     {"/static/Domains/qr.js", file_static_Domains_qr_js, sizeof file_static_Domains_qr_js},
     {"/static/Domains/settlement.js", file_static_Domains_settlement_js, sizeof file_static_Domains_settlement_js},
     {"/static/Domains/shares.js", file_static_Domains_shares_js, sizeof file_static_Domains_shares_js},

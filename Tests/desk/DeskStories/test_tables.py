@@ -76,6 +76,9 @@ class Tables(unittest.TestCase):
         self.assertEqual(answer["entries"], 2)
         self.assertIn("2025版甲乙类 → 收费项目等级", answer["notes"][0])
         self.assertIn("state no share", answer["notes"][-1])
+        shown = self.desk.done("/v1/tables/catalogue", file)["notes"]
+        self.assertEqual([f"body: {note}" for note in shown], answer["notes"])
+        self.assertEqual(len(self.desk.done("/v1/publication/460000:YP/rows")["rows"]), 2)
 
     def test_a_table_is_shown_and_then_recorded_as_the_clerk_chooses(self):
         workbook = openpyxl.load_workbook(FIXTURES / "tables/offices/claims-hidden-row.xlsx")

@@ -5,6 +5,7 @@ import json
 import network
 from clerk import PHONE, WIDE, Story
 from network import FIXTURES
+from playwright.sync_api import expect
 
 HOME, FILES = network.FOLDER / "benefits", FIXTURES / "money"
 PERSON, CLAIM, POLICY = "460106201101199865", "460000:LX-1", "460000:DY"
@@ -179,15 +180,67 @@ class Benefits(Office):
 class Proposals(Office):
     home = network.FOLDER / "proposals"
 
-    def test_a_reviewer_approves_a_changed_policy(self):
+    @classmethod
+    def setUpClass(cls):
         members = json.loads((FIXTURES / "../../genesis/fund.json").read_text())
         file = network.FOLDER / "authors.json"
         file.write_text(json.dumps(members | {"safeguards": [*members["safeguards"], "authors"]}))
-        self.addCleanup(yilian, "network stop", home=self.home)
+        cls.addClassCleanup(yilian, "network stop", home=cls.home)
         yilian(
             f"network create --nodes 1 --base-port {network.free_base()} --rules-version 4 "
             f"--desks insurance,review-1 --participants {file}",
             "network start",
+            home=cls.home,
+        )
+        super().setUpClass()
+
+    def test_one_page_publishes_a_policy_and_a_catalogue(self):
+        clerk = self.person("insurance", "zh", WIDE)
+        text = (FILES / "policy.csv").read_text() + "注：退休人员另行规定\n"
+        file = {"name": "p.csv", "mimeType": "text/csv"}
+        clerk.page.goto("/publication")
+        with clerk.page.expect_file_chooser() as chooser:
+            clerk.presses("文件上链")
+        chooser.value.set_files(file | {"buffer": text.replace("85%", "185%").encode()})
+        clerk.fills(title="有误", region="460100", number="P1", fromDate="2025-01-01")
+        expect(clerk.front.locator(".preview .wait")).to_contain_text("185%")
+        clerk.presses("发布")
+        expect(clerk.front.locator(".outcome")).to_contain_text("185%")
+        clerk.was_answered(422)
+        # Another title would be refused if the first try had left a publication.
+        clerk.fills(title="海口市职工待遇")
+        clerk.front.get_by_label("表格").set_input_files(file | {"buffer": text.encode()})
+        clerk.sees("退休人员另行规定")
+        clerk.inspect("publish")
+        clerk.presses("发布")
+        clerk.sees("海口市职工待遇", "待审核的修改")
+        yilian("publication approve 460100:P1 --as review-1", home=self.home)
+        clerk.page.reload()
+        expect(clerk.front.locator(".rows")).to_contain_text("85%")
+        clerk.inspect("policy-rows")
+
+        clerk = self.person("insurance", "en", PHONE)
+        clerk.page.goto("/publication")
+        clerk.presses("Publish a policy or catalogue")
+        clerk.front.locator('[name="sort"]').select_option("CATALOGUE")
+        clerk.fills(title="药品目录", region="460000", number="YP", fromDate="2025-01-01")
+        clerk.front.locator('[type="file"]').set_input_files(FIXTURES / "tables/drug-list.xlsx")
+        clerk.sees("Read: 2 rows")
+        clerk.inspect("publish")
+        clerk.presses("Publish")
+        clerk.sees("Changes that wait for approval")
+        expect(clerk.page.locator("#news")).to_contain_text("Proven2 entries")
+        yilian("publication approve 460000:YP --as review-1", home=self.home)
+        clerk.page.reload()
+        rows = clerk.front.locator(".rows tbody tr")
+        expect(rows).to_have_count(2)
+        clerk.inspect("catalogue-rows")
+        clerk.front.get_by_label("Show one code").fill(rows.first.text_content().split()[0])
+        clerk.presses("Show the code")
+        expect(rows).to_have_count(1)
+
+    def test_a_reviewer_approves_a_changed_policy(self):
+        yilian(
             f"publication publish {POLICY} --sort policy --title 待遇 --from 20250101",
             f"publication items {POLICY} {FILES}/policy.csv",
             f"publication approve {POLICY} --as review-1",

@@ -35,12 +35,15 @@ function exampleWords({ eligibleFen, classBFen, earlier, earlierCare, daysBefore
     earlier > 0 && recorded(earlierCare)];
 }
 
+/** @param {{ fromDate: number, untilDate: number }} row */
+export const period = ({ fromDate, untilDate }) => h('small', untilDate
+  ? `${day(fromDate)} – ${day(untilDate)}` : t(`${day(fromDate)} 起`, `From ${day(fromDate)}`));
+
 /** @param {any} row */
 function subject({ code, title, fromDate, untilDate, example }) {
   if (!code) return t('登记内容', 'Facts');
   return [recorded(`${code} ${title}`),
-    h('small', untilDate ? `${day(fromDate)} – ${day(untilDate)}`
-      : t(`${day(fromDate)} 起`, `From ${day(fromDate)}`)),
+    period({ fromDate, untilDate }),
     example && h('small', exampleWords(example))];
 }
 

@@ -1,19 +1,20 @@
 // Policies and catalogues.
 
-import { call, desk, pathOf, request } from '../api.js';
+import { desk, pathOf, Problem, request } from '../api.js';
 import { download } from '../dom.js';
-import { control, form } from '../forms.js';
-import { isTable, tableControl } from '../Pages/tables.js';
-import { announce, badge, button, chooseFiles, dialog, note, recorded } from '../parts.js';
+import { form } from '../forms.js';
+import { isTable } from '../Pages/tables.js';
+import { button, chooseFiles, dialog, note, recorded } from '../parts.js';
 import { worksAs } from '../posts.js';
-import { confirm } from '../Proofs/ledger.js';
-import { redraw } from '../router.js';
+import { go, redraw } from '../router.js';
 import { isPermitted } from '../steps.js';
 import { t } from '../words.js';
 import { changeSections, differencesButton, mayApprove } from './proposal.js';
+import { itemsControl, publishPage, publishTitle, rowSection, sendItems } from './publishing.js';
 
 const CHANGE = 'yilian.publications.v1.Change';
 const isPolicy = ({ value }) => value.facts.sort === 'POLICY' && desk.rulesVersion > 2;
+const hasTable = ({ value }) => ['POLICY', 'CATALOGUE', 'CODES'].includes(value.facts.sort);
 const title = (record) =>
   (isPolicy(record) ? t('导入政策表', 'Import the table') : t('导入目录', 'Import a catalogue'));
 
@@ -21,34 +22,13 @@ const saveTable = async ({ kind, key }) =>
   download(`${key}.xlsx`, await (await request('GET', `${pathOf(kind, key)}/table`)).blob());
 
 function catalogueDialog(record, [file]) {
-  const { kind, key } = record;
-  const classB = control({
-    name: 'classBPercent', type: 'uint32', attributes: { max: 100 },
-    title: t('乙类先自付（%），用于没有写明的条目', 'Paid first of class B (%), where entries do not say'),
-  }, 0);
-  const only = control({
-    name: 'only', type: 'string', attributes: { placeholder: 'group=310' },
-    title: t('只取某一人员类别、区划或类型的行', 'Only the rows of one group, region or type'),
-  });
-  const rows = tableControl(isPolicy(record) ? 'policy' : 'catalogue', file);
+  const { facts } = record.value;
   const box = dialog(title(record), note(recorded(file.name)),
-    form([...isPolicy(record) ? [] : [classB, only], rows], t('上链', 'Record'),
-    async ({ table, ...options }, say) => {
-      say(badge('sent'));
-      const query = new URLSearchParams({ ...options, ...table, name: file.name });
-      const { entries, receipts, notes, waitsForApproval } =
-        await call('POST', `${pathOf(kind, key)}/items?${query}`, file);
-      // A repeated import changes nothing, so it has no success to prove.
-      const isProven = await Promise.all(receipts.map((one) => confirm(one, 'setItems')))
-        .then(({ length }) => length > 0, () => false);
-      announce(badge(isProven ? 'proven' : 'reported'),
-        t(`${entries} 个条目已在链上。`, `${entries} entries are on the ledger.`),
-        waitsForApproval && t('须由第二人审批后才生效。', ' They count once a second person approves.'));
-      box.close();
-      await redraw();
-      // A table's notes were shown with its rows. Those of a page name the pages that are missing.
-      if (!isTable(file) && notes.length > 0) dialog(title(record), notes.map((text) => note(recorded(text))));
-    }));
+    form([itemsControl(facts.sort, file, () => facts.fromDate)], t('上链', 'Record'),
+      ({ items }, say) => sendItems(record, file, items, say, () => {
+        box.close();
+        return redraw();
+      })));
 }
 
 export const publication = {
@@ -62,7 +42,15 @@ export const publication = {
   details: { propose: CHANGE, setItems: CHANGE, backdate: CHANGE },
   further: [],
   repeats: ['propose', 'setItems', 'backdate'],
-  sections: changeSections,
+  sections: (record) => [
+    record.value.status !== 'PROPOSED' && hasTable(record) && rowSection(record), changeSections(record)],
+  pages: { publish: publishPage },
+  listActions: (kind) => isPermitted(kind, 'setItems') && button(publishTitle(), () => go('/publish')),
+  takeFiles(_, files) {
+    if (files.length === 0 || !files.every(isTable)) return undefined;
+    if (files.length === 1) return go('/publish', { file: files[0] });
+    throw new Problem({ remedy: t('请一次发布一个表格。', 'Publish one table at a time.') });
+  },
   verdict: ({ value: { proposal, status } }) => (proposal && status === 'IN_FORCE' ? {
     tone: 'wait', brief: t('有修改待审核', 'A change waits'),
     answer: proposal.withdraws
@@ -82,6 +70,6 @@ export const publication = {
     isPermitted(record.kind, 'setItems')
       && (isPolicy(record) || ['CATALOGUE', 'CODES'].includes(record.value.facts.sort))
       && button(title(record), () => chooseFiles((files) => catalogueDialog(record, files)), { key: 'I' }),
-    ['POLICY', 'CATALOGUE', 'CODES'].includes(record.value.facts.sort) && differencesButton(),
+    hasTable(record) && differencesButton(),
   ],
 };

@@ -37,14 +37,17 @@ export const staffNote = ({ value }) =>
     'A review has no staff number: the positions differ, but the person may be the same.'));
 
 /**
- * A name that no other counter draws, such as `110000:LX261227A41F09`.
+ * A number that no other counter draws, such as `LX261227A41F09`.
  * @param {string} sort
  */
-export function newName(sort) {
+export function newNumber(sort) {
   const drawn = [...crypto.getRandomValues(new Uint8Array(3))]
     .map((byte) => byte.toString(16).padStart(2, '0')).join('').toUpperCase();
-  return `${us.region.slice(0, 2)}0000:${sort}${String(dayAt(Date.now())).slice(2)}${drawn}`;
+  return `${sort}${String(dayAt(Date.now())).slice(2)}${drawn}`;
 }
+
+/** @param {string} sort */
+export const newName = (sort) => `${us.region.slice(0, 2)}0000:${newNumber(sort)}`;
 
 /**
  * Runs a workflow once, however often it is asked for, and proves the receipt of its `step`.

@@ -36,7 +36,10 @@ function choice(title, options, value, take) {
 
 /** @param {Preview} preview */
 function rowsOf({ columns, rows, count, notes }) {
-  const read = columns.flatMap(({ letter }, place) => (letter ? [place] : []));
+  const read = columns.flatMap(({ letter }, place) =>
+    (letter && rows.some((row) => row[place]) ? [place] : []));
+  const lines = notes.map((text) => note(recorded(text)));
+  const more = lines.splice(NOTES_SHOWN);
   const sentence = count > rows.length
     ? t(`读到 ${count} 行，以下是前 ${rows.length} 行。`, `${count} rows are read. The first ${rows.length}:`)
     : t(`读到 ${count} 行。`, `Read: ${counted(count, 'row')}.`);
@@ -44,7 +47,8 @@ function rowsOf({ columns, rows, count, notes }) {
     read.length > 0 && [note(sentence), h('div.rows', { tabindex: 0 },
       table(read.map((place) => columns[place].name),
         rows.map((row) => read.map((place) => recorded(row[place])))))],
-    notes.slice(0, NOTES_SHOWN).map((text) => note(recorded(text))),
+    lines, more.length > 0 && h('details.fold',
+      h('summary', t(`另有 ${more.length} 条提示`, `${more.length} more notes`)), more),
   ];
 }
 
@@ -53,8 +57,9 @@ function rowsOf({ columns, rows, count, notes }) {
  * @param {string} kind Of the table, as `/v1/tables` names it.
  * @param {File} file
  * @param {Choices} [fixed] Earlier choices. With them the rows are only shown.
+ * @param {() => object} further The import's further parameters. Call `show` when they change.
  */
-export function tableControl(kind, file, fixed) {
+export function tableControl(kind, file, fixed, further = () => ({})) {
   const element = h('div.preview', { 'aria-live': 'polite' });
   /** @type {Map<string, string>} */
   const named = new Map();
@@ -96,24 +101,29 @@ export function tableControl(kind, file, fixed) {
   });
 
   async function show() {
+    if (!isTable(file)) return;
+    const query = new URLSearchParams({ ...further(), ...read() });
     turn += 1;
     const own = turn;
     try {
       /** @type {Preview} */
-      const preview = await call('POST', `/tables/${kind}?${new URLSearchParams(read())}`, file);
-      if (own !== turn || preview.columns.length === 0) return;
+      const preview = await call('POST', `/tables/${kind}?${query}`, file);
+      if (own !== turn) return;
       const { fault, reason } = preview;
       asksCells ||= fault?.code === 'table.hidden_cells';
       // Such a remedy names a parameter, for which the page has a choice.
       const isAsked = /\?(cells|column)=/.test(fault?.remedy ?? '');
       fill(element,
-        fault && message('wait', recorded(reason), ' ',
-          isAsked ? t('请在下面选择。', 'Choose below.') : recorded(fault.remedy)),
-        !fixed && [asksCells && cellChoice(), columnChoices(preview)], rowsOf(preview));
+        fault && message('wait', reason && recorded(reason), ' ',
+          isAsked ? t('请在下面选择。', 'Choose below.') : recorded(fault.remedy),
+          isAsked && fault.remedy.includes('备注')
+            && t('不影响金额的列，请把表头改为“备注”。', ' Or give it the heading 备注 if it decides nothing.')),
+        !fixed && [asksCells && cellChoice(), preview.columns.length > 0 && columnChoices(preview)],
+        rowsOf(preview));
     } catch (error) {
       if (own === turn) fill(element, failure(error));
     }
   }
-  if (isTable(file)) show();
-  return { name: 'table', element, read };
+  show();
+  return { name: 'table', element, read, show };
 }
