@@ -21,8 +21,9 @@ struct ItemsFile {
   ) throws {
     if sorts.contains(.policy), let table = try PolicyTable(source, from: options.first) {
       guard table.count > 0 else { throw Objection("the policy's table has no row: fill it in") }
+      try table.checkFunds()
       content = .policy(table)
-      reading = TableReading(count: table.count)
+      reading = TableReading(count: table.count, notes: table.notes, rows: table.rows)
       return
     }
     let noPolicy = Objection(
