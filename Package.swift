@@ -300,7 +300,7 @@ let desk = area(
         "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
         "OutboundHTTP", "ForeignChains", "Wire", "Cryptography", "Telemetry", "Flows",
-        "BackupStore", "CFileIdentity",
+        "BackupStore", "CFileIdentity", "CMalloc",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),

@@ -60,8 +60,7 @@ public final class Desk: Service {
   let streams = Slots(16, patience: .zero)
   /// Reading a file may take a core and some memory for seconds.
   let readers = Slots(32)
-  /// Apart from those, because a file may take an hour to arrive.
-  let uploads = Slots(32)
+  let uploads: UploadBudget = UploadBudget()
 
   /// Opens the key and the projection of a home. No node need be up.
   /// - Throws: What is wrong with a file, or with the database.
@@ -129,7 +128,7 @@ public final class Desk: Service {
       var logger = logger
       logger[metadataKey: "post"] = "\(path)"
       return try Desk(
-        home: home.resolving(path), logger: logger, clock: clock, 
+        home: home.resolving(path), logger: logger, clock: clock,
         postWith: (logins, lease, feed, configuration.postgresql))
     }
     watch = LogWatch(feed, store: store, logger: logger) { [clock] in

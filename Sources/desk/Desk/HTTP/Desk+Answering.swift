@@ -89,44 +89,49 @@ extension Desk {
       if !key.isEmpty { try Problem.check(name: key, of: "key") }
       let limit: Int? = if case .file = route.body { Self.bodyBytes.file } else { route.bodyBytes }
       guard let limit else {
-        return try await handle(request, by: route, key: key, limit: Self.bodyBytes.json)
+        return try await request.withBody(limit: Self.bodyBytes.json) {
+          try await handle(request, by: route, key: key, body: $0)
+        }
       }
       // Before the body, whose memory one operator could otherwise take from all.
-      return try await uploads.use(by: user) {
-        try await handle(request, by: route, key: key, limit: limit)
+      let length = request.header("content-length").flatMap { Int($0) } ?? limit
+      return try await uploads.bodies.use(by: user, weight: length > limit ? 0 : length) {
+        try await request.withBody(limit: limit) { body in
+          try await uploads.reading(body, as: route.body, by: user) {
+            try await handle(request, by: route, key: key, body: body)
+          }
+        }
       }
     }
     throw unknown
   }
 
   private func handle(
-    _ request: WebRequest, by route: Route, key: String, limit: Int
+    _ request: WebRequest, by route: Route, key: String, body: [UInt8]
   ) async throws -> WebResponse {
-    try await request.withBody(limit: limit) { body in
-      // A body can take an hour, in which its sender may be removed.
-      let user = try admit(request, isActivity: false)
-      try user.need(route.roles)
-      guard !route.isForPeople || !user.isProgram else {
-        throw Problem(
-          "desk.not_permitted", status: 403, field: "operator", value: user.name,
-          remedy: "a program has no password: renew its token with 'yilian-desk operator'")
-      }
-      guard request.header("content-type")?.hasPrefix("multipart/") != true else {
-        throw Problem.invalid(
-          "content-type", "", remedy: "send the file itself as the body, not a form")
-      }
-      let call = try Call(request, to: route, by: user, key: key, body: body)
-      let post = try route.isOfBureau ? self : post(of: user, for: request)
-      func answer(_ call: Call) async throws -> WebResponse {
-        try await post.checkNumbered(user, for: route)
-        try await checkOnePost(call, of: route, at: post)
-        return try await route.handler(post, call)
-      }
-      guard let once = route.once else { return try await answer(call) }
-      return try await post.attempts.once(
-        call, keeping: once, restores: post.watch.restores, logSize: { post.ledger.provenLogSize },
-        answer)
+    // A body can take an hour, in which its sender may be removed.
+    let user = try admit(request, isActivity: false)
+    try user.need(route.roles)
+    guard !route.isForPeople || !user.isProgram else {
+      throw Problem(
+        "desk.not_permitted", status: 403, field: "operator", value: user.name,
+        remedy: "a program has no password: renew its token with 'yilian-desk operator'")
     }
+    guard request.header("content-type")?.hasPrefix("multipart/") != true else {
+      throw Problem.invalid(
+        "content-type", "", remedy: "send the file itself as the body, not a form")
+    }
+    let call = try Call(request, to: route, by: user, key: key, body: body)
+    let post = try route.isOfBureau ? self : post(of: user, for: request)
+    func answer(_ call: Call) async throws -> WebResponse {
+      try await post.checkNumbered(user, for: route)
+      try await checkOnePost(call, of: route, at: post)
+      return try await route.handler(post, call)
+    }
+    guard let once = route.once else { return try await answer(call) }
+    return try await post.attempts.once(
+      call, keeping: once, restores: post.watch.restores, logSize: { post.ledger.provenLogSize },
+      answer)
   }
 
   func admit(_ request: WebRequest, isActivity: Bool) throws -> DeskOperator {

@@ -11,6 +11,7 @@ extension Desk {
 
   /// Answers requests until graceful shutdown, and warns before the certificate expires.
   func listen() async throws {
+    UploadBudget.enforce()
     var api = APIConfiguration(
       host: configuration.host, port: configuration.port, hostNames: configuration.hostNames ?? [])
     api.tls = tlsFiles(of: configuration)

@@ -4,30 +4,40 @@ internal import Synchronization
 
 /// Bounds how many do something at once. One operator gets a quarter, and the others wait briefly.
 final class Slots: Sendable {
-  private struct Waiter {
+  /// Room for requests of similar weight, so that heavy ones hold up no light ones.
+  struct Lane {
+    /// A request counts with at least and at most this weight.
+    let weights: ClosedRange<Int>
+    let total: Int
+  }
+
+  private struct Request {
     let ticket: UInt64
     let name: String
+    let lane: Int
+    let weight: Int
     let turn: AsyncStream<Void>.Continuation
   }
 
   private struct State {
-    var taken: [String] = []
-    var waiting: [Waiter] = []
+    var taken: [Request] = []
+    var waiting: [Request] = []
     var tickets: UInt64 = 0
 
-    func held(by name: String) -> Int { taken.count { $0 == name } }
-
-    /// The operator who holds the fewest slots is next, and of one operator the oldest request.
-    mutating func admit(upTo count: Int) {
-      while taken.count < count,
-        let next = waiting.indices.min(by: {
-          held(by: waiting[$0].name) < held(by: waiting[$1].name)
-        }),
-        held(by: waiting[next].name) < count / 4
+    /// The operator who holds the least is next, and of one operator the oldest request.
+    mutating func admit(to lane: Int, upTo total: Int) {
+      var held = Dictionary(
+        taken.filter { $0.lane == lane }.map { ($0.name, $0.weight) }, uniquingKeysWith: +)
+      while let next = waiting.filter({ $0.lane == lane })
+        .min(by: { held[$0.name, default: 0] < held[$1.name, default: 0] })
       {
-        let waiter = waiting.remove(at: next)
-        taken.append(waiter.name)
-        waiter.turn.finish()
+        guard held.values.reduce(next.weight, +) <= total,
+          held[next.name].map({ $0 + next.weight <= total / 4 }) ?? true
+        else { return }
+        held[next.name, default: 0] += next.weight
+        waiting.removeAll { $0.ticket == next.ticket }
+        taken.append(next)
+        next.turn.finish()
       }
     }
   }
@@ -35,49 +45,59 @@ final class Slots: Sendable {
   /// Requests that wait, of which one operator has a quarter too.
   private static let waitingMax: Int = 512
 
-  private let count: Int
+  private let lanes: [Lane]
   private let patience: Duration
   private let state: Mutex<State> = Mutex(State())
 
   /// - Parameter patience: How long a request waits for a slot.
-  init(_ count: Int, patience: Duration = .seconds(20)) {
-    (self.count, self.patience) = (count, patience)
+  convenience init(_ count: Int, patience: Duration = .seconds(20)) {
+    self.init([Lane(weights: 1...1, total: count)], patience: patience)
+  }
+
+  /// - Parameter lanes: At least one, the lightest first.
+  init(_ lanes: [Lane], patience: Duration = .seconds(20)) {
+    (self.lanes, self.patience) = (lanes, patience)
   }
 
   /// - Throws: `Problem.busy` if too many wait, or no slot came in time.
-  func use<Value>(by user: DeskOperator, _ work: () async throws -> Value) async throws -> Value {
-    try await take(for: user.name)
+  func use<Value>(by user: DeskOperator, weight: Int = 1, _ work: () async throws -> Value)
+    async throws -> Value
+  {
+    let lane = lanes.firstIndex { weight <= $0.weights.upperBound } ?? lanes.count - 1
+    let (weights, total) = (lanes[lane].weights, lanes[lane].total)
+    let (turns, turn) = AsyncStream<Void>.makeStream()
+    let ticket: UInt64 = try state.withLock { state in
+      guard state.waiting.count < Self.waitingMax,
+        state.waiting.count(where: { $0.name == user.name }) < Self.waitingMax / 4
+      else { throw Problem.busy }
+      state.tickets += 1
+      state.waiting.append(
+        Request(
+          ticket: state.tickets, name: user.name, lane: lane,
+          weight: min(max(weight, weights.lowerBound), weights.upperBound), turn: turn))
+      state.admit(to: lane, upTo: total)
+      return state.tickets
+    }
     defer {
       state.withLock { state in
-        _ = state.taken.firstIndex(of: user.name).map { state.taken.remove(at: $0) }
-        state.admit(upTo: count)
+        state.waiting.removeAll { $0.ticket == ticket }
+        state.taken.removeAll { $0.ticket == ticket }
+        state.admit(to: lane, upTo: total)
       }
+    }
+    if !isAdmitted(ticket) {
+      let timer = Task { [patience] in
+        try await Task.sleep(for: patience)
+        turn.finish()
+      }
+      for await _ in turns {}
+      timer.cancel()
+      guard isAdmitted(ticket) else { throw Problem.busy }
     }
     return try await work()
   }
 
-  private func take(for name: String) async throws {
-    let (turns, turn) = AsyncStream<Void>.makeStream()
-    let ticket: UInt64? = try state.withLock { state in
-      guard state.waiting.count < Self.waitingMax,
-        state.waiting.count(where: { $0.name == name }) < Self.waitingMax / 4
-      else { throw Problem.busy }
-      state.tickets += 1
-      state.waiting.append(Waiter(ticket: state.tickets, name: name, turn: turn))
-      state.admit(upTo: count)
-      return state.waiting.last?.ticket == state.tickets ? state.tickets : nil
-    }
-    guard let ticket else { return }
-    let timer = Task { [patience] in
-      try await Task.sleep(for: patience)
-      turn.finish()
-    }
-    for await _ in turns {}
-    timer.cancel()
-    try state.withLock { state in
-      guard let place = state.waiting.firstIndex(where: { $0.ticket == ticket }) else { return }
-      state.waiting.remove(at: place)
-      throw Problem.busy
-    }
+  private func isAdmitted(_ ticket: UInt64) -> Bool {
+    state.withLock { $0.taken.contains { $0.ticket == ticket } }
   }
 }

@@ -59,7 +59,7 @@ struct TableRow: Sendable {
     bytes.reserveCapacity(text.count + cells.count)
     ends.reserveCapacity(cells.count)
     for cell in cells {
-      bytes += text[cell]
+      if !cell.isEmpty { bytes += text[cell] }
       ends.append(bytes.count)
       bytes.append(0)
     }

@@ -43,7 +43,10 @@ struct SheetBuilder {
     if address.row != row { try endRow() }
     if address.row < row { isInOrder = false }
     row = address.row
-    while cells.count <= address.column { cells.append(0..<0) }
+    if cells.count <= address.column {
+      try budget.skip(address.column - cells.count)
+      cells += repeatElement(0..<0, count: address.column + 1 - cells.count)
+    }
     guard cells[address.column].isEmpty else { throw twoValues(inLine: row + 1) }
     try budget.spend(text.count)
     cells[address.column] = bytes.count..<(bytes.count + text.count)
@@ -95,7 +98,7 @@ struct SheetBuilder {
         try mark(cell, as: .inPart)
       }
     }
-    return Workbook.Sheet(name: name, rows: rows, unseen: unseenValues)
+    return Workbook.Sheet(name: name, rows: rows, unseen: unseenValues, share: budget.share)
   }
 
   /// Without the marks of empty cells, rows and columns.
@@ -174,6 +177,7 @@ struct SheetBuilder {
     let topMark = unseen.cells[first.row + 1]?[first.column]
     for below in (top + 1)..<position(ofLine: last.row + 2) {
       try mark(Address(row: rows[below].line - 1, column: first.column), as: topMark)
+      try budget.spend(max(0, first.column - rows[below].count) * MemoryLayout<Int>.size)
       rows[below].set(first.column, to: text, flaw: flaw)
       try budget.spend(rows[below].bytesCount)
     }

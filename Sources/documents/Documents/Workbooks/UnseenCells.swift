@@ -33,7 +33,7 @@ extension Workbook.Sheet {
       }
       return row
     }
-    return Workbook.Sheet(name: name, rows: seen, unseen: unseen)
+    return Workbook.Sheet(name: name, rows: seen, unseen: unseen, share: share)
   }
 
   func notesOnUnseen(areRead: Bool) -> [Note] {

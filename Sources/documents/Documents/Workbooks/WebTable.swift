@@ -31,7 +31,7 @@ final class WebTable: HTMLListener {
   /// - Returns: `nil` for a page without a table.
   static func read(_ bytes: [UInt8]) throws(DocumentFault) -> Workbook? {
     let text = try SourceText(bytes).bytes
-    let table = WebTable(WorkbookBudget(fileBytes: bytes.count))
+    let table = WebTable(WorkbookBudget(fileBytes: bytes.count, isText: true))
     try HTMLStream.read(text, into: table)
     try table.flush()
     guard table.hasCells else { return nil }

@@ -6,6 +6,8 @@ struct Workbook: Sendable {
     /// The rows that have a value, in order.
     let rows: [TableRow]
     let unseen: UnseenCells
+    /// Keeps the cells counted while they are in memory.
+    let share: CellMemory.Share?
   }
 
   /// The visible sheets that have a value.
@@ -63,27 +65,6 @@ private enum Markup {
       name == "workbook" || Self.pageElements.contains(name)
     else { return nil }
     self = name == "workbook" ? .workbook : .page
-  }
-}
-
-/// Counts what a workbook costs: a small file can repeat one long text in millions of cells.
-final class WorkbookBudget {
-  static let sheetsMax: Int = 256
-  static let formatsMax: Int = 1 << 16
-  private static let growthMax: Int = 100
-  private static let bytesRange: ClosedRange<Int> = (8 << 20)...(768 << 20)
-
-  private let limit: Int
-  private var spent: Int = 0
-
-  init(fileBytes: Int) {
-    let range = Self.bytesRange
-    limit = min(max(fileBytes * Self.growthMax, range.lowerBound), range.upperBound)
-  }
-
-  func spend(_ bytes: Int) throws(DocumentFault) {
-    spent += bytes
-    guard spent <= limit else { throw .largeWorkbook("cells of more than \(limit) bytes") }
   }
 }
 

@@ -36,7 +36,7 @@ final class XMLWorkbook: XMLListener {
   private var isInComment: Bool = false
 
   static func read(_ bytes: [UInt8]) throws(DocumentFault) -> Workbook {
-    let reader = XMLWorkbook(WorkbookBudget(fileBytes: bytes.count))
+    let reader = XMLWorkbook(WorkbookBudget(fileBytes: bytes.count, isText: true))
     let text = XMLReader.withoutDeclaration(try SourceText(bytes).bytes)
     try XMLStream.read(ByteSource(text).start(), named: "the file", into: reader)
     return reader.workbook
