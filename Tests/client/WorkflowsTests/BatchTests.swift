@@ -112,6 +112,34 @@ import Workflows
     #expect(try await state().status == .ordered)
   }
 
+  @Test("A reason that the bank calls final fails no pending or paid line")
+  func finalReason() async throws {
+    try await approve()
+    _ = try await order()
+    let bank = chain["bank"]
+    func file(second: String) -> [UInt8] {
+      let rows = "B1,9900000000000101,101.00,失败,已清户\nB1,9900000000000102,102.00,\(second),已清户\n"
+      return Array("批次号,收款账号,金额,处理结果,失败原因\n\(rows)".utf8)
+    }
+    func report(_ second: String, final: String) async throws {
+      try await bank.report(
+        .file(file(second: second), name: "answer"), to: Self.name, needsNumber: true,
+        final: [final])
+    }
+    let waiting = try await bank.results(in: file(second: "失败"), for: Self.name, needsNumber: true)
+      .waiting
+    #expect(
+      waiting.map { "\($0.reason) \($0.count) \($0.amountFen) \($0.mayBeFinal)" } == [
+        "已清户 2 20300 true"
+      ])
+    await #expect(throws: DocumentFault.self) { try await report("失败", final: "清户") }
+    for _ in 1...2 { try await report("处理中", final: "已清户") }
+    #expect(try await state().waiting == FundTally(count: 1, fen: 10_200))
+    try await bank.report(.one(("P2", .paid, "", "")), to: Self.name, needsNumber: true)
+    #expect(try await refusal { try await report("失败", final: "已清户") } == "fund.contradicts")
+    #expect(try await state().failed == FundTally(count: 1, fen: 10_100))
+  }
+
   private func state() async throws -> FundState {
     try await chain.ledger.existing(FundState.self, Funds.asset(Self.name))
   }

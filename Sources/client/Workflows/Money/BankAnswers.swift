@@ -26,25 +26,29 @@ extension Session {
   /// Records the bank's answer. A file is compared with the order and with earlier answers first,
   /// so that a refused file changes nothing.
   /// - Parameter needsNumber: Refuses a file that names no batch.
+  /// - Parameter final: The unknown reasons of failures that the bank calls final in this file.
   package func report(
     _ answer: BankAnswer, to batch: String, needsNumber: Bool,
-    choices: TableChoices = TableChoices()
+    choices: TableChoices = TableChoices(), final: [String] = []
   ) async throws {
     let results: [FundResult]
+    var waiting: [WaitingLines] = []
     switch answer {
     case .one(let one): results = [try await result(one, in: batch)]
     case .file(let bytes, let name):
-      results = try await newResults(
-        in: ByteSource(bytes, choices: choices), named: name, of: batch, needsNumber: needsNumber)
+      (results, waiting) = try await newResults(
+        in: ByteSource(bytes, choices: choices), named: name, of: batch, needsNumber: needsNumber,
+        final: final)
     case .packet(let packet):
       let (type, bytes, _) = try await ledger.document(
         in: packet, for: identity, timeMs: clock.nowMs())
       guard type == "payment.result" else { throw Objection("\(packet) is a \(type)") }
-      results = try await newResults(
+      (results, waiting) = try await newResults(
         in: ByteSource(bytes, choices: choices), named: "\(packet)", of: batch,
-        needsNumber: needsNumber)
+        needsNumber: needsNumber, final: final)
     }
     try await record(results, of: answer, in: batch)
+    for lines in waiting { notify(lines.note) }
   }
 
   /// Reports each waiting payment of a batch as paid, as the bank of a trial does.
@@ -57,13 +61,12 @@ extension Session {
 
   /// The results that `report` would record from a file. Nothing changes but the reading log.
   package func results(
-    in file: [UInt8], for batch: String, needsNumber: Bool, choices: TableChoices = TableChoices()
-  ) async throws
-    -> [FundResult]
-  {
+    in file: [UInt8], for batch: String, needsNumber: Bool, choices: TableChoices = TableChoices(),
+    final: [String] = []
+  ) async throws -> (results: [FundResult], waiting: [WaitingLines]) {
     try await newResults(
-      in: ByteSource(file, choices: choices), named: "the file", of: batch, needsNumber: needsNumber
-    )
+      in: ByteSource(file, choices: choices), named: "the file", of: batch,
+      needsNumber: needsNumber, final: final)
   }
 
   /// Takes an order file that came by hand (签收), as the bank. The ledger takes each batch once.
@@ -149,8 +152,8 @@ extension Session {
 
   /// The results of a file that the ledger does not have yet.
   private func newResults(
-    in file: ByteSource, named fileName: String, of name: String, needsNumber: Bool
-  ) async throws -> [FundResult] {
+    in file: ByteSource, named fileName: String, of name: String, needsNumber: Bool, final: [String]
+  ) async throws -> (results: [FundResult], waiting: [WaitingLines]) {
     let answer = try PaymentBatch(answer: file, named: fileName) {
       notify("note: \(Words(note: $0))")
     }
@@ -168,7 +171,7 @@ extension Session {
     if let found = answer.account, !payer.isEmpty, found != payer {
       notes.append("the answer names the paying account \(found), not \(payer): ask the bank")
     }
-    let lines = try order.answers(in: answer, needsNumber: needsNumber)
+    let lines = try order.answers(in: answer, needsNumber: needsNumber).failing(for: final)
     if needsNumber, lines.contains(where: { ordered[$0.index].state.status == .waiting }) {
       try await checkOnly(batch, fits: answer, at: lines)
     }
@@ -198,7 +201,10 @@ extension Session {
       if line.status != .paid { notes.append("\(payment) failed: \(code) \(line.reason ?? "")") }
     }
     for note in notes { notify(note) }
-    return results
+    let waiting = lines.filter {
+      $0.status == .pending && ordered[$0.index].state.status == .waiting
+    }
+    return (results, WaitingLines.all(waiting, of: order))
   }
 }
 

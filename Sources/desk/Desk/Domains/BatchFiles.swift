@@ -12,6 +12,14 @@ internal import Workflows
 // A batch from its claims to the bank's answer. Each route may take several transactions, and
 // repeating it resumes it.
 extension Desk {
+  private static let answerParameters: JSON =
+    tableParameters + [
+      "withoutNumber": .boolean,
+      "final": .string + [
+        "description": "Reasons in 'waiting' that the bank calls final, with ; between them."
+      ],
+    ]
+
   static let batchFileRoutes: [Route] = [
     Route(
       method: "POST", path: "/v1/fund/{key}/pick", name: "fundPick",
@@ -48,7 +56,7 @@ extension Desk {
       method: "POST", path: "/v1/fund/{key}/answer", name: "fundAnswer",
       summary: "Records the bank's answer to an order, from its file.",
       roles: [Funds.contract.method("report")?.roles ?? []],
-      parameters: tableParameters + ["withoutNumber": .boolean], body: .file,
+      parameters: answerParameters, body: .file,
       answer: .shape(batchFields),
       once: .answer
     ) { desk, call in
@@ -56,7 +64,7 @@ extension Desk {
       let answer = try await desk.changeBatch(call) {
         try await $0.report(
           .file(call.body, name: "body"), to: call.key, needsNumber: needsNumber,
-          choices: call.tableChoices())
+          choices: call.tableChoices(), final: call.parts(of: "final"))
       }
       return WebResponse(answer)
     },
@@ -64,9 +72,13 @@ extension Desk {
       method: "POST", path: "/v1/fund/{key}/readAnswer", name: "fundReadAnswer",
       summary: "Compares the bank's file with the order, and counts its new results. Records none.",
       roles: [Funds.contract.method("report")?.roles ?? []],
-      parameters: tableParameters + ["withoutNumber": .boolean], body: .file,
+      parameters: answerParameters, body: .file,
       answer: .shape([
         "paid": .whole, "paidFen": .whole, "failed": .whole, "failedFen": .whole,
+        "waiting": .array(
+          .shape([
+            "reason": .string, "mayBeFinal": .boolean, "count": .whole, "amountFen": .whole,
+          ])),
         "notes": .array(.string),
       ])
     ) { try await $0.readAnswer($1) },
@@ -151,12 +163,13 @@ extension Desk {
     let notes = Mutex<[String]>([])
     var session = session(for: call)
     session.notify = { note in notes.withLock { $0.append("\(note)") } }
-    let results = try await offThePool {
+    let (results, waiting) = try await offThePool {
       try await session.results(
         in: call.body, for: call.key, needsNumber: !call.flag("withoutNumber"),
-        choices: call.tableChoices())
+        choices: call.tableChoices(), final: call.parts(of: "final"))
     }
     var answer: JSON = ["notes": .texts(notes.withLock { $0 })]
+    answer["waiting"] = try JSON(encoding: waiting)
     for (name, isPaid) in [("paid", true), ("failed", false)] {
       let own = results.filter { ($0.status == .paid) == isPaid }
       answer[name] = .number(own.count)

@@ -17,11 +17,13 @@ public struct BankOrder: Sendable {
     /// The payment's place among `payees`, from 0.
     public let index: Int
     /// What became of it.
-    public let status: Payment.Status
+    public fileprivate(set) var status: Payment.Status
     /// The bank's code of that.
     public let code: String?
     /// The bank's words, which may name the payee.
     public let reason: String?
+    /// For a pending line whose status is a failure: the words that are not known to be final.
+    package let unknownReason: String?
   }
 
   private static let purpose = "医保基金拨付"
@@ -198,7 +200,7 @@ public struct BankOrder: Sendable {
       answers.append(
         Answer(
           index: line - 1, status: payment.status ?? .pending, code: payment.result,
-          reason: payment.reason))
+          reason: payment.reason, unknownReason: payment.unknownReason))
     }
     return answers
   }
@@ -212,6 +214,26 @@ public struct BankOrder: Sendable {
     }
     guard payment.amount == payee.amount else {
       throw .notOrdered("amount", "金额", line: line, payment.amount?.description, "\(payee.amount)")
+    }
+  }
+}
+
+extension [BankOrder.Answer] {
+  /// The same lines, of which those with one of these unknown reasons have failed.
+  package func failing(for reasons: [String]) throws(DocumentFault) -> Self {
+    let (named, known) = (Set(reasons), Set(compactMap(\.unknownReason)))
+    if let other = named.subtracting(known).min() {
+      throw DocumentFault(
+        code: "payment.other_reason", place: "--final", value: other,
+        description: "No line states a failure and waits only for the reason "
+          + "“\(DocumentFault.clipped(other))”.",
+        remedy: "Give the whole reason as the report of this file shows it. Undecided lines wait "
+          + "for a later answer.")
+    }
+    return map { line in
+      var line = line
+      if line.unknownReason.map(named.contains) == true { line.status = .refused }
+      return line
     }
   }
 }

@@ -37,6 +37,10 @@ extension Payment {
     let hesitation = (paid ?? failed) == nil ? nil : against.compactMap(\.self).first
     let isUnsure = hesitation != nil
     reason = reason ?? hesitation
+    let isOpen = [paid, aside.success, aside.doubt, againstFailure].contains { $0 != nil }
+    unknownReason =
+      failed == nil || isOpen || code == .pending
+      ? nil : unknownWords(cells, isFailedByCode, names)
     if words.doubt != nil || code == .pending || isUnsure {
       status = .pending
     } else if let code {
@@ -62,14 +66,39 @@ extension Payment {
   ) -> String? {
     let said = { FinalWords($0, quoting: names) }
     if let unclear = (cells + messages).first(where: { said($0) == .unclear }) { return unclear }
+    return statesFailure(cells, isByCode, said) ? nil : statuses?.first ?? failed
+  }
+
+  /// The cells that are not understood, if the status is a failure and no word speaks against it.
+  /// They are given without the payee, so that the lines with one reason have one text.
+  private func unknownWords(_ cells: [String], _ isByCode: Bool, _ names: [String]) -> String? {
+    let said = { FinalWords($0, quoting: names) }
+    // A reason may follow the status in its cell, as in 失败：已清户.
+    let first = { (cell: String) in
+      max(said(cell), said(String(cell.prefix { $0.isLetter || $0.isNumber })))
+    }
+    let unknown = (cells + messages).filter { said($0) == .unclear }
+    let words = BankWords(cells + messages, quoting: names)
+    guard !unknown.isEmpty, (words.success ?? words.doubt ?? words.step) == nil,
+      (statuses ?? []).allSatisfy({ first($0) != .unclear }), statesFailure(cells, isByCode, first)
+    else { return nil }
+    let own = (names + [account ?? ""]).filter { $0.count > 1 }
+    let text = own.reduce(unknown.joined(separator: " ")) { $0.replacing($1, with: "*") }
+    // A list of reasons has semicolons between them.
+    return text.split { $0.isWhitespace || $0 == ";" }.joined(separator: " ")
+  }
+
+  private func statesFailure(_ cells: [String], _ isByCode: Bool, _ said: (String) -> FinalWords)
+    -> Bool
+  {
     if let statuses, !(statuses.isEmpty && isByCode) {
       // A status in a code is none that is known.
       let isKnown = statuses.allSatisfy {
         said($0) > .nothing || !$0.utf8.contains(where: \.isDigit)
       }
-      return isKnown && statuses.contains { said($0) == .final } ? nil : statuses.first ?? failed
+      return isKnown && statuses.contains { said($0) == .final }
     }
-    return isByCode || cells.contains { said($0) == .final } ? nil : failed
+    return isByCode || cells.contains { said($0) == .final }
   }
 }
 

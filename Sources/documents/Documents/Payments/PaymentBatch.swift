@@ -102,6 +102,8 @@ public struct Payment: Hashable, Sendable {
   var asides: [String] = []
   /// A cell which speaks against a success without any words, such as a flag of returned payments.
   var objection: String?
+  /// The unknown words beside a stated failure, if the payment waits only because of them.
+  var unknownReason: String?
   /// Whether `number` may count the rows of the answer instead of the lines of the order.
   var mayCountRows: Bool = false
 

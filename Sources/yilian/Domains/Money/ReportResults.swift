@@ -25,6 +25,8 @@ struct ReportResults: AsyncParsableCommand {
   var packet: PacketName?
   @Flag(help: "Take a file that names no batch as the answer to this one.")
   var withoutNumber = false
+  @Option(help: "An unknown reason of failed lines that the bank will never pay; repeatable.")
+  var final: [String] = []
   @OptionGroup var one: ResultOptions
   @Flag(help: .json) var json = false
 
@@ -41,7 +43,8 @@ struct ReportResults: AsyncParsableCommand {
       } else { .one(try one.result(of: [.paid, .failed])) }
     try await connection.act(as: FundContract.bank) { session in
       try await session.report(
-        answer, to: name.record, needsNumber: !withoutNumber, choices: table.choices())
+        answer, to: name.record, needsNumber: !withoutNumber, choices: table.choices(),
+        final: final)
       try await summarise(batch: name.record, on: session.ledger, json: json)
     }
   }

@@ -14,6 +14,23 @@ struct FinalStatusTests {
     try status("收款账号,收款人,金额,\(headings)\n9900000000000201,示例人甲,100.00,\(cells)\n")
   }
 
+  @Test(
+    "Only a stated failure with nothing against it has a reason that can be called final",
+    arguments: [
+      ("失败,已清户,,", "已清户"), ("失败,非通兑户,,", "非通兑户"), ("失败：账户已关户,,,", "失败：账户已关户"),
+      ("失败,RJ01对方返回：账号不存在,,", "RJ01对方返回：账号不存在"), ("F,示例人甲;已清户,,", "* 已清户"),
+      ("成功,已清户,,", ""), ("处理中,已清户,,", ""), (",已清户,,", ""), ("银行在办,账号不存在,,", ""),
+      ("失败,已清户,60.00,", ""), ("失败,已清户,,2025-10-10", ""), ("失败,交易超时,,", ""),
+      ("失败,补发成功,,", ""), ("失败,已受理,,", ""), ("失败,账户已销户,,", ""), ("连接失败,已清户,,", ""),
+    ])
+  func unknownReasons(cells: String, reason: String) throws {
+    let text = "收款账号,收款人,金额,处理结果,失败原因,实付金额,补发日期\n9900000000000201,示例人甲,100.00,\(cells)\n"
+    guard case .payments(let batch) = try FileReader().read(ByteSource(Array(text.utf8))).content
+    else { throw DocumentFault.unknownFile(places: []) }
+    #expect(batch.payments.map { $0.unknownReason ?? "" } == [reason])
+    #expect(reason.isEmpty || batch.payments.map(\.status) == [.pending])
+  }
+
   /// In a table, a text and XML.
   private func statuses(failingFor reason: String) throws -> [Payment.Status?] {
     try [

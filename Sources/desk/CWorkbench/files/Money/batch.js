@@ -145,6 +145,12 @@ async function orderDialog(record) {
 const orderTitle = ({ value }) => (value.status === 'ORDERED'
   ? t('再次下载银行文件', "Save the bank's file again") : t('下达并下载银行文件', "Order, and save the bank's file"));
 
+/** @typedef {{ reason: string, mayBeFinal: boolean, count: number, amountFen: number }} Waiting */
+
+/** @param {Waiting} lines */
+const waitingWords = ({ reason, count, amountFen }) => [recorded(reason),
+  t(`：${count} 笔，共 ${yuan(amountFen)}。`, `: ${counted(count, 'line')}, ${yuan(amountFen)}. `)];
+
 /**
  * The file is compared with the order before anything is recorded.
  * @type {(record: Proven, files: File[], choices?: Record<string, string>) => Promise<void>}
@@ -164,13 +170,25 @@ async function answerDialog(record, [file], choices = {}) {
   const left = (record.value.waiting?.count ?? 0) - found.paid - found.failed;
   const counts = t(`成功 ${found.paid} · 失败 ${found.failed} · 没有结果 ${left}`,
     `${found.paid} paid · ${found.failed} failed · ${left} without a result`);
-  ask(t('回盘', "The bank's answer"), counts, async (_, say) => {
+  /** @type {Waiting[]} */
+  const waiting = found.waiting.slice(0, ROWS_MAX);
+  const unknown = waiting.filter(({ mayBeFinal }) => mayBeFinal);
+  ask(t('回盘', "The bank's answer"), counts, async (values, say) => {
+    const final = unknown.filter((_, place) => values[`final${place}`]);
+    query.set('final', final.map(({ reason }) => reason).join(';'));
     await run(record, `answer?${query}`, file, 'report', say);
     document.querySelector('dialog')?.close();
     await redraw();
   }, {
     action: t('确认回盘', 'Record the answer'),
+    controls: unknown.map((lines, place) => control({
+      name: `final${place}`, type: 'bool',
+      title: h('span', waitingWords(lines),
+        t('银行确定不会再付，记为失败', 'The bank will never pay these: record them as failed')),
+    }, false)),
     above: [note(recorded(file.name), t(`，成功的共 ${yuan(found.paidFen)}。`, `; ${yuan(found.paidFen)} paid.`)),
+      waiting.filter(({ mayBeFinal }) => !mayBeFinal).map((lines) =>
+        note(waitingWords(lines), t('等待下一次回盘。', 'These wait for a later answer.'))),
       found.notes.slice(0, ROWS_MAX).map((/** @type {string} */ text) => note(recorded(text))),
       tableControl('answer', file, choices).element],
   });
