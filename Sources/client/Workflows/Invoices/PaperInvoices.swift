@@ -38,8 +38,11 @@ extension Session {
   {
     guard !papers.isEmpty else { throw Objection("the table has no invoice: fill it in") }
     var results: [PaperResult] = []
-    for paper in papers {
+    for var paper in papers {
       do {
+        if let known = try await knownNumber(of: paper) {
+          (paper.facts.code, paper.facts.number) = (known.code, known.number)
+        }
         results.append(
           PaperResult(
             invoice: paper.name, entry: try await enter(paper, scan: scan(paper), by: person)))
@@ -50,19 +53,38 @@ extension Session {
     return results
   }
 
+  /// The cut of an invoice's number under which it is recorded, or else entered by another member.
+  private func knownNumber(of paper: PaperInvoice) async throws -> PaperNumber? {
+    let numbers = paper.numbers
+    guard numbers.count > 1, try await ledger.standing().settings.has(.benefits) else { return nil }
+    try await keeper()
+    let invoices = try await ledger.messages(
+      InvoiceState.self, of: numbers.map { InvoiceContract.asset(code: $0.code, number: $0.number) }
+    )
+    if let place = invoices.firstIndex(where: { $0?.isAnnulled == false }) { return numbers[place] }
+    let entries = try await ledger.messages(
+      InvoicePaperState.self, of: numbers.map { InvoiceContract.paper($0.name) })
+    let place = numbers.indices.first { place in
+      guard invoices[place] == nil, let entry = entries[place] else { return false }
+      return place == 0 || entry.member != identity.member
+    }
+    return place.map { numbers[$0] }
+  }
+
   /// Makes the first entry, or else the second. Nobody is shown the other's. Repeating is safe.
   func enter(_ paper: PaperInvoice, scan: [UInt8]?, by person: String?) async throws -> PaperEntry {
     guard try await ledger.standing().settings.has(.benefits) else {
       throw Objection.needsThirdRules("paper invoices are entered")
     }
     try await keeper()
-    let (file, asset) = (paper.file, paper.facts.asset)
+    let asset = paper.facts.asset
+    var file = paper.file
     _ = try InvoiceParser().parse(file)
     if let known = try await ledger.value(of: asset).fact,
       let invoice = InvoiceState(stored: known.value),
       invoice.hasTyped, !invoice.isAnnulled
     {
-      try await check(typed: file, of: asset)
+      try await check(typedOneOf: paper.spellings.lazy.map(\.file), of: asset)
       return .known
     }
     let index = try await ledger.blindIndex(for: identity)
@@ -84,6 +106,13 @@ extension Session {
         })
       return .entered
     }
+    for spelling in paper.spellings {
+      var same = put
+      (same.facts, same.subjects.elements) = (spelling.facts, index.paper(spelling.file).bytes.data)
+      guard same.digest(ledger.suite) == first.digest.octets else { continue }
+      (put, file) = (same, spelling.file)
+      break
+    }
     let owner = try await ledger.member(first.member)
     let contents =
       [(SealedContent.invoiceFile, file)] + (scan.map { [(SealedContent.furtherFile, $0)] } ?? [])
@@ -102,11 +131,16 @@ extension Session {
 
   /// Refuses a file that is not the one which both people typed.
   func check(typed file: [UInt8], of invoice: AssetID) async throws {
+    try await check(typedOneOf: [file], of: invoice)
+  }
+
+  private func check(typedOneOf files: some Sequence<[UInt8]>, of invoice: AssetID) async throws {
     guard let value = try await ledger.value(of: invoice).fact, let subjects = value.subjects else {
       return
     }
-    let tags = try await ledger.blindIndexes(for: identity).map { $0.paper(file).bytes }
-    guard !tags.contains(subjects.elements.octets) else { return }
+    let indexes = try await ledger.blindIndexes(for: identity)
+    for file in files
+    where indexes.contains(where: { $0.paper(file).bytes == subjects.elements.octets }) { return }
     throw LedgerClientFault.refused(
       code: InvoiceContract.paperDiffers.name, field: "invoice", value: invoice.key,
       remedy: "it is recorded with other values: if those are wrong, a joint decision annuls it")

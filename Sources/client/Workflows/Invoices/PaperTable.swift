@@ -31,12 +31,13 @@ package struct PaperInvoice: Sendable {
   private static let lineName: TableColumn = TableColumn("项目名称", "itemName")
   private static let quantity: TableColumn = TableColumn("数量", "quantity")
   private static let lineAmount: TableColumn = TableColumn("项目金额", "itemAmount")
+  private static let lineTax: TableColumn = TableColumn("项目税额", "税额", "itemTax")
   private static let scan: TableColumn = TableColumn("扫描件", "scan")
 
   package static let title: String = "纸质票据"
   package static let columns: [FormColumn] = [
-    .init(column: code, isNeeded: true, guidance: "照原件填写；全电发票没有代码，填号码的前 8 位"),
-    .init(column: number, isNeeded: true, guidance: "照原件填写；全电发票填号码的后 12 位"),
+    .init(column: code, guidance: "照原件填写；数电发票没有代码，不填"),
+    .init(column: number, isNeeded: true, guidance: "照原件填写；数电发票填全部 20 位"),
     .init(column: issued, content: .date, isNeeded: true, guidance: "如 2025-10-09"),
     .init(column: day, content: .date, isNeeded: true, guidance: "住院填出院日期"),
     .init(column: care, isNeeded: true, guidance: "门诊、住院、慢特病、购药或生育"),
@@ -52,18 +53,21 @@ package struct PaperInvoice: Sendable {
     .init(column: lineCode, guidance: "有明细时每个项目一行，票据各列相同"),
     .init(column: lineName, guidance: "有明细时必填"),
     .init(column: quantity, guidance: "有限价的项目必填"),
-    .init(column: lineAmount, content: .yuan, guidance: "元；各行之和等于金额"),
+    .init(column: lineAmount, content: .yuan, guidance: "元；各行连同税额之和等于金额"),
+    .init(column: lineTax, content: .yuan, guidance: "元；税务发票的项目金额不含税时，填该行的税额"),
     .init(column: scan, guidance: "扫描件的文件名，与本表放在一起；由第二位录入人提供"),
   ]
 
   /// With the number in ten digits.
-  let facts: InvoiceFacts
+  var facts: InvoiceFacts
+  /// Its own name, then the other cuts of its number.
+  let numbers: [PaperNumber]
   let person: String
-  private let holder: String
+  var holder: String
   private let careDate: CalendarDate
   private let care: RecordCare
   private var parts: ClaimAmounts = ClaimAmounts()
-  private var lines: [Line] = []
+  var lines: [Line] = []
   /// The name of the scan's file.
   package let scan: String?
 
@@ -108,7 +112,8 @@ package struct PaperInvoice: Sendable {
       let sum = Fen(rawValue: paper.lines.map(\.amount.rawValue).sum)
       guard sum.rawValue == paper.facts.amountFen else {
         throw Objection(
-          "the lines of \(paper.name) make \(sum) yuan, not its 金额: enter all of them, or none")
+          "the lines of \(paper.name) make \(sum) yuan, not its 金额: enter all of them, "
+            + "with the 项目税额 of a tax invoice, or none")
       }
     }
     (table.notes + rows.notes).forEach(noted)
@@ -127,15 +132,21 @@ package struct PaperInvoice: Sendable {
       return code
     }
     var facts = InvoiceFacts()
-    facts.code = try code(Self.code)
-    // A spreadsheet drops a leading zero, and the same paper would then have two names.
-    guard [8, 10, 12].contains(facts.code.count) else {
-      throw row.unknown(
-        facts.code, in: Self.code, accepted: "a code of 8, 10 or 12 digits, with its leading zeros")
-    }
-    facts.number =
-      InvoiceContract.tenDigitSpelling(of: ":" + (try code(Self.number))).settlementNumber
     let issued = try row.need(Self.issued, row.date(Self.issued))
+    let series = try row.text(Self.code) == nil ? "" : code(Self.code)
+    let serial = try code(Self.number)
+    numbers = PaperNumber.all(code: series, number: serial, issued: issued)
+    // A spreadsheet drops a leading zero, and the same paper would then have two names.
+    guard let own = numbers.first else {
+      guard series.isEmpty || PaperNumber.codeLengths.contains(series.count) else {
+        throw row.unknown(
+          series, in: Self.code, accepted: "a code of 8, 10 or 12 digits, with its leading zeros")
+      }
+      throw row.unknown(
+        serial, in: Self.number,
+        accepted: "all 20 digits of a 数电发票, or up to 12 beside another invoice's 票据代码")
+    }
+    (facts.code, facts.number) = (own.code, own.number)
     careDate = try row.need(Self.day, row.date(Self.day))
     for (column, day) in [(Self.issued, issued), (Self.day, careDate)] where day > today {
       throw row.unknown("\(day)", in: column, accepted: "a day up to today")
@@ -183,11 +194,15 @@ package struct PaperInvoice: Sendable {
       throw row.unknown(units ?? "", in: Self.quantity, accepted: "a number")
     }
     let name = try text(Self.lineName)
+    let tax = try row.amount(Self.lineTax) ?? .zero
+    guard let gross = try row.need(Self.lineAmount, row.amount(Self.lineAmount)).adding(tax) else {
+      throw row.unknown("\(tax)", in: Self.lineTax, accepted: "0 to \(amount)")
+    }
     lines = [
       Line(
         code: try row.code(Self.lineCode) ?? name, name: name,
         quantity: units.flatMap(DecimalNumber.init),
-        amount: try row.need(Self.lineAmount, row.amount(Self.lineAmount)))
+        amount: gross)
     ]
   }
 

@@ -88,9 +88,7 @@ public struct InvoiceParser: Sendable {
       if !fields.items.isEmpty || EmbeddedFiles.find(in: document).isEmpty { return fields }
     }
     if let invoice = TaxInvoice(document) {
-      throw .otherKind(
-        invoice.words, remedy: "Use it as a tax invoice; only medical e-invoices are recorded here."
-      )
+      throw .otherKind(invoice.words, remedy: "Two handlers enter it with 'yilian invoice paper'.")
     }
     let placesShown = 8
     let places = document.nodes.indices.lazy

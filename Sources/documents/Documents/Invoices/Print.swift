@@ -147,7 +147,10 @@ struct Print {
       if let first = page.firstReference { try Self.check(page, isOf: first, at: nil) }
     }
     let isTax = codes.contains { $0.hasPrefix("01,") } || text.contains("价税合计")
-    if isTax { throw .otherKind("the print of a tax invoice", remedy: "Use it as a tax invoice.") }
+    if isTax {
+      throw .otherKind(
+        "the print of a tax invoice", remedy: "Two handlers enter it with 'yilian invoice paper'.")
+    }
     let unclear = NamedInvoice.unclear(inPrint: text)
     throw unclear.isEmpty
       ? .unreadForm("a document in which no code and number of an e-invoice were found")

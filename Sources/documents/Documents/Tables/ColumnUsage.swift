@@ -166,6 +166,7 @@ struct ColumnUsage: Sendable {
     // Paper invoices.
     "基金支付": ColumnUsage("", .yuan), "其中大病保险": ColumnUsage("", .yuan),
     "其中医疗救助": ColumnUsage("", .yuan), "项目金额": ColumnUsage("", .yuan, role: .lineAmount),
+    "项目税额": ColumnUsage("", .yuan, role: .lineAmount),
     // Claims and enrolments.
     "身份证号": ColumnUsage("身份证号码|公民身份号码|证件号码|证件号|身份证|社会保障号码", hints: "证件|身份", role: .person),
     "代办人身份证号": ColumnUsage("", role: .furtherPerson),

@@ -15,7 +15,7 @@ import { careChoices } from './entries.js';
  * @type {[string, string, string, object?][]}
  */
 const COLUMNS = [
-  ['票据代码', 'Code', 'code'], ['票据号码', 'Number', 'number'],
+  ['票据代码', 'Code', 'code', { required: false }], ['票据号码', 'Number', 'number'],
   ['开票日期', 'Day of issue', 'issueDate', { type: 'uint32' }],
   ['就诊日期', 'Day of care', 'careDate', { type: 'uint32' }],
   ['医疗类别', 'Kind of care', 'care'],
@@ -85,6 +85,7 @@ export function paperPage(_, { state }) {
     imported,
     section(t('照原件填写', 'From the original'), null,
       note(t('两位经办人各录一次，互相看不到对方的内容。', "Two handlers each enter it, and neither sees the other's entry.")),
+      note(t('数电发票不填票据代码，票据号码填全部 20 位。', 'A fully digital tax invoice has no code, and a number of 20 digits.')),
       form([...controls, { name: 'scan', element: scanned, read: () => undefined }], t('录入', 'Enter'), send)),
   ];
 }
