@@ -3,6 +3,7 @@ internal import Foundation
 /// What is wrong with a JSON file that people write, and in which line.
 enum JSONFault: Error, CustomStringConvertible {
   case notJSON(line: Int)
+  case notUTF8
   case missing(path: [String])
   case unknown(JSONOutline.Field, meant: String?)
   case repeated(JSONOutline.Field)
@@ -13,6 +14,7 @@ enum JSONFault: Error, CustomStringConvertible {
     switch self {
     case .notJSON(let line):
       "line \(line): this is not JSON: check commas, quotes and brackets here and in the line above"
+    case .notUTF8: "its encoding is not UTF-8, but perhaps GBK: save the file as UTF-8"
     case .missing(let path): "\(path.joined(separator: ".")) is missing"
     case .unknown(let field, let meant?):
       "line \(field.line): there is no field '\(field.name)': write '\(meant)'"
@@ -33,6 +35,7 @@ extension JSONOutline {
   static func decode<Value: Codable>(
     _ type: Value.Type, from bytes: [UInt8]
   ) throws(JSONFault) -> Value {
+    guard String(validating: bytes, as: UTF8.self) != nil else { throw .notUTF8 }
     let outline = JSONOutline(bytes)
     if let line = outline.brokenLine { throw .notJSON(line: line) }
     let (value, known): (Value, Any)

@@ -144,6 +144,21 @@ struct CataloguePageTests {
     }
   }
 
+  @Test(
+    "All types of a limit are offered, and each can be chosen", arguments: [1, 2, 3] as [Int64])
+  func threeTypes(chosen: Int64) throws {
+    let rows: [(row: PublicationSource, name: String?)] = (1...3).map { (type: Int64) in
+      var row = PublicationSource()
+      (row.property, row.value, row.sort, row.fromDate) = (.limit, type, "\(type)", 20_250_101)
+      return (row, nil)
+    }
+    var periods = CodePeriods("X1", nil)
+    let objection = #expect(throws: Objection.self) { try periods.add(rows, RowChoice()) }
+    #expect(objection?.description.contains("--only limit-type=\(chosen)") == true)
+    try periods.add(rows, RowChoice(["limit-type=\(chosen)"]))
+    #expect(periods.rows.map(\.value) == [chosen])
+  }
+
   private func covered() async throws -> String? {
     let bytes = try Data(contentsOf: Checkout.fixtures.appending(path: "tables/invoice.xml"))
     return try await chain.ledger.assess(

@@ -200,10 +200,7 @@ package struct CatalogueImport {
         let own = (pages.rows[code] ?? []).filter {
           mark.group.isEmpty || ["", mark.group].contains($0.row.group)
         }
-        // A withdrawal may settle what two other rows leave open.
-        for (row, name) in own.filter(\.row.withdrawn) + own.filter({ !$0.row.withdrawn }) {
-          try periods.add(row, name: name, choice)
-        }
+        try periods.add(own, choice)
         periods.derive(grade: grade, classB: classBPercent * 100, keepsRows: keepsRows)
         changes.append(try periods.items(keepingRows: keepsRows))
         let charges = periods.terms.map(\.charge)

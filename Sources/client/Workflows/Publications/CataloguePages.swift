@@ -197,14 +197,18 @@ struct CataloguePages {
 
 extension Objection {
   /// Two rows for different types or regions give a code different values.
-  static func several(_ first: PublicationSource, _ second: PublicationSource, of code: String)
+  static func several(
+    _ first: PublicationSource, _ second: PublicationSource, among all: [PublicationSource],
+    of code: String
+  )
     -> Objection
   {
+    let rows = [first, second] + all.filter { $0.property == first.property && !$0.withdrawn }
     guard first.sort != second.sort else {
-      return .several([first.region, second.region].sorted(), .region, in: code)
+      return .several(Set(rows.map(\.region)).sorted(), .region, in: code)
     }
     return .several(
-      [first.sort, second.sort].sorted(), first.property == .limit ? .limitType : .shareType,
+      Set(rows.map(\.sort)).sorted(), first.property == .limit ? .limitType : .shareType,
       in: code)
   }
 

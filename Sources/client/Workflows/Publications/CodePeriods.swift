@@ -30,10 +30,24 @@ struct CodePeriods {
     rows = known.sources.rows
   }
 
+  /// Adds the rows of one import. A withdrawal, or a row of the chosen type, may settle what two
+  /// other rows leave open, so those come first.
+  mutating func add(_ new: [(row: PublicationSource, name: String?)], _ choice: RowChoice) throws {
+    func rank(_ row: PublicationSource) -> Int {
+      row.withdrawn
+        ? 0 : row.sort == choice[row.property == .limit ? .limitType : .shareType] ? 1 : 2
+    }
+    let all = new.map(\.row)
+    for (row, name) in new.sorted(by: { rank($0.row) < rank($1.row) }) {
+      try add(row, name: name, choice, among: all)
+    }
+  }
+
   /// - Throws: If it contradicts another row, and nothing says which counts.
-  mutating func add(_ new: PublicationSource, name: String?, _ choice: RowChoice = RowChoice())
-    throws
-  {
+  mutating func add(
+    _ new: PublicationSource, name: String?, _ choice: RowChoice = RowChoice(),
+    among all: [PublicationSource] = []
+  ) throws {
     var row = new
     if let same = rows.first(where: { $0.withoutAssumption == new.withoutAssumption }) {
       if row.classBBp == 0 { row.classBBp = same.classBBp }
@@ -43,7 +57,12 @@ struct CodePeriods {
       guard other.sort == row.sort, other.region == row.region else {
         if choice.prefers(other, to: row) { return }
         guard choice.prefers(row, to: other) else {
-          throw Objection.several(other, row, of: known.code)
+          if rows.contains(where: {
+            $0.contradicts(row) && $0.sort != row.sort && choice.prefers($0, to: row)
+          }) {
+            return
+          }
+          throw Objection.several(other, row, among: all, of: known.code)
         }
         rows.removeAll { $0 == other }
         continue

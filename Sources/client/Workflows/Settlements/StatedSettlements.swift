@@ -56,10 +56,14 @@ struct StatedSettlements {
     for table in tables {
       var lines = try table.lines()
       while let line = try lines.next() {
-        guard let id = line.settlement else {
-          throw Objection("a line of \(line.total ?? .zero) yuan has no 结算ID: fill it in")
+        guard let total = line.total else {
+          throw Objection(
+            "a result of 3202 has a line without amounts: give the file that was sent")
         }
-        if line.total ?? .zero < .zero {
+        guard let id = line.settlement else {
+          throw Objection("a line of \(total) yuan has no 结算ID: fill it in")
+        }
+        if total < .zero {
           reversals.append((RecordNumber.of(line.reversed ?? reversed[id] ?? id), line))
           continue
         }

@@ -12,6 +12,8 @@ struct CatalogueLayout: Sendable {
   let names: [Int: String]
   /// What the codes look like, where two catalogues have the same columns.
   var isCode: @Sendable (String) -> Bool = { _ in true }
+  /// The place of 生效时间, which newer versions add, with 失效时间 after it.
+  var effective: Int?
 
   /// A name for each column.
   func names(of count: Int) -> [String] { (0..<count).map { names[$0] ?? "column \($0 + 1)" } }
@@ -31,13 +33,13 @@ struct CatalogueLayout: Sendable {
         10: "drug_dosform_name", 13: "drug_spec", 31: "pacspec", 36: "begndate", 37: "enddate",
         48: "min_prcunt", 53: "prodentp_name", 61: "aprvno", 78: "vali_flag", 81: "updt_time",
         82: "ver", 91: "yb_drug_abtype",
-      ]),
+      ], effective: 95),
     CatalogueLayout(
       call: "1302", name: "中药饮片目录", columns: 29,
       names: [
         0: "med_list_codg", 1: "drug_prodname", 11: "begndate", 12: "enddate", 13: "vali_flag",
         16: "updt_time", 17: "ver",
-      ]),
+      ], effective: 31),
     CatalogueLayout(
       call: "1303", name: "医疗机构制剂目录", columns: 78,
       names: [
@@ -50,7 +52,7 @@ struct CatalogueLayout: Sendable {
       names: [
         0: "med_list_codg", 2: "prcunt", 6: "vali_flag", 9: "drug_prodname", 11: "begndate",
         12: "enddate", 14: "ver",
-      ]),
+      ], effective: 18),
     CatalogueLayout(
       call: "1306", name: "医用耗材目录", columns: 71,
       names: [

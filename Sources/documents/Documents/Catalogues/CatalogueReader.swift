@@ -3,12 +3,14 @@ public struct CatalogueReader: ~Copyable {
   private var rows: ContentRows<CatalogueEntry>
   /// The sheets that follow.
   private var parts: ArraySlice<CatalogueFile.Part>
+  private var effective: Int?
   private var earlierNotes: [Note] = []
 
   /// Begins at the first entry.
   init(_ file: CatalogueFile) throws(DocumentFault) {
     rows = try ContentRows(file.parts[0].form, names: file.parts[0].names)
     parts = file.parts.dropFirst()
+    effective = file.parts[0].effective
   }
 
   /// What is written unusually, once for each column, up to the last entry that was read.
@@ -22,13 +24,24 @@ public struct CatalogueReader: ~Copyable {
     while true {
       if var entry = try rows.next() {
         let row = rows.row
+        if let row, let effective { entry.narrow(from: row[effective], until: row[effective + 1]) }
         try entry.settle(place: row?.place ?? "")
         return entry
       }
       guard let part = parts.popFirst() else { return nil }
       earlierNotes = notes
+      effective = part.effective
       rows = try ContentRows(part.form, names: part.names)
     }
+  }
+}
+
+extension CatalogueEntry {
+  /// Keeps the days that also lie in a second period. Another edition may have other values in
+  /// those columns, so only days count.
+  fileprivate mutating func narrow(from start: String?, until end: String?) {
+    from = [from, start.flatMap { WrittenDate($0)?.date }].compactMap(\.self).max()
+    until = [until, end.flatMap { WrittenDate($0)?.date }].compactMap(\.self).min()
   }
 }
 
@@ -38,6 +51,8 @@ public struct CatalogueFile: Sendable {
   struct Part: Sendable {
     let form: TableForm
     let names: [String]
+    /// The column of 生效时间 in a table without a header.
+    var effective: Int?
   }
 
   /// The call that delivers it, such as 1301; `nil` for a table with a header of its own.
@@ -66,7 +81,8 @@ public struct CatalogueFile: Sendable {
       .sorted { ($0.columns, $1.call) > ($1.columns, $0.call) }
     guard let layout = layouts.first(where: { $0.fits(head) }) else { return nil }
     (call, name) = (layout.call, layout.name)
-    parts = [Part(form: head.form, names: layout.names(of: head.columns))]
+    let names = layout.names(of: head.columns)
+    parts = [Part(form: head.form, names: names, effective: layout.effective)]
   }
 
   /// Begins at the first entry.

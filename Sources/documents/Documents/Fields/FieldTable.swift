@@ -5,10 +5,13 @@ protocol Tabular: Hashable, Sendable {
   static var fields: FieldTable<Self> { get }
   /// Days of which one follows the other.
   static var spans: [DaySpan<Self>] { get }
+  /// Whether a row of a table may leave out its required fields.
+  var mayBePartial: Bool { get }
 }
 
 extension Tabular {
   static var spans: [DaySpan<Self>] { [] }
+  var mayBePartial: Bool { false }
 
   /// What the content says, under the names of its fields.
   var outline: Outline { Self.fields.outline(of: self) }

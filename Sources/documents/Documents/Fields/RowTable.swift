@@ -45,6 +45,7 @@ struct RowTable<Content: Tabular>: Sendable {
   /// Takes the fields of a row, and notes the first unusual value of each column.
   func read(_ row: TableRow, _ notes: inout ColumnNotes) throws(DocumentFault) -> Content {
     var content = Content()
+    var lack: DocumentFault?
     for column in columns {
       let place = { row.place(of: column.column, named: column.name) }
       let written = try text(at: column.column, in: row, as: column)
@@ -54,7 +55,7 @@ struct RowTable<Content: Tabular>: Sendable {
         throw .twoValues(row, twin, column.column, headings, of: column.label)
       }
       guard let written else {
-        if column.isRequired { throw .missing(column.label, sought: [place()]) }
+        if column.isRequired { lack = lack ?? .missing(column.label, sought: [place()]) }
         continue
       }
       var text = written
@@ -75,6 +76,7 @@ struct RowTable<Content: Tabular>: Sendable {
         notes.add(future: day, column: column.column, place: place(), value: written)
       }
     }
+    if let lack, !content.mayBePartial { throw lack }
     return content
   }
 

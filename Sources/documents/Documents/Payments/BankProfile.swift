@@ -17,7 +17,14 @@ package struct BankProfile: Hashable, Sendable {
     guard file.count <= Self.bytesMax else {
       throw .tooLarge(bytes: file.count, limit: Self.bytesMax)
     }
-    let document = try Document(SourceText(file).bytes, limits: FileLimits.document)
+    let text = try SourceText(file).bytes
+    guard case .text = FileForm(text) else {
+      throw DocumentFault(
+        code: "document.malformed", place: "JSON", value: "line 1",
+        description: "The bank profile does not begin with {.",
+        remedy: "Write one object of JSON, without comments.")
+    }
+    let document = try Document(text, limits: FileLimits.document)
     let named = document.children(of: 0, named: "format")
     let name = named.map(document.text).joined(separator: " ")
     guard let format = [BankOrder.Format.icbc, .cmb].first(where: { "\($0)" == name }) else {

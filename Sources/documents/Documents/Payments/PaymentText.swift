@@ -59,6 +59,7 @@ struct PaymentText {
       guard let most = columns.max(), most > 2, columns.allSatisfy({ most - $0 <= 2 }) else {
         continue
       }
+      if Self.isRow(head, like: rows[place + 1], below: rows[..<place]) { continue }
       self.head = head
       self.rows = rows[(place + 1)...].map { row in
         row + Array(repeating: "", count: most - row.count)
@@ -66,6 +67,19 @@ struct PaymentText {
       return
     }
     return nil
+  }
+
+  /// Whether a line is a row of a table with headings, and only counts the later rows by chance.
+  private static func isRow(_ line: [String], like next: [String], below: ArraySlice<[String]>)
+    -> Bool
+  {
+    func form(_ cell: String) -> [Bool] { [DecimalNumber(cell) != nil, isAccount(cell)] }
+    let pairs = zip(line, next).filter { !$0.isEmpty && !$1.isEmpty }
+    return pairs.count { form($0) == form($1) } * 5 > pairs.count * 4
+      && below.contains { row in
+        row.count { !$0.isEmpty && !$0.isValue } >= next.count { !$0.isEmpty }
+          && !row.contains { $0.contains("笔数") }
+      }
   }
 
   /// Reads the batch.

@@ -21,6 +21,10 @@ extension ContentReader {
     at body: Int, _ envelope: MessageEnvelope
   ) throws(DocumentFault) -> SettlementList {
     var list: SettlementList = try read(at: body)
+    for (place, charge) in list.charges.enumerated() where charge.whollyUncovered != nil {
+      list.charges[place].uncovered = charge.whollyUncovered
+      list.charges[place].other = charge.other ?? charge.uncovered
+    }
     try fill(&list.settlement, at: body, envelope)
     list.settlement.insurance = list.settlement.insurance ?? list.stay.insurance
     try addUpFunds(of: &list.settlement)

@@ -55,7 +55,10 @@ extension ContentReader {
     _ marks: MessageMarks, _ envelope: MessageEnvelope
   ) throws(DocumentFault) -> FileContent? {
     if let body = try marks.onlyHolder(of: ["setlinfo"]) {
-      let isList = marks.holder(of: ["iteminfo", "diseinfo", "opspdiseinfo", "oprninfo"]) != nil
+      let isList =
+        marks.holder(of: ["iteminfo", "diseinfo", "opspdiseinfo", "oprninfo"]) != nil
+        || marks.holder(of: ["setl_end_date"]) != nil
+          && marks.holder(of: ["medfee_sumamt", "medfee_amt"]) == nil
       return isList
         ? .settlementList(try settlementList(at: body, envelope))
         : .settlement(try settlement(at: body, envelope))
@@ -96,7 +99,7 @@ struct MessageMarks {
       "setlinfo", "iteminfo", "diseinfo", "opspdiseinfo", "oprninfo", "bill_chkcode",
       "elec_bill_chkcode", "stmt_begndate", "stmt_rslt", "file_qury_no", "setlym",
       "med_list_codg", "hilist_code", "medins_list_codg", "feedetl_sn", "medfee_sumamt",
-      "medfee_amt",
+      "medfee_amt", "setl_end_date",
     ].map(FieldName.folded) + FeeLine.marks.map(FieldName.folded))
 
   /// Looks at all names, the outermost first.

@@ -42,6 +42,12 @@ extension SettlementLine: Tabular {
     .code(\.result, "result", "对账结果", "stmt_rslt", meanings: .reconciliations),
     Field(\.remark, "remark", "备注", "memo"),
   ])
+
+  /// A result needs no amounts. In a line to be compared, the remark's place has a flag.
+  var mayBePartial: Bool {
+    result != nil && person != nil && isReversal != nil
+      && remark.flatMap(Bool.init(written:)) == nil
+  }
 }
 
 /// A file of settlements in the form of 3202, which can have millions of lines.
@@ -72,6 +78,7 @@ public struct SettlementTable: Sendable {
       let names = head.header ?? columns + more
       let isLine = { (line: SettlementLine) in
         line.fund != nil && (!isResult || line.result != nil)
+          || line.mayBePartial && !head.form.hasBars && line.result?.contains(".") == false
       }
       guard head.fits(names, isLine) else { continue }
       (self.isResult, self.names) = (isResult, names)

@@ -48,10 +48,11 @@ extension Charge: Tabular {
     .code(
       \.category, "category", "医疗收费项目", "med_chrgitm", "med_chrgitm_type", meanings: .charges),
     Field(\.amount, "amount", "金额", "amt", "item_sumamt"),
-    Field(\.classA, "classA", "甲类", "claa_sumfee", "item_claa_amt"),
+    Field(\.classA, "classA", "甲类", "claa_sumfee", "item_claa_amt", "item_claa_sumfee"),
     Field(\.classB, "classB", "乙类", "clab_amt", "item_clab_amt"),
     Field(\.uncovered, "uncovered", "全自费", "fulamt_ownpay_amt", "item_ownpay_amt"),
     Field(\.other, "other", "其他", "oth_amt", "item_oth_amt"),
+    Field(\.whollyUncovered, "whollyUncovered", "全自费金额", "item_fulamt_ownpay_amt").hidden,
   ])
 }
 

@@ -83,6 +83,8 @@ public struct Charge: Hashable, Sendable {
   public internal(set) var uncovered: Fen?
   /// Other parts (其他).
   public internal(set) var other: Fen?
+  /// 全自费 in an edition of 4103 whose `item_ownpay_amt` means 其他.
+  var whollyUncovered: Fen?
 
   init() {}
 }
