@@ -58,7 +58,7 @@ extension PolicyTable {
         column: Column.person,
         guidance: "本表可不填。每行一次就医，导入时逐行计算，差一分即拒绝。此列填代号，如 甲：同一人的各行自上而下累计；不填为单独一人"),
       .init(column: Column.insurance, guidance: "政策表只有一个险种时可不填", choices: usualInsurances),
-      .init(column: Column.day, content: .date, guidance: "住院填出院日期；不填为政策的第一天"),
+      .init(column: Column.day, content: .date, guidance: "住院填出院日期。同一人的各行要么都填，要么都不填；不填为政策的第一天"),
       .init(column: Column.care, guidance: "这次就医的类别", choices: kindsOfCare),
       .init(column: Column.grade, guidance: "这家医院的等级；政策表不分等级时可不填", choices: grades),
       .init(column: Column.group, guidance: "此人的各种身份，用空格分开；在职不填", choices: String.usualGroups),

@@ -27,7 +27,9 @@ package struct PolicyTable: Sendable {
 
   /// As they were understood, in the order of `columns`.
   var rows: [[String]] {
-    terms.flatMap { term in term.rows.map { $0.row.cells(term.insurance, term.from) } }
+    terms.flatMap { term in
+      term.rows.map { $0.row.cells(term.insurance, $0.isDated ? term.from : 0) }
+    }
   }
 
   /// Reads and checks all rows and worked examples, so that a faulty table changes nothing.
@@ -39,7 +41,7 @@ package struct PolicyTable: Sendable {
     guard count > 0 else { return }
     let visits = terms.map { RowVisits($0.table) }
     for (term, visits) in zip(terms, visits) { try term.checkOrder(visits) }
-    let examples = try checkExamples(source, from: day)
+    let examples = try checkExamples(source)
     for row in terms.flatMap(\.rows) { try row.checkUnits() }
     notes += namesNotes
     notes += zip(terms, visits).flatMap { $0.notes($1, hasExamples: examples > 0) }
@@ -112,9 +114,7 @@ package struct PolicyTable: Sendable {
   }
 
   /// - Returns: The number of worked examples.
-  private mutating func checkExamples(_ source: ByteSource, from day: CalendarDate)
-    throws(DocumentFault) -> Int
-  {
+  private mutating func checkExamples(_ source: ByteSource) throws(DocumentFault) -> Int {
     // The user's names of columns are meant for the rows.
     var plain = source
     plain.choices = TableChoices(cells: source.choices.cells)
@@ -127,7 +127,7 @@ package struct PolicyTable: Sendable {
         description: "\(unread.place) lacks the headings of worked examples.",
         remedy: "Copy the headings from the template's sheet 算例, or give this sheet another name.")
     }
-    var examples = WorkedExamples(of: terms, from: day.number)
+    var examples = WorkedExamples(of: terms)
     for table in found.tables {
       var rows = try table.rows(with: Self.exampleColumns)
       while let row = try rows.next() { try examples.check(row) }

@@ -12,6 +12,8 @@ struct TypedRow: Sendable {
   /// Whether the costs of a worked example pass its deductible.
   var isReached: Bool = false
 
+  var isDated: Bool { (try? cells.text(Column.first)) != nil }
+
   init(_ cells: HeadedRow, shares: inout WrittenShares) throws(DocumentFault) {
     self.cells = cells
     (row.layer, row.care) = (try cells.layer(), try cells.kindsOfCare(Column.care))

@@ -11,21 +11,19 @@ struct WorkedExamples {
 
   private(set) var terms: [PolicyTable.Term]
   private(set) var count: Int = 0
-  /// The first day of rows without 开始日期.
-  private let first: UInt32
   /// By person, insurance and year.
   private var years: [[String]: [OtherVisit]] = [:]
 
-  init(of terms: [PolicyTable.Term], from first: UInt32) {
-    (self.terms, self.first) = (terms, first)
-  }
+  init(of terms: [PolicyTable.Term]) { self.terms = terms }
 
   /// Refuses a visit whose amounts the table misses, and marks the rows that it reaches.
   mutating func check(_ cells: HeadedRow) throws(DocumentFault) {
     let (index, day) = try term(for: cells)
     let (term, table) = (terms[index], terms[index].table)
     let visit = try Self.visit(in: cells, on: day, under: table)
-    let year = [try cells.text(Column.person) ?? cells.place, term.insurance, "\(day / 10_000)"]
+    // Visits without a day have a year of their own, since a preview lacks the first day.
+    let number = try cells.text(Column.day) == nil ? 0 : day / 10_000
+    let year = [try cells.text(Column.person) ?? cells.place, term.insurance, "\(number)"]
     count += 1
     guard count <= Self.visitsMax, years[year, default: []].count < Self.visitsOfYearMax else {
       throw DocumentFault(
@@ -60,7 +58,7 @@ struct WorkedExamples {
     guard let earliest = own.first else {
       throw cells.unknown(insurance, in: Column.insurance, accepted: all.joined(separator: ", "))
     }
-    let undated = own.first { terms[$0].from == first }
+    let undated = own.first { !terms[$0].rows.allSatisfy(\.isDated) }
     let day = try cells.date(Column.day)?.number ?? terms[undated ?? earliest].from
     guard let index = own.last(where: { terms[$0].from <= day }) ?? undated else {
       throw cells.refusal(of: Column.day, remedy: "Write a day from the table's first 开始日期 on.")

@@ -119,6 +119,7 @@ import Testing
       (.licence, "一级及以下", "未定级", true, false), (.licence, "二级及以上", "三级", true, false),
       (.licence, "一级及以下", "二级", false, false), (.licence, "三级", "二级", false, false),
       (.licence, "社区", "社区卫生服务中心", false, true), (.licence, "基层", "一级", false, true),
+      (.licence, "三级甲等", "三甲综合医院", true, false), (.licence, "三级甲等", "三级", false, true),
       (.benefit, "退休人员", "退休", true, false), (.benefit, "退休", "高血压", false, false),
       (.benefit, "退休", "提前退休", false, true), (.aid, "低保", "低保对象", true, false),
       (.aid, "低保", "低保边缘", false, true), (.aid, "低保", "最低生活保障", false, true),
