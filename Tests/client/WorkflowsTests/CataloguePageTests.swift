@@ -45,6 +45,21 @@ struct CataloguePageTests {
     #expect(try await covered() == "62.88")
   }
 
+  @Test("A province's own class and type of share count by their published meanings")
+  func ownCodes() async throws {
+    let pages = ["offices/1312-own-class.json", "offices/1319-direct-ratio.json"]
+    for page in pages {
+      let fault = await #expect(throws: LedgerClientFault.self) { try await run(page) }
+      #expect(fault?.refusalCode == "publication.unknown_code")
+    }
+    let facts = PublicationFacts(.codes, title: "代码", document: "", from: 20_240_101, until: 0)
+    let publisher = chain["insurance"]
+    try await publisher.submit(publisher.publish("460000:CODES", facts, documents: []))
+    try await run("offices/meanings.csv", into: "460000:CODES")
+    for page in pages + ["offices/1319.json"] { try await run(page) }
+    #expect(try await covered() == "80.68")
+  }
+
   @Test("The user chooses the group, and missing pages are named")
   func choosing() async throws {
     try await run("offices/1312.json")
@@ -168,10 +183,12 @@ struct CataloguePageTests {
 
   /// - Returns: The import's notes.
   @discardableResult
-  private func run(_ file: String, only: [String] = []) async throws -> String {
+  private func run(_ file: String, only: [String] = [], into name: String = Self.name) async throws
+    -> String
+  {
     var notes = ""
     var catalogue = CatalogueImport(
-      into: Self.name, from: try #require(CalendarDate(number: 20_240_101)), classBPercent: 0,
+      into: name, from: try #require(CalendarDate(number: 20_240_101)), classBPercent: 0,
       on: chain.ledger,
       by: chain["insurance"].identity)
     catalogue.choice = try RowChoice(only)

@@ -49,6 +49,7 @@ import Wording
     case .settlements: ("医疗费总额,结算ID,就诊ID,基金支付总额", "100,S1,M1,60", "100,,M2,60")
     case .claimPayees: ("受理单号,收款人,收款账号", "460000:C1,N1,\(account)", "460000:C2,N2,1234567")
     case .monthPayees: ("医疗机构,收款人,收款账号", "H1,甲院,\(account)", "H1,乙院,\(account)")
+    case .codes: ("代码类别,代码,含义", "医疗类别,9901,门诊", "医疗类别,9902,大病")
     case .claimList: ("受理单号,统筹区", "C1,460000", "110000:C2,460000")
     }
   }
@@ -213,11 +214,13 @@ import Wording
       try await session.generate(
         batch: "460000:B1", from: file, BatchTerms(bank: "bank", payer: MemoryChain.payer))
     case .answer: _ = try await session.results(in: file, for: "460000:B1", needsNumber: false)
-    case .catalogue, .policy:
+    case .catalogue, .policy, .codes:
       var work = CatalogueImport(
-        into: Self.policy, from: day, classBPercent: 0, on: chain.ledger, by: session.identity)
+        into: kind == .codes ? "460000:CODES" : Self.policy, from: day, classBPercent: 0,
+        on: chain.ledger, by: session.identity)
       work.newFacts = PublicationFacts(
-        kind == .policy ? .policy : .catalogue, title: "示例", document: "", from: day.number,
+        [.policy: .policy, .codes: .codes][kind] ?? .catalogue, title: "示例", document: "",
+        from: day.number,
         until: 0)
       work.noted = said
       _ = try await work.run(FileList([folder.path]))

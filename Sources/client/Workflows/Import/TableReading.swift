@@ -18,6 +18,7 @@ package struct TableReading: Sendable {
     package var grade: String?
     package var classBPercent: UInt32 = 0
     package var choice: RowChoice = RowChoice()
+    var meanings: CatalogueMeanings = CatalogueMeanings()
 
     package init(today: CalendarDate) {
       self.today = today

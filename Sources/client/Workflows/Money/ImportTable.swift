@@ -78,14 +78,15 @@ extension TableKind {
     case .success(let file) where file.inside == nil:
       switch file.content {
       // The lines of paper invoices have codes and names, as a catalogue has.
-      case .catalogue(let list) where list.call == nil: kind = first(of: .paper) ?? .catalogue
+      case .catalogue(let list) where list.call == nil:
+        kind = first(of: .paper, .codes) ?? .catalogue
       case .settlements(let table) where !file.headings.isEmpty && !table.isResult:
         kind = .settlements
       default: break
       }
     case .success: break
     case .failure(let fault):
-      kind = first(of: .policy, .paper)
+      kind = first(of: .policy, .paper, .codes)
       guard kind == nil, fault.isUnknownFile else { break }
       if try PayeeTable.recognised(in: source) != nil {
         kind = .payees
@@ -112,6 +113,7 @@ extension TableKind {
     case .claimPayees: (rawValue, "payees of claims", "收款账户表")
     case .monthPayees: (rawValue, "payees of institutions", "机构收款账户表")
     case .claimList: (rawValue, "list of claims", "受理单号清单")
+    case .codes: (rawValue, "meanings of codes", "代码含义表")
     case .answer, .catalogue, .settlements: nil
     }
   }

@@ -5,7 +5,7 @@ internal import Wording
 /// Every table that a command imports. A preview calls the import's own reader, and has no checks.
 package enum TableKind: String, CaseIterable, Sendable {
   case claim, account, payees, answer, catalogue, policy, paper, settlements
-  case claimPayees, monthPayees, claimList
+  case claimPayees, monthPayees, claimList, codes
 
   package var sought: SoughtTable {
     switch self {
@@ -15,6 +15,7 @@ package enum TableKind: String, CaseIterable, Sendable {
     case .answer: .bankAnswer
     case .catalogue: .catalogue
     case .policy: SoughtTable(PolicyTable.columns)
+    case .codes: SoughtTable(MeaningTable.columns)
     case .paper: SoughtTable(PaperInvoice.columns)
     case .settlements: .settlements
     case .claimPayees: PayeeTable.soughtHolders
@@ -37,6 +38,8 @@ package enum TableKind: String, CaseIterable, Sendable {
     case .account: return try EnrolmentTable.form.read(source, options)
     case .catalogue: return try ItemsFile(source, named: name, as: [.catalogue], options).reading
     case .policy: return try ItemsFile(source, named: name, as: [.policy], options).reading
+    case .codes:
+      return try ItemsFile(source, named: name, as: [.codes, .catalogue], options).reading
     case .payees:
       let table = try PayeeTable(source.document(), for: .draft, choices: choices)
       try table.checkNames()

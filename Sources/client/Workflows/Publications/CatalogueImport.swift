@@ -63,6 +63,7 @@ package struct CatalogueImport {
     var options = TableReading.Options(today: first)
     options.first = first
     (options.grade, options.classBPercent, options.choice) = (grade, classBPercent, choice)
+    options.meanings.region = publication
     for file in list.files where file.name.hasSuffix(".jsonl") {
       var lines = try TextLines(list.source(of: file))
       var number = 0
@@ -75,13 +76,25 @@ package struct CatalogueImport {
     pagesMark = try await states(of: [CataloguePages.mark])[0]?.sources.rows.first
     var pages = CataloguePages(of: publication, from: first, classB: classBPercent * 100, choice)
     for file in list.files where !file.name.hasSuffix(".jsonl") {
-      let read = try ItemsFile(list.source(of: file), named: file.name, as: sorts, options)
+      var read = try ItemsFile(list.source(of: file), named: file.name, as: sorts, options)
+      if !read.meanings.unknown.isEmpty {
+        try await options.meanings.known.merge(ledger.meanings(of: read.meanings.unknown)) { $1 }
+        read = try ItemsFile(list.source(of: file), named: file.name, as: sorts, options)
+      }
       for note in read.reading.lines { noted("\(file.name): \(note)") }
+      // A drug that is left out would count as not covered.
+      if let code = read.meanings.unknown.first { throw code.fault }
       switch read.content {
+      case .meanings(let items):
+        let name = OwnCode.publication(of: publication)
+        guard name == publication else {
+          throw Objection("the meanings of a province's codes belong in \(name): import them there")
+        }
+        for item in items { try await add(item) }
       case .policy(let table):
         try await submitWhole(table.plan(for: publication, on: ledger))
         count += table.count
-      case .catalogue(let catalogue, let survey): try await add(catalogue, survey)
+      case .catalogue(let catalogue, let survey): try await add(catalogue, survey, read.meanings)
       case .page(let entries, let number):
         try pages.add(entries.filter { !$0.isMapping }, of: file.name, page: number)
         for item in entries.filter(\.isMapping).compactMap(item) { try await add(item) }
@@ -101,7 +114,7 @@ package struct CatalogueImport {
       .message
     guard let newFacts else {
       // A publication that names no sort is a policy, and may hold a catalogue.
-      return known?.facts.sort == .policy ? [.policy, .catalogue] : [.catalogue]
+      return [known?.facts.sort ?? .catalogue, .catalogue]
     }
     if let known, known.status != .annulled {
       guard known.facts == newFacts else {
@@ -114,7 +127,7 @@ package struct CatalogueImport {
       (put.facts, put.draft.name, put.draft.operator) = (newFacts, publication, person ?? "")
       opening = [ledger.preparePublic("put", of: Publications.name, put, documents: []).call]
     }
-    return [newFacts.sort == .policy ? .policy : .catalogue]
+    return newFacts.sort == .policy ? [.policy] : [newFacts.sort, .catalogue]
   }
 
   /// All calls take effect, or none.
@@ -142,12 +155,13 @@ package struct CatalogueImport {
     }
   }
 
-  private mutating func add(_ catalogue: CatalogueFile, _ survey: CatalogueSurvey) async throws {
+  private mutating func add(_ catalogue: CatalogueFile, _ survey: CatalogueSurvey, _ meanings: CatalogueMeanings) async throws {
+    var meanings = meanings
     var entries = try catalogue.entries()
     var position = 0
     var counting: [CatalogueEntry] = []
     while let entry = try entries.next() {
-      guard choice.takes(entry) else { continue }
+      guard choice.takes(entry), let entry = meanings.apply(to: entry, choice) else { continue }
       if survey.counts(entry, at: position) { counting.append(entry) }
       position += 1
       guard counting.count == Self.codesAtOnce else { continue }

@@ -46,7 +46,9 @@ package struct ChangedRow: Encodable, Sendable {
     new.periods(differingFrom: old).flatMap { from, until in
       let (before, after) = (old.term(on: from), new.term(on: from))
       let plain = ChangedRow(
-        cells(ofTerm: before), cells(ofTerm: after), title: (after ?? before)?.charge.name ?? "")
+        OwnCode.cells(ofKey: new.code, before) ?? cells(ofTerm: before),
+        OwnCode.cells(ofKey: new.code, after) ?? cells(ofTerm: after),
+        title: (after ?? before)?.charge.name ?? "")
       let ofTable = rows(before.flatMap(BenefitTable.init), after.flatMap(BenefitTable.init))
       return ([plain].compactMap(\.self) + ofTable).map { found in
         var row = found

@@ -41,8 +41,8 @@ struct OwnCode: Hashable, Sendable {
   static let unknown: Refusal.Code = Refusal.Code(
     "publication.unknown_code",
     "amounts that depend on the named code wait for its meaning: fill in 'yilian publication "
-      + "template codes', and import it with 'publication items' into the named publication, of the "
-      + "sort 'codes'")
+      + "template codes FILE' (columns 代码类别, 代码, 含义), and import it with 'publication items' "
+      + "into the named publication, of the sort 'codes'")
 
   let list: List
   let code: String
@@ -51,18 +51,62 @@ struct OwnCode: Hashable, Sendable {
 
   /// - Parameter region: Begins with the code of the province that wrote it.
   init(_ list: List, _ code: String, of region: String) {
-    (self.list, self.code, publication) = (list, code, "\(region.prefix(2))0000:CODES")
+    (self.list, self.code, publication) = (list, code, Self.publication(of: region))
   }
 
+  static func publication(of region: String) -> String { "\(region.prefix(2))0000:CODES" }
+
   var key: String { RecordNumber.of("\(list.rawValue).\(RecordNumber.of(code))") }
+
+  /// A published meaning as its table has it; `nil` for any other mapping.
+  static func cells(ofKey key: String, _ term: PublicationTerm?) -> [(
+    column: String, text: String
+  )]? {
+    let list = List.allCases.first { key.hasPrefix($0.rawValue + ".") }
+    return list?.meanings.first { $0.name == term?.mapping.code }.map { [("含义", $0.label)] }
+  }
 
   var fault: LedgerClientFault {
     LedgerClientFault(Self.unknown, "\(list.label) \(list.rawValue)", "\(code), \(publication)")
   }
 }
 
+/// The meanings of the classes and types of share in one catalogue's files.
+struct CatalogueMeanings: Sendable {
+  /// The types under which platforms write the share that the patient pays first.
+  private static let firstShares: Set<String> = ["1", "01", "10"]
+  private static let unknownMax: Int = 64
+
+  /// Begins with the catalogue's region code.
+  var region: String = ""
+  var known: [OwnCode: String] = [:]
+  private(set) var unknown: [OwnCode] = []
+  private(set) var unusedCount: Int = 0
+
+  /// - Returns: `nil` for an entry with an unknown code, or with another share than the first.
+  mutating func apply(to entry: CatalogueEntry, _ choice: RowChoice) -> CatalogueEntry? {
+    if entry.isCharge, let type = entry.shareType, !Self.firstShares.contains(type),
+      type != choice[.shareType]
+    {
+      let meaning = choice[.shareType] == nil ? meaning(.shareType, type) : "unused"
+      if meaning == "unused" { unusedCount += 1 }
+      guard meaning == "first" else { return nil }
+    }
+    guard let grade = entry.ownGrade else { return entry }
+    return meaning(.chargeClass, grade).map(entry.reclassed)
+  }
+
+  private mutating func meaning(_ list: OwnCode.List, _ text: String) -> String? {
+    let code = OwnCode(list, text, of: region)
+    if known[code] == nil, unknown.count < Self.unknownMax, !unknown.contains(code) {
+      unknown.append(code)
+    }
+    return known[code]
+  }
+}
+
 extension RemoteLedger {
-  /// The approved meanings of those codes that have one. The newest holds for all days (P9).
+  /// The approved meanings of those codes that have one. The newest holds for all days (P10).
   func meanings(of codes: [OwnCode]) async throws -> [OwnCode: String] {
     var found: [OwnCode: String] = [:]
     for (name, own) in Dictionary(grouping: Set(codes), by: \.publication)

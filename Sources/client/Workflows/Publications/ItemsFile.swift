@@ -6,6 +6,7 @@ internal import Wording
 struct ItemsFile {
   enum Content {
     case policy(PolicyTable)
+    case meanings([PublicationItem])
     case catalogue(CatalogueFile, CatalogueSurvey)
     /// Pages are checked together, by `CataloguePages`.
     case page([CatalogueEntry], number: (number: Int, of: Int)?)
@@ -13,12 +14,20 @@ struct ItemsFile {
 
   let content: Content
   private(set) var reading: TableReading = TableReading()
+  /// With the codes whose entries are left out, because only the ledger can explain them.
+  private(set) var meanings: CatalogueMeanings
 
-  /// - Parameter sorts: The sorts of table that the publication takes: a policy's, a catalogue.
+  /// - Parameter sorts: The sorts of table that the publication takes.
   init(
     _ source: ByteSource, named name: String, as sorts: [PublicationFacts.Sort],
     _ options: TableReading.Options
   ) throws {
+    meanings = options.meanings
+    if sorts.contains(.codes), let table = try MeaningTable(source) {
+      content = .meanings(table.items)
+      reading = TableReading(count: table.items.count, notes: table.notes)
+      return
+    }
     if sorts.contains(.policy), let table = try PolicyTable(source, from: options.first) {
       guard table.count > 0 else { throw Objection("the policy's table has no row: fill it in") }
       try table.checkFunds()
@@ -44,7 +53,8 @@ struct ItemsFile {
       var survey = CatalogueSurvey(isHeaded: catalogue.call == nil)
       var entries = try catalogue.entries()
       while let entry = try entries.next() {
-        guard options.choice.takes(entry) else { continue }
+        guard options.choice.takes(entry), let entry = meanings.apply(to: entry, options.choice)
+        else { continue }
         try survey.add(entry.classed(as: options.grade), at: entries.place)
         reading.count = (reading.count ?? 0) + 1
       }
@@ -53,8 +63,20 @@ struct ItemsFile {
       content = .catalogue(catalogue, survey)
     case .cataloguePage(let entries):
       reading.count = entries.count
-      content = .page(entries, number: file.page)
+      var meant: [CatalogueEntry] = []
+      for entry in entries {
+        if let entry = meanings.apply(to: entry, options.choice) { meant.append(entry) }
+      }
+      content = .page(meant, number: file.page)
     case let other: throw Objection("\(name) is a \(Words(finished: other.kind.words))")
+    }
+    for code in meanings.unknown {
+      reading.assumed.append(
+        "\(code.list.label) \(code.code) is a province's own code: the import needs its meaning")
+    }
+    if meanings.unusedCount > 0 {
+      reading.assumed.append(
+        "\(meanings.unusedCount) rows have another type of share, and are left out")
     }
   }
 }

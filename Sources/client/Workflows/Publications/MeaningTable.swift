@@ -28,9 +28,9 @@ package struct MeaningTable {
   /// - Returns: `nil` for a file without these headings.
   init?(_ source: ByteSource) throws(DocumentFault) {
     let all = Self.columns.map(\.column)
-    guard let found = try? HeadedTable.all(in: source, columns: all, where: { $0 == Set(all) }),
-      !found.tables.isEmpty
-    else { return nil }
+    guard SoughtTable.first(of: [SoughtTable(Self.columns)], in: source) != nil else { return nil }
+    let found = try HeadedTable.all(in: source, columns: all) { $0 == Set(all) }
+    guard !found.tables.isEmpty else { return nil }
     notes = found.notes
     for table in found.tables {
       try table.needAtMostOne(of: all)

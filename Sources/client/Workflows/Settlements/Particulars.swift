@@ -170,7 +170,6 @@ struct KeptSettlement: Sendable {
   /// The counter's own figures; `nil` where the message states none.
   var deductedFen: Int64? { details.statesDeducted ? details.deductedFen : nil }
   var classBFen: Int64? { details.statesClassB ? details.classBFen : nil }
-  var statedEligibleFen: Int64? { details.statesEligible ? particulars?.eligibleFen : nil }
   var isRetired: Bool? {
     let details = message?.details ?? details
     return details.retired == details.working ? nil : details.retired

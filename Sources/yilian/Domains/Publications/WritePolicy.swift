@@ -8,7 +8,7 @@ struct WritePolicy: AsyncParsableCommand {
     abstract: "Writes the workbook of a policy's table (待遇政策): empty, or with a policy's rows.",
     discussion: "'publication items' reads it. Its second sheet says what to write in each column.")
 
-  @Argument(help: "The word 'policy' for an empty table, or a published policy as REGION:NUMBER.")
+  @Argument(help: "'policy' or 'codes' for an empty table, or a published policy as REGION:NUMBER.")
   var policy: String
   @Argument(help: "The new file, whose name ends with .xlsx.")
   var file: String = "policy.xlsx"
@@ -17,6 +17,9 @@ struct WritePolicy: AsyncParsableCommand {
   func validate() throws { try Self.checkName(ofWorkbook: file) }
 
   func run() async throws {
+    guard policy != "codes" else {
+      return try Self.write("代码含义", MeaningTable.columns, to: file, for: "publication items")
+    }
     var rows: [[String]] = []
     if policy != "policy" {
       try await withLedger(connection) { rows = try await $0.policyRows(of: policy) }
