@@ -94,6 +94,7 @@ SWIFT = {
         "Flows",
         "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange ClaimGate/withoutAuthors",
     ),
+    "nation-policies": suites("Flows", "CityYear"),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
     "unit": [""],

@@ -191,7 +191,7 @@ class Tiers:
             self.search("history-seeds", suites("Workflows", "History/guarded"), 20),
             *(
                 self.in_memory(f"nation-{part}")
-                for part in ("variants", "bills", "debts", "authors", "faults")
+                for part in ("variants", "bills", "debts", "authors", "policies", "faults")
             ),
             self.search("nation-seeds", suites("Flows", "FaultyNation/faults"), 20),
         )

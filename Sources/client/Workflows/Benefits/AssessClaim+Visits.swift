@@ -53,6 +53,12 @@ extension AssessClaim {
     if let typedFen { try await type(typedFen, on: own, facts, into: &result, in: session) }
     let fen = result.calculation.bills.map(\.granted.fen).sum
     if stored == nil, !own.isEmpty { try own.check(granted: fen) }
+    if result.calculation.hasLayers {
+      // CL3. Under 含先行自付, the class B that a grant needs beyond the eligible part is eligible.
+      let above = max(0, min(result.assessment.classBFen, fen - result.assessment.eligibleFen))
+      result.assessment.classBFen -= above
+      result.assessment.eligibleFen += above
+    }
     // No counter or flow lets reviewers read a correction's invoices.
     let isMakeUp = facts.business == .makeUp
     result.forReviewers =
@@ -268,6 +274,9 @@ extension AssessClaim {
 }
 
 extension ClaimCalculation {
+  /// Whether its table needs version 4 of the rules.
+  var hasLayers: Bool { bills.contains { !$0.dueFen.isEmpty } }
+
   /// The handler's grade, and a difference from the papers.
   var notes: [LedgerClientFault] {
     (grade.isEmpty ? [] : [LedgerClientFault(BenefitCause.statedFact, "grade", grade)])

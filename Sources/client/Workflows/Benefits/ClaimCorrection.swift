@@ -240,7 +240,7 @@ extension PersonYear.Claim {
 
 extension Session {
   /// The patient's calculated claim that is corrected next: the newest that is due another amount.
-  /// If its 大病 or 救助 measures what older visits left to the patient, those go first, except for one
+  /// If its rows may measure what the patient bore in older visits, those go first, except for one
   /// that only the newer claim's money pushes over a cap.
   /// - Parameter known: One claim's difference. If that is 0, older claims are left out. Without
   ///   it, a claim with an open fact comes after all differences.
@@ -261,9 +261,8 @@ extension Session {
       if known == nil, doubted == nil, outcome.openFact != nil { doubted = outcome }
       guard outcome.differenceFen != 0 else { continue }
       let steps = outcome.visits.flatMap(\.steps)
-      if next == nil, !steps.contains(where: { $0.fund != "pooled" && $0.beforeFen > 0 }) {
-        return outcome
-      }
+      let follows = steps.contains { $0.fund != "pooled" && $0.beforeFen > 0 || !$0.terms.isEmpty }
+      if next == nil, !follows { return outcome }
       let isOverCap = outcome.differenceFen < 0 && steps.contains { $0.dueFen < $0.bandedFen }
       if next == nil || !isOverCap { next = outcome }
     }

@@ -239,19 +239,19 @@ extension AssessedClaim {
 
   /// The ledger has the same money for each invoice and fund, and the same base for later visits.
   fileprivate func check(against claim: ClaimState, _ stored: ClaimCalculation) throws {
-    let hasLayers = stored.bills.contains { !$0.dueFen.isEmpty }
     func figures(_ calculation: ClaimCalculation) -> [String: [Int64]] {
       let all = calculation.bills.map { bill -> (String, [Int64]) in
         let base = [bill.eligibleFen, Int64(bill.careDate / 10_000)]
         let layers = [bill.deductedFen, bill.dueFen, [bill.classBFen, Int64(bill.careDate)]]
-        return (bill.invoice, bill.granted.parts + base + (hasLayers ? layers : []).joined())
+        return (bill.invoice, bill.granted.parts + base + (stored.hasLayers ? layers : []).joined())
       }
       return Dictionary(all) { first, _ in first }
     }
     let eligible = stored.bills.filter { claim.facts.invoices.contains($0.invoice) }.map(
       \.eligibleFen)
     guard coveredFen == claim.coveredFen, figures(calculation) == figures(stored),
-      eligible.sum == claim.facts.assessment.eligibleFen || !claim.facts.corrects.isEmpty
+      max(eligible.sum, coveredFen) == claim.facts.assessment.eligibleFen
+        || !claim.facts.corrects.isEmpty
     else { throw change(of: claim) }
     guard calculation.regions(making: claim.grantedFen) == claim.regions else {
       throw LedgerClientFault(BenefitCause.otherRegions, "regions", "\(claim.regions.count)")
