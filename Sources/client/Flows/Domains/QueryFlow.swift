@@ -4,15 +4,15 @@ internal import NetworkLayout
 internal import Workflows
 
 extension Flow {
-  /// Answers other chains' queries for catalogues, policies and vouchers.
-  static let queries: Flow = Flow(name: "queries", rules: [.answerQuery]) { context in
+  /// Answers other chains' queries for catalogues, policies and vouchers, and lists refused codes.
+  static let queries: Flow = Flow(name: "queries", rules: [.answerQuery, .shareCodes]) { context in
     [
       context.follower("queries", of: PacketNamespace.both) { events in
-        let asked = try await context.arrivedPackets(in: events).filter {
-          RecordQuery(messageType: $1.packet.messageType) != nil
-        }
-        let unanswered = try await context.failedPackets(in: events).compactMap(
-          RecordQuery.answered)
+        let arrived = try await context.arrivedPackets(in: events)
+        let failed = try await context.failedPackets(in: events)
+        try await context.noteRefusedCodes(sent: failed, received: arrived.map(\.1))
+        let asked = arrived.filter { RecordQuery(messageType: $1.packet.messageType) != nil }
+        let unanswered = failed.compactMap(RecordQuery.answered)
         for query in asked.map(\.0) + unanswered {
           try await context.follow(Job(.answerQuery, [query]))
         }

@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
@@ -18,7 +19,8 @@ extension Session {
         around: paid.facts.invoices, for: "fund order", by: nil, in: self)
       for (name, claim) in records.claims where names.contains(name) {
         let found = try await reissues(
-          of: paid, among: claim.facts.invoices, for: "fund order", isWary: paid.owedFen > 0)
+          of: paid.facts.invoices, among: claim.facts.invoices, for: "fund order",
+          isWary: paid.owedFen > 0)
         if !found.isEmpty { causes[name] = "\(Claims.asset(cause))" }
       }
     }
@@ -26,74 +28,123 @@ extension Session {
   }
 
   /// The settlements of treatments for which the patient still owes, with the cause in words.
-  func reimbursedBefore(among pairs: [SettlementPairing]) async throws -> [String: Words] {
+  /// - Parameter kept: The pairs' settlements with their persons and days of care.
+  func reimbursedBefore(among pairs: [SettlementPairing], _ kept: [KeptSettlement]) async throws
+    -> [String: Words]
+  {
     guard !pairs.isEmpty, try await !member().wrappedIndexKey.isEmpty else { return [:] }
-    let listed = try await ledger.debtList().filter { $0.namespace == Claims.name }
-    // FU20. Older rules leave a claim recovered when its repayment bounces.
-    let hasOlderWords =
-      !ledger.genesis.settings.has(.latestWord) || ledger.genesis.predecessor != nil
-    let owing = try await ledger.read(ClaimState.self, listed).filter {
-      $1.owedFen > 0 || hasOlderWords && $1.status == .recovered
-    }
-    guard !owing.isEmpty else { return [:] }
-    let settlements = Dictionary(pairs.map { ($0.invoiceName, $0.name) }) { $1 }
+    let debts = try await owedInvoices()
+    guard !debts.isEmpty else { return [:] }
+    let paired = Dictionary(pairs.map { ($0.invoiceName, $0) }) { $1 }
     let institutions = Set(pairs.map(\.settlement.facts.institution))
-    let ended = try await ledger.read(
-      InvoiceState.self, owing.flatMap(\.value.facts.invoices).map(InvoiceRelease.asset)
-    ).filter { !$1.counts }
-    let alike = try await settlementsWithoutInvoices(among: pairs, like: ended)
-    let reversed = Set(ended.filter { institutions.contains($1.facts.institution) }.map(\.name))
-      .union(alike.keys)
+    let unpaired = Set(pairs.filter(\.lacksInvoice).map(\.name))
+    let alone = kept.filter { unpaired.contains($0.name) }
     var causes: [String: Words] = [:]
-    for (name, claim) in owing where !reversed.isDisjoint(with: claim.facts.invoices) {
-      if claim.owedFen == 0, try await BankWord.stopping(name, in: self)?.isOpen != true {
+    for (invoice, claim) in debts {
+      let (name, institution) = (invoice.asset.key, invoice.facts.institution)
+      guard
+        institutions.contains(institution)
+          || alone.contains(where: { Treatment(invoice).compare(with: $0.state) != .different })
+      else { continue }
+      if let claim, claim.isRecovered,
+        try await BankWord.stopping(claim.name, in: self)?.isOpen != true
+      {
         continue
       }
-      let records = try await PersonRecords(
-        around: claim.facts.invoices, for: "month", by: nil, in: self)
-      let codes = records.own.map(\.facts.institution)
-      let settled = records.others.filter { codes.contains($0.facts.institution) }
-        .map(\.asset.key).filter { settlements[$0] != nil }
-      let found = try await reissues(of: claim, among: settled, for: "month", isWary: false)
-      let unpaired = claim.facts.invoices.flatMap { alike[$0] ?? [] }
-      for settlement in found.compactMap({ settlements[$0] }) + unpaired {
-        causes[settlement] =
-          "claim \(name) paid the patient for the treatment of settlement \(settlement): recover "
-          + "or write off that debt first, or revoke the settlement"
+      let records = try await PersonRecords(around: [name], for: "month", by: nil, in: self)
+      let settled = records.others.filter { $0.facts.institution == institution }
+        .map(\.asset.key).filter { paired[$0] != nil }
+      // Only the debt's own chain can write it off, so elsewhere a release is the way on.
+      let reissued = try await reissues(of: [name], among: settled, for: "month", isWary: false)
+        .compactMap { paired[$0] }.filter { claim != nil || !$0.settlement.isReleased(from: name) }
+      for settlement in try await reissued.map(\.name)
+        + settlements(among: alone, repeating: invoice, records)
+      {
+        causes[settlement] = Self.cause(of: settlement, for: name, claim: claim?.name)
       }
     }
     return causes
   }
 
-  /// Z16. By invoice, its person's settlements that may be of its treatment, and have no invoice on
-  /// this chain whose file could tell.
-  private func settlementsWithoutInvoices(
-    among pairs: [SettlementPairing], like invoices: Named<InvoiceState>
-  ) async throws -> [String: [String]] {
-    let alone = pairs.filter { $0.invoice == nil && !$0.settlement.isLeftOut }
-    var found: [String: [String]] = [:]
-    for (name, invoice) in invoices {
-      let treatment = Treatment(invoice)
-      let alike = alone.filter { treatment.compare(with: $0.settlement) != .different }.map(\.name)
-      guard !alike.isEmpty else { continue }
-      let own = try await ledger.settlements(beside: [invoice]).joined().map(\.name)
-      for settlement in own where alike.contains(settlement) {
-        found[name, default: []].append(settlement)
+  /// An ended invoice whose money has not come back. It has no claim if another chain paid.
+  private typealias OwedInvoice = (invoice: InvoiceState, claim: (name: String, isRecovered: Bool)?)
+
+  private func owedInvoices() async throws -> [OwedInvoice] {
+    let listed = try await ledger.debtList()
+    // FU20. Older rules leave a claim recovered when its repayment bounces.
+    let hasOlderWords =
+      !ledger.genesis.settings.has(.latestWord) || ledger.genesis.predecessor != nil
+    let owing = try await ledger.read(
+      ClaimState.self, listed.filter { $0.namespace == Claims.name }
+    )
+    .filter { $1.owedFen > 0 || hasOlderWords && $1.status == .recovered }
+    let claimed = owing.flatMap(\.value.facts.invoices).map(InvoiceRelease.asset)
+    let ended = try await ledger.read(
+      InvoiceState.self, claimed + listed.filter { $0.namespace == InvoiceContract.name }
+    ).filter { !$1.counts }
+    let byName = Dictionary(uniqueKeysWithValues: ended)
+    var found: [OwedInvoice] = ended.filter(\.value.isOwedElsewhere).map { ($0.value, nil) }
+    for (name, claim) in owing {
+      for invoice in claim.facts.invoices.compactMap({ byName[$0] }) {
+        found.append((invoice, (name, claim.owedFen == 0)))
       }
     }
     return found
   }
 
+  /// Those of some settlements without invoices that may be of an ended invoice's treatment.
+  private func settlements(
+    among alone: [KeptSettlement], repeating invoice: InvoiceState, _ records: PersonRecords
+  ) async throws -> [String] {
+    let tags = records.tags.map(\.bytes)
+    let own = alone.filter {
+      $0.closed.subjects.contains { $0.part == .person && tags.contains($0.tag.octets) }
+    }
+    guard !own.isEmpty else { return [] }
+    let name = invoice.asset.key
+    let red = InvoiceContract.asset(code: invoice.relatedCode, number: invoice.relatedNumber)
+    let lists = try await ledger.read(
+      InvoiceKin.self, records.tags.map { InvoiceKin.reversed(of: $0.hex) })
+    let days =
+      records.others.filter { $0.asset == red }.map(\.facts.issueDate)
+      + lists.flatMap(\.value.invoices).filter { $0.record == name }.map(\.date)
+    let bill = records.claims.filter(\.value.isGranted).flatMap { records.bills[$0.name] ?? [] }
+      .first { $0.invoice == name }
+    return own.filter {
+      Treatment(invoice, bill: bill).mayBeSettled(by: $0, reversedOn: days.first)
+    }
+    .map(\.name)
+  }
+
+  private static func cause(of settlement: String, for invoice: String, claim: String?) -> Words {
+    guard let claim else {
+      return "another chain paid the patient for the reversed invoice \(invoice), and settlement "
+        + "\(settlement) may be of that treatment: wait for the repayment there, or release that "
+        + "invoice with 'settlement decide --invoice'"
+    }
+    return "claim \(claim) paid the patient for invoice \(invoice), and settlement \(settlement) "
+      + "may be of that treatment: recover or write off that debt first, or revoke the settlement. "
+      + "If this chain recorded it without an invoice, and for another treatment, release it with "
+      + "'settlement decide --invoice'"
+  }
+
   /// - Parameter isWary: Takes any later invoice for a replacement if a file cannot be opened.
   private func reissues(
-    of claim: ClaimState, among invoices: [String], for purpose: String, isWary: Bool
+    of ended: [String], among invoices: [String], for purpose: String, isWary: Bool
   ) async throws -> [String] {
     try await PersonRecords(around: invoices, for: purpose, by: nil, in: self)
-      .pairs { !$1.counts && claim.facts.invoices.contains($1.asset.key) ? .visit : nil }
+      .pairs { !$1.counts && ended.contains($1.asset.key) ? .visit : nil }
       .filter { pair in
         let follows = pair.own.invoice.facts.issueDate >= pair.other.invoice.facts.issueDate
         let isUnread = pair.needsFiles && (pair.own.visit == nil || pair.other.visit == nil)
         return pair.verdict != .different || isWary && follows && isUnread
       }.map(\.own.invoice.asset.key)
+  }
+}
+
+extension SettlementPairing {
+  /// Whether it counts, and this chain has no invoice whose file could name its treatment.
+  fileprivate var lacksInvoice: Bool {
+    !settlement.isLeftOut && (invoice.map { settlement.head.hasOrigin && !$0.counts } ?? true)
   }
 }

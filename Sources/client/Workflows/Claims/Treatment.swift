@@ -49,6 +49,25 @@ struct Treatment: Sendable {
     return isEqual && isClose ? .same : .unknown
   }
 
+  /// CL18. Whether its person's settlement without an invoice may take this ended invoice's place,
+  /// also with another total.
+  /// - Parameter reversal: `nil` if the day is not known.
+  func mayBeSettled(by settlement: KeptSettlement, reversedOn reversal: UInt32?) -> Bool {
+    let (state, day, margin) = (settlement.state, settlement.careDate, TreatmentDays.toIssue)
+    guard compare(with: state) == .different else { return true }
+    guard state.facts.institution == facts.institution, !state.isReleased(from: invoice.asset.key)
+    else { return false }
+    let stated = bill.flatMap { $0.source == .issue ? nil : $0.careDate }
+    let first = stated ?? TreatmentDays.around(facts.issueDate, before: margin, after: 0).lowerBound
+    if first <= day, day <= max(first, facts.issueDate) { return true }
+    // A message without a day of care has the day of its settlement in that place.
+    let isToldApart = day < state.facts.date && (day > facts.issueDate || stated != nil)
+    guard !isToldApart, state.facts.date >= facts.issueDate else { return false }
+    return reversal.map {
+      TreatmentDays.around($0, before: margin, after: margin) ~= state.facts.date
+    } ?? true
+  }
+
   /// Whether the files can change the verdict on another invoice.
   func needsFiles(for other: InvoiceState, by scope: Scope) -> Bool {
     scope == .visit && mayShareVisit(with: other) || other.counts && resembles(other)

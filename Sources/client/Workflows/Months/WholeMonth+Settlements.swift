@@ -63,18 +63,20 @@ extension WholeMonth {
     let likely = try await ledger.likelyPairs(
       of: alone.map { ($0.name, $0.settlement) }, doubtsNames: releasesAny)
     var doubts = try await ledger.recordedTwice(among: reserves ? pairs : [])
-    try await doubts.merge(session.reimbursedBefore(among: pairs + copies)) { $1 }
+    try await doubts.merge(session.reimbursedBefore(among: pairs + copies, settlements)) { $1 }
     for pair in likely { doubts[pair.name] = pair.words }
     for pair in pairs + copies {
+      let isOwn = !pair.settlement.head.hasOrigin
       for place in places[pair.name] ?? [] {
-        rows[place].add(pair, reserves: reserves && !pair.settlement.head.hasOrigin)
+        if isOwn || pair.invoice != nil { rows[place].add(pair, reserves: reserves && isOwn) }
         if let doubt = doubts[pair.name] ?? pair.reversal { rows[place].doubt = doubt }
       }
     }
     return (pairs, likely)
   }
 
-  /// The copies whose bills this chain knows. The province of care has compared the others.
+  /// The copies whose bills this chain knows, or whose patients have claimed an ended invoice.
+  /// The province of care has compared the others.
   ///
   /// No link ties a copy to its bill. So a claimed invoice that may be of its treatment, and has no
   /// room for its share, comes before the invoice that it names.
@@ -98,7 +100,8 @@ extension WholeMonth {
           && ($0.names(copy.name) || Treatment($0).compare(with: copy.settlement) != .different)
       }
       copy.invoice = paid ?? named[index].compactMap { invoices[$0] }.first { !$0.isAnnulled }
-      return copy.invoice == nil ? nil : copy
+      let mayOwe = claimed[index].contains { invoices[$0]?.counts == false }
+      return copy.invoice != nil || mayOwe ? copy : nil
     }
   }
 }

@@ -132,6 +132,10 @@ function forClerks({ code, field, value, remedy }) {
       return [t(`入账 ${value} 的票据已失效。`, `The invoice of posting ${value} was cancelled.`), remedy];
     case 'invoice.paper_met':
       return [t(`纸票 ${value} 可能重复报销。`, `Paper ${value} may be reimbursed twice.`), remedy];
+    case 'publication.not_taken':
+      return [t('对方链无法接收最新条目。', 'The other chain cannot take the newest codes.'), remedy];
+    case 'publication.outdated':
+      return [t(`本链的条目 ${value} 不是最新的。`, `This chain's codes ${value} are outdated.`), remedy];
     case 'invoice.red_waits':
       return [t(`红票 ${value} 尚未登记。`, `Red invoice ${value} is not recorded yet.`), remedy];
     case 'compare.differs':

@@ -1,7 +1,9 @@
 import BuiltinContracts
 import LedgerClient
 import LedgerModel
+import SwiftProtobuf
 import Testing
+import Wire
 
 @testable import MemoryNation
 @testable import Workflows
@@ -39,7 +41,7 @@ import Testing
     for _ in 1...4 { try await wait(900, nation) }
     #expect(nation[sender].names(in: "relay.sent").count - sent == 2, "each change, once an hour")
 
-    try nation.move(older, toRules: 4)
+    try nation[older].decide([.with { $0.setSettings.rulesVersion = 4 }])
     for _ in 1...2 { try await wait(3_600, nation) }
     #expect(try await story.dueFen(on: "beijing") == 1_000)
     #expect(causes(nation) == [:])

@@ -18,6 +18,8 @@ import Testing
       (false, { $0.person = Visit(2).person }), (false, { $0.hospital = "H46010000099" }),
       (false, { $0.day = 20_250_710 }), (false, { $0.day = 20_250_731 }),
       (true, { _ in }), (true, { $0.day = 20_250_722 }),
+      (false, { ($0.day, $0.discharged) = (20_250_722, 20_250_715) }),
+      (true, { ($0.day, $0.discharged) = (20_250_731, 20_250_707) }),
     ]
     for (index, (isHeld, change)) in cases.enumerated() {
       try await settle(10 + index, in: office, change)
@@ -83,6 +85,13 @@ import Testing
     var bill = bill(number)
     change(&bill)
     try await office.nation.recordSettlement(of: bill)
+    guard let day = bill.discharged else { return }
+    let settler = office.nation["hainan"]["insurance"]
+    let kept = try await settler.ledger.settlements(named: [bill.settlement])
+    var stated = try #require(kept.first?.particulars)
+    stated.careDate = day
+    try await settler.submit(
+      SettlementMethods.supply { ($0.record, $0.particulars) = (bill.settlement, stated) })
   }
 
   private func holds(_ bureau: Bureau) async throws -> Bool {

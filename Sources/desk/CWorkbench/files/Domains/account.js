@@ -189,6 +189,7 @@ export const account = {
     checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
     adoptFiling: ['接收异地备案', 'Enter a filing'], sendFiling: ['发送异地备案', 'Send a filing'],
     answerQuery: ['答复他链查询', 'Answer a query'], passDocument: ['转发文件', 'Pass a document on'],
+    shareCodes: ['同步目录与政策', 'Share codes between chains'],
     setStanding: ['黑白名单与待遇'], confirmStanding: ['复核名单或待遇'], endStanding: ['终止名单或待遇'],
     moveEnrolment: ['转移参保'], ID_CARD: ['身份证', 'Identity card'], SMS: ['短信', 'SMS'],
     BLACK: ['黑名单', 'Blacklist'], WHITE: ['白名单', 'Whitelist'],

@@ -20,6 +20,7 @@ const HOLDS = [
   'fund.not_compared', 'sync.share_owed', 'compare.differs', 'compare.unnamed',
   'compare.not_reserved', 'settlement.exceeds_invoice', 'invoice.same_treatment',
   'invoice.red_waits', 'invoice.paper_met', 'claim.differs', 'claim.year_changed',
+  'publication.not_taken', 'publication.outdated',
   'claim.part_of_stay', 'claim.changed_in_stay', 'claim.above_settlement', 'claim.other_group',
 ];
 
