@@ -275,7 +275,7 @@ class Bureau(Story):
         self.assertIn(account, self.file)
         treasurer.sees("等银行回盘")
 
-    def answer(self, bank, result, counts):
+    def answer(self, bank, result, counts, final=None):
         head, line = self.file.splitlines()
         answer = f"{head}\r\n{line}|{result}\r\n".encode("gb18030")
         self.opens(bank, "回盘")
@@ -287,11 +287,13 @@ class Bureau(Story):
         bank.drops(answer, onto=".batch")
         bank.sees(counts)
         bank.inspect("answer")
+        if final:
+            bank.front.get_by_label(final).check()
         bank.presses("确认回盘")
         bank.sees("银行已回盘")
 
     def fail_and_correct(self, bank, handler, reviewer, claim):
-        self.answer(bank, "E001|账户已销户", "成功 0 · 失败 1")
+        self.answer(bank, "F|已清户", "成功 0 · 失败 0 · 没有结果 1", final="已清户")
         bank.inspect("batch-failed")
         with handler.page.expect_navigation():
             handler.page.get_by_label("当前岗位").select_option("insurance")
