@@ -6,7 +6,7 @@ internal import LedgerModel
 /// not depend on the open facts.
 struct Assumption {
   private var care: RecordCare = .unstated
-  private var fund: RecordFund?
+  private(set) var payer: SettlementFundLine.Payer = .unknown
   /// Whether an unknown insurance is the claim's.
   private var isSameInsurance: Bool = false
 
@@ -31,7 +31,9 @@ struct Assumption {
       }
     }
     if let open = (own + visits.compactMap(\.settlement)).first(where: { $0.openFundsFen > 0 }) {
-      vary(\.fund, over: ClaimAmounts.funds, .fund, of: open, "\(Settlements.asset(open.name))")
+      vary(
+        \.payer, over: [.pooled, .large, .serious, .aid, .other], .fund, of: open,
+        "\(Settlements.asset(open.name))")
     }
     if let open = visits.first(where: { $0.care == .unstated }) {
       vary(\.care, over: RecordCare.stated, .care, of: open.settlement, open.record)
@@ -49,12 +51,5 @@ struct Assumption {
   func care(of visit: PersonYear.Visit) -> RecordCare {
     let isPossible = visit.settlement?.possibleCare.contains(care) != false
     return visit.care == .unstated && isPossible ? care : visit.care
-  }
-
-  func paid(by settlement: KeptSettlement?) -> ClaimAmounts {
-    guard let fund, let settlement, fund != .pooled || settlement.mayBePooled else {
-      return ClaimAmounts()
-    }
-    return ClaimAmounts(ClaimAmounts.funds.map { $0 == fund ? settlement.openFundsFen : 0 })
   }
 }

@@ -337,12 +337,13 @@ extension KeptSettlement {
     return ClaimAmounts([
       state.facts.pooledFen + fen(ofLines: .pooled), funds.seriousFen, funds.aidFen,
     ])
+      + ClaimAmounts([assumedFen(.pooled), assumedFen(.serious, .large), assumedFen(.aid)])
   }
 
   /// The money of the funds that no policy's table has.
   var outsideFen: Int64 {
     let all = particulars.map { $0.funds.civilFen + $0.funds.otherFundsFen } ?? 0
-    return max(0, all - fen(ofLines: .pooled) - openFundsFen)
+    return max(0, all - fen(ofLines: .pooled) - openFundsFen) + assumedFen(.other)
   }
 }
 

@@ -133,10 +133,11 @@ struct VisitGrants {
     for turn in visits.indices {
       let (own, year) = (visits[turn], visits[turn].day / 10_000)
       var others = rest.filter { $0.careDate / 10_000 == year }.map { visit in
+        var visit = visit
+        visit.settlement?.assumedPayer = assuming.payer
         var other = facts.other(
           visit, isEarlier: visit.place < own.place, under: chosen[turn].policy)
         other.visit.conditions.care = assuming.care(of: visit)
-        other.visit.holds = other.visit.holds + assuming.paid(by: visit.settlement)
         return (place: visit.place, visit: other)
       }
       for (index, visit) in visits.enumerated() where index != turn && visit.day / 10_000 == year {
@@ -178,12 +179,13 @@ struct VisitGrants {
   private func findMoney(of visit: inout Visit, _ assuming: Assumption) {
     let known = visit.index.map { books.year.visits[$0] }
     var settlements: [String: KeptSettlement] = [:]
-    for case let one? in visit.bills.map(\.settlement) + [known?.settlement] {
+    for case var one? in visit.bills.map(\.settlement) + [known?.settlement] {
+      one.assumedPayer = assuming.payer
       // The year has one record of a settlement that two chains recorded.
       settlements[one.name.settlementNumber] = one
     }
     let paid =
-      settlements.values.map { $0.paid + assuming.paid(by: $0) }
+      settlements.values.map(\.paid)
       + (settlements.isEmpty ? visit.bills.map(\.stored.stated) : [])
     let others = known?.lines.filter { $0.root != root }.map(\.bill.granted) ?? []
     visit.holds = (paid + others).reduce(ClaimAmounts(), +)

@@ -11,7 +11,7 @@ import { t, yuan } from '../words.js';
 export const BY_HAND = [
   'application.no_catalogue', 'application.no_policy', 'application.ambiguous', 'claim.no_breakdown',
   'claim.open_return', 'claim.no_parts', 'claim.no_place', 'claim.no_group', 'claim.year_open',
-  'claim.no_quantity', 'claim.other_day_unread', 'publication.unknown_code',
+  'claim.year_unclear', 'claim.no_quantity', 'claim.other_day_unread', 'publication.unknown_code',
 ];
 
 /** The facts against a calculated amount, after which the handler types an amount and a reason. */

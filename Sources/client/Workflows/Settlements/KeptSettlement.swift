@@ -1,0 +1,119 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+
+/// A settlement with the closed part of its value.
+struct KeptSettlement: Sendable {
+  let name: String
+  let state: SettlementState
+  let closed: RecordClosed
+  var particulars: SettlementParticulars?
+  /// The meaning of a province's own code of its insurance.
+  fileprivate(set) var meantInsurance: String?
+  /// For one without details: its opened message, and the funds that this does not bear out.
+  private var message: SettlementParticulars?
+  private var doubtedFen: Int64 = 0
+  /// The fund for whose money a trial calculation takes the open funds.
+  var assumedPayer: SettlementFundLine.Payer = .unknown
+
+  init?(_ value: ProvenValue) {
+    guard value.asset.namespace == Settlements.name,
+      let state = SettlementState(stored: value.value)
+    else { return nil }
+    (name, self.state, closed) = (value.asset.key, state, value.closedPart ?? RecordClosed())
+    particulars = closed.particulars(as: SettlementParticulars.self)
+  }
+
+  /// Whether it is known which funds paid its `other_fen`.
+  var knowsFunds: Bool { state.facts.otherFen == 0 || particulars?.hasFunds == true }
+
+  var hasDetails: Bool { particulars?.hasDetails == true }
+  var ownCodes: [OwnCode] { particulars?.ownCodes(of: name) ?? [] }
+  private var details: SettlementDetails { particulars?.details ?? SettlementDetails() }
+
+  /// The counter's own figures; `nil` where the message states none.
+  var deductedFen: Int64? { details.statesDeducted ? details.deductedFen : nil }
+  var classBFen: Int64? { details.statesClassB ? details.classBFen : nil }
+  var isRetired: Bool? {
+    let details = message?.details ?? details
+    return details.retired == details.working ? nil : details.retired
+  }
+
+  /// The part of 大额 in the money for serious illness.
+  var largeFen: Int64? { hasDetails && knowsFunds ? details.largeFen + assumedFen(.large) : nil }
+
+  /// The money of which nobody has said which fund paid it.
+  var openFundsFen: Int64 {
+    knowsFunds ? fen(ofLines: .unknown) + doubtedFen : state.otherFundsFen
+  }
+
+  /// A message's stated sums rule out the pooled fund.
+  func assumedFen(_ payers: SettlementFundLine.Payer...) -> Int64 {
+    let isPossible = assumedPayer != .pooled || details.lines.contains { !$0.inSum }
+    return isPossible && payers.contains(assumedPayer) ? openFundsFen : 0
+  }
+
+  var hasOpenInsurance: Bool { meantInsurance == nil && state.facts.ownInsurance != nil }
+
+  func fen(ofLines payer: SettlementFundLine.Payer) -> Int64 {
+    details.lines.filter { $0.payer == payer }.map(\.fen).sum
+  }
+
+  /// Whether `supply` may divide its funds otherwise.
+  var mayChangeFunds: Bool {
+    guard knowsFunds else { return true }
+    return hasDetails
+      ? !details.lines.isEmpty : state.unfundedFen > 0 || particulars?.funds.otherFundsFen ?? 0 > 0
+  }
+
+  /// - Parameter message: `nil` if the member cannot open it.
+  func compared(with message: SettlementParticulars?) -> KeptSettlement {
+    var (checked, read) = (self, self)
+    (checked.message, read.particulars) = (message, message)
+    checked.doubtedFen =
+      message?.hasFunds == true
+      ? read.openFundsFen + max(0, read.paid.fen - paid.fen) : particulars?.funds.otherFundsFen ?? 0
+    return checked
+  }
+
+  var statedCare: RecordCare? { particulars?.care == .unstated ? nil : particulars?.care }
+
+  /// Its kind of care, or all that it may have.
+  var possibleCare: [RecordCare] {
+    if let statedCare { return [statedCare] }
+    return switch details.clearedAs {
+    case .inpatient: [.inpatient, .maternity]
+    case .outpatient, .pharmacy: RecordCare.stated.filter { $0 != .inpatient }
+    default: RecordCare.stated
+    }
+  }
+
+  var unknownCodes: [OwnCode] {
+    ((message ?? particulars)?.ownCodes(of: name, isUnknown: true) ?? [])
+      + [state.facts.ownInsurance].compactMap { meantInsurance == nil ? $0 : nil }
+  }
+
+  func fen(of fund: RecordFund) -> Int64 { Int64(clamping: fund.fen(in: state.amounts(closed))) }
+}
+
+extension RemoteLedger {
+  /// Every reader applies the meanings, so no amount waits for a settler's `supply`.
+  func applyingMeanings(to settlements: [KeptSettlement]) async throws -> [KeptSettlement] {
+    let meanings = try await meanings(
+      of: settlements.flatMap(\.ownCodes) + settlements.compactMap(\.state.facts.ownInsurance))
+    guard !meanings.isEmpty else { return settlements }
+    return settlements.map { settlement in
+      var meant = settlement
+      meant.particulars = settlement.particulars?.applying(meanings, of: settlement.name)
+      meant.meantInsurance = settlement.state.facts.ownInsurance.flatMap { meanings[$0] }
+      return meant
+    }
+  }
+
+  func settlements(named names: [String]) async throws -> [KeptSettlement] {
+    try await allValues(of: names.map(Settlements.asset)).compactMap {
+      $0.flatMap(KeptSettlement.init)
+    }
+  }
+}
