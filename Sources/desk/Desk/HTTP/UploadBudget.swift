@@ -37,7 +37,7 @@ struct UploadBudget: Sendable {
   func reading<Value>(
     _ body: [UInt8], as form: Route.Body, by user: DeskOperator, _ work: () async throws -> Value
   ) async throws -> Value {
-    let cost = try await blocking(on: .home) { Self.cost(of: body, as: form) }
+    let cost = try await blocking { Self.cost(of: body, as: form) }
     return try await readings.use(by: user, weight: cost) {
       // The next file may be read on another thread, which cannot use this one's free memory.
       defer { if cost > Self.trimmedBytes { malloc_trim(0) } }

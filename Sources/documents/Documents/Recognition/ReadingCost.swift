@@ -33,12 +33,17 @@ package enum ReadingCost {
     case .gzip: return unknown
     case .zip, .other: return growth * count
     case .text, .unknown:
-      // Gzip in Base64, as a whole text or as a value in one.
-      let hasGzip =
-        count <= archiveMax.bytes
-        && (start.starts(with: "H4sI".utf8)
-          || "\">[, ".contains { start.offset(of: "\($0)H4sI") != nil })
-      return hasGzip ? unknown : growth * count
+      return count <= archiveMax.bytes && hasGzip(start) ? unknown : growth * count
     }
+  }
+
+  /// Whether a text, or a value in it, begins as gzip does in Base64.
+  private static func hasGzip(_ text: [UInt8]) -> Bool {
+    var rest = text[...]
+    while let place = rest.offset(of: "H4sI") {
+      if place == 0 || "\">[, \t\n".utf8.contains(text[place - 1]) { return true }
+      rest = text[(place + 1)...]
+    }
+    return false
   }
 }

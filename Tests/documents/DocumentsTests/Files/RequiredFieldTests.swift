@@ -39,7 +39,7 @@ import Testing
 
   /// A field without a value has 1.
   private func object(_ fields: String) -> String {
-    let pairs = fields.split(separator: " ").map { $0.split(separator: "=") + ["1"] }
+    let pairs: [[Substring]] = fields.split(separator: " ").map { "\($0)=1".split(separator: "=") }
     return "{" + pairs.map { #""\#($0[0])": "\#($0[1])""# }.joined(separator: ", ") + "}"
   }
 
