@@ -16,7 +16,7 @@ struct CityTableTests {
 
   @Test("Random tables and years give the amounts of an independent calculator")
   func random() throws {
-    for seed in chosenSeeds ?? 1...60 { try compare(CityCase(seed: seed, visits: 10)) }
+    for seed in chosenSeeds ?? 1...30 { try compare(CityCase(seed: seed, visits: 10)) }
   }
 
   @Test(

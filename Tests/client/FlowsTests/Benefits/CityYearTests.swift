@@ -59,12 +59,16 @@ import Testing
       "清远-three", "重庆-aid", "江阴-aid", "济宁-top-up", "绍兴-year", "泰安-away", "广州-month"))
   func corrected(_ city: CityCase) async throws {
     let office = try await CityOffice(city, rows: city.plainRows)
-    var claims: [String] = []
-    for stay in city.visits { claims.append(try await office.province.pay(office.bill(stay))) }
+    var (bills, claims) = ([Bill](), [String]())
+    for stay in city.visits { bills.append(try await office.bill(stay)) }
+    for bill in bills { claims.append(try await office.province.pay(bill)) }
     try await office.publish(city.rows)
-    for claim in claims + claims { try await office.province.settleDifference(of: claim) }
+    for claim in claims + claims.reversed() {
+      let refusal = await code { try await office.province.settleDifference(of: claim) }
+      #expect([nil, "claim.corrects_first"].contains(refusal))
+    }
     #expect(try await office.held() == city.visits.map(\.dueFen))
-    #expect(office.province.paidFen == city.visits.flatMap(\.dueFen).sum)
+    #expect(try bills.map(office.province.postedFen) == city.visits.map(\.dueFen.sum))
   }
 
   @Test("After a red invoice, the next visit bears the year's deductible")
