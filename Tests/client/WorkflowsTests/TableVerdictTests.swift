@@ -234,7 +234,9 @@ import Wording
       try await chain.ledger.reconcile(FileList([folder.path]), of: "H1").notes.forEach(said)
     case .claimPayees: _ = try PayeeEntry.all(in: file, region: nil, noted: noted)
     case .monthPayees:
-      _ = try await WholeMonth(day, in: session).namePayees(from: file, Decision(), replaces: false)
+      var month = WholeMonth(day, in: session)
+      month.log = { _ in [] }
+      _ = try await month.namePayees(from: file, Decision(), replaces: false)
     case .claimList: _ = try Claims.names(in: file, noted: noted)
     }
     return notes.withLock { $0 }

@@ -41,9 +41,9 @@ extension ImportTable {
         code: code, place: fault?.place ?? "file", value: "",
         description: String(reason.trimmingPrefix(code).drop(while: ":： ".contains)), remedy: "")
     }
-    guard let names = kind.names else { return nil }
+    guard let titles = kind.titles else { return nil }
     self.init(
-      kind: names, outline: try Self.outline(of: source, kind, reading), notes: reading.notes)
+      kind: titles, outline: try Self.outline(of: source, kind, reading), notes: reading.notes)
   }
 
   private static func outline(of source: ByteSource, _ kind: TableKind, _ reading: TableReading)
@@ -77,11 +77,11 @@ extension TableKind {
     switch known {
     case .success(let file) where file.inside == nil:
       switch file.content {
-      // The lines of paper invoices have codes and names, as a catalogue has.
+      // Paper invoices have lines as a catalogue has, and the funds' payment as settlements have.
       case .catalogue(let list) where list.call == nil:
         kind = first(of: .paper, .codes) ?? .catalogue
       case .settlements(let table) where !file.headings.isEmpty && !table.isResult:
-        kind = .settlements
+        kind = first(of: .paper) ?? .settlements
       default: break
       }
     case .success: break
@@ -103,7 +103,7 @@ extension TableKind {
   }
 
   /// `nil` for the kinds that `FileContent` has.
-  fileprivate var names: (key: String, words: String, label: String)? {
+  fileprivate var titles: (key: String, words: String, label: String)? {
     switch self {
     case .claim: ("claimTable", "table of claims", ClaimTable.form.title + "表")
     case .account: ("enrolmentTable", "table of enrolments", EnrolmentTable.form.title + "表")
