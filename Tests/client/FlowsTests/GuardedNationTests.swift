@@ -45,10 +45,10 @@ import Testing
       try await switchedOff(change, finds: .unfinished)
     case .cityPolicies:
       nation.expectedFindings = []
-      try await nation.publish(.policy, "DY", in: "hainan", NewerPolicyTests.table(capFen: 1_000))
+      try await nation.publish(.policy, "XE", in: "hainan", NewerPolicyTests.table(capFen: 1_000))
       try await nation.settle()
-      #expect(try await nation["national"].ledger.codes(["310"], of: "460000:DY").approved == [nil])
-      #expect(nation.causes(of: "460000:DY", at: "hainan/insurance") == ["publication.not_taken"])
+      #expect(try await nation["national"].ledger.codes(["310"], of: "460000:XE").approved == [nil])
+      #expect(nation.causes(of: "460000:XE", at: "hainan/insurance") == ["publication.not_taken"])
     default: Issue.record("no story shows \(change)")
     }
   }

@@ -71,6 +71,7 @@ struct PolicyRowTests {
     let claim = try accepted.claimed("1")
     for field in [
       "", #""classBFen": 1"#, #""otherFundsFen": 1"#, #""deductedFen": [0]"#, #""dueFen": [0]"#,
+      #""admissionDate": 20260101"#,
     ] {
       var (chain, call, bill) = (accepted, ClaimAssess(), try ClaimBill(jsonString: "{\(field)}"))
       (call.record, call.version) = (TestChain.name("1"), claim.head.version)

@@ -19,9 +19,10 @@ extension Session {
         around: paid.facts.invoices, for: "fund order", by: nil, in: self)
       for (name, claim) in records.claims where names.contains(name) {
         let found = try await reissues(
-          of: paid.facts.invoices, among: claim.facts.invoices, for: "fund order",
-          isWary: paid.owedFen > 0)
-        if !found.isEmpty { causes[name] = "\(Claims.asset(cause))" }
+          of: paid.facts.invoices, among: claim.facts.invoices, for: "fund order")
+        if found.contains(where: { $0.verdict != .different || paid.owedFen > 0 }) {
+          causes[name] = "\(Claims.asset(cause))"
+        }
       }
     }
     return causes
@@ -54,12 +55,17 @@ extension Session {
       let records = try await PersonRecords(around: [name], for: "month", by: nil, in: self)
       let settled = records.others.filter { $0.facts.institution == institution }
         .map(\.asset.key).filter { paired[$0] != nil }
-      // Only the debt's own chain can write it off, so elsewhere a release is the way on.
-      let reissued = try await reissues(of: [name], among: settled, for: "month", isWary: false)
-        .compactMap { paired[$0] }.filter { claim != nil || !$0.settlement.isReleased(from: name) }
-      for settlement in try await reissued.map(\.name)
-        + settlements(among: alone, repeating: invoice, records)
-      {
+      var (held, open) = ([String](), alone)
+      for reissue in try await reissues(of: [name], among: settled, for: "month") {
+        guard let pair = paired[reissue.own.invoice.asset.key] else { continue }
+        if reissue.verdict == .different {
+          open += kept.filter { $0.name == pair.name && !$0.state.isLeftOut }
+        } else if claim != nil || !pair.settlement.isReleased(from: name) {
+          // Only the debt's own chain can write it off, so elsewhere a release is the way on.
+          held.append(pair.name)
+        }
+      }
+      for settlement in try await held + settlements(among: open, repeating: invoice, records) {
         causes[settlement] = Self.cause(of: settlement, for: name, claim: claim?.name)
       }
     }
@@ -92,7 +98,7 @@ extension Session {
     return found
   }
 
-  /// Those of some settlements without invoices that may be of an ended invoice's treatment.
+  /// Those of some settlements without open invoices that may be of an ended invoice's treatment.
   private func settlements(
     among alone: [KeptSettlement], repeating invoice: InvoiceState, _ records: PersonRecords
   ) async throws -> [String] {
@@ -124,21 +130,22 @@ extension Session {
     }
     return "claim \(claim) paid the patient for invoice \(invoice), and settlement \(settlement) "
       + "may be of that treatment: recover or write off that debt first, or revoke the settlement. "
-      + "If this chain recorded it without an invoice, and for another treatment, release it with "
+      + "If it is of another treatment, let the reviewers read its invoice, or release it with "
       + "'settlement decide --invoice'"
   }
 
-  /// - Parameter isWary: Takes any later invoice for a replacement if a file cannot be opened.
-  private func reissues(
-    of ended: [String], among invoices: [String], for purpose: String, isWary: Bool
-  ) async throws -> [String] {
+  /// The pairs in which an invoice may replace an ended one. A pair with the verdict `different`
+  /// is among them if its invoice is the later one, and a file cannot be opened.
+  private func reissues(of ended: [String], among invoices: [String], for purpose: String)
+    async throws -> [TreatmentPair]
+  {
     try await PersonRecords(around: invoices, for: purpose, by: nil, in: self)
       .pairs { !$1.counts && ended.contains($1.asset.key) ? .visit : nil }
       .filter { pair in
         let follows = pair.own.invoice.facts.issueDate >= pair.other.invoice.facts.issueDate
         let isUnread = pair.needsFiles && (pair.own.visit == nil || pair.other.visit == nil)
-        return pair.verdict != .different || isWary && follows && isUnread
-      }.map(\.own.invoice.asset.key)
+        return pair.verdict != .different || follows && isUnread
+      }
   }
 }
 

@@ -49,8 +49,8 @@ struct Treatment: Sendable {
     return isEqual && isClose ? .same : .unknown
   }
 
-  /// CL18. Whether its person's settlement without an invoice may take this ended invoice's place,
-  /// also with another total.
+  /// CL18. Whether its person's settlement may take this ended invoice's place, also with another
+  /// total. It serves where no open file of a new invoice can tell.
   /// - Parameter reversal: `nil` if the day is not known.
   func mayBeSettled(by settlement: KeptSettlement, reversedOn reversal: UInt32?) -> Bool {
     let (state, day, margin) = (settlement.state, settlement.careDate, TreatmentDays.toIssue)

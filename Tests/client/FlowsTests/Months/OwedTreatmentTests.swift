@@ -53,10 +53,16 @@ import Testing
     #expect(try await office.bureau.approveMonth(7, despiteDifferences: true).changedFen == 40_000)
   }
 
-  @Test("So it does beside a new invoice with another total, until a release")
-  func newInvoice() async throws {
-    let office = try await owing("beijing")
+  @Test(
+    "A new invoice with another total holds the month of a reviewer who cannot open it",
+    arguments: ["hainan", "beijing"])
+  func newInvoice(creditor: String) async throws {
+    let office = try await owing(creditor)
     let (care, bill) = (Bureau(office.nation["hainan"]), bill(10))
+    var other = self.bill(11)
+    other.day = 20_250_710
+    try await office.nation.record(other)
+    #expect(try await !holds(care))
     try await office.issue(bill.file.replacing(">V10<", with: ">YW1<"))
     try await office.nation.recordSettlement(of: bill)
     #expect(try await holds(care))
