@@ -164,14 +164,13 @@ struct BulkFormTests {
     (put.facts.insurance, put.facts.date) = ("310", 20_250_810)
     (put.facts.totalFen, put.facts.pooledFen, put.facts.accountFen) = (94_860, 60_000, 4_000)
     (put.facts.cashFen, put.facts.otherFen, put.facts.selfPaidFen) = (30_000, 860, 17)
-    if rules > 2, random.chance(20) {
-      (put.particulars.careDate, put.particulars.funds.seriousFen) = (20_250_810, 860)
-      put.particulars.details.largeFen = [0, 0, 860, 861, -1][random.number(0..<5)]
-      put.particulars.details.careCode = ["", "", "9901", "a b"][random.number(0..<4)]
-      if random.chance(10) { put.particulars.details.deductedFen = 94_861 }
-      if random.chance(20) { put.particulars.clearDetails() }
-    }
     while random.chance(35) { alter(&put, &random) }
+    if rules > 2, put.facts.otherFen == 860, let sort = UInt(put.draft.name.suffix(2)), sort < 7 {
+      (put.particulars.careDate, put.particulars.funds.seriousFen) = (20_250_810, 860)
+      if sort > 0 { put.particulars.details.largeFen = [2: 860, 3: 861][sort] ?? 0 }
+      if let code = [4: "9901", 5: "a b"][sort] { put.particulars.details.careCode = code }
+      if sort == 6 { put.particulars.details.deductedFen = 94_861 }
+    }
     return Transaction.Call(
       contract: SettlementContract.name, method: "put", arguments: damaged(put.encoded, &random),
       attachments: attached)
