@@ -34,7 +34,8 @@ extension AssessClaim {
       }
     }
     var institutions = papers.bills.map(\.invoice.facts.institution)
-    if tables.contains(where: \.needsFourthRules) {
+    let isGranted = setting.root != nil || setting.books.newPlace != .last
+    if isGranted || tables.contains(where: \.needsFourthRules) {
       let visits = setting.books.year.visits.filter { $0.insurance == facts.insurance }
       institutions += visits.map(\.institution)
       try await read.add(thoseOf: visits.flatMap(\.lines), on: session.ledger)

@@ -169,7 +169,10 @@ extension AssessClaim {
       var bill = papers.bills[place].stored
       if let admitted = papers.admitted(bill.invoice) {
         bill.admissionDate = admitted
-      } else if bill.admissionDate == 0, !papers.isOpen {
+      } else if papers.isOpen {
+        bill.admissionDate = right.assumedAdmission(
+          of: bill, isTyped: papers.bills[place].invoice.hasTyped)
+      } else if bill.admissionDate == 0 {
         bill.admissionDate = try await right.admission(
           of: bill, statedIn: answering(setting), session)
       }
@@ -243,8 +246,9 @@ extension AssessClaim {
     if parts.eligibleFen > eligible.sum { eligible = amounts }
     eligible = parts.eligibleFen.apportioned(by: eligible) ?? eligible
     classB = parts.classBFen.apportioned(by: classB.sum > 0 ? classB : amounts) ?? classB
+    let typed = hasFigures || open.isEmpty ? [] : try await typedLines(setting, in: session)
     for (index, place) in open.enumerated() {
-      let kept = hasFigures ? nil : try keptDeductions(of: papers.bills[place], setting)
+      let kept = try papers.keptDeductions(at: place, of: typed)
       papers.bills[place].stored.eligibleFen = kept?.eligibleFen ?? eligible[index]
       papers.bills[place].stored.classBFen = kept?.classBFen ?? classB[index]
     }
@@ -259,15 +263,32 @@ extension AssessClaim {
     result.assessment = parts
   }
 
-  /// Typed deductions go on only to a reissued invoice of the same amount.
-  /// - Returns: `nil` if the corrected claim had none.
-  private func keptDeductions(of bill: VisitGrants.Bill, _ setting: Setting) throws -> ClaimBill? {
+  /// The corrected claim's lines, if it has deductions that its papers do not state.
+  private func typedLines(_ setting: Setting, in session: Session) async throws -> [PersonYear.Line]
+  {
     let lines = setting.books.year.visits.flatMap(\.lines).filter { $0.root == setting.root }
-    guard lines.contains(where: { $0.bill.eligibleFen < $0.invoice.facts.amountFen }) else {
-      return nil
-    }
+    let cut = lines.filter { $0.bill.eligibleFen < $0.invoice.facts.amountFen }.map(\.bill)
+    guard !cut.isEmpty else { return [] }
+    guard opens else { return lines }
+    let purpose = "claim/\(claim)"
+    var old = try await BilledInvoices(
+      cut.map(\.invoice), settledBy: [], for: purpose, opens: false, in: session)
+    try await old.open(
+      by: { [decision] in try await session.open($0, for: purpose, by: decision.person) }, parser,
+      isNeeded: false)
+    return old.bills.map { old.statedEligible(of: $0)?.fen } == cut.map(\.eligibleFen) ? [] : lines
+  }
+}
+
+extension BilledInvoices {
+  /// Typed deductions go on only to a reissued invoice of the same amount that excludes no more.
+  /// - Returns: `nil` if the corrected claim had none.
+  fileprivate func keptDeductions(at place: Int, of lines: [PersonYear.Line]) throws -> ClaimBill? {
+    guard !lines.isEmpty else { return nil }
+    let bill = bills[place]
     guard let old = lines.first(where: { $0.bill.invoice == bill.stored.replaces }),
-      old.invoice.facts.amountFen == bill.invoice.facts.amountFen
+      old.invoice.facts.amountFen == bill.invoice.facts.amountFen,
+      old.bill.eligibleFen <= statedEligible(of: bill)?.fen ?? .max
     else { throw LedgerClientFault(BenefitCause.noDeductions, "invoice", bill.stored.invoice) }
     return old.bill
   }

@@ -103,7 +103,7 @@ struct BilledInvoices: Sendable {
     {
       return (fen + max(0, amount - facts.totalFen), true)
     }
-    guard let payment = files[bill.stored.invoice]?.invoice.payment,
+    guard let payment = files[bill.invoice.asset.key]?.invoice.payment,
       let own = payment.selfFunded?.rawValue, own > 0
     else { return nil }
     // A hospital that settles nothing calls everything 自费.

@@ -4,6 +4,9 @@ internal import LedgerModel
 
 /// A patient's right to an insurance on each day of a stay (CL25).
 struct Entitlement {
+  /// The length of a stay whose invoice states no admission.
+  private static let assumedDays: Int = 30
+
   let standings: Standings
   let insurance: String
   /// The region of the claim's agency.
@@ -32,15 +35,25 @@ struct Entitlement {
     }
   }
 
+  /// For an invoice that states no admission. If the patient had no right on the day of discharge,
+  /// only a typed paper, whose original the handler has, may have begun earlier.
+  /// - Returns: 0 unless the right begins or ends shortly before the discharge.
+  func assumedAdmission(of bill: ClaimBill, isTyped: Bool) -> UInt32 {
+    guard bill.care == .inpatient, isTyped || obstacle(on: bill.careDate) == nil else { return 0 }
+    var stay = bill
+    stay.admissionDate = Standings.day(bill.careDate, plus: -Self.assumedDays)
+    let isPart = openFacts(of: stay).contains { $0.cause.name == OpenFact.partOfStay.name }
+    return isPart ? stay.admissionDate : 0
+  }
+
   /// Version 3 of the rules keeps no day of admission. So without the file, a handler's reason for
   /// the end of the right shows that the stay began before it.
   /// - Returns: The last entitled day, or 0.
   func admission(of bill: ClaimBill, statedIn claims: [String], _ session: Session) async throws
     -> UInt32
   {
-    guard bill.source == .discharge, !claims.isEmpty, obstacle(on: bill.careDate) != nil else {
-      return 0
-    }
+    let isStay = bill.source == .discharge || bill.care == .inpatient
+    guard isStay, !claims.isEmpty, obstacle(on: bill.careDate) != nil else { return 0 }
     var endless = bill
     endless.admissionDate = 1
     guard let end = openFacts(of: endless).last,

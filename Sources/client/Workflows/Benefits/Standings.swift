@@ -167,7 +167,7 @@ struct Standings: Sendable {
 
   static func day(before day: UInt32) -> UInt32 { Self.day(day, plus: -1) }
 
-  private static func day(_ day: UInt32, plus days: Int) -> UInt32 {
+  static func day(_ day: UInt32, plus days: Int) -> UInt32 {
     CalendarDate(number: day).map { CalendarDate(daysSince1970: $0.daysSince1970 + days).number }
       ?? 0
   }

@@ -35,7 +35,7 @@ struct VisitFacts: Sendable {
     (facts.conditions.care, facts.holds) = (visit.care, visit.paid + visit.granted)
     (facts.classBFen, facts.otherFundsFen) = (visit.classBFen, visit.otherFundsFen)
     var other = OtherVisit(facts, isEarlier: isEarlier && !visit.isEnded)
-    guard policy.table.needsFourthRules else { return other }
+    guard policy.table.needsFourthRules || !isEarlier else { return other }
     let line = visit.lines.last { !$0.policy.isEmpty }
     let own = policies[line?.policy ?? policy.name, on: visit.careDate] ?? policy
     (other.name, other.table) = (visit.record, own.table)

@@ -49,9 +49,11 @@ extension VisitGrants {
     }
     var supposed: [(KeptSettlement, [AccountStanding])] = []
     let entries = standings.entries(on: day)
+    let retirements = table.rows.flatMap(\.groups).map { AccountStanding(.benefit, $0) }
+      .filter(\.isRetirement)
     for one in nearest(all.filter { $0.isRetired != nil })
     where one.isRetired != standings.groups(on: one.careDate).contains(where: \.isRetirement) {
-      let retired = one.isRetired == true ? [AccountStanding(.benefit, "退休")] : []
+      let retired = one.isRetired == true ? retirements : []
       guard retired.isEmpty || !entries.contains(where: \.isRetirement) else { continue }
       supposed.append((one, entries.filter { !$0.isRetirement } + retired))
     }

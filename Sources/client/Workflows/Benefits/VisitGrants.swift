@@ -202,9 +202,8 @@ struct VisitGrants {
       in: insurance, of: claim.placeOfRecord, on: visit.entitledDay)
     var steps: [BenefitStep] = []
     do throws(BenefitGap) {
-      steps = try policy.table.steps(
-        for: visit.facts(conditions), beside: others,
-        claimedFen: claimedFen)
+      steps = try policy.table.stepsInOrder(
+        for: visit.facts(conditions), beside: others, claimedFen: claimedFen)
     } catch { throw first.fault(error, under: policy.name) }
     // A single benefit says nothing of the other funds. The invoice's room bounds them.
     let held = policy.table.isSingle ? ClaimAmounts([visit.holds.pooledFen]) : visit.holds

@@ -47,7 +47,7 @@ package struct PaperInvoice: Sendable {
     .init(column: holder, isNeeded: true, guidance: "就诊人的姓名"),
     .init(column: amount, content: .yuan, isNeeded: true, guidance: "元；票面合计"),
     .init(column: funded, content: .yuan, isNeeded: true, guidance: "元；各基金已在医院支付的合计，没有则填 0"),
-    .init(column: serious, content: .yuan, guidance: "元；基金支付中大病保险的部分"),
+    .init(column: serious, content: .yuan, guidance: "元；基金支付中大病保险和大额补助的部分"),
     .init(column: aid, content: .yuan, guidance: "元；基金支付中医疗救助的部分，其余计为统筹"),
     .init(column: region, guidance: "六位区划代码；机构编号是国家编码时不填"),
     .init(column: lineCode, guidance: "有明细时每个项目一行，票据各列相同"),

@@ -12,6 +12,7 @@ extension PolicyTable {
     guard settings.has(.benefits) else { throw Objection.needsThirdRules("policies have tables") }
     if !settings.has(.cityPolicies) { try checkFitsThirdRules() }
     try checkFunds()
+    if publication.regionDepth < 2 { try checkFitsProvince() }
     var calls: [Transaction.Call] = []
     for term in terms.sorted(by: { ($0.insurance, $0.from) < ($1.insurance, $1.from) }) {
       let known = try await ledger.codes([term.insurance], of: publication).drafts[0]?.terms ?? []
@@ -27,6 +28,17 @@ extension PolicyTable {
       calls += PublicationMethods.setItems { ($0.record, $0.items) = (publication, [item]) }.calls
     }
     return calls
+  }
+
+  private func checkFitsProvince() throws(DocumentFault) {
+    guard let typed = terms.flatMap(\.rows).first(where: { $0.row.reach == .province }) else {
+      return
+    }
+    let place = typed.cells.place
+    throw DocumentFault(
+      code: "table.hidden_row", place: place, value: typed.row.conditionWords,
+      description: "\(place) never counts: a province's policy takes all care in it as 本地.",
+      remedy: "Publish a table with 省内 under each city's region code, or remove the row.")
   }
 
   private func checkFitsThirdRules() throws(DocumentFault) {

@@ -71,6 +71,15 @@ import Testing
     #expect(try bills.map(office.province.postedFen) == city.visits.map(\.dueFen.sum))
   }
 
+  @Test("Only a city's policy can have a row for 省内")
+  func provinceWide() async throws {
+    let province = try await Province()
+    let error = await #expect(throws: (any Error).self) {
+      try await province.nation.publish(rows: ["统筹,310,,,,省内,每次,0,,,70%"])
+    }
+    #expect(String(describing: error).contains("never counts"))
+  }
+
   @Test("After a red invoice, the next visit bears the year's deductible")
   func reversed() async throws {
     let office = try await CityOffice(#require(CityCase.places("济宁-top-up").first))

@@ -122,6 +122,34 @@ import Testing
     #expect(claims.map(\.state.grantedFen).sum == 480_000)
   }
 
+  @Test("A reissued invoice's own 自费 counts", arguments: [0, 500_000] as [Int64])
+  func statedDeductions(fen: Int64) async throws {
+    let province = try await Province()
+    let old = try await province.bill(1_000_000) { $0.selfFundedFen = 200_000 }
+    let name = try await province.bureau.submit(old)
+    try await province.bureau.assess(name) { $0.costs = .whole }
+    try await province.approve(name)
+    try await province.bureau.pay([name], in: province.nation)
+    try await province.nation.record(invoice: old.redFile)
+    let new = try await province.bill(1_000_000) {
+      ($0.visit, $0.issued, $0.selfFundedFen) = (old.number, 20_251_001, fen)
+    }
+    try await province.settleDifference(of: name, invoice: new.key)
+    try await province.settleDifference(of: name)
+    #expect(province.paidFen == (fen == 0 ? 800_000 : 400_000))
+  }
+
+  @Test("A later visit under a higher cap takes nothing from an earlier one")
+  func higherCap() async throws {
+    let province = try await Province(["统筹,310,,,退休,,年度,0,,2500,50%", "统筹,310,,,,,年度,0,,2000,50%"])
+    try await province.bureau.enter(.benefit, "退休", for: .person(province.person), from: 20_250_701)
+    let first = try await province.grant(province.bill(500_000) { $0.day = 20_250_310 })
+    let second = try await province.grant(province.bill(200_000))
+    try await province.bureau.pay([first.name, second.name], in: province.nation)
+    #expect([first.fen, second.fen, province.paidFen] == [200_000, 50_000, 250_000])
+    #expect(try await province.correct(first.name).correction == nil)
+  }
+
   @Test("An older claim goes first if the newer one's 大病 depends on it")
   func order() async throws {
     let serious = "大病,310,,,,,年度,10000,,,50%"

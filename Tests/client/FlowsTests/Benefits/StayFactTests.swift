@@ -43,6 +43,27 @@ import Testing
     #expect(try await province.settleDifference(of: name) == 100_000)
   }
 
+  @Test(
+    "A paper's stay may have begun before its enrolment began or ended", arguments: [true, false])
+  func paperStay(begins: Bool) async throws {
+    let province = try await Province(enrolledIn: nil)
+    let (bureau, bill) = (province.bureau, Bill(1, of: province.person, fen: 1_000_000))
+    try await bureau.enter(
+      .enrolment, "310", for: .person(bill.person), from: begins ? 20_250_910 : 20_240_101,
+      until: begins ? 0 : 20_250_909)
+    let papers = try PaperInvoice.all(in: bill.paperTable, today: province.handler.today)
+    for member in ["insurance", "review-1"] {
+      _ = try await bureau.chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
+    }
+    let name = try await bureau.submit(bill)
+    #expect(await province.stop(of: name) { $0.costs = .whole } == "claim.part_of_stay")
+    try await bureau.assess(name) {
+      $0.costs = .figures(overLimitFen: 0, classBFen: 0, uncoveredFen: 500_000)
+    }
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 400_000)
+  }
+
   @Test("An entry that changes within a stay stops it only if the amount depends on that")
   func changedEntries() async throws {
     let province = try await Province([
@@ -107,10 +128,12 @@ import Testing
     }
   }
 
-  @Test("A settlement shows a group that nobody entered", arguments: [false, true])
-  func group(isAided: Bool) async throws {
+  @Test("A settlement shows a group that nobody entered", arguments: ["退休", "退休职工", "低保"])
+  func group(_ word: String) async throws {
+    let isAided = word == "低保"
     let province = try await Province([
-      "统筹,310,,,退休,,每次,0,,,90%", "统筹,310,,,,,每次,0,,,80%", "救助,310,,,低保,,每次,0,,,50%",
+      "统筹,310,,,\(isAided ? "退休" : word),,每次,0,,,90%", "统筹,310,,,,,每次,0,,,80%",
+      "救助,310,,,低保,,每次,0,,,50%",
     ])
     try await province.bill(1_000_000) {
       ($0.day, $0.reply) = (20_250_310, ["psn_type": isAided ? "11" : "12"])
@@ -119,7 +142,7 @@ import Testing
     let name = try await province.bureau.submit(province.bill(5_000_000))
     #expect(await province.stop(of: name) == "claim.other_group")
     try await province.bureau.enter(
-      isAided ? .aid : .benefit, isAided ? "低保" : "退休", for: .person(province.person))
+      isAided ? .aid : .benefit, word, for: .person(province.person))
     #expect(await province.stop(of: name) == nil)
     try await province.approve(name)
     #expect(try province.state(name).grantedFen == 4_500_000)
