@@ -221,6 +221,7 @@ extension DocumentFault {
         remedy: "Unmerge the cells, and write the limit in each row. If kinds of care share it, "
           + "name them under 限额合并.")
     }
+    if code == "table.unread_sheet" { return self }
     // Below a merged heading, a row of ranges begins with that heading.
     let hasRange = value.prefix(400).contains(/\d[万元]*\s*[-~～—－至到]\s*\d|\d[万元]*以[上下内]/)
     let isOfCondition = [PolicyColumn.group, PolicyColumn.first].contains {

@@ -36,8 +36,7 @@ function choice(title, options, value, take) {
 
 /** @param {Preview} preview */
 function rowsOf({ columns, rows, count, notes }) {
-  const read = columns.flatMap(({ letter }, place) =>
-    (letter && rows.some((row) => row[place]) ? [place] : []));
+  const read = columns.flatMap((_, place) => (rows.some((row) => row[place]) ? [place] : []));
   const lines = notes.map((text) => note(recorded(text)));
   const more = lines.splice(NOTES_SHOWN);
   const sentence = count > rows.length
