@@ -86,6 +86,11 @@ def classify(literal: Literal, source: str, is_program: bool) -> tuple[str, str]
     if types == ["ArgumentHelp"]:
         return "help", f"ArgumentHelp.{member}"
     is_string = not is_program or any(call.function == "ValidationError" for call in calls)
+    # The faults and notes of a file keep their English until they are shown.
+    is_string |= any(
+        call.label in ("description", "meaning", "accepted") or call.function.endswith(".refusal")
+        for call in calls
+    )
     return "errors" if is_string else "messages", ".".join([*types, member])
 
 

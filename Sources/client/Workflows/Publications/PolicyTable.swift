@@ -221,17 +221,18 @@ extension DocumentFault {
         remedy: "Unmerge the cells, and write the limit in each row. If kinds of care share it, "
           + "name them under 限额合并.")
     }
-    if code == "table.unread_sheet" { return self }
-    // Below a merged heading, a row of ranges begins with that heading.
-    let hasRange = value.prefix(400).contains(/\d[万元]*\s*[-~～—－至到]\s*\d|\d[万元]*以[上下内]/)
-    let isOfCondition = [PolicyColumn.group, PolicyColumn.first].contains {
-      place.contains($0.label)
-    }
-    guard
-      hasRange && !isOfCondition && code != "table.hidden_row" || value == PolicyColumn.fund.label
-    else { return self }
+    guard isOfRanges else { return self }
     return with(
       remedy: "Write no ranges, and one row of headings: the first band's ratio under 支付比例, and "
         + "each further band's start and ratio under 起点2 and 比例2, 起点3 and 比例3.")
+  }
+
+  /// A second row of headings repeats the merged ones, and leaves ratios under no heading.
+  private var isOfRanges: Bool {
+    if code == "table.unknown_value", value == PolicyColumn.fund.label { return true }
+    if code == "table.unread_column", value.withoutWideLetters.hasSuffix("%") { return true }
+    return code != "table.hidden_row"
+      && ![PolicyColumn.group, PolicyColumn.first].contains { place.contains($0.label) }
+      && value.prefix(400).contains(/\d[万元]*\s*[-~～—－至到]\s*\d|\d[万元]*以[上下内]/)
   }
 }

@@ -60,6 +60,15 @@ struct PolicyTableTests {
   @Test("A range is refused with the columns of bands", arguments: ["起点2=0-3万", "3万以上=90%"])
   func range(row: String) throws { #expect(try PolicyBook([row]).fault().remedy.contains("起点2")) }
 
+  @Test("Ranges as a second row of headings are refused with the columns of bands")
+  func rangeHeadings() throws {
+    let book = PolicyBook(cells: [
+      ["基金↓", "险种↓", "累计方式↓", "起付线↓", "支付比例"], ["", "", "", "", "0-3万", "3万以上"],
+      ["统筹", "310", "每次", "800", "80%", "90%"],
+    ])
+    #expect(try book.fault().remedy.contains("起点2"))
+  }
+
   @Test("A merged deductible or band holds for each row, and a merged limit is refused")
   func merged() throws {
     let rows = try PolicyBook(["医院等级=三级|起付线=1300↓|起点2=3万↓|比例2=90%", "起付线=|比例2=95%"]).stored()
