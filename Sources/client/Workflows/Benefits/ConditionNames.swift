@@ -13,9 +13,9 @@ extension String {
   var namesGroup: Bool {
     let word = plainWord
     let isOrdinary =
-      word.contains("在职") || ["职工", "居民", "参保", "参保人", "未退休"].contains(word)
-      || ["普通", "一般", "成年", "成人"].contains(where: word.hasPrefix)
-    return isName && !isOrdinary
+      word.contains(/在[职岗]/) || word.wholeMatch(of: /(?:城乡|城镇|参保|医保|未退休|职工|居民|人)+/) != nil
+      || ["普通", "一般", "成年", "成人", "正常", "通用", "默认"].contains(where: word.hasPrefix)
+    return isName && !isOrdinary && !(word.contains("低保") && word.contains("特困"))
   }
 
   /// Whether it is a kind of institution without a grade, such as 社区, 县级 or 乡镇卫生院.

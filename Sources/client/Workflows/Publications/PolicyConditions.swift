@@ -49,6 +49,7 @@ extension HeadedRow {
     let words = text.split { $0.isWhitespace && !$0.isNewline }.map(String.init)
     guard words.allSatisfy({ $0.namesGroup && (words.count == 1 || $0.count > 1) }),
       words.count(where: { String.aidGroups.contains($0.plainWord) }) < 2,
+      words.count(where: { ["退休", "退职", "离休"].contains($0.plainWord) }) < 2,
       words.count <= PublicationContract.Limit.listed
     else {
       throw refusal(
