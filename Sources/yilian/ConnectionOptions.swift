@@ -52,9 +52,10 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
   @Option(name: .customLong("as"), help: "The acting member (with --dir).")
   var member: String?
 
+  /// A missing chain is refused on first use, because an empty template needs none.
   func validate() throws {
     if nodes.isEmpty { dir = dir ?? FolderOption.usual }
-    guard (dir == nil) != nodes.isEmpty else {
+    guard dir == nil || nodes.isEmpty else {
       throw ValidationError("Name the chain: either --dir DIR, or --node URL --genesis FILE.")
     }
     guard nodes.isEmpty || genesis != nil else {
@@ -72,7 +73,7 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
         maxAge: maxAge, passphrase: passphraseFile.map { URL(filePath: $0) })
       return named.map { named in ledger.asked(by: Asker(nowMs: nowMs) { named }) } ?? ledger
     }
-    guard let genesis else { throw Failure.usage("name the chain with --dir") }
+    guard let genesis, !nodes.isEmpty else { throw Self.noChain }
     return try await NodeAddress.open(
       nodes.map { NodeAddress($0, authorities: caFile) }, genesis: URL(filePath: genesis),
       maxAge: maxAge
@@ -107,6 +108,7 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
   /// The member who acts.
   /// - Parameter role: Without --as, the first member of the network folder with this purpose.
   func identity(default defaultMember: String? = nil) throws -> Identity {
+    guard dir != nil || !nodes.isEmpty else { throw Self.noChain }
     let formers = formerKey.map { URL(filePath: $0) }
     if let key {
       return try Identity.open(URL(filePath: key), formers: formers, passphrase: passphraseURL())
@@ -123,6 +125,10 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
   /// Opens another key file with the passphrase that was named.
   func identity(keyFile: URL) throws -> Identity {
     try Identity.open(keyFile, passphrase: try passphraseURL())
+  }
+
+  private static var noChain: Failure {
+    Failure.usage("name the chain: either --dir DIR, or --node URL --genesis FILE")
   }
 
   private static func check(_ member: String, in folder: NetworkFolder) throws {

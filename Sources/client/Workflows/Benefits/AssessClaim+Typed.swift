@@ -10,10 +10,18 @@ extension AssessClaim {
   /// the rest of the amount is pooled.
   func statedItems(of facts: ClaimFacts, making fen: Int64) -> [StatementLine] {
     guard facts.institution.isEmpty else { return items.map { StatementLine($0, fen: $1) } }
-    let lines = items.map { item, fen -> StatementLine in
-      let fund = ClaimAmounts.funds.first { $0.label == item }
-      return StatementLine(
-        fund.map { $0 == .pooled ? "\(facts.business)" : "\($0)" } ?? item, fen: fen)
+    let layers = items.map { item, _ in BenefitLayer.allCases.first { $0.labels.contains(item) } }
+    var lines: [StatementLine] = []
+    for ((item, fen), layer) in zip(items, layers) {
+      let name = layer.map { $0 == .pooled ? "\(facts.business)" : "\($0.fund)" } ?? item
+      // Two layers of one fund share its line. A layer that is named twice is not added up.
+      if layer != nil, layers.count(where: { $0 == layer }) == 1,
+        let index = lines.firstIndex(where: { $0.item == name })
+      {
+        lines[index] = StatementLine(name, fen: [lines[index], StatementLine(name, fen: fen)].fen)
+      } else {
+        lines.append(StatementLine(name, fen: fen))
+      }
     }
     let rest = fen - lines.fen
     guard lines.funds?.pooledFen == 0, rest != 0, rest.signum() == fen.signum() else {

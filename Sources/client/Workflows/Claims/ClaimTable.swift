@@ -57,8 +57,8 @@ enum ClaimTable {
       .init(column: fund, guidance: "医疗机构的补差或追回所属的基金，如 大病；不填则为统筹"),
     ], checks: [currency], marks: [[number], [business, asked]],
     assumptions: { table, defaults in
-      table.has(agency)
-        ? [] : ["the table has no column 经办机构: the agency is \(defaults.organisation)"]
+      let own: Words = "the table has no column 经办机构: the agency is \(defaults.organisation)"
+      return table.has(agency) ? [] : [own]
     }, record: record)
 
   /// A claim's name, with the region code of the row if it has none of its own.

@@ -41,8 +41,9 @@ struct OwnCode: Hashable, Sendable {
   static let unknown: Refusal.Code = Refusal.Code(
     "publication.unknown_code",
     "amounts that depend on the named code wait for its meaning: fill in 'yilian publication "
-      + "template codes FILE' (columns 代码类别, 代码, 含义), and import it with 'publication items' "
-      + "into the named publication, of the sort 'codes'")
+      + "template codes FILE' (columns 代码类别, 代码, 含义), create the named publication with "
+      + "'publication publish --sort codes' if it is new, and import the file with "
+      + "'publication items'")
 
   let list: List
   let code: String

@@ -128,9 +128,10 @@ package struct PolicyQuestion: Sendable {
 extension RemoteLedger {
   /// Why a policy has no benefit on a day.
   func absence(of policy: String, on day: CalendarDate) async throws -> Objection {
-    if let slash = policy.firstIndex(of: "/") {
-      _ = try await publishedTerms(of: [], in: String(policy[..<slash]), on: day)
+    guard let slash = policy.firstIndex(of: "/") else {
+      return Objection("the policy \(policy) lacks its insurance: add it, as in \(policy)/310")
     }
+    _ = try await publishedTerms(of: [], in: String(policy[..<slash]), on: day)
     return Objection("there is no benefit \(policy) on \(day)")
   }
 }

@@ -99,7 +99,7 @@ extension PolicyTable {
       guidance: "须与账户中专项待遇或救助身份的范围一致。在职、普通居民不填，并把该行放在退休等行的下面。用空格分开的几个身份须同时具备；任一即可的，各写一行",
       choices: String.usualGroups),
     .init(
-      column: Column.place, guidance: "本地、异地备案或异地未备案；异地可再分省内（不含本地）和省外；不填为不限",
+      column: Column.place, guidance: "本地、异地备案或异地未备案；异地可再分省内（不含本地）和省外。转诊按异地备案填写；不填为不限",
       choices: places + ["省内", "省外"]),
   ]
 
@@ -110,7 +110,7 @@ extension PolicyTable {
       choices: ["每次", "年度", "年度分段"]),
     .init(
       column: Column.deductible, content: .yuan, isNeeded: true,
-      guidance: "元；没有则填 0。年内逐次递减的用空格分开，如 800 400 0，最后一个数用于以后各次"),
+      guidance: "元；没有则填 0。年内逐次递减的用空格分开，如 800 400 0，最后一个数用于以后各次。大额从统筹封顶处算起，一般填 0，不要填统筹的限额"),
     .init(column: Column.again, content: .yuan, guidance: "元；年内第二次及以后的起付线。起付线已逐次列出的不填"),
     .init(
       column: Column.cap, content: .yuan,
@@ -129,7 +129,8 @@ extension PolicyTable {
   }
 
   private static let further: [FormColumn] = [
-    .init(column: Column.first, content: .date, guidance: "不填则为政策的生效日期。较晚的日期替换该险种的所有行"),
+    .init(
+      column: Column.first, content: .date, guidance: "不填则为政策的生效日期。较晚的日期替换该险种的所有行：没有变化的行也要按新日期再写一遍"),
     .init(
       column: Column.deductibleCap, content: .yuan,
       guidance: "元；一人一年最多负担的起付线，不用于“年度”。转到高等级医院只补差额的，各行填本行的起付线"),

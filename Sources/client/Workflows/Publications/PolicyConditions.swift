@@ -7,10 +7,7 @@ extension HeadedRow {
   private typealias Column = PolicyColumn
 
   func layer() throws(DocumentFault) -> BenefitLayer {
-    let full = ["统筹基金", "大额医疗费用补助", "大病保险", "医疗救助", "倾斜医疗救助"]
-    let layers = zip(BenefitLayer.allCases, full).map {
-      (names: [$0.label, $1, "\($0)"], value: $0)
-    }
+    let layers = BenefitLayer.allCases.map { (names: $0.labels + ["\($0)"], value: $0) }
     return try need(Column.fund, choice(Column.fund, of: layers))
   }
 
@@ -96,4 +93,9 @@ extension DocumentFault {
   func with(remedy: String) -> DocumentFault {
     DocumentFault(code: code, place: place, value: value, description: description, remedy: remedy)
   }
+}
+
+extension BenefitLayer {
+  /// Its short and its full name.
+  var labels: [String] { [label, ["统筹基金", "大额医疗费用补助", "大病保险", "医疗救助", "倾斜医疗救助"][rawValue]] }
 }

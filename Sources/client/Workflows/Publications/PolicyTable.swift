@@ -43,7 +43,7 @@ package struct PolicyTable: Sendable {
     for (term, visits) in zip(terms, visits) { try term.checkOrder(visits) }
     let examples = try checkExamples(source)
     for row in terms.flatMap(\.rows) { try row.checkUnits() }
-    notes += namesNotes
+    notes += namesNotes + shorterTermsNotes
     notes += zip(terms, visits).flatMap { $0.notes($1, hasExamples: examples > 0) }
     notes.append(
       Note(
@@ -137,6 +137,19 @@ package struct PolicyTable: Sendable {
     return examples.count
   }
 
+  /// A clerk who dates only the changed row ends all the others.
+  private var shorterTermsNotes: [Note] {
+    terms.compactMap { term in
+      let earlier = terms.filter { $0.insurance == term.insurance && $0.from < term.from }
+      guard let before = earlier.max(by: { $0.from < $1.from }),
+        before.rows.count > term.rows.count
+      else { return nil }
+      return term.rows.first(where: \.isDated)?.note(
+        meaning: "its 开始日期 ends all \(before.rows.count) earlier rows of this insurance: repeat "
+          + "those that still hold, with the same date")
+    }
+  }
+
   /// One note for each of a city's own words, which match nobody until accounts have them.
   private var namesNotes: [Note] {
     var seen = Set(String.usualGroups + [""])
@@ -215,6 +228,13 @@ extension DocumentFault {
       return with(
         remedy: "Write yuan, or state 万 in each cell (10万) or heading (年度限额（万元）), and nowhere else."
       )
+    }
+    if code == "document.amount_malformed", place.hasSuffix(", " + PolicyColumn.deductible.label),
+      !isOfRanges
+    {
+      return with(
+        remedy: "Write yuan as 1800 or 1万. If the deductible falls with each visit, put only "
+          + "spaces between the amounts: 800 400 0.")
     }
     if code == "table.merged_number" {
       return with(

@@ -13,6 +13,8 @@ struct WorkedExamples {
   private(set) var count: Int = 0
   /// By person, insurance and year.
   private var years: [[String]: [OtherVisit]] = [:]
+  /// Whether each person's visits have days.
+  private var hasDays: [String: Bool] = [:]
 
   init(of terms: [PolicyTable.Term]) { self.terms = terms }
 
@@ -24,6 +26,13 @@ struct WorkedExamples {
     // Visits without a day have a year of their own, since a preview lacks the first day.
     let number = try cells.text(Column.day) == nil ? 0 : day / 10_000
     let year = [try cells.text(Column.person) ?? cells.place, term.insurance, "\(number)"]
+    if let had = hasDays.updateValue(number > 0, forKey: year[0]), had != (number > 0) {
+      let place = cells.place(of: Column.day)
+      throw DocumentFault(
+        code: "document.value_missing", place: place, value: "",
+        description: "\(place): only some visits of this person have a day.",
+        remedy: "Fill in the 就诊日期 of all visits of one 人员, or of none.")
+    }
     count += 1
     guard count <= Self.visitsMax, years[year, default: []].count < Self.visitsOfYearMax else {
       throw DocumentFault(

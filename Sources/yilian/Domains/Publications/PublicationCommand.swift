@@ -3,6 +3,7 @@ internal import BuiltinContracts
 internal import Documents
 internal import Foundation
 internal import LedgerClient
+internal import LightVerifier
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -94,8 +95,11 @@ struct SetPublicationItems: LedgerCommand {
 
   func run(on ledger: RemoteLedger) async throws {
     let identity = try connection.identity(default: Publications.recorder)
-    let (record, _) = try await ledger.existingRecord(name.asset)
-    let first = from ?? (record as? PublicationState)?.facts.fromDate ?? 0
+    guard let value = try await ledger.value(of: name.asset).fact?.value else {
+      throw Failure.refused(
+        "there is no publication \(name.record): create it first with 'yilian publication publish'")
+    }
+    let first = from ?? PublicationState(stored: value)?.facts.fromDate ?? 0
     guard let first = CalendarDate(number: first) else {
       throw Failure.usage("--from is \(first): write the day as yyyymmdd")
     }

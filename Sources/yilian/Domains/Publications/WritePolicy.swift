@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import LedgerClient
+internal import Wording
 internal import Workflows
 
 struct WritePolicy: AsyncParsableCommand {
@@ -23,6 +24,9 @@ struct WritePolicy: AsyncParsableCommand {
     var rows: [[String]] = []
     if policy != "policy" {
       try await withLedger(connection) { rows = try await $0.policyRows(of: policy) }
+      if rows.isEmpty {
+        Terminal.error("note: \(policy) has no approved rows of a policy, so the table is empty")
+      }
     }
     try Self.write(
       PolicyTable.title, PolicyTable.columns, rows: rows, examples: PolicyTable.exampleColumns,

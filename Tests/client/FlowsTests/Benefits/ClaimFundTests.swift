@@ -24,6 +24,10 @@ import Testing
       ($0.policies, $0.typedFen, $0.items) = ([], 500, [("救助", 200)])
     }
     #expect(try province.items(name) == ["scattered": 300, "aid": 200])
+    try await bureau.assess(name) {
+      ($0.policies, $0.typedFen, $0.items) = ([], 500, [("大额", 300), ("大病保险", 100)])
+    }
+    #expect(try province.items(name) == ["scattered": 100, "serious": 400])
     let parts: [(Int64, Int64)] = [
       (6_454_500, 100), (8_000_000, 1_500_000), (6_454_500, 1_272_750),
     ]

@@ -49,6 +49,15 @@ import Testing
     #expect([fault.code, fault.place] == [code, place])
   }
 
+  @Test("A forgotten day, a list with slashes and a single dated row get their own advice")
+  func slips() throws {
+    let stays = ["甲,2025-03-10,住院,三级,10000,,7360", "甲,,住院,三级,10000,,7680"]
+    #expect(try Self.book(stays).fault().place == "cell 算例!B3, 就诊日期")
+    #expect(try PolicyBook(["起付线=800/400"]).fault().remedy.contains("800 400 0"))
+    let notes = try PolicyBook(["医疗类别=住院", "", "医疗类别=住院|开始日期=2025-07-01"]).read().notes
+    #expect(notes.filter { $0.meaning.contains("ends all 2") }.map(\.place) == ["sheet 政策, row 4"])
+  }
+
   @Test("An empty sheet of examples is accepted, and one with other headings is refused")
   func sheets() throws {
     var book = PolicyBook([""])
