@@ -49,8 +49,16 @@ enum OutlineText {
       }
     }
     var columns: [(key: String, label: String)] = []
-    for entry in shown.flatMap(\.entries) where !columns.contains(where: { $0.key == entry.key }) {
-      columns.append((entry.key, entry.label))
+    // A column that earlier rows lack stands before its right neighbour.
+    for part in shown {
+      var place = columns.count
+      for entry in part.entries.reversed() {
+        if let known = columns.firstIndex(where: { $0.key == entry.key }) {
+          place = known
+        } else {
+          columns.insert((entry.key, entry.label), at: place)
+        }
+      }
     }
     let rows = shown.map { part in columns.map { part[$0.key].map(text) ?? "-" } }
     return Terminal.table([columns.map(\.label)] + rows).map { space + $0 }
