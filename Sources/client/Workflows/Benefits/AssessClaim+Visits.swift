@@ -251,6 +251,9 @@ extension AssessClaim {
       let kept = try papers.keptDeductions(at: place, of: typed)
       papers.bills[place].stored.eligibleFen = kept?.eligibleFen ?? eligible[index]
       papers.bills[place].stored.classBFen = kept?.classBFen ?? classB[index]
+      if !hasFigures, typedFen == nil, kept == nil, let own = papers.bills[place].settlement {
+        papers.bills[place].hasOpenClassB = own.classBFen == nil && eligible[index] < amounts[index]
+      }
     }
     if open.count < own.count || setting.root != nil && !hasFigures {
       parts.eligibleFen = min(facts.totalFen, own.map { papers.bills[$0].stored.eligibleFen }.sum)

@@ -51,7 +51,7 @@ package enum BenefitCause {
       + "filing with a region code as its --scope, or type the amount with a reason")
   static let yearOpen: Refusal.Code = Refusal.Code(
     "claim.year_open",
-    "the amount depends on the kind of care or the funds of the named record, and the ledger "
+    "the amount depends on the day, kind of care or funds of the named record, and the ledger "
       + "lacks them: have its settlement's owner assess the claim, or type the amount with a reason"
   )
   static let yearUnclear: Refusal.Code = Refusal.Code(
@@ -64,8 +64,8 @@ package enum BenefitCause {
       + "a catalogue, or claim them separately")
   static let noDeductions: Refusal.Code = Refusal.Code(
     "claim.no_deductions",
-    "the corrected claim has typed deductions, and the named invoice needs its own: name a "
-      + "catalogue, or assess a MAKE_UP with figures")
+    "the named invoice needs its own deductions, as the policy counts 先行自付 or the corrected "
+      + "claim's were typed: name a catalogue, or assess the claim or a MAKE_UP with figures")
   static let noBreakdown: Refusal.Code = Refusal.Code(
     "claim.no_breakdown",
     "the invoice has no breakdown (收费明细) of the named item: import its settlement's fee lines, or "

@@ -42,6 +42,8 @@ struct VisitGrants {
     var homeRegion: String = ""
     /// The day by which the patient's entitlement is judged.
     var entitledDay: UInt32 = 0
+    /// Whether only its settlement divides its costs, without stating 先行自付.
+    var hasOpenClassB: Bool = false
   }
 
   struct Outcome: Sendable {
@@ -114,6 +116,7 @@ struct VisitGrants {
     func facts(_ conditions: VisitConditions) -> BenefitVisit {
       var facts = BenefitVisit(conditions, day: day, eligibleFen: eligibleFen)
       (facts.classBFen, facts.holds) = (bills.map(\.stored.classBFen).sum, holds)
+      if bills.contains(where: \.hasOpenClassB) { facts.classBFen = nil }
       facts.otherFundsFen =
         (settlements.isEmpty ? bills.map(\.stored.otherFundsFen) : settlements.map(\.outsideFen))
         .sum

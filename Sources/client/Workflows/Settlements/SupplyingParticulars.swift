@@ -95,15 +95,16 @@ extension Session {
 
   /// Gives stays their invoices' days of discharge, which may lie in an earlier year.
   /// - Returns: The names of those that have changed.
+  /// - Throws: If such a stay is another member's to supply.
   func supplyDays(of settlements: [KeptSettlement], for purpose: String) async throws -> Set<String>
   {
-    let stays = try await suppliable(
-      among: settlements.filter { settlement in
-        let (state, known) = (settlement.state, settlement.particulars)
-        return state.isInForce && !state.paidInvoice.isEmpty && known?.details.dayKnown == false
-          && known?.careDate == state.facts.date
-          && settlement.possibleCare.contains { $0 == .inpatient || $0 == .maternity }
-      })
+    let stays = settlements.filter { settlement in
+      let (state, known) = (settlement.state, settlement.particulars)
+      return state.isInForce && !state.paidInvoice.isEmpty && known?.details.dayKnown == false
+        && known?.careDate == state.facts.date
+        && settlement.possibleCare.contains { $0 == .inpatient || $0 == .maternity }
+    }
+    let own = try await Set(suppliable(among: stays).map(\.name))
     let readable = try await visible(stays.map { InvoiceRelease.asset($0.state.paidInvoice) })
       .values.filter {
         Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
@@ -118,6 +119,11 @@ extension Session {
         for stay in stays where stay.state.paidInvoice == invoice.key {
           if visit.unreadDay != nil, (visit.admitted ?? 0) / 10_000 < stay.careDate / 10_000 {
             throw LedgerClientFault(BenefitCause.otherDayUnread, "invoice", invoice.key)
+          }
+          guard own.contains(stay.name) else {
+            guard (visit.discharged ?? .max) / 10_000 < stay.careDate / 10_000 else { continue }
+            throw LedgerClientFault(
+              BenefitCause.yearOpen, "record", "\(Settlements.asset(stay.name))")
           }
           var new = stay.particulars
           new?.careDate = min(visit.discharged ?? .max, stay.careDate)

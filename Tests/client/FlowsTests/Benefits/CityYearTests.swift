@@ -71,6 +71,24 @@ import Testing
     #expect(try bills.map(office.province.postedFen) == city.visits.map(\.dueFen.sum))
   }
 
+  @Test("含先行自付 needs that figure if a settlement excludes costs")
+  func openClassB() async throws {
+    let province = try await CityOffice(#require(CityCase.places("江阴-aid").first)).province
+    let bill = try await province.bill(1_000_000) {
+      ($0.insurance, $0.funds, $0.reply) = ("390", ["390100": 540_000], ["inscp_scp_amt": "9000"])
+    }
+    let name = try await province.bureau.submit(bill)
+    func assess(_ costs: AssessClaim.Costs) async throws {
+      try await province.bureau.assess(name) {
+        ($0.policies, $0.costs) = (province.policies ?? [], costs)
+      }
+    }
+    #expect(await code { try await assess(.whole) } == "claim.no_deductions")
+    try await assess(.figures(overLimitFen: 0, classBFen: 100_000, uncoveredFen: 0))
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 322_000)
+  }
+
   @Test("Only a city's policy can have a row for 省内")
   func provinceWide() async throws {
     let province = try await Province()

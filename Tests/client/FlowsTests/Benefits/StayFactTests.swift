@@ -89,6 +89,22 @@ import Testing
     }
   }
 
+  @Test("A stay of December that was settled in January stops a handler who cannot date it")
+  func otherOwner() async throws {
+    let province = try await Province(["统筹,310,,,,,每次,0,,10000,80%"])
+    let stay = try await province.bill(1_000_000) {
+      ($0.discharged, $0.day, $0.funds) = (20_241_220, 20_250_105, ["310100": 800_000])
+    }
+    // An assessment lets reviewers read its invoice.
+    let first = try await province.bureau.submit(stay)
+    try await province.bureau.assess(first) { ($0.policies, $0.typedFen) = ([], 0) }
+    let other = province.bureau.chain["review-1"]
+    let kept = try await other.ledger.settlements(named: [stay.settlement])
+    let stop = await code { _ = try await other.supplyDays(of: kept, for: "claim/\(first)") }
+    #expect(stop == "claim.year_open")
+    #expect(try await province.grant(province.bill(1_200_000)).fen == 960_000)
+  }
+
   @Test("A suspension within a paid stay is a to-do")
   func lateSuspension() async throws {
     let province = try await Province()
