@@ -79,6 +79,13 @@ extension AssessClaim {
     (result.calculation.bills, result.calculation.typed) = (bills, true)
     let shares = bills.map(\.granted.fen)
     result.shares = fen == 0 || due.fen > 0 && zip(shares, rooms).allSatisfy(<=) ? shares : []
+    let isDivided =
+      stored.map { $0.bills.isEmpty || !$0.policies.isEmpty || !facts.assessment.items.isEmpty }
+      ?? (!policies.isEmpty || !items.isEmpty)
+    if !isDivided, fen > 0, facts.corrects.isEmpty, bills.map(\.care).contains(.inpatient) {
+      result.notes.append(
+        LedgerClientFault(ClaimFunds.allPooled, "granted", "\(Fen(rawValue: fen))"))
+    }
     guard !policies.isEmpty, result.calculatedFen != fen else { return }
     let yuan = "\(Fen(rawValue: result.calculatedFen))"
     result.notes.append(LedgerClientFault(BenefitCause.typed, "calculated", yuan))

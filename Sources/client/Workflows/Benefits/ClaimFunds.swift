@@ -12,6 +12,10 @@ struct ClaimFunds {
     "claim.other_funds",
     "the claim's budget items do not show the named yuan of 统筹, 大病 and 救助: assess it again "
       + "without --item, or type the amount with its items")
+  static let allPooled: Refusal.Code = Refusal.Code(
+    "claim.all_pooled",
+    "the stay's typed yuan all count as 统筹: if they include 大病 or 救助, assess it with --policy or "
+      + "--item")
 
   /// With its assessment and set-offs.
   let claim: ClaimState

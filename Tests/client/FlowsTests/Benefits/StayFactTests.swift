@@ -97,7 +97,8 @@ import Testing
     }
     // An assessment lets reviewers read its invoice.
     let first = try await province.bureau.submit(stay)
-    try await province.bureau.assess(first) { ($0.policies, $0.typedFen) = ([], 0) }
+    let typed = try await province.bureau.assess(first) { ($0.policies, $0.typedFen) = ([], 100) }
+    #expect(typed.notes.compactMap(\.refusalCode).contains("claim.all_pooled"))
     let other = province.bureau.chain["review-1"]
     let kept = try await other.ledger.settlements(named: [stay.settlement])
     let stop = await code { _ = try await other.supplyDays(of: kept, for: "claim/\(first)") }

@@ -63,6 +63,8 @@ export const noteMessages = (notes = []) => notes.map(({ code, field, value, rem
       `The papers state insurance ${value}, which is not this claim's. Check it.`),
     'claim.no_enrolment': t('链上没有此人的参保登记，请核对参保情况。',
       "The ledger has no enrolment of this person. Check the person's insurance."),
+    'claim.all_pooled': t(`手填的 ${value} 元全部计入统筹；含大病或救助的，请分基金填写。`,
+      `The typed ${value} yuan all count as pooled; if other funds pay a part, divide them.`),
     'claim.typed': t(`金额是经办人填写的；按政策是 ${value} 元。`,
       `The handler typed the amount; the policy gives ${value} yuan.`),
     'claim.stated_fact': t(`“${value}”是经办人填写的，请对照材料。`,
