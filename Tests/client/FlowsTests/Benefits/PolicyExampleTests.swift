@@ -76,7 +76,7 @@ import Testing
       let table = try PolicyBook.read(Array(Data(contentsOf: file)))
       #expect(table.count > 3 && table.terms.flatMap(\.rows).allSatisfy { $0.isReached })
       let facts = PublicationFacts(.policy, title: name, document: "", from: day.number, until: 0)
-      let record = "460000:\(name.uppercased())"
+      let record = "460100:\(name.uppercased())"
       try await clerk.submit(clerk.publish(record, facts, documents: []))
       _ = try await clerk.ledger.submit(
         table.plan(for: record, on: clerk.ledger), by: clerk.identity)
