@@ -3264,7 +3264,8 @@ public final class Routes {
 
   /**
    * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
-   * 1319), or a policy's table. Repeating is safe.
+   * 1319), or a policy's table. With a title, sort and fromDate it makes the publication too.
+   * Repeating is safe.
    */
   public JsonObject publicationItems(String key, byte[] file)
       throws NotProven, Refused, Unanswered {
@@ -3273,7 +3274,8 @@ public final class Routes {
 
   /**
    * POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301 to
-   * 1319), or a policy's table. Repeating is safe.
+   * 1319), or a policy's table. With a title, sort and fromDate it makes the publication too.
+   * Repeating is safe.
    */
   public JsonObject publicationItems(String key, byte[] file, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
@@ -3314,6 +3316,24 @@ public final class Routes {
   public JsonObject publicationPublish(String key, byte[] file, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "publication/{key}/publish", key, file, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/publication/{key}/rows. The approved rows of a policy, of the 200 codes changed
+   * last, or of one code.
+   */
+  public JsonObject publicationRows(String key)
+      throws NotProven, Refused, Unanswered {
+    return publicationRows(key, Map.of());
+  }
+
+  /**
+   * GET /v1/publication/{key}/rows. The approved rows of a policy, of the 200 codes changed
+   * last, or of one code.
+   */
+  public JsonObject publicationRows(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "publication/{key}/rows", key, null, parameters, null);
   }
 
   /**
@@ -4245,8 +4265,9 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key is
-   * its kind: claim, account, payees, answer, catalogue, policy or paper.
+   * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
+   * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
+   * claimPayees, monthPayees, claimList, codes.
    */
   public JsonObject tablePreview(String key, byte[] file)
       throws NotProven, Refused, Unanswered {
@@ -4254,8 +4275,9 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key is
-   * its kind: claim, account, payees, answer, catalogue, policy or paper.
+   * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
+   * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
+   * claimPayees, monthPayees, claimList, codes.
    */
   public JsonObject tablePreview(String key, byte[] file, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {

@@ -936,6 +936,10 @@ export class Routes {
     return this.#caller.json('POST', 'publication/{key}/publish', { key, file, parameters, idempotencyKey, once: true });
   }
 
+  publicationRows(key, parameters) {
+    return this.#caller.json('GET', 'publication/{key}/rows', { key, parameters });
+  }
+
   publicationSearch(parameters) {
     return this.#caller.json('GET', 'publication', { parameters });
   }

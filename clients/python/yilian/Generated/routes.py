@@ -1098,7 +1098,8 @@ class Routes:
 
     def publication_items(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/items. Sets the codes of a publication from catalogues (1301
-        to 1319), or a policy's table. Repeating is safe."""
+        to 1319), or a policy's table. With a title, sort and fromDate it makes the publication
+        too. Repeating is safe."""
         return self._caller.json("POST", "publication/{key}/items", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def publication_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
@@ -1110,6 +1111,11 @@ class Routes:
         """POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
         version of it."""
         return self._caller.json("POST", "publication/{key}/publish", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def publication_rows(self, key: str, parameters: dict | None = None) -> dict:
+        """GET /v1/publication/{key}/rows. The approved rows of a policy, of the 200 codes changed
+        last, or of one code."""
+        return self._caller.json("GET", "publication/{key}/rows", key=key, parameters=parameters)
 
     def publication_search(self, parameters: dict | None = None) -> dict:
         """GET /v1/publication. Searches by facts, the newest change first. Each hit is proven;
@@ -1422,8 +1428,9 @@ class Routes:
         return self._caller.json("POST", "bankProfiles/{key}", key=key, fields=fields)
 
     def table_preview(self, key: str, file: bytes, parameters: dict | None = None) -> dict:
-        """POST /v1/tables/{key}. Shows a table as it would be read, and records nothing. The key
-        is its kind: claim, account, payees, answer, catalogue, policy or paper."""
+        """POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
+        its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
+        claimPayees, monthPayees, claimList, codes."""
         return self._caller.json("POST", "tables/{key}", key=key, file=file, parameters=parameters)
 
     def todos(self) -> dict:
