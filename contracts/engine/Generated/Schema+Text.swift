@@ -1763,13 +1763,12 @@ extension Schema {
       3 classBFen sint64 先行自付
       4 statesClassB bool
       5 largeFen sint64 大额补助支付: a part of `serious_fen`
-      6 statesEligible bool else `eligible_fen` is the total
-      7 retired bool 退休
-      8 working bool 在职
-      9 dayKnown bool its invoice has nothing to add to the day of care
-      10 careCode string 医疗类别代码, unless it is a national one
-      11 clearedAs yilian.records.v1.Care 清算类别, beside such a code
-      12 lines *yilian.settlements.v1.FundLine 地方基金
+      6 retired bool 退休
+      7 working bool 在职
+      8 dayKnown bool its invoice has nothing to add to the day of care
+      9 careCode string 医疗类别代码, unless it is a national one
+      10 clearedAs yilian.records.v1.Care 清算类别, beside such a code
+      11 lines *yilian.settlements.v1.FundLine 地方基金
     message yilian.settlements.v1.FundLine
       1 code string 基金支付类型
       2 fen sint64 金额

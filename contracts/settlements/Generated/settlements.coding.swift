@@ -79,13 +79,12 @@ extension SettlementDetails: WireMessage {
     if let value = reader.sint64(3) { self.classBFen = value }
     if let value = reader.bool(4) { self.statesClassB = value }
     if let value = reader.sint64(5) { self.largeFen = value }
-    if let value = reader.bool(6) { self.statesEligible = value }
-    if let value = reader.bool(7) { self.retired = value }
-    if let value = reader.bool(8) { self.working = value }
-    if let value = reader.bool(9) { self.dayKnown = value }
-    if let value = reader.string(10) { self.careCode = value }
-    if let value = reader.enumeration(11, Swift.type(of: self.clearedAs)) { self.clearedAs = value }
-    while let value = reader.message(12, SettlementFundLine.self) { self.lines.append(value) }
+    if let value = reader.bool(6) { self.retired = value }
+    if let value = reader.bool(7) { self.working = value }
+    if let value = reader.bool(8) { self.dayKnown = value }
+    if let value = reader.string(9) { self.careCode = value }
+    if let value = reader.enumeration(10, Swift.type(of: self.clearedAs)) { self.clearedAs = value }
+    while let value = reader.message(11, SettlementFundLine.self) { self.lines.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -94,13 +93,12 @@ extension SettlementDetails: WireMessage {
     writer.sint64(3, self.classBFen)
     writer.bool(4, self.statesClassB)
     writer.sint64(5, self.largeFen)
-    writer.bool(6, self.statesEligible)
-    writer.bool(7, self.retired)
-    writer.bool(8, self.working)
-    writer.bool(9, self.dayKnown)
-    writer.string(10, self.careCode)
-    writer.enumeration(11, self.clearedAs)
-    for value in self.lines { writer.message(12, value) }
+    writer.bool(6, self.retired)
+    writer.bool(7, self.working)
+    writer.bool(8, self.dayKnown)
+    writer.string(9, self.careCode)
+    writer.enumeration(10, self.clearedAs)
+    for value in self.lines { writer.message(11, value) }
   }
 }
 

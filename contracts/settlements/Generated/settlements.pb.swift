@@ -190,9 +190,6 @@ public nonisolated struct SettlementDetails: Sendable {
   /// 大额补助支付: a part of `serious_fen`
   public var largeFen: Int64 = 0
 
-  /// else `eligible_fen` is the total
-  public var statesEligible: Bool = false
-
   /// 退休
   public var retired: Bool = false
 
@@ -1070,7 +1067,7 @@ nonisolated extension SettlementParticulars: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension SettlementDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Details"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}deducted_fen\0\u{3}states_deducted\0\u{3}class_b_fen\0\u{3}states_class_b\0\u{3}large_fen\0\u{3}states_eligible\0\u{1}retired\0\u{1}working\0\u{3}day_known\0\u{3}care_code\0\u{3}cleared_as\0\u{1}lines\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}deducted_fen\0\u{3}states_deducted\0\u{3}class_b_fen\0\u{3}states_class_b\0\u{3}large_fen\0\u{1}retired\0\u{1}working\0\u{3}day_known\0\u{3}care_code\0\u{3}cleared_as\0\u{1}lines\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1083,13 +1080,12 @@ nonisolated extension SettlementDetails: SwiftProtobuf.Message, SwiftProtobuf._M
       case 3: try { try decoder.decodeSingularSInt64Field(value: &self.classBFen) }()
       case 4: try { try decoder.decodeSingularBoolField(value: &self.statesClassB) }()
       case 5: try { try decoder.decodeSingularSInt64Field(value: &self.largeFen) }()
-      case 6: try { try decoder.decodeSingularBoolField(value: &self.statesEligible) }()
-      case 7: try { try decoder.decodeSingularBoolField(value: &self.retired) }()
-      case 8: try { try decoder.decodeSingularBoolField(value: &self.working) }()
-      case 9: try { try decoder.decodeSingularBoolField(value: &self.dayKnown) }()
-      case 10: try { try decoder.decodeSingularStringField(value: &self.careCode) }()
-      case 11: try { try decoder.decodeSingularEnumField(value: &self.clearedAs) }()
-      case 12: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.retired) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.working) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.dayKnown) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.careCode) }()
+      case 10: try { try decoder.decodeSingularEnumField(value: &self.clearedAs) }()
+      case 11: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       default: break
       }
     }
@@ -1111,26 +1107,23 @@ nonisolated extension SettlementDetails: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.largeFen != 0 {
       try visitor.visitSingularSInt64Field(value: self.largeFen, fieldNumber: 5)
     }
-    if self.statesEligible != false {
-      try visitor.visitSingularBoolField(value: self.statesEligible, fieldNumber: 6)
-    }
     if self.retired != false {
-      try visitor.visitSingularBoolField(value: self.retired, fieldNumber: 7)
+      try visitor.visitSingularBoolField(value: self.retired, fieldNumber: 6)
     }
     if self.working != false {
-      try visitor.visitSingularBoolField(value: self.working, fieldNumber: 8)
+      try visitor.visitSingularBoolField(value: self.working, fieldNumber: 7)
     }
     if self.dayKnown != false {
-      try visitor.visitSingularBoolField(value: self.dayKnown, fieldNumber: 9)
+      try visitor.visitSingularBoolField(value: self.dayKnown, fieldNumber: 8)
     }
     if !self.careCode.isEmpty {
-      try visitor.visitSingularStringField(value: self.careCode, fieldNumber: 10)
+      try visitor.visitSingularStringField(value: self.careCode, fieldNumber: 9)
     }
     if self.clearedAs != .unstated {
-      try visitor.visitSingularEnumField(value: self.clearedAs, fieldNumber: 11)
+      try visitor.visitSingularEnumField(value: self.clearedAs, fieldNumber: 10)
     }
     if !self.lines.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 12)
+      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 11)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1141,7 +1134,6 @@ nonisolated extension SettlementDetails: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.classBFen != rhs.classBFen {return false}
     if lhs.statesClassB != rhs.statesClassB {return false}
     if lhs.largeFen != rhs.largeFen {return false}
-    if lhs.statesEligible != rhs.statesEligible {return false}
     if lhs.retired != rhs.retired {return false}
     if lhs.working != rhs.working {return false}
     if lhs.dayKnown != rhs.dayKnown {return false}

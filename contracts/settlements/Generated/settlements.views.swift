@@ -116,7 +116,6 @@ struct SettlementDetailsView: ~Escapable {
   let classBFen: Int64
   let statesClassB: Bool
   let largeFen: Int64
-  let statesEligible: Bool
   let retired: Bool
   let working: Bool
   let dayKnown: Bool
@@ -128,12 +127,12 @@ struct SettlementDetailsView: ~Escapable {
   @_lifetime(copy self)
   func lines(_ index: Int) -> SettlementFundLineView {
     var cursor = FieldCursor(at: linesStart)
-    for _ in 0..<index { _ = cursor.message(12, in: bytes) }
-    return SettlementFundLineView(bytes.extracting(cursor.message(12, in: bytes) ?? 0..<0))
+    for _ in 0..<index { _ = cursor.message(11, in: bytes) }
+    return SettlementFundLineView(bytes.extracting(cursor.message(11, in: bytes) ?? 0..<0))
   }
   private var linesAreCanonical: Bool {
     var cursor = FieldCursor(at: linesStart)
-    while let range = cursor.message(12, in: bytes) {
+    while let range = cursor.message(11, in: bytes) {
       guard SettlementFundLineView(bytes.extracting(range)).isCanonical else { return false }
     }
     return true
@@ -148,14 +147,13 @@ struct SettlementDetailsView: ~Escapable {
     self.classBFen = WireReader.sint64(of: cursor.number(3, upTo: .max, in: bytes)) ?? 0
     self.statesClassB = cursor.number(4, upTo: 1, in: bytes) == 1
     self.largeFen = WireReader.sint64(of: cursor.number(5, upTo: .max, in: bytes)) ?? 0
-    self.statesEligible = cursor.number(6, upTo: 1, in: bytes) == 1
-    self.retired = cursor.number(7, upTo: 1, in: bytes) == 1
-    self.working = cursor.number(8, upTo: 1, in: bytes) == 1
-    self.dayKnown = cursor.number(9, upTo: 1, in: bytes) == 1
-    self.careCodeRange = cursor.bytes(10, in: bytes)
-    self.clearedAs = cursor.number(11, upTo: 5, in: bytes)
+    self.retired = cursor.number(6, upTo: 1, in: bytes) == 1
+    self.working = cursor.number(7, upTo: 1, in: bytes) == 1
+    self.dayKnown = cursor.number(8, upTo: 1, in: bytes) == 1
+    self.careCodeRange = cursor.bytes(9, in: bytes)
+    self.clearedAs = cursor.number(10, upTo: 5, in: bytes)
     self.linesStart = cursor.position
-    while cursor.message(12, in: bytes) != nil { linesCount += 1 }
+    while cursor.message(11, in: bytes) != nil { linesCount += 1 }
     self.isWhole = cursor.position == bytes.count
   }
 

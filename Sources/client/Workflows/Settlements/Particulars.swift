@@ -109,7 +109,6 @@ extension SettlementDetails {
     }
     (deductedFen, statesDeducted) = part(shares.deductible)
     (classBFen, statesClassB) = part(shares.firstSelfPaid)
-    statesEligible = (shares.eligible ?? shares.uncovered) != nil
     // The national groups of persons (人员类别), which provinces divide by further digits.
     let group = message.person.group?.prefix(2)
     (working, retired, dayKnown) = (group == "11", group == "12", message.end != nil)

@@ -71,7 +71,7 @@ function comparison({ code, value = '' }) {
 }
 
 // The desk's remedies for these are meant for programs and administrators.
-function forClerks({ code, field, value, remedy }) {
+export function forClerks({ code, field, value, remedy }) {
   const compared = comparison({ code, value });
   if (compared && code === 'invoice.same_treatment') return [compared, remedy];
   if (compared) return [compared, t('请核对金额后再办。', 'Check the amounts, then try again.')];

@@ -36,6 +36,10 @@ extension Settlement {
       for place in needed {
         let named = funds[place].name.flatMap(Fund.init(name:))
         funds[place].payer = named.isFund ? named : nil
+        // Within the sum, this code means 其他基金, unless its province says otherwise.
+        if funds[place].fund == "999997", funds[place].name ?? "" == "" {
+          (funds[place].payer, funds[place].isAssumed) = (.other, true)
+        }
       }
       return []
     }
@@ -67,7 +71,7 @@ extension Settlement {
     let spare = places { $0.payer.isFund && !full.contains($0.payer) }
     let found = choices(among: spare, making: gap)
     guard found.count == 1 else { return }
-    for place in found[0] { funds[place].payer = fund }
+    for place in found[0] { (funds[place].payer, funds[place].isAssumed) = (fund, false) }
   }
 
   private func places(where isWanted: (FundShare) -> Bool) -> [Int] {

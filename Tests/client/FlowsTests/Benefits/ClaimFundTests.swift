@@ -39,6 +39,15 @@ import Testing
     #expect(try await province.grant(province.bill(6_000_000)).fen == 3_772_750)
   }
 
+  @Test("Aid is not paid on a further fund's money", arguments: ["999997", "320100"])
+  func furtherFund(code: String) async throws {
+    let province = try await Province(["统筹,310,,,,,每次,0,,,60%", "救助,310,,,,,年度,0,,,70%"])
+    let bill = try await province.bill(2_000_000) {
+      $0.funds = ["310100": 1_200_000, code: 200_000]
+    }
+    #expect(try await province.grant(bill).fen == 420_000)
+  }
+
   @Test("An implant's own ratio is typed, and the next stay gets the rest of the cap")
   func implant() async throws {
     let province = try await Province(["统筹,310,住院,,,,每次,800,,100000,88.8%"])

@@ -12,7 +12,8 @@ struct FundLineTests {
     "Sums decide a line's fund, and then words; nothing else does",
     arguments: [
       ("99999737", "职工大病补助基金", inSum, .serious), ("999997", "其他基金", inSum, .other),
-      ("999997", "", inSum, nil), ("640100", "政府兜底", inSum, nil), ("990001", "大病救助", inSum, nil),
+      ("999997", "", inSum, .other), ("999997", "补充", inSum, nil), ("999996", "", inSum, nil),
+      ("640100", "政府兜底", inSum, nil), ("990001", "大病救助", inSum, nil),
       ("990001", "健康账户", inSum, nil), ("310300", "公务员补助", inSum, .civil),
       ("610101", "大病救助", inSum, .aid), ("990001", "", inSum + #", "hifob_pay": 10"#, .large),
       ("990001", "医疗救助金", inSum + #", "hifob_pay": 10, "maf_pay": 0"#, .large),
@@ -29,7 +30,9 @@ struct FundLineTests {
     let read: Settlement? = if case .settlement(let found) = content { found } else { nil }
     let paid = read?.furtherShares?.mapValues(\.rawValue).filter { $0.value != 0 }
     #expect(paid == (payer == .institution ? [:] : [payer ?? .other: 1_000]))
-    #expect(read?.openLines.map(\.fund) == (payer == nil ? [code] : []))
+    let isOpen = payer == nil || payer == .other && name.isEmpty
+    #expect(read?.openLines.map(\.fund) == (isOpen ? [code] : []))
+    #expect(read?.funds.last?.payer == payer)
   }
 
   @Test(

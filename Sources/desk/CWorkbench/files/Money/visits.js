@@ -1,6 +1,6 @@
 // Each visit's way from its eligible amount to its grant, with the rows of the policy.
 
-import { Problem } from '../api.js';
+import { forClerks } from '../api.js';
 import { h, joined } from '../dom.js';
 import { message, note, recorded, table } from '../parts.js';
 import { amount, day, t, yuan } from '../words.js';
@@ -84,6 +84,6 @@ export const noteMessages = (notes = []) => notes.map(({ code, field, value, rem
     'claim.differs': t(`按现在的情况应差 ${value} 元，请受理岗重算差额。`,
       `Today it is due a difference of ${value} yuan. A handler corrects it.`),
   };
-  if (OPEN_FACTS.includes(code)) return message('wait', new Problem({ code, field, value }).what);
+  if (OPEN_FACTS.includes(code)) return message('wait', forClerks({ code, field, value })?.[0]);
   return message('wait', sentences[code] ?? `${value}: ${remedy}`);
 });
