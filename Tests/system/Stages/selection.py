@@ -88,13 +88,13 @@ SWIFT = {
         "Flows", "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading"
     ),
     "nation-debts": suites(
-        "Flows", "BankWord BouncedCorrection ClearedYear FreedRoom ProvinceMonth"
+        "Flows", "BankWord BouncedCorrection ClearedYear FreedRoom OwedTreatment ProvinceMonth"
     ),
     "nation-authors": suites(
         "Flows",
         "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange ClaimGate/withoutAuthors",
     ),
-    "nation-policies": suites("Flows", "CityYear"),
+    "nation-policies": suites("Flows", "CityYear ClaimFund NewerPolicy OwnCode StayFact"),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
     "unit": [""],
