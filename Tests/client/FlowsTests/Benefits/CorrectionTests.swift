@@ -136,7 +136,8 @@ import Testing
     }
     try await province.settleDifference(of: name, invoice: new.key)
     try await province.settleDifference(of: name)
-    #expect(province.paidFen == (fen == 0 ? 800_000 : 400_000))
+    let claims = try province.nation["hainan"].records(ClaimState.self, Claims.name)
+    #expect(claims.map(\.state.grantedFen).sum == (fen == 0 ? 800_000 : 400_000))
   }
 
   @Test("A later visit under a higher cap takes nothing from an earlier one")
