@@ -58,7 +58,7 @@ package struct AssessClaim: Sendable {
     /// The claim's invoices are opened and divided. `codes` translates the institution's own codes.
     case catalogues([String], codes: [String])
     case figures(overLimitFen: Int64, classBFen: Int64, uncoveredFen: Int64)
-    /// Only what the papers exclude is deducted. A correction keeps the corrected claim's deductions.
+    /// Only what the papers exclude is deducted. A correction keeps its claim's deductions.
     case whole
   }
 

@@ -16,6 +16,8 @@ struct TreatmentDoubt: Sendable {
   let isOfPaper: Bool
   /// The invoices whose files might tell, and which this member cannot open.
   var closed: [InvoiceState] = []
+  /// Whether the handler's client read different days of care in the files.
+  var isBilledApart: Bool = false
 
   var fault: LedgerClientFault {
     LedgerClientFault(
@@ -103,7 +105,7 @@ extension Session {
   /// The handler's reason beside each rival, for a reviewer.
   /// - Throws: A doubt that the reason does not cover, or `claim.not_compared`.
   func reasons(for found: Replacements, in claim: String) async throws -> [LedgerClientFault] {
-    let doubts = found.doubts(billed: found.bills)
+    var doubts = found.doubts(billed: found.bills)
     var closed = doubts.flatMap(\.closed)
     if !found.closed.isEmpty || !found.isKeeper,
       try await ledger.standing().settings.safeguards.contains(.staff)
@@ -122,6 +124,13 @@ extension Session {
     if let withheld = closed.first(where: { $0.head.owner == event?.actor }) {
       throw notCompared(withheld)
     }
+    // Without these safeguards, reviewers take all figures of closed files from the handler.
+    var unseen: [LedgerClientFault] = []
+    let safeguards = try await ledger.standing().settings.safeguards
+    if !safeguards.contains(.staff), !safeguards.contains(.authors) {
+      unseen = doubts.filter(\.isBilledApart).flatMap(\.closed).prefix(1).map(notCompared)
+      doubts.removeAll { $0.isBilledApart && !$0.closed.isEmpty }
+    }
     let whole = ClaimAssess(stored: event?.details)?.reason ?? ""
     let end = whole.ranges(of: Self.marksPrefix).last?.lowerBound ?? whole.endIndex
     let (reason, marks) = (String(whole[..<end]), whole[end...])
@@ -131,6 +140,6 @@ extension Session {
       throw doubt.closed.first.map(notCompared) ?? doubt.fault
     }
     try doubts.check(distinct: reason)
-    return doubts.notes(reason: reason)
+    return doubts.notes(reason: reason) + unseen
   }
 }

@@ -145,7 +145,8 @@ package struct RecordImport<Kind: RecordDomain> {
     case .line(let line): try await add(line: line, at: file, of: original, in: list)
     case .addition: additions.append(original)
     case .tables(let tables):
-      let defaults = RecordTable.Defaults(organisation: submitter.owner.organisation, region: region)
+      let defaults = RecordTable.Defaults(
+        organisation: submitter.owner.organisation, region: region)
       do { try await add(tables, of: file, defaults) } catch let fault as DocumentFault {
         refuse(file, FileFault(fault))
       } catch let fault as FileFault {

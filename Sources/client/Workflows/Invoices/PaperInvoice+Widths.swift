@@ -1,7 +1,7 @@
 internal import BuiltinContracts
 
 // Keyboards write （东院） or (东院). The ledger has only a digest of the other person's entry, so the
-// possible spellings are tried. Names stay as they were typed, since settlements are paired by them.
+// possible spellings are tried. Names stay as typed, since settlements are paired by them.
 extension PaperInvoice {
   /// Each doubles the spellings.
   private static let choicesMax: Int = 8

@@ -155,7 +155,9 @@ package struct CatalogueImport {
     }
   }
 
-  private mutating func add(_ catalogue: CatalogueFile, _ survey: CatalogueSurvey, _ meanings: CatalogueMeanings) async throws {
+  private mutating func add(
+    _ catalogue: CatalogueFile, _ survey: CatalogueSurvey, _ meanings: CatalogueMeanings
+  ) async throws {
     var meanings = meanings
     var entries = try catalogue.entries()
     var position = 0

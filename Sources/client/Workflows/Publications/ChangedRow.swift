@@ -142,9 +142,8 @@ extension ChangedRow {
     var words: [Words] = ["example: of \(eligible) eligible yuan, this fund pays \(paid)"]
     if example.classBFen > 0 { words.append("with \(Self.yuan(example.classBFen)) of 先行自付") }
     if example.earlier > 0 {
-      words.append(
-        "\(example.daysBefore) days after \(example.earlier) × \(example.earlierCare) of that amount"
-      )
+      let (days, care) = (example.daysBefore, example.earlierCare)
+      words.append("\(days) days after \(example.earlier) × \(care) of that amount")
     }
     return [line, Words(finished: "    \(words.listed)")]
   }

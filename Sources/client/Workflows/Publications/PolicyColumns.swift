@@ -130,7 +130,8 @@ extension PolicyTable {
 
   private static let further: [FormColumn] = [
     .init(
-      column: Column.first, content: .date, guidance: "不填则为政策的生效日期。较晚的日期替换该险种的所有行：没有变化的行也要按新日期再写一遍"),
+      column: Column.first, content: .date,
+      guidance: "不填则为政策的生效日期。较晚的日期替换该险种的所有行：没有变化的行也要按新日期再写一遍"),
     .init(
       column: Column.deductibleCap, content: .yuan,
       guidance: "元；一人一年最多负担的起付线，不用于“年度”。转到高等级医院只补差额的，各行填本行的起付线"),

@@ -4,7 +4,7 @@ internal import Foundation
 internal import NetworkLayout
 internal import Workflows
 
-/// The memory of all uploads and previews of a desk: 256 MiB for bodies, and 1 GiB for reading them.
+/// The memory of a desk's uploads and previews: 256 MiB for bodies, and 1 GiB for reading them.
 ///
 /// A request waits for room before its body is received, and again before the body is read.
 /// - Source: docs/spec/41-desk.md.

@@ -79,7 +79,9 @@ extension Settlement {
   /// The national codes of the kinds of insurance.
   package static var insurances: [String] { CodeList.insurances.meanings.keys.sorted() }
 
-  package static func isNational(insurance code: String) -> Bool { CodeList.insurances[code] != nil }
+  package static func isNational(insurance code: String) -> Bool {
+    CodeList.insurances[code] != nil
+  }
 
   /// The national code of a way of treatment, given by that code or by its whole name.
   package static func nationalTreatment(_ text: String) -> String? {

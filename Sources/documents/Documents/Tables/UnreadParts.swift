@@ -66,7 +66,8 @@ extension HeadedTable {
         throw DocumentFault(
           code: "table.unread_column", place: place, value: text,
           description:
-            "\(place) has the figure “\(DocumentFault.clipped(text))” in a column that is not read.",
+            "\(place) has the figure “\(DocumentFault.clipped(text))” in a column that is not "
+            + "read.",
           remedy: "Enter it in the template's columns, as the sheet 填写说明 says, or give its column "
             + "the heading 备注 if it decides nothing.")
       }

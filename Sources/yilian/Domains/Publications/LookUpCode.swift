@@ -81,8 +81,8 @@ struct DivideInvoice: LedgerCommand {
     question?.earlierEligibleFen = earlier?.fen ?? 0
     question?.earlierPaid = paid.map(\.fen)
     let answer = try await ledger.assess(
-      dialects.parser().parse(bytes), InvoiceVisit(of: bytes, readBy: dialects.parser()), by: name.record, codes: codes,
-      policy: question)
+      dialects.parser().parse(bytes), InvoiceVisit(of: bytes, readBy: dialects.parser()),
+      by: name.record, codes: codes, policy: question)
     guard let answer else { return }
     if json { try Terminal.json(answer) } else { show(answer) }
   }

@@ -17,10 +17,14 @@ struct Province {
   var policies: [String]?
 
   /// - Parameter rows: Those of the policy's table.
-  init(_ rows: [String] = ["统筹,310,,,,,每次,0,,,80%"], enrolledIn insurance: String? = "310")
+  init(
+    _ rows: [String] = ["统筹,310,,,,,每次,0,,,80%"], enrolledIn insurance: String? = "310",
+    lifting: [Safeguard] = []
+  )
     async throws
   {
-    nation = try await Nation(rules: Nation.everywhere(TestRules.atLeast(3)), needsEnrolments: true)
+    nation = try await Nation(
+      rules: Nation.everywhere(TestRules.atLeast(3)), lifting: lifting, needsEnrolments: true)
     bureau = Bureau(nation["hainan"])
     try await nation.publish(rows: rows)
     if let insurance { try await bureau.enter(.enrolment, insurance, for: .person(person)) }
