@@ -17,7 +17,7 @@ public struct BankOrder: Sendable {
     /// The payment's place among `payees`, from 0.
     public let index: Int
     /// What became of it.
-    public fileprivate(set) var status: Payment.Status
+    public let status: Payment.Status
     /// The bank's code of that.
     public let code: String?
     /// The bank's words, which may name the payee.
@@ -231,9 +231,10 @@ extension [BankOrder.Answer] {
           + "for a later answer.")
     }
     return map { line in
-      var line = line
-      if line.unknownReason.map(named.contains) == true { line.status = .refused }
-      return line
+      guard line.unknownReason.map(named.contains) == true else { return line }
+      return BankOrder.Answer(
+        index: line.index, status: .refused, code: line.code, reason: line.reason,
+        unknownReason: line.unknownReason)
     }
   }
 }
