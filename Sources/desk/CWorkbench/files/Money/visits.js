@@ -84,6 +84,6 @@ export const noteMessages = (notes = []) => notes.map(({ code, field, value, rem
     'claim.differs': t(`按现在的情况应差 ${value} 元，请受理岗重算差额。`,
       `Today it is due a difference of ${value} yuan. A handler corrects it.`),
   };
-  if (OPEN_FACTS.includes(code)) return message('wait', forClerks({ code, field, value })?.[0]);
+  if (OPEN_FACTS.includes(code)) return message('wait', forClerks({ code, field, value, remedy })?.[0]);
   return message('wait', sentences[code] ?? `${value}: ${remedy}`);
 });
