@@ -1,3 +1,4 @@
+internal import Console
 internal import Foundation
 internal import Glibc
 internal import LedgerModel
@@ -91,9 +92,9 @@ enum Terminal {
       // Whoever read the output has gone: there is nobody left to write for.
       var status = stat()
       fstat(STDOUT_FILENO, &status)
-      if [S_IFIFO, S_IFSOCK].contains(status.st_mode & S_IFMT) { exit(0) }
+      if [S_IFIFO, S_IFSOCK].contains(status.st_mode & S_IFMT) { Yilian.leave(0) }
       Self.error("standard output cannot be written, so it is incomplete: is its disk full?")
-      exit(2)
+      Yilian.leave(2)
     }
   }
 

@@ -23,13 +23,14 @@ struct Yilian: AsyncParsableCommand {
   static func main() async {
     let (arguments, language) = commandLine()
     await Language.$current.withValue(language) { await run(arguments) }
+    leave(0)
   }
 
   private static func run(_ arguments: [String]) async {
     let path = CommandPath(arguments)
     if let slip = path.slip {
       Terminal.error(usage: "\(slip)", of: arguments)
-      Foundation.exit(2)
+      leave(2)
     }
     do {
       try await runTraced(try path.root.parseAsRoot(path.arguments))
@@ -40,11 +41,11 @@ struct Yilian: AsyncParsableCommand {
         Terminal.printLines(of: isHelp ? path.help(around: text(for: error)) : text(for: error))
       case .validationFailure:
         Terminal.error(usage: text(for: error), of: arguments)
-        Foundation.exit(2)
+        leave(2)
       default:
         let failure = Failure(error)
         Terminal.error("yilian: \(failure.reason)")
-        Foundation.exit(failure.exitCode)
+        leave(failure.exitCode)
       }
     }
   }

@@ -7,10 +7,6 @@ extension AsyncParsableCommand {
   /// Parses the command line, runs the command and ends the process: with 0, with 2 for wrong
   /// usage, or with 1 and what went wrong. Only what is said before and after the command runs is
   /// in the user's language: its log is in English.
-  ///
-  /// Exit handlers are left out once a command has run. C++ libraries destroy their locks in them
-  /// while their own threads still use these, which would end the process with SIGABRT. What must
-  /// last is synced before.
   public static func runProgram() async -> Never {
     let (arguments, language) = commandLine()
     do {
@@ -36,14 +32,17 @@ extension AsyncParsableCommand {
       return 1
     }
   }
-
-  private static func leave(_ code: Int32) -> Never {
-    fflush(nil)
-    _exit(code)
-  }
 }
 
 extension ParsableCommand {
+  /// Ends the process without its exit handlers. In them OpenSSL and C++ libraries free their state
+  /// while other threads may still use it, if only to release a cancelled task's keys. That would
+  /// end the process with SIGSEGV or SIGABRT. Data that must last is synced before.
+  package static func leave(_ code: Int32) -> Never {
+    fflush(nil)
+    _exit(code)
+  }
+
   /// The arguments of the process without `--lang`, and the language that its user chose. Ends the
   /// process if there is no such language.
   public static func commandLine() -> (arguments: [String], language: Language) {
@@ -54,7 +53,7 @@ extension ParsableCommand {
       return (arguments, language)
     } catch {
       complain(error.words)
-      Foundation.exit(2)
+      leave(2)
     }
   }
 
