@@ -11,3 +11,6 @@ void *calloc(size_t parts, size_t size) { return count++, __libc_calloc(parts, s
 void *realloc(void *old, size_t size) { return count++, __libc_realloc(old, size); }
 
 __attribute__((destructor)) static void report(void) { dprintf(1, "%zu\n", (size_t)count); }
+
+// Yilian's programs skip their exit handlers.
+void _exit(int code) { report(), _Exit(code); }

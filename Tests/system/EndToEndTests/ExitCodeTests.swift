@@ -53,6 +53,21 @@ extension EndToEnd {
       #expect(outcome.status == 2 && outcome.error.contains("incomplete"), "\(outcome)")
     }
 
+    @Test(
+      "No ending runs exit handlers, which would free OpenSSL's state under other threads",
+      arguments: [
+        (#"read "$1"/0011-*"#, 0), (#"read "$1"/0011-* >/dev/full"#, 2), ("read /nonexistent", 2),
+        ("read", 2), ("--help", 0),
+      ])
+    func noExitHandlers(_ line: String, status: Int) async throws {
+      // The loader reports the libraries' finalisers, which are the last of the handlers.
+      let script = #"exec env LD_DEBUG=files "$0" "# + line
+      let outcome = try await Programs.run(
+        URL(filePath: "/bin/sh"), ["-c", script, Programs.yilian.path, Samples.invoices.path])
+      #expect(outcome.status == status)
+      #expect(outcome.error.contains("calling init") && !outcome.error.contains("calling fini"))
+    }
+
     @Test("The node's program has exit code 2 for wrong usage and 1 for a home that is none")
     func nodeUsage() async throws {
       #expect(try await Programs.run(Programs.node, ["run"]).status == 2)
