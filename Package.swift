@@ -142,7 +142,7 @@ let runtime = area(
     .target(
       name: "Console",
       dependencies: [
-        "Wording", "LedgerModel", "Telemetry", "OutboundHTTP",
+        "Wording", "LedgerModel", "Telemetry", "OutboundHTTP", "Cryptography",
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),

@@ -122,6 +122,7 @@ package struct FrameReader {
       let secret = try suite.unwrap(Array(head.suffix(wrappedCount)), with: key)
       cipher = FrameCipher(suite: suite, key: secret, head: head)
     } catch {
+      if error.isOfDevice { throw error }
       throw BackupStoreFault.damaged(file: file, reason: "\(error)")
     }
   }

@@ -1,4 +1,5 @@
 public import ArgumentParser
+internal import Cryptography
 internal import Foundation
 internal import LedgerModel
 public import Wording
@@ -29,7 +30,8 @@ extension AsyncParsableCommand {
       return 2
     default:
       complain("\(error)")
-      return 1
+      // The systemd units do not restart after this code, EX_NOPERM: the device would lock.
+      return KeyDevices.hasRefusedPIN ? 77 : 1
     }
   }
 }

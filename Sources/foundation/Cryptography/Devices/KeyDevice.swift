@@ -1,3 +1,5 @@
+internal import Synchronization
+
 /// A cryptographic device that keeps private keys and never gives them out.
 ///
 /// A key is named by its public half. Results have the formats of the key's suite. Calls block
@@ -17,14 +19,34 @@ public protocol KeyDevice: Sendable {
   func destroy(_ key: PublicKey) throws(CryptographyFault)
 }
 
+extension CryptographyFault {
+  /// Whether a device failed. That says nothing about the data: the work must wait.
+  package var isOfDevice: Bool {
+    if case .device = self { true } else { false }
+  }
+}
+
 /// The drivers of devices.
 public enum KeyDevices {
   /// Finds a device by its address and logs in with a PIN.
   public typealias Opener = (String, SecretBytes) throws(CryptographyFault) -> any KeyDevice
 
-  /// Opens a device with the driver that the scheme of its address names.
+  /// Whether a device has refused a PIN of this process. Starting it again would repeat that PIN.
+  package static var hasRefusedPIN: Bool { DevicePIN.isAnyRefused.load(ordering: .relaxed) }
+
+  /// Opens a device with the driver that the scheme of its address names. It logs in again after a
+  /// failure, and its calls have a time limit.
   /// - Throws: `wrongPassphrase` for a wrong PIN, `device` for everything else.
   public static func open(
+    _ address: String, pin: SecretBytes
+  ) throws(CryptographyFault) -> any KeyDevice {
+    let shared = DevicePIN.shared(pin, at: address)
+    return try SupervisedDevice(address) { () throws(CryptographyFault) in
+      try shared.unlessRefused { () throws(CryptographyFault) in try logIn(address, pin: pin) }
+    }
+  }
+
+  private static func logIn(
     _ address: String, pin: SecretBytes
   ) throws(CryptographyFault) -> any KeyDevice {
     if address.hasPrefix("sdf:") { return try SDFDevice(address, pin: pin) }

@@ -2,18 +2,43 @@ internal import CP11Kit
 
 /// The owner of a session with a token, in which the user is logged in.
 struct PKCS11Session: ~Copyable {
+  private typealias Modules = UnsafeMutablePointer<UnsafeMutablePointer<CK_FUNCTION_LIST>?>?
+
   /// The libraries that the administrator registered with p11-kit, so that no key file chooses
-  /// code to run. They stay loaded.
-  private static let modules: [CK_FUNCTION_LIST] = {
-    guard let list = p11_kit_modules_load_and_initialize(0) else { return [] }
-    return Array((0...).lazy.map { list[$0]?.pointee }.prefix { $0 != nil }.compactMap(\.self))
-  }()
+  /// code to run.
+  private static let link: DeviceLink<Modules> = DeviceLink(
+    open: { p11_kit_modules_load_and_initialize(0) },
+    close: { if let list = $0 { p11_kit_modules_finalize_and_release(list) } })
 
   private let module: CK_FUNCTION_LIST
   private let handle: CK_SESSION_HANDLE
+  private let generation: Int
 
   init(_ address: String, pin: SecretBytes) throws(CryptographyFault) {
-    let (module, slot) = try Self.token(address)
+    let opened = try Self.link.logIn { (list) throws(CryptographyFault) in
+      let modules = (0...).lazy.map { list?[$0]?.pointee }.prefix { $0 != nil }.compactMap(\.self)
+      let (module, slot) = try Self.token(address, among: Array(modules))
+      return (module: module, handle: try Self.logIn(to: slot, of: module, pin: pin))
+    }
+    module = opened.session.module
+    handle = opened.session.handle
+    generation = opened.generation
+  }
+
+  deinit {
+    _ = try? Self.link.use(generation) { [module, handle] in module.C_CloseSession?(handle) }
+  }
+
+  /// Keeps the library loaded while `body` uses the session.
+  func use<Value>(
+    _ body: (borrowing Self) throws(CryptographyFault) -> Value
+  ) throws(CryptographyFault) -> Value {
+    try Self.link.use(generation) { () throws(CryptographyFault) in try body(self) }
+  }
+
+  private static func logIn(
+    to slot: CK_SLOT_ID, of module: CK_FUNCTION_LIST, pin: SecretBytes
+  ) throws(CryptographyFault) -> CK_SESSION_HANDLE {
     var handle = CK_SESSION_HANDLE()
     try Self.check(
       module.C_OpenSession?(slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, nil, nil, &handle),
@@ -24,17 +49,15 @@ struct PKCS11Session: ~Copyable {
     // All sessions of a process share one login.
     if status != CKR_OK, status != CKR_USER_ALREADY_LOGGED_IN {
       _ = module.C_CloseSession?(handle)
-      throw status == CKR_PIN_INCORRECT ? .wrongPassphrase : Self.fault(status, "C_Login")
+      let isRefused = [CKR_PIN_INCORRECT, CKR_PIN_INVALID, CKR_PIN_LEN_RANGE].contains(status)
+      throw isRefused ? .wrongPassphrase : Self.fault(status, "C_Login")
     }
-    self.module = module
-    self.handle = handle
+    return handle
   }
-
-  deinit { _ = module.C_CloseSession?(handle) }
 
   /// The one token that an address names: a PIN is never tried on another.
   private static func token(
-    _ address: String
+    _ address: String, among modules: [CK_FUNCTION_LIST]
   ) throws(CryptographyFault) -> (module: CK_FUNCTION_LIST, slot: CK_SLOT_ID) {
     let uri = p11_kit_uri_new()
     defer { p11_kit_uri_free(uri) }

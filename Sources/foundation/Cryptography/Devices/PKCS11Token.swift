@@ -22,7 +22,7 @@ final class PKCS11Token: KeyDevice {
     guard suite == .nist else {
       throw .device(reason: "the PKCS#11 driver has no keys of suite \(suite.name), only of nist")
     }
-    return try session.withLock { (session) throws(CryptographyFault) in
+    return try withSession { (session) throws(CryptographyFault) in
       let pair = try session.generatePair(
         CKM_EC_KEY_PAIR_GEN,
         public: [.flag(CKA_TOKEN, true), .bytes(CKA_EC_PARAMS, Self.curve)],
@@ -43,29 +43,37 @@ final class PKCS11Token: KeyDevice {
   func sign(_ message: Span<UInt8>, with key: PublicKey) throws(CryptographyFault) -> Signature {
     try key.require(.nist, .signing)
     let digest = HashFunction.sha256.hash(message).bytes
-    let bytes = try session.withLock { (session) throws(CryptographyFault) in
+    let bytes = try withSession { (session) throws(CryptographyFault) in
       try session.sign(digest, CKM_ECDSA, with: try privateObject(of: key, in: session))
     }
-    guard let signature = Signature(bytes) else { throw .libraryFailure(operation: "C_Sign") }
+    guard let signature = Signature(bytes) else {
+      throw .device(reason: "\(address) did not sign with the key \(key.encoded.hex)")
+    }
     return signature
   }
 
   func unwrap(_ wrapped: [UInt8], with key: PublicKey) throws(CryptographyFault) -> SecretBytes {
     try NISTSuite().unwrap(wrapped, for: key) { (peer) throws(CryptographyFault) in
-      try session.withLock { (session) throws(CryptographyFault) in
+      try withSession { (session) throws(CryptographyFault) in
         try session.agree(try privateObject(of: key, in: session), with: peer.encoded)
       }
     }
   }
 
   func destroy(_ key: PublicKey) throws(CryptographyFault) {
-    try session.withLock { (session) throws(CryptographyFault) in
+    try withSession { (session) throws(CryptographyFault) in
       for kind in [CKO_PRIVATE_KEY, CKO_PUBLIC_KEY] {
         guard let object = try session.find([.number(CKA_CLASS, kind), Self.id(of: key)])
         else { continue }
         try session.destroy(object)
       }
     }
+  }
+
+  private func withSession<Value: Sendable>(
+    _ body: (borrowing PKCS11Session) throws(CryptographyFault) -> Value
+  ) throws(CryptographyFault) -> Value {
+    try session.withLock { (session) throws(CryptographyFault) in try session.use(body) }
   }
 
   private func privateObject(

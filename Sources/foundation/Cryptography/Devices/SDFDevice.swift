@@ -3,8 +3,7 @@ internal import Synchronization
 
 /// The two SM2 key pairs at one index of a device that is reached through GM/T 0018.
 ///
-/// Numbers lie big-endian at the end of their fields. With fields of 64 bytes a ciphertext is
-/// `x y M L C`, and with fields of 32 it is `L x y C(136) M`.
+/// Numbers lie big-endian at the end of their fields.
 /// - Source: GM/T 0018; docs/operating/keys.md, "SM2 keys".
 final class SDFDevice: KeyDevice {
   private typealias Handle = SDFLibrary.Handle
@@ -19,13 +18,12 @@ final class SDFDevice: KeyDevice {
   /// More than any vendor declares for a structure.
   private static let bufferBytes: Int = 2_048
   private static let numberBytes: Int = EllipticCurve.coordinateByteCount
-  /// `SDR_PARDENY`, and SoftSDF's own code for a wrong PIN.
-  private static let denials: [Int32] = [0x0100_0007, 0x0100_0100]
 
   let address: String
   private let library: SDFLibrary
   private let index: UInt32
   private let session: Mutex<Session>
+  private let generation: Int
 
   /// - Parameter address: `sdf:module=NAME;index=NUMBER`.
   init(_ address: String, pin: SecretBytes) throws(CryptographyFault) {
@@ -34,11 +32,19 @@ final class SDFDevice: KeyDevice {
       address.utf8.allSatisfy({ $0 > 0x20 }), let index = UInt32(parts[1][1])
     else { throw .device(reason: "'\(address)' names no keys: use sdf:module=NAME;index=NUMBER") }
     let library = try SDFLibrary.named(String(parts[0][1]))
-    session = Mutex(try Self.logIn(at: index, of: library, pin: pin))
+    let opened = try library.link.logIn { (device) throws(CryptographyFault) in
+      try Self.logIn(to: device, at: index, of: library, pin: pin)
+    }
+    session = Mutex(opened.session)
+    generation = opened.generation
     (self.address, self.library, self.index) = (address, library, index)
   }
 
-  deinit { session.withLock { Self.close($0, at: index, of: library) } }
+  deinit {
+    try? library.link.use(generation) {
+      session.withLock { Self.close($0, at: index, of: library) }
+    }
+  }
 
   /// The vendor's tool makes the keys, so this gives the key that is there.
   func generateKey(_ suite: SuiteID, use: KeyUse) throws(CryptographyFault) -> PublicKey {
@@ -46,9 +52,9 @@ final class SDFDevice: KeyDevice {
       throw .device(reason: "the SDF driver has no keys of suite \(suite.name), only of sm")
     }
     let name = use == .signing ? "ExportSignPublicKey_ECC" : "ExportEncPublicKey_ECC"
-    let export: @convention(c) (Handle, UInt32, Bytes) -> Int32 = try library.function(name)
+    let export: Export = try library.function(name)
     var key = [UInt8](repeating: 0, count: Self.bufferBytes)
-    try SDFLibrary.check(session.withLock { export($0.handle, index, &key) }, name)
+    try call { export($0, index, &key) }.check(name)
     let point = [EllipticCurve.pointPrefix] + twoNumbers(in: key.dropFirst(4))
     guard let found = try? suite.suite.publicKey(point, use: use) else {
       throw .device(reason: "\(address) gives no SM2 key: check 'fields' of its module")
@@ -64,12 +70,9 @@ final class SDFDevice: KeyDevice {
     let sign: @convention(c) (Handle, UInt32, Bytes, UInt32, Bytes) -> Int32 =
       try library.function("InternalSign_ECC")
     var result = [UInt8](repeating: 0, count: Self.bufferBytes)
-    let status = session.withLock {
-      sign($0.handle, index, &digest, UInt32(Digest.byteCount), &result)
-    }
-    try SDFLibrary.check(status, "InternalSign_ECC")
-    guard let signature = Signature(twoNumbers(in: result[...])),
-      SuiteID.sm.suite.isValid(signature, of: message, by: key)
+    try call { sign($0, index, &digest, UInt32(Digest.byteCount), &result) }
+      .check("InternalSign_ECC")
+    guard let signature = Signature(twoNumbers(in: result[...]))
     else { throw .device(reason: "\(address) did not sign with the key \(key.encoded.hex)") }
     return signature
   }
@@ -78,11 +81,13 @@ final class SDFDevice: KeyDevice {
     try require(key, .sealing)
     let count = try WrapLimits.secretByteCount(
       of: wrapped, overhead: SuiteID.sm.suite.wrapOverheadByteCount)
-    guard wrapped[0] == EllipticCurve.pointPrefix else { throw .notAuthentic }
+    // A device might report a point off the curve as a failure of its own, each time.
+    let point = Array(wrapped.prefix(EllipticCurve.pointByteCount))
+    guard (try? SuiteID.sm.suite.publicKey(point, use: .sealing)) != nil else {
+      throw .notAuthentic
+    }
     var plain = [UInt8](repeating: 0, count: Self.bufferBytes)
     defer { sodium_memzero(&plain, Self.bufferBytes) }
-    // Vendors give no common code for a ciphertext that is not for this key. `require` has just
-    // shown that the device answers.
     guard try decrypt(cipher(of: wrapped, count: count), into: &plain) == count else {
       throw .notAuthentic
     }
@@ -100,19 +105,24 @@ final class SDFDevice: KeyDevice {
     -> Int?
   {
     var (cipher, count) = (cipher, UInt32(plain.count))
-    let status: Int32
+    let status: SDFStatus
     if library.variant.takesAlgorithm {
       let decrypt: @convention(c) (Handle, UInt32, UInt32, Bytes, Bytes, Count) -> Int32 =
         try library.function("InternalDecrypt_ECC")
-      status = session.withLock {
-        decrypt($0.handle, index, library.variant.algorithm, &cipher, &plain, &count)
+      status = try call {
+        decrypt($0, index, library.variant.algorithm, &cipher, &plain, &count)
       }
     } else {
       let decrypt: @convention(c) (Handle, UInt32, Bytes, Bytes, Count) -> Int32 =
         try library.function("InternalDecrypt_ECC")
-      status = session.withLock { decrypt($0.handle, index, &cipher, &plain, &count) }
+      status = try call { decrypt($0, index, &cipher, &plain, &count) }
     }
-    return status == 0 ? Int(count) : nil
+    if status.isOutage || status.isDenial { try status.check("InternalDecrypt_ECC") }
+    return status.isSuccess ? Int(count) : nil
+  }
+
+  private func call(_ function: (Handle) -> Int32) throws(CryptographyFault) -> SDFStatus {
+    try library.link.use(generation) { SDFStatus(session.withLock { function($0.handle) }) }
   }
 
   /// The device's form of `04 x y C3 C2`.
@@ -123,9 +133,10 @@ final class SDFDevice: KeyDevice {
     }
     let length = withUnsafeBytes(of: UInt32(count)) { Array($0) }
     let (check, masked) = (number(2), Array(wrapped.suffix(count)))
+    let lead = padding(library.variant.fieldBytes - Self.numberBytes)
     let fields: [[UInt8]] =
-      library.variant.fieldBytes == 64
-      ? [padding(32), number(0), padding(32), number(1), check, length, masked]
+      library.variant.hasStandardOrder
+      ? [lead, number(0), lead, number(1), check, length, masked]
       : [length, number(0), number(1), masked, padding(136 - count), check]
     return fields.joined() + padding(Self.bufferBytes)
   }
@@ -145,25 +156,26 @@ final class SDFDevice: KeyDevice {
 
 // The right to use the keys belongs to one session.
 extension SDFDevice {
-  private static func logIn(at index: UInt32, of library: SDFLibrary, pin: SecretBytes)
-    throws(CryptographyFault) -> Session
-  {
+  private static func logIn(
+    to device: Handle, at index: UInt32, of library: SDFLibrary, pin: SecretBytes
+  ) throws(CryptographyFault) -> Session {
     let open: @convention(c) (Handle, UnsafeMutablePointer<Handle>) -> Int32 =
       try library.function("OpenSession")
     let ask: @convention(c) (Handle, UInt32, UnsafePointer<UInt8>, UInt32) -> Int32 =
       try library.function("GetPrivateKeyAccessRight")
-    let attempt = SuiteID.sm.suite.authenticate(Array("\(index)".utf8).span, key: pin)
-    guard library.refusedPINs.withLock({ !$0.contains(attempt) }) else { throw .wrongPassphrase }
+    let export: Export = try library.function("ExportSignPublicKey_ECC")
     var session = Session()
-    try SDFLibrary.check(open(library.device, &session.handle), "OpenSession")
-    let status = pin.withAddress { ask(session.handle, index, $0, UInt32(pin.count)) }
-    if status != 0 { close(session, at: index, of: library) }
-    guard !denials.contains(status) else {
-      library.refusedPINs.withLock { _ = $0.insert(attempt) }
-      throw .wrongPassphrase
+    try SDFStatus(open(device, &session.handle)).check("OpenSession")
+    let status = SDFStatus(pin.withAddress { ask(session.handle, index, $0, UInt32(pin.count)) })
+    if status.isSuccess { return session }
+    defer { close(session, at: index, of: library) }
+    // Vendors have their own codes for a wrong PIN. So an unclear code is a refusal too, if the
+    // device answers and has the key.
+    var key = [UInt8](repeating: 0, count: bufferBytes)
+    if !status.isDenial, status.isOutage || export(session.handle, index, &key) != 0 {
+      try status.check("GetPrivateKeyAccessRight")
     }
-    try SDFLibrary.check(status, "GetPrivateKeyAccessRight")
-    return session
+    throw .wrongPassphrase
   }
 
   private static func close(_ session: Session, at index: UInt32, of library: SDFLibrary) {
@@ -171,6 +183,7 @@ extension SDFDevice {
     _ = (try? library.function("CloseSession") as Close)?(session.handle)
   }
 
+  private typealias Export = @convention(c) (Handle, UInt32, Bytes) -> Int32
   private typealias Release = @convention(c) (Handle, UInt32) -> Int32
   private typealias Close = @convention(c) (Handle) -> Int32
 }

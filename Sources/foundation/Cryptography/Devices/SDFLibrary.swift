@@ -5,27 +5,27 @@ internal import Synchronization
 /// refuse a second `SDF_OpenDevice`.
 ///
 /// - Source: docs/operating/keys.md, "SM2 keys".
-// @unchecked because both handles are set in `init`, and the standard lets threads share them.
+// @unchecked because `code` is set in `init`, and only read from then on.
 final class SDFLibrary: @unchecked Sendable {
   typealias Handle = UnsafeMutableRawPointer?
 
-  /// A line of the administrator's file: `NAME PATH decrypt=5|6 [fields=32|64] [algorithm=HEX]`.
+  /// A line of the administrator's file: a name, a path and options.
   struct Variant {
     let path: String
     /// Whether `SDF_InternalDecrypt_ECC` has the algorithm as its third argument.
     let takesAlgorithm: Bool
     /// The bytes of a coordinate in the library's structures.
     let fieldBytes: Int
+    /// Whether a ciphertext is `x y M L C`, and not `L x y C(136) M`.
+    let hasStandardOrder: Bool
     let algorithm: UInt32
   }
 
   private static let opened: Mutex<[String: SDFLibrary]> = Mutex([:])
 
   let variant: Variant
-  let device: Handle
+  let link: DeviceLink<Handle>
   private let code: UnsafeMutableRawPointer
-  /// Digests of each index with a PIN that was refused. Devices lock after a few tries.
-  let refusedPINs: Mutex<Set<Digest>> = Mutex([])
 
   /// The library that the administrator has registered under a name. A key file chooses no code.
   static func named(_ name: String) throws(CryptographyFault) -> SDFLibrary {
@@ -49,10 +49,17 @@ final class SDFLibrary: @unchecked Sendable {
           + "ask the vendor for a library that has it")
     }
     typealias Open = @convention(c) (UnsafeMutablePointer<Handle>) -> Int32
-    var device: Handle = nil
+    typealias Close = @convention(c) (Handle) -> Int32
     let open: Open = try Self.function("OpenDevice", in: code)
-    try Self.check(open(&device), "OpenDevice")
-    (self.variant, self.code, self.device) = (variant, code, device)
+    let close: Close? = try? Self.function("CloseDevice", in: code) as Close
+    link = DeviceLink { () throws(CryptographyFault) in
+      var device: Handle = nil
+      try SDFStatus(open(&device)).check("OpenDevice")
+      return device
+    } close: {
+      _ = close?($0)
+    }
+    (self.variant, self.code) = (variant, code)
   }
 
   /// The function `SDF_NAME`. Its type must be one of C.
@@ -67,12 +74,6 @@ final class SDFLibrary: @unchecked Sendable {
       throw .device(reason: "the device's library lacks SDF_\(name)")
     }
     return unsafeBitCast(symbol, to: Function.self)
-  }
-
-  static func check(_ status: Int32, _ name: String) throws(CryptographyFault) {
-    guard status != 0 else { return }
-    let digits = String(UInt32(bitPattern: status), radix: 16)
-    throw .device(reason: "SDF_\(name) failed with 0x\(digits): see the vendor's manual")
   }
 }
 
@@ -93,7 +94,9 @@ extension SDFLibrary.Variant {
     for word in words.dropFirst(2) {
       options[word.prefix { $0 != "=" }] = word.drop { $0 != "=" }.dropFirst()
     }
+    let order = options.removeValue(forKey: "order")
     guard let path = words.dropFirst().first, path.hasPrefix("/"), options.count == 3,
+      order == nil || order == "standard",
       let arguments = options["decrypt"], ["5", "6"].contains(arguments),
       let fields = options["fields"].flatMap({ Int($0) }), [32, 64].contains(fields),
       let digits = options["algorithm"], digits.hasPrefix("0x"),
@@ -101,11 +104,12 @@ extension SDFLibrary.Variant {
     else {
       throw .device(
         reason: "\(Self.file) has '\(words.joined(separator: " "))': write the name, an absolute "
-          + "path, decrypt=5 or decrypt=6, and at most fields=32 and algorithm=0xHEX")
+          + "path, decrypt=5 or decrypt=6, and at most fields=32, order=standard and algorithm=0xHEX"
+      )
     }
     self.init(
-      path: String(path), takesAlgorithm: arguments == "6", fieldBytes: fields, algorithm: algorithm
-    )
+      path: String(path), takesAlgorithm: arguments == "6", fieldBytes: fields,
+      hasStandardOrder: fields == 64 || order != nil, algorithm: algorithm)
   }
 
   private static func text() throws(CryptographyFault) -> String {
