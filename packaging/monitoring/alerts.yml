@@ -379,12 +379,24 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has no ready node, no database or no valid key"
-          summary_zh: "{{ $labels.instance }} 没有就绪的节点、数据库或有效密钥"
+          summary: "{{ $labels.instance }} has no ready node, cannot write or cannot sign"
+          summary_zh: "{{ $labels.instance }} 没有就绪的节点，或无法写入、无法签名"
           description: "For 2 minutes a router has had no ready node, or a desk has not been ready."
           description_zh: "路由没有可用节点，或工作台未就绪，已持续 2 分钟。"
           remedy: "Read its `/readyz`."
           remedy_zh: "查看其 `/readyz` 返回的原因。"
+
+      - alert: YilianNoDeskRunsFlows
+        expr: max by (chain, member) (yilian_desk_info * on (job, instance) group_left () yilian_desk_runs_flows) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "no desk of {{ $labels.member }} on {{ $labels.chain }} runs the flows"
+          summary_zh: "{{ $labels.chain }} 上 {{ $labels.member }} 的工作台均未运行业务流程"
+          description: "For 1 minute neither a member's desk nor its standby has been ready and run the flows and webhooks."
+          description_zh: "某成员的主、备工作台均未正常运行业务流程和事件回调，已持续 1 分钟。"
+          remedy: "Read `/readyz` of each desk. If all are ready, check that Prometheus scrapes each of them."
+          remedy_zh: "查看各工作台 `/readyz` 返回的原因；如均已就绪，请检查 Prometheus 是否采集了每一台。"
 
       - alert: YilianNodeLeft
         expr: yilian_router_unusable_nodes > 0 or yilian_desk_unusable_nodes > 0

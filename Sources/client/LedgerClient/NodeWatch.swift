@@ -13,6 +13,7 @@ package struct NodeWatch {
   private static let patience: Duration = .seconds(3)
   /// A feed's longest wait. With one node there is nowhere to go, and so no hurry.
   private static let silenceOfOnlyNode: Duration = .seconds(16)
+  fileprivate static let noAnswer: String = "it does not answer"
 
   private let ledger: RemoteLedger
   private let nodes: [NodeConnection]
@@ -39,13 +40,16 @@ package struct NodeWatch {
     health.hasChoice = nodes.count > 1
     repeat {
       let current = ledger.connection.url
-      let silence = nodes.count > 1 ? Self.interval : Self.silenceOfOnlyNode
-      let isDue =
+      // A desk is in a hurry also with one node: its standby may have another.
+      let silence = nodes.count > 1 || show != nil ? Self.interval : Self.silenceOfOnlyNode
+      func isDue() -> Bool {
         health.obstacle(of: current) != nil || !health.hasHeard(from: current, within: silence)
-      guard isDue || show != nil else { continue }
-      let findings = await probe(readiness: isDue)
+      }
+      let wasDue = isDue()
+      guard wasDue || show != nil else { continue }
+      let findings = await probe()
       let statuses = findings.compactMapValues(\.status)
-      if isDue, !Task.isCancelled {
+      if wasDue || isDue(), !Task.isCancelled {
         let behind = await behind(statuses)
         health.set(
           findings.compactMapValues(\.obstacle).merging(behind) { first, _ in first },
@@ -57,14 +61,14 @@ package struct NodeWatch {
 
   private typealias Finding = (status: WireStatusResponse?, obstacle: String?)
 
-  private func probe(readiness: Bool) async -> [String: Finding] {
-    let silent: Finding = (nil, "it does not answer")
+  private func probe() async -> [String: Finding] {
+    let silent: Finding = (nil, Self.noAnswer)
     var findings = Dictionary(uniqueKeysWithValues: nodes.map { ($0.url, silent) })
     await withTaskGroup(of: (String, Finding)?.self) { tasks in
       for node in nodes {
         tasks.addTask {
           guard let status = try? await node.status() else { return (node.url, silent) }
-          let said = readiness ? try? await node.obstacle(within: Self.patience) : ""
+          let said = try? await node.obstacle(within: Self.patience)
           let obstacle = said.map { String($0.prefix { !$0.isNewline }.prefix(200)) }
           return (node.url, (status, obstacle == "" ? nil : obstacle ?? silent.obstacle))
         }
@@ -116,6 +120,11 @@ extension RemoteLedger {
     let unusable = unusableNodes
     guard unusable.count == urls.count else { return nil }
     return "no node is ready: " + unusable.map { "\($0.url): \($0.reason)" }.joined(separator: "; ")
+  }
+
+  /// Whether each node has answered, and is of no use. Silence may be only a busy moment.
+  package var isOutageCertain: Bool {
+    unusableNodes.count { $0.reason != NodeWatch.noAnswer } == urls.count
   }
 
   /// Warnings about nodes that do not stop the work.

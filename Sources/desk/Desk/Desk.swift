@@ -28,6 +28,8 @@ public final class Desk: Service {
   let store: HomeStore
   /// The posts of a bureau share it.
   let lease: Lease
+  /// Those of a bureau's desk try its posts too, which have none.
+  let probes: [Need: Probe]
   let findings: Mutex<Findings> = Mutex(Findings())
   let todos: TodoList
   /// The member's part of the feed that all posts share.
@@ -87,7 +89,9 @@ public final class Desk: Service {
     }
     let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
     let state = try DeskState(home: home, configuration, orIn: bureau?.postgresql)
-    let lease = try bureau?.lease ?? Lease(state)
+    let lease = try bureau?.lease ?? Lease(state, clock: clock)
+    let probed = bureau == nil ? Need.probed : []
+    probes = Dictionary(uniqueKeysWithValues: probed.map { ($0, Probe(clock: clock)) })
     let logins = try bureau?.logins ?? Logins(state, hasPosts: !homes.isEmpty)
     (self.state, self.logins, self.lease) = (state, logins, lease)
     rules = try Rulebook(configuration.rules, state)
@@ -144,6 +148,7 @@ public final class Desk: Service {
     let outcome: Result<Void, any Error> = await withTaskGroup(of: Void.self) { tasks in
       defer { tasks.cancelAll() }
       tasks.addTask { await self.followState() }
+      tasks.addTask { await self.watchReadiness() }
       tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
       tasks.addTask { await self.watchNodes() }
       tasks.addTask { await self.following.feed.follow(for: self.following) }

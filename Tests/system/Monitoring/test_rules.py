@@ -25,8 +25,16 @@ def latency(within_5_s):
     return {name % "5": f"+{within_5_s}", name % "10": "+100", name % "+Inf": "+100"}
 
 
+def flows(desk):
+    return f'yilian_desk_runs_flows{{instance="{desk}"}}'
+
+
+def desk(name, chain, member, leads):
+    return {f'yilian_desk_info{{instance="{name}",chain="{chain}",member="{member}"}}': 1, flows(name): leads}
+
+
 # A node and a router that are as close to every limit as they may be. "+N" grows by N a minute;
-# (START, STEP) is a line.
+# (START, STEP) is a line; None ends a series.
 WELL = {
     "up": 1, "yilian_ready": 1, 'yilian_node_info{chain="c"}': 1,
     "yilian_block_age_seconds": 60, "yilian_heartbeat_seconds": 10,
@@ -49,6 +57,8 @@ WELL = {
     "yilian_router_clock_offset_seconds": 30, "yilian_desk_clock_offset_seconds": -30,
     "yilian_desk_unmet_conditions": 0, "yilian_desk_order_age_seconds": 3 * DAY,
     "yilian_desk_member_expiry_timestamp_seconds": 23 * DAY, "yilian_backup_timestamp_seconds": 0,
+    **desk("first", "c", "insurance", 1), **desk("standby", "c", "insurance", 0),
+    **desk("bank", "c", "bank", 1), **desk("neighbour", "d", "insurance", 1),
 }
 
 # `alerts` has the minute after the fault at which each begins to fire. No other may.
@@ -100,6 +110,9 @@ STORIES = {
     "a to-do keeps failing": Story({"yilian_desk_failing_todo_age_seconds": 301}, {"TodoFails": 0}),
     "a router has no node": Story({"yilian_router_has_node": 0}, {"CannotServe": 2}),
     "a desk is unready": Story({"yilian_desk_ready": 0}, {"CannotServe": 2}),
+    "a standby takes over": Story({flows("first"): 0, flows("standby"): 1}, {}),
+    "one of three bureaus runs no flows": Story({flows("first"): 0}, {"NoDeskRunsFlows": 1}),
+    "a desk is lost, and its standby waits": Story({flows("first"): None}, {"NoDeskRunsFlows": 1}),
     "a router has left a node": Story({"yilian_router_unusable_nodes": 1}, {"NodeLeft": 5}),
     "a desk has left a node": Story({"yilian_desk_unusable_nodes": 1}, {"NodeLeft": 5}),
     "a router's clock is fast": Story({"yilian_router_clock_offset_seconds": 61}, {"ClientClockWrong": 2}),
@@ -123,7 +136,7 @@ def samples(before, after, story):
             total += int(course)
         else:
             total = course[0] + minute * course[1] if isinstance(course, tuple) else course
-        values.append(str(total))
+        values.append("stale" if total is None else str(total))
     return " ".join(values)
 
 
@@ -131,8 +144,9 @@ def promtool_test(title, story):
     series = []
     for selector, before in (WELL | story.before).items():
         name, _, labels = selector.rstrip("}").partition("{")
+        instance = "" if "instance=" in labels else 'instance="n",'
         series.append({
-            "series": f'{name}{{job="yilian-node",instance="n",{labels}}}',
+            "series": f'{name}{{job="yilian-node",{instance}{labels}}}',
             "values": samples(before, story.fault.get(selector, before), story)})
     looks = {-1, story.minutes} | {minute + step for minute in story.alerts.values() for step in (-1, 0)}
     return {

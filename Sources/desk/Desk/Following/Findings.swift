@@ -24,18 +24,17 @@ extension Desk {
   func watchConditions() async {
     while !Task.isCancelled {
       let isSettled = (try? await checkConditions()) ?? false
-      try? await Task.sleep(for: .seconds(isSettled ? 30 : 3))
+      for _ in 0..<(isSettled ? 10 : 1) {
+        guard (try? await Task.sleep(for: .seconds(3))) != nil else { return }
+        // The standby may have the key that has replaced this one, and should take over soon.
+        guard lease.isHeld, logins.hasStandby else { continue }
+        if (try? await followersSession.keyCondition().0.isMet) == false { break }
+      }
     }
   }
 
-  /// Why the desk should get no requests. A load balancer asks without logging in.
-  var obstacles: [String] {
-    let keys = allPosts.flatMap { post in post.findings.withLock(\.unmet).filter(\.isOfKey) }
-    return [ledger.outage].compactMap(\.self) + keys.map { "\($0.words)" }
-      + (logins.isCurrent ? [] : ["the desk's database does not answer: check 'postgresql'"])
-  }
-
-  /// The lines after the first of a ready desk say what else needs attention.
+  /// A load balancer asks without logging in. The lines after the first of a ready desk say what
+  /// else needs attention.
   var readinessResponse: WebResponse {
     let obstacles = obstacles
     let lines = obstacles.isEmpty ? ["ok"] + warnings : obstacles

@@ -158,7 +158,7 @@ extension Desk {
         log(refusal: problem, of: isKnown ? name : nil, route: "logIn")
         return WebResponse(problem: problem)
       }
-      await logins.noteLogin(of: user, token: token, atMs: nowMs())
+      try await logins.noteLogin(of: user, token: token, atMs: nowMs())
       logger.info("logged in", metadata: ["operator": "\(name)"])
       return WebResponse(["token": .text(token), "idleSeconds": .number(Sessions.idleMs / 1_000)])
     }

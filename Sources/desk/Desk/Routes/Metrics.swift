@@ -1,16 +1,21 @@
 internal import Flows
 internal import HTTPServer
 internal import LedgerClient
+internal import LedgerModel
 internal import NetworkLayout
 internal import Synchronization
 internal import Telemetry
+internal import Workflows
 
 extension Desk {
+  /// Its thread never waits for the database.
+  private static let metricsLane: ThreadLane = ThreadLane("metrics", threads: 1)
+
   static let metricsRoute: Route = Route(
     method: "GET", path: "/v1/metrics", name: "metrics",
     summary: "Metrics of all posts, in the text format of Prometheus."
   ) { desk, _ in
-    let page = try await blocking(on: .home) { desk.metrics }
+    let page = try await blocking(on: metricsLane) { desk.metrics }
     return WebResponse(contentType: Exposition.contentType, Array(page.text.utf8))
   }.ofBureau
 
@@ -20,15 +25,28 @@ extension Desk {
     addWork(to: &page)
     addDeadlines(to: &page)
     page.addNodes(
-      of: "desk", ready: ledger.outage == nil, unusable: ledger.unusableNodes.count,
+      of: "desk", ready: obstacles(to: .node).isEmpty, unusable: ledger.unusableNodes.count,
       clockOffset: ledger.clockOffsetSeconds)
-    page.gauge("yilian_desk_ready", "1 while /readyz answers 200.", obstacles.isEmpty)
-    page.gauge("yilian_desk_runs_flows", "1 unless a standby runs the flows.", lease.isHeld)
+    addReadiness(to: &page)
     page.gauge("yilian_desk_logins_locked", "1 while a restore locks logins.", logins.hold != nil)
     page.gauge(
       "yilian_desk_unmet_conditions", "Keys, roles and partners that do not fit the chain.",
       samples { $0.findings.withLock(\.unmet.count) })
     return page
+  }
+
+  private func addReadiness(to page: inout Exposition) {
+    let isReady = obstacles.isEmpty
+    page.gauge(
+      "yilian_desk_info", "The desk's chain and member, which its standby has too.",
+      [Exposition.Sample(["chain": ledger.genesis.name, "member": identity.member], 1)])
+    page.gauge("yilian_desk_ready", "1 while /readyz answers 200.", isReady)
+    page.gauge(
+      "yilian_desk_lacks", "1 while the desk cannot use a node, its database, its disk or a key.",
+      Need.allCases.map { Exposition.Sample(["need": $0.rawValue], !obstacles(to: $0).isEmpty) })
+    page.gauge(
+      "yilian_desk_runs_flows", "1 while the desk is ready and runs the flows; 0 at a standby.",
+      isReady && lease.isHeld)
   }
 
   private func addWork(to page: inout Exposition) {

@@ -11,6 +11,8 @@ final class Logins: Sendable {
     var revision: String = ""
     var hasStandby: Bool = false
     var readAt: ContinuousClock.Instant = .now
+    /// Why no later reading has succeeded.
+    var fault: ProjectionFault = .silent
   }
 
   /// After so long without its database, a desk cannot know whom its standby has dismissed.
@@ -48,10 +50,18 @@ final class Logins: Sendable {
 
   /// Lets in whom the state names now. Blocks.
   func reread() throws {
+    do { try read() } catch let fault as ProjectionFault {
+      known.withLock { $0.fault = fault }
+      throw fault
+    }
+  }
+
+  private func read() throws {
     try reading.withLock { _ in
       let before = known.withLock { $0 }
       let now = try state.store.read { [hasPosts] rows in
         var now = before
+        now.fault = .silent
         (now.revision, now.readAt) = (try rows.revision(of: [.operators, .restored, .desks]), .now)
         guard now.revision != before.revision else { return now }
         now.all = try rows.operators().map { hasPosts ? $0.numbered : $0 }
@@ -80,7 +90,7 @@ final class Logins: Sendable {
   /// - Parameter route: The route's name.
   func check(_ user: DeskOperator, for route: String) throws {
     guard route != "metrics" else { return }
-    guard isCurrent || !hasStandby else { throw ProjectionFault.unreachable }
+    guard isCurrent || !hasStandby else { throw known.withLock({ $0.fault }) }
     guard let hold, !hold.admits(user, to: route) else { return }
     throw Problem(
       "desk.restored", status: 403, field: "operator", value: user.name,

@@ -1,6 +1,7 @@
 internal import NetworkLayout
 internal import Projection
 internal import Synchronization
+internal import Workflows
 
 // With PostgreSQL a session is a row too, so that a person stays logged in at a standby.
 extension Logins {
@@ -13,14 +14,22 @@ extension Logins {
   /// A row's time says when the session was used last. It is renewed at most so often.
   private static let renewalMs: Int64 = 10_000
 
+  private static let renewals: ThreadLane = ThreadLane("sessions", threads: 1)
+
   /// Notes a login. A full disk or a lost database must keep nobody out.
-  func noteLogin(of user: DeskOperator, token: String, atMs time: UInt64) async {
+  /// - Throws: The fault of a database that is read but not written: it would deny the session.
+  func noteLogin(of user: DeskOperator, token: String, atMs time: UInt64) async throws {
     guard isCurrent else { return }
-    _ = try? await state.write { [isShared = state.isShared] rows in
-      try rows.set(.logins, user.name, to: "\(time)")
-      guard isShared else { return }
-      let session = Shared(digest: user.digest, beganMs: try rows.nowMs())
-      try rows.store(session, .sessions, DeskOperator.digest(of: token))
+    do {
+      try await state.write { [isShared = state.isShared] rows in
+        try rows.set(.logins, user.name, to: "\(time)")
+        guard isShared else { return }
+        let session = Shared(digest: user.digest, beganMs: try rows.nowMs())
+        try rows.store(session, .sessions, DeskOperator.digest(of: token))
+      }
+    } catch {
+      let fault = error as? ProjectionFault
+      if state.isShared, isCurrent, fault == .readOnly || fault == .silent { throw error }
     }
   }
 
@@ -43,8 +52,11 @@ extension Logins {
     else { return sessions.withLock { $0.logOut(token) } }
     sessions.withLock { $0.resume(token, of: session.digest, atMs: steadyMs) }
     guard isActivity, now > row.timeMs + Self.renewalMs else { return }
-    _ = try? await state.write { rows in
-      if try rows.row(.sessions, name) != nil { try rows.set(.sessions, name, to: row.value) }
+    // A request that only reads does not wait long for a database that cannot commit.
+    try? await Self.renewals.run(within: .seconds(1)) { [state] in
+      try state.store.write { rows in
+        if try rows.row(.sessions, name) != nil { try rows.set(.sessions, name, to: row.value) }
+      }
     }
   }
 }
