@@ -26,5 +26,8 @@ public struct HomeOwner {
       unsafe initgroups(user.pw_name, user.pw_gid) == 0, unsafe setgid(user.pw_gid) == 0,
       setuid(facts.st_uid) == 0
     else { return try refuseRoot() }
+    // As under systemd. libpq looks for its certificates and for .pgpass in HOME.
+    unsafe setenv("HOME", user.pw_dir, 1)
+    for name in ["USER", "LOGNAME"] { unsafe setenv(name, user.pw_name, 1) }
   }
 }
