@@ -33,6 +33,7 @@ struct NodeProcess {
     let connection = try NodeAddress(node).connection(timeout: .seconds(2))
     var status: WireStatusResponse?
     var answersSince: ContinuousClock.Instant?
+    var stuckSince: ContinuousClock.Instant?
     await process.wait {
       status = try? await connection.status()
       // It knows the quorum once it has looked at itself, a moment after its first answer.
@@ -41,7 +42,10 @@ struct NodeProcess {
       }
       let since = answersSince ?? .now
       answersSince = since
+      // A peer is in view 0 for a moment at its start, so one such answer proves nothing.
+      stuckSince = status.needsResuming ? stuckSince ?? .now : nil
       return status.takesPart || .now >= since + patience
+        || stuckSince.map { .now >= $0 + .seconds(1) } == true
     }
     await connection.close()
     guard let status else { throw process.notStarted(node.name) }
@@ -58,4 +62,7 @@ extension WireStatusResponse {
   /// Whether the node has a block, and votes if it is to. Who holds office and does not vote is in
   /// view 0 (N8).
   fileprivate var takesPart: Bool { height > 0 && (!isValidator || view > 0) }
+
+  /// Whether the node reports that no quorum remembers its votes, which no waiting changes.
+  fileprivate var needsResuming: Bool { why.contains("never-voted") }
 }
