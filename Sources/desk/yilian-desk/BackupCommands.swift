@@ -52,6 +52,9 @@ struct CheckBackup: ParsableCommand {
   func run() throws {
     let summary = try source.read { try $0.check(key: $1, number: source.files) }
     if source.json { return try show(summary) }
+    for kept in summary.kept where kept.file != summary.index.files {
+      tell("also kept: --files \(kept.file), of \(kept.timeMs.map(isoTime) ?? "?")")
+    }
     tell(summary.words)
   }
 }
@@ -90,7 +93,7 @@ struct BackupSource: ParsableArguments {
   var key: String
   @Option(help: "File that holds the key file's passphrase.")
   var passphraseFile: String
-  @Option(help: "For a damaged backup: use the earlier file of this number.")
+  @Option(help: "Use the earlier file of this number. 'check' and backup.json list them.")
   var files: Int?
   @Flag(help: "Print the result as JSON.") var json: Bool = false
 

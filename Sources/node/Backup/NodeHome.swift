@@ -127,7 +127,19 @@ public struct NodeHome: Sendable {
   }
 
   private func ledger(_ store: any KeyValueStore) throws -> Ledger {
-    try Ledger(
+    var isEmpty = store.isReadOnly
+    for table in Tables.all where isEmpty {
+      try store.scan(table, in: KeyRange(from: []), reversed: false) { _, _ in
+        isEmpty = false
+        return false
+      }
+    }
+    // Opening it would try to write the chain's first state.
+    guard !isEmpty else {
+      throw BackupFault.refused(
+        reason: "\(data.path) has no ledger yet: repeat this once the node has started")
+    }
+    return try Ledger(
       store: store, genesis: genesis, genesisState: BlockExecutor.genesisState(genesis),
       opensDamaged: true)
   }

@@ -20,7 +20,7 @@ extension LayoutFault: CustomStringConvertible {
     case .severalChains(let folder, let chains):
       "\(folder) holds several chains: name one of them, "
         + chains.map { "--dir \(folder)/\($0)" }.joined(separator: " or ")
-    case .exists(let path): "\(path) exists already: choose another folder or remove it"
+    case .exists(let path): "\(path) exists already: keep it, and choose another path"
     case .unreadable(let path, let reason): "cannot read \(path): \(reason)"
     case .unwritable(let path, let reason): "cannot write \(path): \(reason)"
     case .malformed(let path, let reason): "\(path) is malformed: \(reason)"

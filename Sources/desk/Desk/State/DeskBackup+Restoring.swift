@@ -9,6 +9,8 @@ extension DeskBackup {
   /// The content of one file of a backup.
   package struct Summary: Encodable {
     package var index: Index
+    /// All files of the backup.
+    package var kept: [Kept]
     package var homeFiles: Int = 0
     package var rows: Int = 0
     var homes: Set<String> = ["."]
@@ -51,6 +53,7 @@ extension DeskBackup {
         }
         try flush()
       }
+      BackupMark(home: folder).note(atMs: summary.index.timeMs)
     }
     var last: [UInt8] = []
     _ = try read(key: key, number: number) { path, bytes in
@@ -63,8 +66,8 @@ extension DeskBackup {
       }
     } rows: { _ in
     }
-    BackupMark(home: home).note(atMs: summary.index.timeMs)
     try Files.replace(key: last, at: configuration)
+    try HomeName(home: home).claim()
     return summary
   }
 
@@ -76,12 +79,11 @@ extension DeskBackup {
     guard index.files > 0 else {
       throw BackupStoreFault.refused(reason: "\(files.location) has no file of a desk yet")
     }
-    let kept = try files.sizes().keys.filter { $0.hasSuffix(".desk") }
-      .compactMap { Int($0.prefix { $0 != "." }) }.sorted()
-    guard kept.contains(number ?? index.files) else {
+    let kept = try present(in: index)
+    guard try files.sizes()[Self.file(number ?? index.files, of: index).name] != nil else {
       throw BackupStoreFault.refused(
         reason: "\(files.location) has no file \(number ?? index.files): give --files one of "
-          + "\(kept.map(String.init).joined(separator: ", "))")
+          + "\(kept.map { String($0.file) }.joined(separator: ", "))")
     }
     var reader = try FrameReader(files, Self.file(number ?? index.files, of: index), with: key)
     let damage = BackupStoreFault.damaged(file: reader.file, reason: "it does not hold a desk")
@@ -89,7 +91,7 @@ extension DeskBackup {
       let own = try? JSONDecoder().decode(Index.self, from: Data(head.payload)),
       number != nil || own == index
     else { throw damage }
-    var (summary, isWhole) = (Summary(index: own), false)
+    var (summary, isWhole) = (Summary(index: own, kept: kept), false)
     while let frame = try reader.next() {
       if frame.kind == .deskFile, let end = frame.payload.firstIndex(of: 0) {
         let path = String(decoding: frame.payload[..<end], as: UTF8.self)

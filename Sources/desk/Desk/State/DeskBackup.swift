@@ -24,6 +24,8 @@ package struct DeskBackup {
     package var files: Int = 0
     /// When that was made, in milliseconds since 1970.
     package var timeMs: UInt64 = 0
+    /// The files that were kept then, oldest first.
+    var kept: [Kept]?
   }
 
   /// A frame with rows of the home at a path.
@@ -33,8 +35,6 @@ package struct DeskBackup {
   }
 
   private static let indexName: String = "backup.json"
-  /// Earlier files are kept in case the newest is damaged.
-  private static let filesKept: Int = 6
 
   let files: any BackupFiles
 
@@ -70,11 +70,19 @@ package struct DeskBackup {
       // A change of rights during a run starts no further one.
       for _ in 0..<3 {
         let mark = RightsMark(home: home).value
+        let earlier = try present(in: index)
         (index.files, index.timeMs) = (index.files + 1, nowMs())
+        let kept = Self.worthKeeping(earlier + [Kept(file: index.files, timeMs: index.timeMs)])
+        index.kept = kept
         try write(contents, as: index, to: key)
+        // The index comes last, so that no file loses its time. Its newest file stays.
+        for old in earlier where !kept.contains(old) {
+          try files.remove(Self.file(old.file, of: index).name)
+        }
+        try store(index)
         if mark == RightsMark(home: home).value { break }
       }
-      BackupMark(home: home).note(atMs: index.timeMs)
+      for (_, state) in contents.states { BackupMark(home: state.home).note(atMs: index.timeMs) }
       return (index, contents.leftOut)
     }
   }
@@ -94,6 +102,17 @@ package struct DeskBackup {
           + "key is \(index.key)")
     }
     return index
+  }
+
+  /// The files that the backup has up to the newest of an index, oldest first.
+  func present(in index: Index) throws -> [Kept] {
+    let known = index.kept ?? [Kept(file: index.files, timeMs: index.timeMs)]
+    let numbers = try files.sizes().keys.compactMap { name in
+      Int(name.prefix { $0 != "." }).flatMap { Self.file($0, of: index).name == name ? $0 : nil }
+    }
+    return numbers.filter { $0 <= index.files }.sorted().map { number in
+      known.first { $0.file == number } ?? Kept(file: number, timeMs: nil)
+    }
   }
 
   static func file(_ number: Int, of index: Index) -> FrameFile {
@@ -117,11 +136,6 @@ package struct DeskBackup {
       unsafe try file.write(.deskFile, Array(path.utf8) + [0] + Files.read(url))
     }
     unsafe try file.finish()
-    try store(index)
-    let oldest = Self.file(max(0, index.files - Self.filesKept), of: index).name
-    for name in try files.sizes().keys where name.hasSuffix(".desk") && name <= oldest {
-      try files.remove(name)
-    }
   }
 
   private func store(_ index: Index) throws {

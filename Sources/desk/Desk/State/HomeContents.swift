@@ -24,7 +24,7 @@ struct HomeContents {
     (self.home, self.backup) = (home, URL(filePath: backup).standardizedFileURL.path)
     chain = try Genesis(document: Files.read(home.resolving(own.genesis))).lineageID
     member = try PublicIdentity(file: home.resolving(own.key)).name
-    var found: [String: URL] = [:]
+    var named: [URL] = []
     for post in [home] + (own.posts ?? []).map(home.resolving) {
       let path = post == home ? "." : post.path(fromHome: home)
       guard Self.isNear(path) else {
@@ -33,8 +33,11 @@ struct HomeContents {
       }
       let configuration = try DeskConfiguration(home: post)
       states.append((path, try DeskState(home: post, configuration, orIn: own.postgresql)))
-      for url in [post] + configuration.namedFiles(home: post) { try collect(url, in: &found) }
+      named += [post] + configuration.namedFiles(home: post)
     }
+    // Only now, because opening a post's state moves its first operators out of their files.
+    var found: [String: URL] = [:]
+    for url in named { try collect(url, in: &found) }
     files = found.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
   }
 

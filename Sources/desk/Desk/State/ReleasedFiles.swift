@@ -29,15 +29,20 @@ struct ReleasedFiles {
         try FileManager.default.removeItem(at: file)
       }
     }
-    try take([try logins()].compactMap(\.self))
-    for (name, read) in folders {
-      let folder = home.appending(path: name)
-      guard FileManager.default.fileExists(atPath: folder.path) else { continue }
-      let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()
-      for some in names.filter({ !$0.hasPrefix(".") }).chunks(of: Self.filesAtOnce) {
-        try take(try some.compactMap { try read(folder.appending(path: $0)) })
+    let present = try FileManager.default.contentsOfDirectory(atPath: home.path)
+    guard (folders.map(\.name) + ["logins.json"]).contains(where: present.contains) else { return }
+    // The first backup may run beside the first start.
+    try StateFile(home: home).alone {
+      try take([try logins()].compactMap(\.self))
+      for (name, read) in folders {
+        let folder = home.appending(path: name)
+        guard FileManager.default.fileExists(atPath: folder.path) else { continue }
+        let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()
+        for some in names.filter({ !$0.hasPrefix(".") }).chunks(of: Self.filesAtOnce) {
+          try take(try some.compactMap { try read(folder.appending(path: $0)) })
+        }
+        _ = unsafe rmdir(folder.path)
       }
-      _ = unsafe rmdir(folder.path)
     }
   }
 

@@ -1,0 +1,72 @@
+internal import Foundation
+internal import NetworkLayout
+internal import Projection
+
+/// Keeps a home that has lost its `desk.db` from passing for a new one. All calls block.
+/// - Source: docs/spec/31-backups.md, "A desk's backup".
+struct StateFile {
+  private static let lockTries: Int = 1_200
+  private static let pauseMicroseconds: UInt32 = 50_000
+
+  let home: URL
+
+  private var path: String { home.appending(path: DeskState.fileName).path }
+
+  /// Leaves a file that can be opened. It refuses one that is damaged, and a missing or empty one
+  /// in a home that has had state.
+  /// - Parameter isInPostgreSQL: Whether the state is there. The file is then only a copy, and a
+  ///   damaged one is set aside.
+  func prepare(unless isInPostgreSQL: () throws -> Bool) throws {
+    guard try condition() != .sound else { return }
+    try alone {
+      // In this order, because a first start writes its rows before its marks.
+      let (hadState, found) = (try hasMarks(), try condition())
+      if found == .damaged || found == .empty && hadState, try !isInPostgreSQL() {
+        throw LayoutFault.unreadable(
+          path: path,
+          reason: "it is missing, empty or damaged, and the ledger cannot rebuild the desk's "
+            + "state: stop the desk, move its home aside, and use 'yilian-desk restore'")
+      }
+      if found == .damaged {
+        for ending in ["-wal", "-shm", ""] {
+          _ = unsafe rename(path + ending, path + "-damaged" + ending)
+        }
+      }
+      // SQLite does not wait for another process that sets a new file up.
+      _ = try StateStore(.sqlite(path: path), owner: "")
+    }
+  }
+
+  /// Runs work that a home needs once, while no other process does so.
+  func alone(_ work: () throws -> Void) throws {
+    let lock = unsafe open(path + "-lock", O_RDONLY | O_CREAT | O_CLOEXEC, 0o600)
+    guard lock >= 0 else { throw unwritable }
+    defer { close(lock) }
+    for _ in 0..<Self.lockTries {
+      if flock(lock, LOCK_EX | LOCK_NB) == 0 { return try work() }
+      usleep(Self.pauseMicroseconds)
+    }
+    throw LayoutFault.unwritable(path: path, reason: "another process prepares it: try again")
+  }
+
+  private var unwritable: LayoutFault {
+    .unwritable(path: path, reason: "check the folder and its owner")
+  }
+
+  private func condition() throws -> StateStore.FileCondition {
+    // SQLite would create a missing file, and delete the log of an empty one.
+    var facts = stat()
+    guard unsafe stat(path, &facts) == 0, facts.st_size > 0 else { return .empty }
+    do { return try StateStore.condition(ofFile: path) } catch ProjectionFault.cannotOpen {
+      throw unwritable
+    }
+  }
+
+  /// The mark of a backup outlasts `rm desk.db*`.
+  private func hasMarks() throws -> Bool {
+    try BackupMark(home: home).seconds != nil
+      || FileManager.default.contentsOfDirectory(atPath: home.path).contains {
+        $0.hasPrefix(DeskState.fileName + "-at-")
+      }
+  }
+}
