@@ -215,7 +215,7 @@ let node = area(
     .executableTarget(
       name: "yilian-node",
       dependencies: [
-        "NodeAssembly", "Console",
+        "NodeAssembly", "NetworkLayout", "Console",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),

@@ -92,6 +92,7 @@ struct Run: AsyncParsableCommand {
         guard flock(open(url.path, O_RDONLY | O_CLOEXEC), LOCK_EX | LOCK_NB) == 0 else {
           throw LayoutFault.unwritable(path: url.path, reason: "another desk runs there")
         }
+        try HomeName(home: url).claim()
       }
       let desk = try Desk(home: home.url, logger: logger, clock: .system)
       rotation.reload = { await desk.reload() }

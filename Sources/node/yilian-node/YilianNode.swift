@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Console
 internal import Foundation
 internal import Logging
+internal import NetworkLayout
 internal import NodeAssembly
 internal import ServiceLifecycle
 internal import UnixSignals
@@ -31,6 +32,7 @@ struct Run: AsyncParsableCommand {
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {
       try HomeOwner(ofForeign: folder)?.refuseRoot()
+      try HomeName(home: folder).claim()
       let node = try Node(home: folder, logger: logger) { [log] in log.setLevel($0) }
       rotation.reload = { await node.reload() }
       let pidFile = folder.appending(path: "node.pid")

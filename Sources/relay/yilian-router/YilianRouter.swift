@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Console
 internal import Foundation
 internal import Logging
+internal import NetworkLayout
 internal import RouterAssembly
 internal import ServiceLifecycle
 internal import UnixSignals
@@ -32,6 +33,7 @@ struct Run: AsyncParsableCommand {
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {
       try HomeOwner(ofForeign: folder)?.refuseRoot()
+      try HomeName(home: folder).claim()
       let router = try ReloadingRouter(home: folder, logger: logger)
       rotation.reload = { await router.reload() }
       let pidFile = folder.appending(path: "router.pid")

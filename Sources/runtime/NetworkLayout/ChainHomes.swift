@@ -20,7 +20,7 @@ package struct ChainHomes {
     let places =
       [folder.url]
       + (around.isPresent ? [around.url.appending(path: ChainsFolder.routersName)] : [])
-    for home in places.flatMap(Self.folders) {
+    for home in places.flatMap(Self.folders) where !HomeName(home: home).isReplaced {
       func has(_ name: String) -> Bool {
         FileManager.default.fileExists(atPath: home.appending(path: name).path)
       }

@@ -26,6 +26,7 @@ struct Readiness {
 
   func check() async throws -> (conditions: [Condition], gaps: [SafeguardGap]) {
     var all = try UnitAccess(folder, nodes, homes).conditions() + backups()
+    all += try StrayHomes(folder: folder, posts: homes.desks.flatMap(\.posts)).conditions()
     all += try await programs()
     let ledger = try await folder.ledger()
     var gaps: [SafeguardGap] = []
