@@ -121,7 +121,7 @@ DESK = {
         "test_month.",
         "test_losses.Standby.",
     ],
-    "desk-faults": ["test_following.", "test_links.", "test_losses."],
+    "desk-faults": ["test_following.", "test_links.", "test_losses.", "test_readiness."],
     "desk-clients": ["test_clients."],
     "desk-stories": [""],
 }
