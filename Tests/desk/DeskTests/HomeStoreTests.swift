@@ -31,11 +31,9 @@ import Workflows
   }
 
   private func rows(of state: DeskState) throws -> [StateRow] {
-    try state.store.read { rows in
-      var all: [StateRow] = []
-      try rows.forEachPage { all += $0.filter(\.isCopied) }
-      return all
-    }
+    var all: [StateRow] = []
+    try state.store.forEachPage { all += $0.filter(\.isCopied) }
+    return all
   }
 
   @Test("A stored to-do of each rule is read, and written again with the same name and fields")

@@ -18,7 +18,7 @@ struct StoppedClaims: Sendable {
   /// The most stops of one month.
   private static let stopsMax: Int = 10_000
 
-  let store: StateStore
+  let store: any StateAccess
 
   /// Whether a stop with this mark was kept. Blocks.
   func has(_ mark: String) throws -> Bool { try store.read { try $0.row(.stopMarks, mark) != nil } }

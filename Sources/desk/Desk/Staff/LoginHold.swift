@@ -42,8 +42,9 @@ extension StateRows {
 
   func releaseOrders() throws { try withdraw(.restored, "orders") }
 
-  /// Locks the logins, and drops waiting changes of staff: they may have been refused since.
+  /// Locks the logins, and drops sessions and waiting changes of staff: they may have ended since.
   func holdAfterRestore() throws {
+    try withdrawAll(.sessions)
     try set(.restored, "orders", to: "yes")
     for change in try staffChanges() { try withdraw(.staffChanges, change.login) }
     let locked = Set(try operators().map(\.digest))

@@ -11,7 +11,7 @@ extension Desk {
     var hasFailed = false
     repeat {
       do {
-        let (wasHeld, hadStandby) = (lease.isHeld, logins.hasStandby)
+        let wasHeld = lease.isHeld
         try await DeskState.run { [self] in
           try logins.reread()
           if state.isShared { try lease.renew() }
@@ -21,7 +21,6 @@ extension Desk {
           for post in allPosts { post.watch.endRun() }
         }
         for post in allPosts where state.isShared {
-          if logins.hasStandby, !hadStandby { await post.tendState() }
           let member = post.identity.member
           revisions[member] = try await post.takeOver(since: revisions[member])
         }
@@ -35,18 +34,9 @@ extension Desk {
     } while (try? await Task.sleep(for: .seconds(1))) != nil
   }
 
-  /// Forgets what is too old, and renews the home's copy.
+  /// Forgets what is too old.
   func tendState() async {
-    try? await blocking { [state, logins] in
-      try state.store.write { rows in
-        try rows.remove(.attempts, olderThanMs: Attempts.keptMs)
-        try rows.remove(.sessions, olderThanMs: Sessions.lifeMs)
-        for kind in [StateKind.imports, .importRows] {
-          try rows.remove(kind, olderThanMs: ImportLists.keptMs)
-        }
-      }
-      try state.keepCopy(hasStandby: logins.hasStandby)
-    }
+    try? await blocking { [state] in try state.prune() }
   }
 
   /// The last work before the desk ends.

@@ -8,83 +8,67 @@ internal import Workflows
 
 /// All that only one member's desk knows: in `desk.db` of its home, or in PostgreSQL.
 ///
-/// With PostgreSQL the file is a copy that gets each change of this home. It refills a database
-/// that was dropped, and serves a home that has lost `postgresql`. State that may lack a later
-/// change counts as restored.
+/// With PostgreSQL the file is a `StateCopy`, which also serves a home that has lost `postgresql`.
+/// State that may lack a later change counts as restored.
 /// - Source: docs/spec/32-projections.md, "The desk's own state".
 final class DeskState: Sendable {
-  /// The file's role, if it is not the state itself.
-  private enum Copy: String {
-    case exact, stale
-  }
-
   static let fileName: String = "desk.db"
   private static let openPathOnly: Int32 = 0o10000000
+  private static let closedTodosKeptMs: UInt64 = 30 * 86_400_000
 
   let home: URL
-  let store: StateStore
   /// The file, which also has what concerns this home alone.
   let local: StateStore
-  private let server: (database: Projection.Database, owner: String)?
+  /// Absent if the file is the state itself.
+  let copy: StateCopy?
+
+  var store: any StateAccess { copy ?? local }
 
   /// Whether a standby may use the same state.
-  var isShared: Bool { server != nil }
+  var isShared: Bool { copy != nil }
 
-  /// Takes over the files of earlier releases, and fills an empty PostgreSQL. Blocks.
+  /// Blocks.
   /// - Parameter connection: That of the bureau's desk, for a post that names none.
-  init(home: URL, _ configuration: DeskConfiguration, orIn connection: String? = nil) throws {
-    self.home = home
-    local = try Self.file(in: home)
-    server = try (configuration.postgresql ?? connection).map {
-      (.postgreSQL(connection: $0), try Self.owner(of: configuration, in: home))
+  convenience init(home: URL, _ configuration: DeskConfiguration, orIn connection: String? = nil)
+    throws
+  {
+    let server = try (configuration.postgresql ?? connection).map {
+      try StateStore(
+        .postgreSQL(connection: $0), owner: Self.owner(of: configuration, in: home), hasCopies: true
+      )
     }
-    // A position that lags in the copy costs only repeated work.
-    let mirror: StateStore.Mirror = (local, [.own, .sessions, .desks, .positions])
-    store = try server.map { try StateStore($0.database, owner: $0.owner, mirror: mirror) } ?? local
-    let copy = try Self.copy(in: local, of: home)
+    try self.init(home: home, server: server)
+  }
+
+  /// Takes over the files of earlier releases, and gives the server what it lacks. Blocks.
+  init(home: URL, server: StateStore?, pause: @escaping StateCopy.Pause = StateCopy.sleep) throws {
+    let local = try Self.file(in: home)
+    (self.home, self.local) = (home, local)
+    try Self.noticeRestore(of: home, in: local)
     try Generation(home: home).advance(in: local)
     try ReleasedFiles(home: home).move { rows in
       try local.write { try $0.merge(rows) }
-      // Also here, because a copy is not merged again.
-      if isShared, copy != nil { try store.write { try $0.merge(rows) } }
+      try server?.write { try $0.merge(rows) }
     }
-    guard isShared else {
-      guard copy != nil else { return }
-      try local.write { rows in
-        if try rows.row(.own, "copy")?.value == Copy.stale.rawValue { try rows.holdAfterRestore() }
-        try rows.remove(.own, "copy")
-      }
-      return
+    copy = try server.map {
+      try StateCopy(of: $0, in: local, reader: Self.file(in: home), pause: pause)
     }
-    let wasEmpty = try store.write { [local] rows in
-      let isEmpty = try rows.row(.own, "filled") == nil
-      try Self.copy(from: local, to: rows) { row in
-        // A copy may know of a dismissal that a failover or another desk's copy has lost.
-        isEmpty || (copy == nil ? row.kind != StateKind.restored.name : row.isOfRights)
-      }
-      if isEmpty, copy == .stale { try rows.holdAfterRestore() }
-      try rows.set(.own, "filled", to: "yes")
-      return isEmpty
-    }
-    if wasEmpty || copy == nil { try mark(wasEmpty ? .exact : .stale) }
-  }
-
-  /// Replaces the file's rows by those of PostgreSQL. Blocks.
-  func keepCopy(hasStandby: Bool) throws {
-    guard let server else { return }
-    // A connection of its own holds up no reading.
-    let source = try StateStore(server.database, owner: server.owner)
-    // A database that was emptied must not empty its copy.
-    guard try source.read({ try $0.row(.own, "filled") }) != nil else { return }
+    guard copy == nil else { return }
     try local.write { rows in
-      try rows.removeAll(but: .own)
-      try Self.copy(from: source, to: rows)
-      try rows.set(.own, "copy", to: (hasStandby ? Copy.stale : .exact).rawValue)
+      if try rows.copyRole() ?? .exact != .exact { try rows.holdAfterRestore() }
+      try rows.beginCopy(as: nil)
     }
   }
 
-  private func mark(_ copy: Copy) throws {
-    try local.write { try $0.set(.own, "copy", to: copy.rawValue) }
+  /// Forgets what is too old. Blocks.
+  func prune() throws {
+    for store in isShared ? [store, local] : [store] {
+      try store.prune(.attempts, olderThanMs: Attempts.keptMs)
+      try store.prune(.sessions, olderThanMs: Sessions.lifeMs)
+      try store.prune(.imports, olderThanMs: ImportLists.keptMs)
+      try store.prune(.importRows, olderThanMs: ImportLists.keptMs)
+      try store.prune(.todos, olderThanMs: Self.closedTodosKeptMs, onlyWithdrawn: true)
+    }
   }
 
   /// Writes the file of a home that has no desk. Blocks.
@@ -93,19 +77,23 @@ final class DeskState: Sendable {
       try? FileManager.default.removeItem(at: home.appending(path: fileName + ending))
     }
     let file = try file(in: home)
-    try file.write { try $0.set(.own, "copy", to: Copy.stale.rawValue) }
+    try file.write { try $0.beginCopy(as: .restored) }
     try fill(file)
   }
 
   /// Has the backup's path unit start a backup, so that a restore gives no withdrawn right back.
   /// Blocks.
   func noteChangeOfRights() {
-    try? outdateCopies()
     RightsMark(home: home).touch()
+    try? outdateCopies()
   }
 
-  /// Makes each copy of the home that exists now count as restored, wherever it is put. Blocks.
-  func outdateCopies() throws { try Generation(home: home).advance(in: local) }
+  /// Makes each copy of the home or the database that exists now count as restored, wherever it is
+  /// put. Blocks.
+  func outdateCopies() throws {
+    try Generation(home: home).advance(in: local)
+    try copy?.awaitStandby()
+  }
 
   private static func file(in home: URL) throws -> StateStore {
     let path = home.appending(path: fileName).path
@@ -123,31 +111,18 @@ final class DeskState: Sendable {
     return "\(genesis.lineageID.hex):\(member)"
   }
 
-  /// A file that was copied or unpacked is stale too: it has another birth time and inode, or an
-  /// earlier generation.
-  private static func copy(in local: StateStore, of home: URL) throws -> Copy? {
+  /// A file that was copied or unpacked has another birth time and inode, or an earlier generation.
+  private static func noticeRestore(of home: URL, in local: StateStore) throws {
     // Closing any other descriptor would drop SQLite's locks.
     let file = unsafe open(home.appending(path: fileName).path, openPathOnly | O_CLOEXEC)
     defer { close(file) }
     let identity = "\(yilian_identity_of_file(file))"
-    return try local.write { rows in
+    try local.write { rows in
       let known = try rows.row(.own, "file")?.value
       if known != identity { try rows.set(.own, "file", to: identity) }
-      if try known ?? identity != identity || Generation(home: home).isBehind(rows) {
-        try rows.set(.own, "copy", to: Copy.stale.rawValue)
-      }
-      return try rows.row(.own, "copy").flatMap { Copy(rawValue: $0.value) }
-    }
-  }
-
-  private static func copy(
-    from source: StateStore, to rows: StateRows,
-    where isWanted: @escaping @Sendable (StateRow) -> Bool = { _ in true }
-  ) throws {
-    // The reading transaction runs on this thread, within the writing one.
-    nonisolated(unsafe) let rows = rows
-    try source.read { source in
-      try source.forEachPage { unsafe try rows.merge($0.filter { $0.isCopied && isWanted($0) }) }
+      // Only a restore gives a role to a file that was never opened.
+      let isOther = try known.map { $0 != identity } ?? (rows.copyRole() != nil)
+      if try isOther || Generation(home: home).isBehind(rows) { try rows.beginCopy(as: .restored) }
     }
   }
 }

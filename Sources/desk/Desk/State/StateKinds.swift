@@ -16,18 +16,26 @@ extension StateKind {
   /// The work that a restore has left to be done.
   static let restored: StateKind = StateKind("restored")
 
-  // These describe one database and the desks that use it. No copy has them.
-  static let own: StateKind = StateKind("own")
+  // No backup has the following kinds.
   static let sessions: StateKind = StateKind("sessions")
+  /// Rows that are written only so that a standby confirms them.
+  static let signals: StateKind = StateKind("signals")
+  static let own: StateKind = StateKind("own")
   static let desks: StateKind = StateKind("desks")
+  /// One row for each home, as `StateCopy` explains.
+  static let marks: StateKind = StateKind("marks")
+
+  /// These describe one database and the desks that use it. No copy has them.
+  static let ofDatabase: [StateKind] = [.own, .desks, .marks]
 
   static func stops(in month: Int64) -> StateKind { StateKind("stops-\(month)") }
 }
 
 extension StateRow {
-  var isCopied: Bool { ![StateKind.own, .sessions, .desks].contains(StateKind(kind)) }
+  /// Whether a backup has it.
+  var isCopied: Bool { !isAmong(StateKind.ofDatabase + [.sessions, .signals]) }
 
-  var isOfRights: Bool { [StateKind.operators, .bankProfiles].contains(StateKind(kind)) }
+  func isAmong(_ kinds: [StateKind]) -> Bool { kinds.contains { $0.name == kind } }
 
   func decoded<Value: Decodable>() throws -> Value {
     try JSONDecoder().decode(Value.self, from: Data(value.utf8))

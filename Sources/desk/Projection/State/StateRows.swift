@@ -8,12 +8,18 @@ package struct StateKind: Hashable, Sendable {
 }
 
 package struct StateRow: Codable, Hashable, Sendable {
+  private enum CodingKeys: CodingKey {
+    case kind, name, value, timeMs
+  }
+
   package var kind: String
   package var name: String
   /// Empty for a row that was withdrawn, and that no older copy may bring back.
   package var value: String
   /// The time of its last change, by the database's clock.
   package var timeMs: Int64
+  /// The number of the transaction that stored it.
+  package var change: Int64 = 0
 
   package init(_ kind: StateKind, _ name: String, _ value: String, timeMs: Int64) {
     (self.kind, self.name, self.value, self.timeMs) = (kind.name, name, value, timeMs)
@@ -22,16 +28,32 @@ package struct StateRow: Codable, Hashable, Sendable {
 
 /// One owner's rows within a transaction.
 package final class StateRows {
-  private static let pageRows: Int = 16
+  let connection: any Connection
+  /// The owner, as a literal of SQL.
+  let owner: String
+  private let hasCopies: Bool
+  private var drawn: Int64?
+  /// The rows that were set or withdrawn.
+  package private(set) var changes: [StateRow] = []
 
-  private let connection: any Connection
-  private let owner: String
-  /// The single rows that were set or removed.
-  private(set) var changes: [(row: StateRow, isRemoved: Bool)] = []
-
-  init(_ connection: any Connection, owner: String) {
-    self.connection = connection
+  init(_ connection: any Connection, owner: String, hasCopies: Bool) {
+    (self.connection, self.hasCopies) = (connection, hasCopies)
     self.owner = connection.dialect.literal(owner.utf8)
+  }
+
+  /// This transaction's number, drawn at the first call. It is higher than all in the database, and
+  /// follows the clock, so that a database that has gone back does not count the lost ones again.
+  @discardableResult
+  package func number(above floor: Int64 = 0) throws -> Int64 {
+    let number = try drawn ?? max(nowMs(), max(lastChange(), floor) + 1)
+    drawn = number
+    return number
+  }
+
+  package func lastChange() throws -> Int64 {
+    try connection.run(
+      "SELECT change FROM desk_state WHERE owner = \(owner) ORDER BY change DESC LIMIT 1"
+    ).first?.integer(0) ?? 0
   }
 
   /// Milliseconds since 1970, by the database's clock.
@@ -45,11 +67,12 @@ package final class StateRows {
 
   /// In the order of their names.
   package func all(_ kind: StateKind) throws -> [StateRow] {
-    try select("\(of(kind)) ORDER BY name").filter { !$0.value.isEmpty }
+    try select("\(of(kind)) AND length(value) > 0 ORDER BY name")
   }
 
   package func count(_ kind: StateKind) throws -> Int {
-    Int(try connection.run("SELECT count(*) FROM desk_state WHERE \(of(kind))")[0].integer(0))
+    let query = "SELECT count(*) FROM desk_state WHERE \(of(kind)) AND length(value) > 0"
+    return Int(try connection.run(query)[0].integer(0))
   }
 
   /// A text that changes with each change of these kinds.
@@ -57,78 +80,103 @@ package final class StateRows {
     let row = try connection.run(
       """
       SELECT count(*), CAST(coalesce(sum(time), 0) AS BIGINT) FROM desk_state
-      WHERE owner = \(owner) AND kind IN (\(kinds.map { "'\($0.name)'" }.joined(separator: ",")))
+      WHERE owner = \(owner) AND kind IN \(list(kinds))
       """)[0]
     return "\(try row.integer(0)) \(try row.integer(1))"
   }
 
   package func set(_ kind: StateKind, _ name: String, to value: String) throws {
+    let change = try number()
     let stored = try connection.run(
       """
       INSERT INTO desk_state
-      VALUES (\(owner), '\(kind.name)', \(literal(name)), \(literal(value)), \(now))
-      ON CONFLICT (owner, kind, name) DO UPDATE SET value = excluded.value, time =
+      VALUES (\(owner), '\(kind.name)', \(literal(name)), \(literal(value)), \(now), \(change))
+      \(Self.replacing)
         CASE WHEN excluded.time > desk_state.time THEN excluded.time ELSE desk_state.time + 1 END
       RETURNING time
       """)
-    changes.append((StateRow(kind, name, value, timeMs: try stored[0].integer(0)), false))
+    var row = StateRow(kind, name, value, timeMs: try stored[0].integer(0))
+    row.change = change
+    changes.append(row)
   }
 
   /// Removes a row so that `merge` does not bring it back.
   package func withdraw(_ kind: StateKind, _ name: String) throws { try set(kind, name, to: "") }
 
+  /// A database that has copies withdraws the row instead, so that they learn of it.
   package func remove(_ kind: StateKind, _ name: String) throws {
-    try connection.run("DELETE FROM desk_state WHERE \(of(kind)) AND name = \(literal(name))")
-    changes.append((StateRow(kind, name, "", timeMs: 0), true))
+    if !hasCopies {
+      try connection.run("DELETE FROM desk_state WHERE \(of(kind)) AND name = \(literal(name))")
+    } else if try row(kind, name) != nil {
+      try withdraw(kind, name)
+    }
   }
 
-  package func remove(_ kind: StateKind, olderThanMs age: UInt64) throws {
-    try connection.run("DELETE FROM desk_state WHERE \(of(kind)) AND time < \(now) - \(age)")
+  /// Withdraws the rows of a small kind. `changes` does not list them.
+  package func withdrawAll(_ kind: StateKind) throws {
+    try connection.run(
+      """
+      UPDATE desk_state SET value = \(literal("")), change = \(try number()),
+        time = CASE WHEN \(now) > time THEN \(now) ELSE time + 1 END
+      WHERE \(of(kind)) AND length(value) > 0
+      """)
   }
 
-  /// Removes the rows of all other kinds.
-  package func removeAll(but kept: StateKind) throws {
-    try connection.run("DELETE FROM desk_state WHERE owner = \(owner) AND kind <> '\(kept.name)'")
-  }
-
-  /// Takes each row of a copy, unless a newer one is here.
-  package func merge(_ rows: [StateRow]) throws {
-    for row in rows {
-      try connection.run(
+  /// Takes each row, unless a newer one is here. A copy keeps the rows' numbers.
+  /// - Returns: The kinds of the rows that it took.
+  @discardableResult
+  package func merge(_ rows: [StateRow]) throws -> Set<StateKind> {
+    guard !rows.isEmpty else { return [] }
+    let change = hasCopies ? try number() : nil
+    // One statement of PostgreSQL cannot change a row twice.
+    let named = rows.map { ("'\(StateKind($0.kind).name)', \(literal($0.name))", $0) }
+    let values = Dictionary(named) { $0.timeMs < $1.timeMs ? $1 : $0 }.map { key, row in
+      "(\(owner), \(key), \(literal(row.value)), \(row.timeMs), \(change ?? row.change))"
+    }
+    var taken: Set<StateKind> = []
+    for start in stride(from: 0, to: values.count, by: Limits.rowsPerStatement) {
+      let kinds = try connection.run(
         """
-        INSERT INTO desk_state VALUES (\(owner), '\(StateKind(row.kind).name)',
-          \(literal(row.name)), \(literal(row.value)), \(row.timeMs))
-        ON CONFLICT (owner, kind, name) DO UPDATE SET value = excluded.value, time = excluded.time
-        WHERE excluded.time > desk_state.time
+        INSERT INTO desk_state
+        VALUES \(values[start...].prefix(Limits.rowsPerStatement).joined(separator: ","))
+        \(Self.replacing) excluded.time WHERE excluded.time > desk_state.time RETURNING kind
         """)
+      taken.formUnion(try kinds.map { StateKind(try $0.text(0)) })
     }
+    return taken
   }
 
-  /// Gives all rows, also the withdrawn ones, a few at a time: a row may have a megabyte.
-  package func forEachPage(_ take: ([StateRow]) throws -> Void) throws {
-    var after = ""
-    while true {
-      let page = try select(
-        "owner = \(owner) \(after) ORDER BY kind, name LIMIT \(Self.pageRows)")
-      guard let last = page.last else { return }
-      try take(page)
-      after = "AND (kind, name) > ('\(StateKind(last.kind).name)', \(literal(last.name)))"
-    }
+  /// The new time follows.
+  private static let replacing: String = """
+    ON CONFLICT (owner, kind, name)
+    DO UPDATE SET value = excluded.value, change = excluded.change, time =
+    """
+
+  var now: String { connection.dialect.nowMs }
+
+  func literal(_ text: String) -> String { connection.dialect.literal(text.utf8) }
+
+  func list(_ kinds: [StateKind]) -> String {
+    "(\(kinds.map { "'\($0.name)'" }.joined(separator: ",")))"
   }
 
-  private var now: String {
-    connection.dialect == .sqlite
+  func of(_ kind: StateKind) -> String { "owner = \(owner) AND kind = '\(kind.name)'" }
+
+  func select(_ condition: String) throws -> [StateRow] {
+    let query = "SELECT kind, name, value, time, change FROM desk_state WHERE \(condition)"
+    return try connection.run(query).map {
+      var row = try StateRow(StateKind($0.text(0)), $0.text(1), $0.text(2), timeMs: $0.integer(3))
+      row.change = try $0.integer(4)
+      return row
+    }
+  }
+}
+
+extension Dialect {
+  /// The expression for the milliseconds since 1970.
+  var nowMs: String {
+    self == .sqlite
       ? "CAST((julianday('now') - 2440587.5) * 86400000 AS INTEGER)"
       : "CAST(extract(epoch FROM clock_timestamp()) * 1000 AS BIGINT)"
-  }
-
-  private func literal(_ text: String) -> String { connection.dialect.literal(text.utf8) }
-
-  private func of(_ kind: StateKind) -> String { "owner = \(owner) AND kind = '\(kind.name)'" }
-
-  private func select(_ condition: String) throws -> [StateRow] {
-    try connection.run("SELECT kind, name, value, time FROM desk_state WHERE \(condition)").map {
-      try StateRow(StateKind($0.text(0)), $0.text(1), $0.text(2), timeMs: $0.integer(3))
-    }
   }
 }

@@ -1,59 +1,70 @@
 import Synchronization
 
+/// Transactions on one owner's state. Calls block and may come from any thread.
+package protocol StateAccess: Sendable {
+  /// Reads from one state of the database.
+  func read<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
+
+  /// Changes all or nothing, while no other process changes this owner's rows.
+  @discardableResult
+  func write<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
+}
+
 /// Named texts that no log can rebuild, in the table `desk_state` of SQLite or PostgreSQL. A write
 /// is on the disk when it returns, and on each synchronous replica.
-///
-/// Calls block and may come from any thread. They take turns on one connection.
 /// - Source: docs/spec/32-projections.md, "The desk's own state".
-package final class StateStore: Sendable {
+package final class StateStore: StateAccess {
   /// Two processes cannot both create a table.
   static let installLock: Int64 = 0x79_696c_6961_6e00
 
   private let owner: String
   private let pool: ConnectionPool
-  private let mirror: Mirror?
+  private let hasCopies: Bool
 
-  /// A store that gets each committed change too, but for those of some kinds.
-  package typealias Mirror = (store: StateStore, without: Set<StateKind>)
-
-  /// - Parameter owner: Tells these rows from others in the same database.
-  package init(_ database: Projection.Database, owner: String, mirror: Mirror? = nil)
+  /// - Parameters:
+  ///   - owner: Tells these rows from others in the same database.
+  ///   - hasCopies: Whether other stores follow this one's changes.
+  package init(_ database: Projection.Database, owner: String, hasCopies: Bool = false)
     throws(ProjectionFault)
   {
-    (self.owner, self.mirror) = (owner, mirror)
+    (self.owner, self.hasCopies) = (owner, hasCopies)
     pool = ConnectionPool(database, writes: true, isDurable: true)
     try pool.transaction { connection throws(ProjectionFault) in
-      let (bytes, integer) = (connection.dialect.bytesType, connection.dialect.integerType)
       try connection.lock(Self.installLock)
-      try connection.run(
-        """
-        CREATE TABLE IF NOT EXISTS desk_state (owner \(bytes), kind TEXT, name \(bytes),
-          value \(bytes), time \(integer), PRIMARY KEY (owner, kind, name))
-        """)
+      try Self.install(in: connection)
     }
   }
 
-  /// Reads from one state of the database.
   package func read<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
   {
     try transaction(onlyReads: true, body)
   }
 
-  /// Changes all or nothing, while no other process changes this owner's rows. `body` runs again if
-  /// the connection was lost, maybe after its first run was committed.
   @discardableResult
   package func write<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
   {
-    let (value, changes) = try transaction(onlyReads: false) { (try body($0), $0.changes) }
-    guard let (store, without) = mirror else { return value }
-    let copied = changes.filter { !without.contains(StateKind($0.row.kind)) }
-    guard !copied.isEmpty else { return value }
-    try store.write { rows in
-      for (row, isRemoved) in copied {
-        try isRemoved ? rows.remove(StateKind(row.kind), row.name) : rows.merge([row])
-      }
-    }
-    return value
+    try transaction(onlyReads: false, body)
+  }
+
+  /// Creates the table, or adds the column that earlier releases lack.
+  private static func install(in connection: any Connection) throws(ProjectionFault) {
+    let dialect = connection.dialect
+    let (bytes, integer) = (dialect.bytesType, dialect.integerType)
+    let column =
+      dialect == .sqlite
+      ? "pragma_table_info('desk_state') WHERE name"
+      : "pg_attribute WHERE attrelid = to_regclass('desk_state') AND attname"
+    guard try connection.run("SELECT 1 FROM \(column) = 'change'").isEmpty else { return }
+    try connection.run(
+      """
+      CREATE TABLE IF NOT EXISTS desk_state (owner \(bytes), kind TEXT, name \(bytes),
+        value \(bytes), time \(integer), PRIMARY KEY (owner, kind, name))
+      """)
+    try connection.run("ALTER TABLE desk_state ADD COLUMN change \(integer) DEFAULT 0")
+    try connection.run("CREATE INDEX desk_changes ON desk_state (owner, change, kind, name)")
+    guard dialect == .postgreSQL else { return }
+    // The copies then also get the rows that a desk of an earlier release adds.
+    try connection.run("ALTER TABLE desk_state ALTER change SET DEFAULT \(dialect.nowMs)")
   }
 
   private func transaction<Value: Sendable>(
@@ -66,7 +77,7 @@ package final class StateStore: Sendable {
           try connection.run("SET LOCAL synchronous_commit TO on")
           try connection.lock(owner.utf8.reduce(0) { $0 &* 31 &+ Int64($1) } & .max)
         }
-        do { return try body(StateRows(connection, owner: owner)) } catch {
+        do { return try body(StateRows(connection, owner: owner, hasCopies: hasCopies)) } catch {
           if let fault = error as? ProjectionFault { throw fault }
           thrown.withLock { $0 = error }
           throw .failed("rolled back")
