@@ -148,6 +148,7 @@ public final class Desk: Service {
     let outcome: Result<Void, any Error> = await withTaskGroup(of: Void.self) { tasks in
       defer { tasks.cancelAll() }
       tasks.addTask { await self.followState() }
+      tasks.addTask { await self.keepCopies() }
       tasks.addTask { await self.watchReadiness() }
       tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
       tasks.addTask { await self.watchNodes() }

@@ -15,6 +15,7 @@ extension Logins {
   private static let renewalMs: Int64 = 10_000
 
   private static let renewals: ThreadLane = ThreadLane("sessions", threads: 1)
+  private static let endings: ThreadLane = ThreadLane("logouts", threads: 2)
 
   /// Notes a login. A full disk or a lost database must keep nobody out.
   /// - Throws: The fault of a database that is read but not written: it would deny the session.
@@ -37,6 +38,7 @@ extension Logins {
     sessions.withLock { $0.logOut(token) }
     guard state.isShared else { return }
     try await state.write { try $0.remove(.sessions, DeskOperator.digest(of: token)) }
+    try? await Self.endings.run(within: .seconds(5)) { [state] in try state.copy?.awaitStandby() }
   }
 
   /// Takes over what the database knows of a person's token.

@@ -11,15 +11,7 @@ extension Desk {
     var hasFailed = false
     repeat {
       do {
-        let wasHeld = lease.isHeld
-        try await DeskState.run { [self] in
-          try logins.reread()
-          if state.isShared { try lease.renew() }
-        }
-        if lease.isHeld != wasHeld {
-          logger.notice(lease.isHeld ? "this desk runs the flows" : "another desk runs the flows")
-          for post in allPosts { post.watch.endRun() }
-        }
+        try await DeskState.run { [logins] in try logins.reread() }
         for post in allPosts where state.isShared {
           let member = post.identity.member
           revisions[member] = try await post.takeOver(since: revisions[member])
@@ -37,12 +29,6 @@ extension Desk {
   /// Forgets what is too old.
   func tendState() async {
     try? await blocking { [state] in try state.prune() }
-  }
-
-  /// The last work before the desk ends.
-  func releaseLease() async {
-    guard logins.isCurrent else { return }
-    try? await DeskState.run(lease.release)
   }
 
   /// - Returns: The revision of the rules and to-dos that the post now has.

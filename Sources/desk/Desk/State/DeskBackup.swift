@@ -120,22 +120,18 @@ package struct DeskBackup {
   }
 
   private func write(_ contents: HomeContents, as index: Index, to key: PublicKey) throws {
-    // Each reading transaction runs on this thread.
-    nonisolated(unsafe) var file = try FrameWriter(
-      files, Self.file(index.files, of: index), to: key)
-    unsafe try file.write(.state, Array(JSONEncoder().encode(index)))
+    var file = try FrameWriter(files, Self.file(index.files, of: index), to: key)
+    try file.write(.state, Array(JSONEncoder().encode(index)))
     for (path, state) in contents.states {
-      try state.store.read { rows in
-        try rows.forEachPage { page in
-          let rows = Rows(home: path, rows: page.filter(\.isCopied))
-          unsafe try file.write(.deskRows, Array(JSONEncoder().encode(rows)))
-        }
+      try state.store.forEachPage { page in
+        let rows = Rows(home: path, rows: page.filter(\.isCopied))
+        try file.write(.deskRows, Array(JSONEncoder().encode(rows)))
       }
     }
     for (path, url) in contents.files {
-      unsafe try file.write(.deskFile, Array(path.utf8) + [0] + Files.read(url))
+      try file.write(.deskFile, Array(path.utf8) + [0] + Files.read(url))
     }
-    unsafe try file.finish()
+    try file.finish()
   }
 
   private func store(_ index: Index) throws {

@@ -42,8 +42,14 @@ final class DeskState: Sendable {
 
   /// Takes over the files of earlier releases, and gives the server what it lacks. Blocks.
   init(home: URL, server: StateStore?, pause: @escaping StateCopy.Pause = StateCopy.sleep) throws {
+    var isLost = false
+    try StateFile(home: home).prepare {
+      isLost = true
+      return try server?.read { try $0.row(.own, "filled") != nil } ?? false
+    }
     let local = try Self.file(in: home)
     (self.home, self.local) = (home, local)
+    if isLost { try local.write { try $0.beginCopy(as: .restored) } }
     try Self.noticeRestore(of: home, in: local)
     try Generation(home: home).advance(in: local)
     try ReleasedFiles(home: home).move { rows in
@@ -53,6 +59,7 @@ final class DeskState: Sendable {
     copy = try server.map {
       try StateCopy(of: $0, in: local, reader: Self.file(in: home), pause: pause)
     }
+    while isLost, try copy?.follow() == true { continue }
     guard copy == nil else { return }
     try local.write { rows in
       if try rows.copyRole() ?? .exact != .exact { try rows.holdAfterRestore() }
@@ -97,10 +104,7 @@ final class DeskState: Sendable {
 
   private static func file(in home: URL) throws -> StateStore {
     let path = home.appending(path: fileName).path
-    do { return try StateStore(.sqlite(path: path), owner: "") } catch .damaged {
-      throw LayoutFault.malformed(
-        path: path, reason: "move the home away, and use 'yilian-desk restore'")
-    } catch .cannotOpen {
+    do { return try StateStore(.sqlite(path: path), owner: "") } catch .cannotOpen {
       throw LayoutFault.unwritable(path: path, reason: "check the folder and its owner")
     }
   }

@@ -78,7 +78,8 @@ extension StateAccess {
         ).first?.text(0)
         let end = last.map { "AND name <= \(rows.literal($0))" } ?? ""
         let withdrawn = onlyWithdrawn ? "AND length(value) = 0" : ""
-        try rows.connection.run("DELETE \(rest) \(end) \(withdrawn) AND time < \(rows.now) - \(age)")
+        try rows.connection.run(
+          "DELETE \(rest) \(end) \(withdrawn) AND time < \(rows.now) - \(age)")
         return last
       }
     }
