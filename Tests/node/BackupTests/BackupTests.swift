@@ -13,6 +13,22 @@ import Wire
 @testable import BackupStore
 
 @Suite("Writing backups") struct BackupTests {
+  @Test("A node in the midst of its first start is said to have no ledger yet")
+  func firstStart() throws {
+    let rig = try Rig()
+    let home = rig.root.appending(path: "node", directoryHint: .isDirectory)
+    var node = NodeConfiguration(
+      name: "node", apiHost: "127.0.0.1", apiPort: 7_100, linkHost: "127.0.0.1", linkPort: 8_100)
+    node.genesis = "genesis.json"
+    try node.write(home: home)
+    try Files.write(rig.chain.world.genesis.document, to: home.appending(path: node.genesis))
+    _ = try RocksStore(path: home.appending(path: node.data).path, tables: Tables.all)
+    let fault = #expect(throws: BackupFault.self) {
+      try NodeHome(home).begin(rig.folder("new"), key: rig.key.publicKey)
+    }
+    #expect(fault?.description.contains("has no ledger yet") == true)
+  }
+
   @Test("A restore has every block, content and state of the node", arguments: SuiteID.allCases)
   func roundTrip(suite: SuiteID) throws {
     let rig = try Rig(suite)

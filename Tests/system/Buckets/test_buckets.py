@@ -207,6 +207,22 @@ class Buckets(Case):
         self.start()
         self.assert_opens()
 
+    def test_a_desks_backup_keeps_its_first_file_and_drops_later_ones(self):
+        def desk(*arguments):
+            done = attempt(PROGRAMS / "yilian-desk", *arguments)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            return done.stdout
+
+        yilian("network", "create", "--dir", self.folder / "other", "--desks", "finance")
+        home = ["--home", self.folder / "other/desk-finance"]
+        place = ["desks/one", "--bucket", self.bucket, *self.key]
+        for options in [["--new"]] + [[]] * 8:
+            desk("backup", *home, "--to", *place, *options)
+        said = desk("check", "--from", *place, *self.passphrase, "--files", "1", "--json")
+        kept = [f"desks/one/{one['file']:08}.desk" for one in json.loads(said)["kept"]]
+        self.assertEqual(self.store.names("desks/one/"), [*kept, "desks/one/backup.json"])
+        self.assertLess(len(kept), 9)
+
     def test_every_way_of_paging_is_followed_and_none_is_refused_at_once(self):
         for way in ("token", "marker", "last-key", "strict"):
             backup = self.backup(f"paged/{way}")

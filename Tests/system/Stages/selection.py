@@ -121,7 +121,13 @@ DESK = {
         "test_month.",
         "test_losses.Standby.",
     ],
-    "desk-faults": ["test_following.", "test_links.", "test_losses.", "test_readiness."],
+    "desk-faults": [
+        "test_following.",
+        "test_homes.",
+        "test_links.",
+        "test_losses.",
+        "test_readiness.",
+    ],
     "desk-clients": ["test_clients."],
     "desk-stories": [""],
 }
