@@ -56,3 +56,14 @@ struct DeviceKeyFile {
       sealing: PrivateKey(publicKey: identity.sealing, secret: secret, form: .device(device)))
   }
 }
+
+extension PrivateKey {
+  /// The sealing key of a file whose device is away. It unwraps once the device is back. Nothing may
+  /// be sealed with it, because its `secret` is not the file's.
+  package init?(awaitingDeviceOf text: String, pin: SecretBytes) {
+    guard let file = try? DeviceKeyFile(parsing: text) else { return nil }
+    self.init(
+      publicKey: file.identity.sealing, secret: SecretBytes(randomByteCount: Self.secretByteCount),
+      form: .device(KeyDevices.unconnected(file.address, pin: pin)))
+  }
+}

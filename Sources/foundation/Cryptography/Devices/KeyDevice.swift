@@ -40,8 +40,14 @@ public enum KeyDevices {
   public static func open(
     _ address: String, pin: SecretBytes
   ) throws(CryptographyFault) -> any KeyDevice {
+    let device = unconnected(address, pin: pin)
+    try device.connect()
+    return device
+  }
+
+  static func unconnected(_ address: String, pin: SecretBytes) -> SupervisedDevice {
     let shared = DevicePIN.shared(pin, at: address)
-    return try SupervisedDevice(address) { () throws(CryptographyFault) in
+    return SupervisedDevice(address) { () throws(CryptographyFault) in
       try shared.unlessRefused { () throws(CryptographyFault) in try logIn(address, pin: pin) }
     }
   }

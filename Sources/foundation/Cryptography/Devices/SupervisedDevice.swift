@@ -20,10 +20,14 @@ final class SupervisedDevice: KeyDevice {
   init(
     _ address: String, patience: DispatchTimeInterval = .seconds(5),
     logIn: @escaping DeviceWorker.Login
-  ) throws(CryptographyFault) {
+  ) {
     (self.address, self.patience) = (address, patience)
     first = DeviceWorker(address, isSpare: false, logIn: logIn)
     spares = (0..<Self.sparesMax).map { _ in DeviceWorker(address, isSpare: true, logIn: logIn) }
+  }
+
+  /// Logs in now, and not with the first use.
+  func connect() throws(CryptographyFault) {
     try first.perform(within: Self.longPatience, repeats: true) { _ in }
   }
 
