@@ -17,9 +17,11 @@ def unpack(name, release=RELEASE):
     for file in Path().rglob("newest-vote"):
         make_original(file)
     for file in Path().rglob("desk.db"):
-        # Beside PostgreSQL the file stays a copy, so that it cannot stand in for a lost database.
-        if "postgresql" not in read_json(file.with_name("desk.json")):
-            make_original_state(file)
+        make_original_state(file)
+        if "postgresql" in read_json(file.with_name("desk.json")):
+            # The file must not stand in for a lost database.
+            with closing(sqlite3.connect(file)) as database, database:
+                database.execute("DELETE FROM desk_state WHERE kind IN ('attempts', 'import-rows')")
 
 
 def make_original(file):

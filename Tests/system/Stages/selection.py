@@ -123,6 +123,7 @@ DESK = {
     ],
     "desk-faults": [
         "test_following.",
+        "test_going_back.",
         "test_homes.",
         "test_links.",
         "test_losses.",
