@@ -77,7 +77,7 @@ public final class Desk: Service {
     postWith bureau: (logins: Logins, lease: Lease, feed: LogFeed, postgresql: String?)?
   ) throws {
     let nowMs = clock.nowMs
-    let configuration = try DeskConfiguration(home: home)
+    let configuration = try DeskConfiguration(home: home, inheriting: bureau?.postgresql)
     let homes = bureau == nil ? configuration.posts ?? [] : []
     (self.home, self.configuration, self.logger) = (home, configuration, logger)
     self.clock = clock
@@ -102,16 +102,14 @@ public final class Desk: Service {
       formers: (configuration.formerKeys ?? []).map(home.resolving),
       passphrase: home.resolving(configuration.passphrase))
     self.identity = identity
-    let database: Projection.Database =
-      configuration.postgresql.map { .postgreSQL(connection: $0) }
-      ?? .sqlite(path: home.resolving("projection.sqlite").path)
-    if database.isUnverified {
+    let (database, schema) = try configuration.projection(
+      of: identity.member, home: home, inheriting: bureau?.postgresql)
+    if schema == nil, database.isUnverified {
       logger.warning("PostgreSQL is not authenticated: add sslmode=verify-full to 'postgresql'")
     }
-    let sharesDatabase = bureau?.postgresql.map { $0 == configuration.postgresql } ?? false
     projection = try Projection(
       database, source: "\(genesis.lineageID.hex):\(identity.member)",
-      tables: Self.projectedTables, inSchema: sharesDatabase ? "post_\(identity.member)" : nil)
+      tables: Self.projectedTables, inSchema: schema)
     renderer = LayoutRenderer(
       styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
     attempts = Attempts(state)

@@ -3,7 +3,10 @@ protocol Connection: AnyObject {
   var dialect: Dialect { get }
 
   /// Starts a transaction; one that only reads sees a single state throughout.
-  func begin(writes: Bool) throws(ProjectionFault)
+  /// - Parameters:
+  ///   - pause: How long a server waits for this client before it ends the session.
+  ///   - schema: The quoted schema of PostgreSQL, if it is not the connection's own.
+  func begin(_ access: Access, pause: Duration, schema: String?) throws(ProjectionFault)
 
   /// Runs one statement and returns its rows.
   /// - Throws: `searchTooCostly` if it still runs at the deadline.

@@ -2,11 +2,11 @@ import CPostgreSQL
 import Glibc
 
 /// A connection string or URI, as libpq reads it.
-struct ConnectionString {
+package struct ConnectionString {
   private let options: [String: String]
 
   /// - Returns: `nil` if it is malformed. The reason is dropped: it quotes the password.
-  init?(_ text: String) {
+  package init?(_ text: String) {
     guard let first = PQconninfoParse(text, nil) else { return nil }
     defer { PQconninfoFree(first) }
     var options: [String: String] = [:]
@@ -18,6 +18,11 @@ struct ConnectionString {
       option += 1
     }
     self.options = options
+  }
+
+  /// The options that choose the tables. Others, such as the password, only say how to get there.
+  package var target: [String?] {
+    ["service", "host", "hostaddr", "port", "dbname", "user", "options"].map { options[$0] }
   }
 
   /// Whether it leads to another machine without authenticating the server.

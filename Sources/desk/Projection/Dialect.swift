@@ -49,6 +49,10 @@ enum Dialect {
   }
 }
 
+extension Projection.Database {
+  var dialect: Dialect { if case .sqlite = self { .sqlite } else { .postgreSQL } }
+}
+
 extension Collection<UInt8> {
   fileprivate var hexadecimal: String {
     func digit(_ half: UInt8) -> UInt8 {

@@ -14,10 +14,15 @@ struct Limits {
   static let searchedGrams = 32
   /// Bounds the memory of one answer.
   static let hits = 100_000
-  /// Each connection is a process of PostgreSQL, which allows 100 by default.
-  static let readers = 8
-  /// How long a statement may take on PostgreSQL. A writer may wait for another desk's batch.
-  static let statementTime: (reading: Duration, writing: Duration) = (.seconds(5), .seconds(30))
+  /// PostgreSQL takes a client for lost if it pauses so long within a transaction.
+  static let pause: Duration = .seconds(5)
+  /// A writer leaves the queue of a lock after this time, and joins it again if it is alive. So
+  /// lost writers do not get the lock one after the other. Autovacuum yields after one second.
+  static let lockTime: Duration = .seconds(2)
+  /// How long after a commit its outcome is asked for.
+  static let inquiryTime: Duration = .seconds(20)
+  /// An unused connection to PostgreSQL is closed after this time.
+  static let idleTime: Duration = .seconds(10)
   /// A server that has not cancelled a statement this long after its time counts as silent.
   static let grace: Duration = .seconds(1)
   /// Totals stand below a list, which should not wait for them.

@@ -3,10 +3,21 @@ import Glibc
 
 /// The one owner of a connection of libpq.
 final class PostgreSQLConnection: Connection {
+  /// Ends the sessions of desks that have stopped taking an answer. No timeout of the server does
+  /// that on a Unix socket, as behind a pooler.
+  static let endingStalledSessions: String = """
+    SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+    WHERE usename = current_user AND datname = current_database() AND wait_event = 'ClientWrite'
+      AND query LIKE '\(mark)%' AND query_start < now() - INTERVAL '\(Limits.pause.milliseconds) ms'
+    """
+
+  /// Begins each statement, and tells it from those of other programs, such as `pg_dump`.
+  private static let mark: String = "/* yilian */ "
   private static let bigintType: Oid = 20
-  private static let binaryFormat: Int32 = 1
+  private static let bytesType: Oid = 17
   private static let cancelledState = "57014"
   private static let readOnlyState: String = "25006"
+  private static let lockedState: String = "55P03"
   /// Searches are short and have an index, whatever the statistics of a growing table say.
   private static let planning: [String] = [
     "enable_seqscan=off", "jit=off", "max_parallel_workers_per_gather=0",
@@ -20,7 +31,7 @@ final class PostgreSQLConnection: Connection {
   let dialect = Dialect.postgreSQL
   private let handle: OpaquePointer?
   /// How long a statement without a deadline may take in this transaction.
-  private var patience: Duration = Limits.statementTime.reading
+  private var patience: Duration = Access.searching.statementTime
 
   init(_ connection: String) throws(ProjectionFault) {
     let options = Self.defaults + [("dbname", connection)]
@@ -37,12 +48,20 @@ final class PostgreSQLConnection: Connection {
 
   deinit { PQfinish(handle) }
 
-  func begin(writes: Bool) throws(ProjectionFault) {
-    patience = writes ? Limits.statementTime.writing : Limits.statementTime.reading
+  func begin(_ access: Access, pause: Duration, schema: String?) throws(ProjectionFault) {
+    patience = access.statementTime
+    var settings = Self.planning + [Self.timeout(patience)]
+    // For a client that stops sending, and for one that stops receiving.
+    for name in ["idle_in_transaction_session_timeout", "tcp_user_timeout"] {
+      settings.append("\(name)=\(pause.milliseconds)")
+    }
+    if access.writes { settings.append("lock_timeout=\(Limits.lockTime.milliseconds)") }
+    if access == .writingState { settings.append("synchronous_commit=on") }
+    if let schema { settings.append("search_path=\(schema)") }
+    // Whatever the server's default, a writer must see what was committed while it waited.
+    let level = access.writes ? "READ COMMITTED" : "REPEATABLE READ READ ONLY"
     // Local to the transaction: a pooler lends the server's connection to others afterwards.
-    let settings = (Self.planning + [Self.timeout(patience)]).map { "; SET LOCAL \($0)" }
-    let begin = writes ? "BEGIN" : "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
-    guard PQsendQuery(handle, begin + settings.joined()) == 1 else { throw .unreachable }
+    try send("BEGIN ISOLATION LEVEL \(level)" + settings.map { "; SET LOCAL \($0)" }.joined())
     _ = try answer(until: nil)
   }
 
@@ -58,12 +77,13 @@ final class PostgreSQLConnection: Connection {
   }
 
   private static func timeout(_ time: Duration) -> String {
-    "statement_timeout=\(max(1, Int(time / .milliseconds(1))))"
+    "statement_timeout=\(time.milliseconds)"
   }
 
+  /// Sends one message. Between the several messages of the extended protocol, the server would
+  /// wait for a lost client without any timeout.
   private func send(_ statement: String) throws(ProjectionFault) {
-    guard PQsendQueryParams(handle, statement, 0, nil, nil, nil, nil, Self.binaryFormat) == 1
-    else { throw .unreachable }
+    guard PQsendQuery(handle, Self.mark + statement) == 1 else { throw .unreachable }
   }
 
   /// The rows of what was sent. A stuck server does not keep its `statement_timeout`, so the wait
@@ -80,7 +100,7 @@ final class PostgreSQLConnection: Connection {
       guard let result = PQgetResult(handle) else { break }
       defer { PQclear(result) }
       if [PGRES_COMMAND_OK, PGRES_TUPLES_OK].contains(PQresultStatus(result)) {
-        rows = Self.rows(of: result)
+        rows = try Self.rows(of: result)
       } else {
         failure = failure ?? fault(of: result, isSearch: deadline != nil)
       }
@@ -99,16 +119,25 @@ final class PostgreSQLConnection: Connection {
     guard PQconsumeInput(handle) == 1 else { throw .unreachable }
   }
 
-  private static func rows(of result: OpaquePointer) -> [[Projection.Value]] {
-    (0..<PQntuples(result)).map { row in
-      (0..<PQnfields(result)).map { column in
-        let bytes = UnsafeRawBufferPointer(
-          start: PQgetvalue(result, row, column), count: Int(PQgetlength(result, row, column)))
-        return PQftype(result, column) == Self.bigintType && bytes.count == 8
-          ? .integer(Int64(bigEndian: bytes.loadUnaligned(as: Int64.self)))
-          : .text(String(decoding: bytes, as: UTF8.self))
+  private static func rows(of result: OpaquePointer) throws(ProjectionFault) -> [[Projection.Value]]
+  {
+    try (0..<PQntuples(result)).map { row throws(ProjectionFault) in
+      try (0..<PQnfields(result)).map { column throws(ProjectionFault) in
+        try value(PQgetvalue(result, row, column), of: PQftype(result, column))
       }
     }
+  }
+
+  /// `NULL` is read as an empty text.
+  private static func value(_ text: UnsafePointer<CChar>, of type: Oid) throws(ProjectionFault)
+    -> Projection.Value
+  {
+    if type == bigintType, text.pointee != 0 { return .integer(Int64(strtoll(text, nil, 10))) }
+    guard type == bytesType else { return .text(String(cString: text)) }
+    var count = 0
+    guard let bytes = PQunescapeBytea(text, &count) else { throw .failed("out of memory") }
+    defer { PQfreemem(bytes) }
+    return .text(String(decoding: UnsafeBufferPointer(start: bytes, count: count), as: UTF8.self))
   }
 
   private func fault(of result: OpaquePointer?, isSearch: Bool) -> ProjectionFault {
@@ -119,6 +148,7 @@ final class PostgreSQLConnection: Connection {
     return switch state {
     case Self.cancelledState: isSearch ? .searchTooCostly : .silent
     case Self.readOnlyState: .readOnly
+    case Self.lockedState: .locked
     default: .failed(message)
     }
   }

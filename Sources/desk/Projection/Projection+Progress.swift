@@ -34,7 +34,7 @@ extension Projection {
   }
 
   /// Lets later searches use new connections, which may lead to another server. Does not block.
-  package func reconnect() { readers.reconnect() }
+  package func reconnect() { readers.pool.reconnect() }
 }
 
 extension Connection {

@@ -9,11 +9,11 @@ extension Projection {
     throws(ProjectionFault)
   {
     let table = try schema.table(table)
-    let text = FullText(text)
+    // Before the transaction: a long text takes seconds.
+    let statements = table.upsert(
+      FullText(text), key: key, version: version, writer.pool.database.dialect)
     try writer.transaction { connection throws(ProjectionFault) in
-      for statement in table.upsert(text, key: key, version: version, connection.dialect) {
-        try connection.run(statement)
-      }
+      for statement in statements { try connection.run(statement) }
     }
   }
 

@@ -4,12 +4,12 @@
 /// - Source: docs/spec/32-projections.md.
 public final class Projection: Sendable {
   /// How many calls can read at once. One can write beside them.
-  package static let readersMax: Int = Limits.readers
+  package static let readersMax: Int = Access.searching.connections
 
   let schema: Schema
   let limits: Limits
-  let writer: ConnectionPool
-  let readers: ConnectionPool
+  let writer: Transactions
+  let readers: Transactions
 
   /// Opens a projection, and empties it if it was made with other tables.
   /// - Parameter source: Names the chain and the member whose view this is.
@@ -31,16 +31,30 @@ public final class Projection: Sendable {
     _ database: Database, source: String, tables: [Table], limits: Limits,
     inSchema name: String? = nil
   ) throws(ProjectionFault) {
-    let quoted = name.map { "\"\($0.replacing("\"", with: "\"\""))\"" }
+    let (pool, quoted) = (ConnectionPool.of(database), name.map(Schema.quoted))
     schema = try Schema(tables)
     self.limits = limits
-    writer = ConnectionPool(database, writes: true, schema: quoted)
-    readers = ConnectionPool(database, writes: false, schema: quoted)
+    writer = Transactions(pool: pool, access: .projecting, schema: quoted)
+    readers = Transactions(pool: pool, access: .searching, schema: quoted)
     try writer.transaction { connection throws(ProjectionFault) in
       try connection.lock(StateStore.installLock)
       if let quoted { try connection.run("CREATE SCHEMA IF NOT EXISTS \(quoted)") }
       try schema.install(source: source, in: connection)
       try Tally.install(in: connection)
+    }
+  }
+
+  /// The source of the projection that a database of PostgreSQL holds; `nil` if it holds none.
+  package static func source(at connection: String, inSchema name: String? = nil)
+    throws(ProjectionFault) -> String?
+  {
+    let pool = ConnectionPool.of(.postgreSQL(connection: connection))
+    let readers = Transactions(pool: pool, access: .searching, schema: name.map(Schema.quoted))
+    return try readers.transaction { connection throws(ProjectionFault) in
+      guard try connection.run("SELECT 1 WHERE to_regclass('projection') IS NULL").isEmpty else {
+        return nil
+      }
+      return try connection.run("SELECT source FROM projection").first?.text(0)
     }
   }
 

@@ -10,6 +10,10 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
   case refused(String)
   /// The database has not answered in time.
   case silent
+  /// Another session of PostgreSQL has held a lock for too long.
+  case locked
+  /// A change may or may not have been committed.
+  case outcomeUnknown
   /// PostgreSQL takes no writes, as a standby does.
   case readOnly
   /// The database lacks what was written to it, as after a failover.
@@ -25,20 +29,33 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
   /// The database refused a statement, with this message.
   case failed(String)
 
+  /// Whether another connection may succeed, which may lead to another server.
+  var needsNewConnection: Bool { self == .unreachable || self == .readOnly }
+
   /// The fault in words for people.
   public var description: String {
     switch self {
     case .cannotOpen(let path): "the projection \(path) cannot be opened: check folder and rights"
     case .unreachable: "no connection to PostgreSQL: check server, database, user and password"
+    case .damaged(let path) where path.hasSuffix("desk.db"):
+      "\(path) is damaged, and the ledger cannot rebuild it: keep the file, and restart the desk, "
+        + "which names the remedy"
     case .damaged(let path):
       "the projection \(path) is damaged: stop the desk, delete this file and its -wal and -shm "
         + "files, and start the desk, which rebuilds it from the ledger"
     case .refused(let reason): "the login at PostgreSQL failed: \(reason)"
     case .silent: "the database of the projection does not answer in time: check its server"
+    case .locked:
+      "another session holds a lock in PostgreSQL: see pg_stat_activity, and check the replicas"
+    case .outcomeUnknown:
+      "the database has not confirmed the change, and may have stored it: check the result when "
+        + "the database answers again"
     case .readOnly:
       "PostgreSQL is read-only: name the primary, with target_session_attrs=read-write"
     case .wentBack: "the database has lost its newest rows: wait until the desk has written them"
-    case .otherSource: "the projection belongs to another chain or member: use another database"
+    case .otherSource:
+      "the database has the projection of another chain or member: check key, genesis and "
+        + "postgresql in desk.json. Keep the database, which may hold the state of a desk"
     case .unfit(let name): "'\(name)' does not fit the tables of the projection"
     case .positionTooLarge: "the log position is too large for the projection"
     case .searchTooCostly: "the search takes too long: use a few precise conditions"

@@ -46,7 +46,9 @@ final class SQLiteConnection: Connection {
 
   deinit { sqlite3_close_v2(handle) }
 
-  func begin(writes: Bool) throws(ProjectionFault) { try run(writes ? "BEGIN IMMEDIATE" : "BEGIN") }
+  func begin(_ access: Access, pause: Duration, schema: String?) throws(ProjectionFault) {
+    try run(access.writes ? "BEGIN IMMEDIATE" : "BEGIN")
+  }
 
   func run(_ statement: String, until deadline: ContinuousClock.Instant?)
     throws(ProjectionFault) -> [[Projection.Value]]

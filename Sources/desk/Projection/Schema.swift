@@ -12,6 +12,9 @@ struct Schema {
     self.tables = tables.sorted { $0.name < $1.name }
   }
 
+  /// The name of a schema of PostgreSQL, as a statement writes it.
+  static func quoted(_ name: String) -> String { "\"\(name.replacing("\"", with: "\"\""))\"" }
+
   func table(_ name: String) throws(ProjectionFault) -> Projection.Table {
     guard let table = tables.first(where: { $0.name == name }) else { throw .unfit(name: name) }
     return table

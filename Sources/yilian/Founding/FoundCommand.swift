@@ -84,6 +84,11 @@ extension FoundCommand {
         bureau: bureau, folder: folder, suite: suiteID, rulesVersion: rulesVersion
       ).create()
       try Files.encode(part, to: URL(filePath: out))
+      if let connection = bureau.postgresql, !connection.contains(#/pass(word|file)|:[^/]*@/#) {
+        Terminal.error(
+          "if PostgreSQL needs a password, add password=… to postgresql in \(file) and in its "
+            + "copy in \(dir)")
+      }
       Terminal.print("created \(dir) and \(out)")
       Terminal.print("send \(out) to the other founders; it holds nothing secret")
     }

@@ -23,7 +23,7 @@ struct DeskCreation {
         .write(home: home.resolving(path(of: post)).standardized)
     }
     var own = configuration(of: member, below: "")
-    own.governorKey = governor.map(key)
+    (own.governorKey, own.postgresql) = (governor.map(key), shared.postgresql)
     own.posts = posts.isEmpty ? nil : posts.map(path)
     (own.host, own.tlsCertificate, own.tlsKey) = (shared.host, shared.tlsCertificate, shared.tlsKey)
     if shared.provider != nil, member.roles.contains("registrar") {
@@ -79,9 +79,7 @@ struct DeskCreation {
       }
       return access
     }
-    (own.validators, own.postgresql, own.title) = (
-      shared.validators, shared.postgresql, member.title
-    )
+    (own.validators, own.title) = (shared.validators, member.title)
     (own.rules.flows, own.rules.partners) = (member.flows, member.partners)
     return own
   }

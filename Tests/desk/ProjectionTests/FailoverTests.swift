@@ -20,7 +20,7 @@ private func keys(_ projection: Projection) throws -> [String] {
 /// Runs statements on a connection of their own.
 @discardableResult
 private func run(_ database: TestDatabase, _ statement: String) throws -> [[Projection.Value]] {
-  try ConnectionPool(database.location, writes: true).transaction {
+  try database.transactions(.projecting).transaction {
     connection throws(ProjectionFault) in try connection.run(statement)
   }
 }
@@ -85,7 +85,7 @@ private func run(_ database: TestDatabase, _ statement: String) throws -> [[Proj
     try TestDatabase.with(.postgreSQL) { database in
       guard case .postgreSQL(let text) = database.location else { return }
       let connection = try PostgreSQLConnection(text)
-      try connection.begin(writes: false)
+      try connection.begin(.searching, pause: Limits.pause, schema: nil)
       #expect(try connection.run("SHOW enable_seqscan") == [[.text("off")]])
       try connection.run("COMMIT")
       #expect(try connection.run("SHOW enable_seqscan") == [[.text("on")]])

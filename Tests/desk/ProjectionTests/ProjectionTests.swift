@@ -35,7 +35,7 @@ private let invoices = Projection.Table(
             "invoice", filters: filters, text: text, before: before, limit: limit)
           try #require(hits == twin.search(filters, text: text, before: before, limit: limit))
         }
-        return try ConnectionPool(database.location, writes: false).transaction {
+        return try database.transactions(.searching).transaction {
           connection throws(ProjectionFault) in
           try connection.run(#"SELECT key, position, "order", "from" FROM invoice_rows ORDER BY 1"#)
         }
@@ -139,7 +139,7 @@ private let invoices = Projection.Table(
     try TestDatabase.with(engine) { database in
       let projection = try database.open()
       try projection.apply([row("a", at: 1)], next: 2)
-      let pool = ConnectionPool(database.location, writes: true)
+      let pool = database.transactions(.projecting)
       try pool.transaction { connection throws(ProjectionFault) in
         try connection.run("DELETE FROM invoice_rows")
         DispatchQueue.concurrentPerform(iterations: 50) { _ in

@@ -66,8 +66,9 @@ extension Desk {
       }
       return try BankProfile(given.encoded)
     }
-    try await logins.state.write { try $0.set(.bankProfiles, call.key, to: profile?.text ?? "") }
-    try await DeskState.run { [state = logins.state] in state.noteChangeOfRights() }
+    try await logins.state.changingRights { [store = logins.state.store] in
+      try store.write { try $0.set(.bankProfiles, call.key, to: profile?.text ?? "") }
+    }
     logger.notice(
       "bank profile changed", metadata: ["operator": "\(call.user.name)", "bank": "\(call.key)"])
     return try await bankProfiles()

@@ -41,6 +41,7 @@ final class Attempts: Sendable {
     fileprivate let state: DeskState
     fileprivate let name: String
     var kept: Kept
+    fileprivate let onSave: @Sendable (Kept) -> Void
 
     /// - Throws: `Problem.busy` if another desk has stored another transaction or use meanwhile.
     func save() async throws {
@@ -51,6 +52,7 @@ final class Attempts: Sendable {
         else { throw Problem.busy }
         try rows.store(kept, .attempts, name)
       }
+      onSave(kept)
     }
   }
 
@@ -85,17 +87,29 @@ final class Attempts: Sendable {
       return response
     }
     var call = call
-    call.attempt = Attempt(state: state, name: name, kept: kept)
+    let saved = Mutex(kept)
+    call.attempt = Attempt(state: state, name: name, kept: kept) { kept in
+      saved.withLock { $0 = kept }
+    }
     let response = try await answer(call)
     guard what == .answer else { return response }
     let basis = Basis(logSize: logSize(), restores: restores.count)
-    try await state.write { [status = response.status, body = response.body] rows in
-      // The route has stored its transaction meanwhile.
-      let stored: Kept? = try rows.value(.attempts, name)
-      let answered = Kept(
-        request: kept.request, transaction: stored?.transaction, status: status,
-        answer: Data(body), basis: basis)
-      try rows.store(answered, .attempts, name)
+    do {
+      try await state.write { [status = response.status, body = response.body] rows in
+        // The route has stored its transaction meanwhile.
+        let stored: Kept? = try rows.value(.attempts, name)
+        let answered = Kept(
+          request: kept.request, transaction: stored?.transaction, status: status,
+          answer: Data(body), basis: basis)
+        try rows.store(answered, .attempts, name)
+      }
+    } catch is ProjectionFault {
+      // The work is done, so this is no refusal. A stored transaction answers a repetition too.
+      guard saved.withLock({ $0.transaction == nil }) else { return response }
+      throw Problem(
+        "desk.no_database", status: 503, field: "idempotency-key", value: key,
+        remedy: "the request was carried out, but the database has not stored its answer: "
+          + "repeat the request with the same key", retryAfter: 5)
     }
     return response
   }

@@ -64,8 +64,8 @@ extension Problem {
     let told: ProjectionFault
     switch fault {
     case .unreachable, .refused: told = .unreachable
-    case .silent, .readOnly, .wentBack: told = fault
-    case .damaged: told = .damaged(path: "projection.sqlite")
+    case .silent, .locked, .outcomeUnknown, .readOnly, .wentBack: told = fault
+    case .damaged(let path): told = .damaged(path: String(path.split(separator: "/").last ?? ""))
     case .cannotOpen, .otherSource, .unfit, .positionTooLarge, .searchTooCostly, .failed: return nil
     }
     self.init(

@@ -43,7 +43,7 @@ enum Need: String, CaseIterable {
       case (.disk, .failed(let message)): "desk.db fails (\(message)): check its disk"
       case (.disk, .damaged): "desk.db is damaged: see the desk's log"
       case (.disk, _): "desk.db fails: see the desk's log"
-      case (_, .silent):
+      case (_, .silent), (_, .locked), (_, .outcomeUnknown):
         "PostgreSQL does not commit in time: check its server, locks and synchronous replicas"
       case (_, .readOnly): "PostgreSQL is read-only: promote the replica, or name the primary"
       case (_, .unreachable): "no connection to PostgreSQL: check its primary, and 'postgresql'"

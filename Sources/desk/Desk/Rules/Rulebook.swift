@@ -156,8 +156,7 @@ extension Desk {
         _ = try await ledger.way(over: partner.channel)
       }
     }
-    try await DeskState.run { try self.rules.change(fields) }
-    try await DeskState.run { [state = logins.state] in state.noteChangeOfRights() }
+    try await logins.state.changingRights { try self.rules.change(fields) }
     logger.notice(
       "rules changed",
       metadata: [

@@ -78,12 +78,9 @@ final class Logins: Sendable {
   func change<Value: Sendable>(_ work: @escaping @Sendable (StateRows) throws -> Value) async throws
     -> Value
   {
-    try await DeskState.run { [self] in
-      let value = try state.store.write(work)
-      state.noteChangeOfRights()
-      try? reread()
-      return value
-    }
+    let value = try await state.changingRights { [state] in try state.store.write(work) }
+    try? await DeskState.reading { try self.reread() }
+    return value
   }
 
   /// Refuses a login whose rights may have been withdrawn without this desk's knowledge.

@@ -30,7 +30,8 @@ extension Logins {
       }
     } catch {
       let fault = error as? ProjectionFault
-      if state.isShared, isCurrent, fault == .readOnly || fault == .silent { throw error }
+      let isUnwritten = [.readOnly, .silent, .locked, .outcomeUnknown].contains(fault)
+      if state.isShared, isCurrent, isUnwritten { throw error }
     }
   }
 

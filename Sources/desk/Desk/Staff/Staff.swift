@@ -73,7 +73,7 @@ extension Desk {
   ].map(\.ofBureau)
 
   private func listStaff() async throws -> WebResponse {
-    let (changes, latest, restored) = try await DeskState.run { [logins] in
+    let (changes, latest, restored) = try await DeskState.reading { [logins] in
       try logins.reread()
       return try logins.state.store.read { rows in
         let latest = try rows.all(.logins).map { ($0.name, UInt64($0.value) ?? 0) }

@@ -11,7 +11,7 @@ extension Desk {
     var hasFailed = false
     repeat {
       do {
-        try await DeskState.run { [logins] in try logins.reread() }
+        try await DeskState.reading { [logins] in try logins.reread() }
         for post in allPosts where state.isShared {
           let member = post.identity.member
           revisions[member] = try await post.takeOver(since: revisions[member])
@@ -33,7 +33,7 @@ extension Desk {
 
   /// - Returns: The revision of the rules and to-dos that the post now has.
   private func takeOver(since known: String?) async throws -> String {
-    try await DeskState.run { [self] in
+    try await DeskState.reading { [self] in
       let (revision, stored, shared): (String, [Todo]?, Rules?) = try state.store.read { rows in
         let revision = try rows.revision(of: [.todos, .rules])
         guard revision != known else { return (revision, nil, nil) }

@@ -130,33 +130,3 @@ final class DeskState: Sendable {
     }
   }
 }
-
-// Calls from the cooperative pool.
-extension DeskState {
-  private static let lane: ThreadLane = ThreadLane("state", threads: 8)
-  private static let patience: Duration = .seconds(20)
-
-  func read<Value: Sendable>(_ body: @escaping @Sendable (StateRows) throws -> Value) async throws
-    -> Value
-  {
-    try await Self.run { [store] in try store.read(body) }
-  }
-
-  @discardableResult
-  func write<Value: Sendable>(_ body: @escaping @Sendable (StateRows) throws -> Value) async throws
-    -> Value
-  {
-    try await Self.run { [store] in try store.write(body) }
-  }
-
-  static func run<Value: Sendable>(_ work: @escaping @Sendable () throws -> Value) async throws
-    -> Value
-  {
-    // A task of its own: finished work is stored also if its follower has been cancelled.
-    do {
-      return try await Task { try await lane.run(within: patience, work) }.value
-    } catch is ThreadLane.Overdue {
-      throw ProjectionFault.silent
-    }
-  }
-}

@@ -31,7 +31,7 @@ struct HomeContents {
         throw LayoutFault.unreadable(
           path: path, reason: "a restore could not bring this position back: move it into the home")
       }
-      let configuration = try DeskConfiguration(home: post)
+      let configuration = try DeskConfiguration(home: post, inheriting: own.postgresql)
       states.append((path, try DeskState(home: post, configuration, orIn: own.postgresql)))
       named += [post] + configuration.namedFiles(home: post)
     }

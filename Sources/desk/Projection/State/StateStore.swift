@@ -1,11 +1,11 @@
-import Synchronization
-
 /// Transactions on one owner's state. Calls block and may come from any thread.
 package protocol StateAccess: Sendable {
   /// Reads from one state of the database.
   func read<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
 
-  /// Changes all or nothing, while no other process changes this owner's rows.
+  /// Changes all or nothing, while no other process changes this owner's rows. `body` runs again
+  /// only if its earlier run was not committed.
+  /// - Throws: `ProjectionFault.outcomeUnknown` if the change may have been committed.
   @discardableResult
   func write<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
 }
@@ -18,7 +18,7 @@ package final class StateStore: StateAccess {
   static let installLock: Int64 = 0x79_696c_6961_6e00
 
   private let owner: String
-  private let pool: ConnectionPool
+  private let transactions: StateTransactions
   private let hasCopies: Bool
 
   /// - Parameters:
@@ -28,11 +28,7 @@ package final class StateStore: StateAccess {
     throws(ProjectionFault)
   {
     (self.owner, self.hasCopies) = (owner, hasCopies)
-    pool = ConnectionPool(database, writes: true, isDurable: true)
-    try pool.transaction { connection throws(ProjectionFault) in
-      try connection.lock(Self.installLock)
-      try Self.install(in: connection)
-    }
+    transactions = try StateTransactions(database, owner: owner, install: Self.install)
   }
 
   package func read<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value
@@ -70,21 +66,16 @@ package final class StateStore: StateAccess {
   private func transaction<Value: Sendable>(
     onlyReads: Bool, _ body: @Sendable (StateRows) throws -> Value
   ) throws -> Value {
-    let thrown = Mutex<(any Error)?>(nil)
-    do {
-      return try pool.transaction(onlyReads: onlyReads) { connection throws(ProjectionFault) in
-        if !onlyReads, connection.dialect == .postgreSQL {
-          try connection.run("SET LOCAL synchronous_commit TO on")
-          try connection.lock(owner.utf8.reduce(0) { $0 &* 31 &+ Int64($1) } & .max)
-        }
-        do { return try body(StateRows(connection, owner: owner, hasCopies: hasCopies)) } catch {
-          if let fault = error as? ProjectionFault { throw fault }
-          thrown.withLock { $0 = error }
-          throw .failed("rolled back")
-        }
+    var thrown: (any Error)?
+    func run(_ connection: any Connection) throws(ProjectionFault) -> Value {
+      do { return try body(StateRows(connection, owner: owner, hasCopies: hasCopies)) } catch {
+        if let fault = error as? ProjectionFault { throw fault }
+        thrown = error
+        throw .failed("rolled back")
       }
-    } catch {
-      throw thrown.withLock { $0 } ?? error
+    }
+    do { return try onlyReads ? transactions.read(run) : transactions.write(run) } catch {
+      throw thrown ?? error
     }
   }
 }
