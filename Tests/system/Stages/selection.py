@@ -122,6 +122,7 @@ DESK = {
         "test_losses.Standby.",
     ],
     "desk-faults": [
+        "test_database.",
         "test_following.",
         "test_going_back.",
         "test_homes.",
