@@ -166,8 +166,8 @@ extension NetworkFolder {
     ).asked(
       by: Asker(
         nowMs: nowMs,
-        firstOf: askers.map { member in
-          { try? identity(of: member, passphrase: passphrase ?? self.passphrase) }
+        opening: askers.map { member in
+          { try identity(of: member, passphrase: passphrase ?? self.passphrase) }
         }))
   }
 }

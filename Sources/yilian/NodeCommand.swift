@@ -28,6 +28,7 @@ struct NodeCommand: ParsableCommand {
     } catch .wrongPassphrase {
       throw Failure.refused("the passphrase in \(passphraseFile) does not open \(key)")
     } catch {
+      if error.isOfDevice { throw error }
       throw Failure.refused("\(key) is not a usable key file: \(error)")
     }
     guard keys.identity.suite == chain.suiteID else {

@@ -60,6 +60,9 @@ desk.cannot_open:
 desk.no_database:
   - "the desk cannot reach its database: check PostgreSQL, and repeat the request"
   - 工作台连不上数据库：请检查 PostgreSQL 后重试
+desk.no_key_device:
+  - "the device with the member's key failed: check it, and repeat the request with the same Idempotency-Key"
+  - 存放本成员密钥的密码设备出现故障：请检查设备，再用同一个 Idempotency-Key 重试
 desk.no_layout:
   - "the layout file cannot be made: correct what the answer names"
   - 无法生成版式文件：请按答复中的提示更正

@@ -54,7 +54,7 @@ extension Session {
     var reason: Words = "the chain has another key"
     do throws(LedgerClientFault) {
       let found = try await ledger.member(identity.member)
-      if await identity.hasSigningKey(found.signingKey) { member = found }
+      if try await identity.hasSigningKey(found.signingKey) { member = found }
       if found.isSuspended { (member, reason) = (nil, "the member is suspended") }
     } catch {
       guard !error.isOfOneNode else { throw error }

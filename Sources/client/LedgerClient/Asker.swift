@@ -9,7 +9,7 @@ internal import Wire
 /// - Source: docs/spec/14-api.md, "Who may ask"
 public final class Asker: Sendable {
   let nowMs: @Sendable () -> UInt64
-  private let identities: [@Sendable () -> Identity?]
+  private let identities: [@Sendable () throws -> Identity?]
   private let state = Mutex<(turn: Int, identity: Identity??)>((0, nil))
 
   /// - Parameters:
@@ -28,6 +28,12 @@ public final class Asker: Sendable {
     identities = firstOf
   }
 
+  /// The same for keys that may not open. Those are left out, unless their device is away.
+  package init(nowMs: @escaping @Sendable () -> UInt64, opening: [@Sendable () throws -> Identity?]) {
+    self.nowMs = nowMs
+    identities = opening
+  }
+
   /// Whose turn it is to ask.
   var turn: Int { state.withLock(\.turn) }
 
@@ -44,9 +50,13 @@ public final class Asker: Sendable {
   }
 
   /// The identity whose turn it is; `nil` for a stranger.
-  var identity: Identity? {
-    state.withLock { state in
-      if state.identity == nil { state.identity = .some(identities[state.turn]()) }
+  func identity() throws(ClientFault) -> Identity? {
+    try state.withLock { (state) throws(ClientFault) in
+      if let known = state.identity { return known }
+      do { state.identity = .some(try identities[state.turn]()) } catch {
+        if case .node(let fault)? = error as? LedgerClientFault { throw fault }
+        state.identity = .some(nil)
+      }
       return state.identity ?? nil
     }
   }
@@ -58,7 +68,7 @@ public final class Asker: Sendable {
   static func header(
     _ target: String, body: [UInt8]?, _ genesis: Genesis, by member: String, _ key: PrivateKey,
     atMs timeMs: UInt64
-  ) -> String? {
+  ) throws(ClientFault) -> String? {
     let suite = genesis.suite
     var question = WireQueryBody()
     question.chainID = genesis.chainID.bytes.data
@@ -68,11 +78,13 @@ public final class Asker: Sendable {
     if let body { question.content = suite.hash(.query, body).bytes.data }
     var signed = WireSignedQuery()
     signed.body = question.encoded.data
-    guard
-      let signature = try? suite.sign(
-        suite.hash(.query, question.encoded).bytes.span, with: key)
-    else { return nil }
-    signed.signature = signature.bytes.data
+    do throws(CryptographyFault) {
+      signed.signature =
+        try suite.sign(suite.hash(.query, question.encoded).bytes.span, with: key).bytes.data
+    } catch {
+      if error.isOfDevice { throw ClientFault(device: error) }
+      return nil
+    }
     return "Yilian " + signed.encoded.data.base64EncodedString()
   }
 }

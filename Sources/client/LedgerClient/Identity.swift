@@ -10,7 +10,7 @@ public struct Identity: Sendable {
   var signing: PrivateKey { keys.signer.signing }
   var sealing: PrivateKey { keys.signer.sealing }
   /// The sealing keys, that of the signing one first.
-  package var sealingKeys: [PrivateKey] { keys.all.map(\.sealing) }
+  package var sealingKeys: [PrivateKey] { keys.sealingKeys }
 
   /// Opens a key file.
   public init(keyFile text: String, passphrase: SecretBytes) throws(CryptographyFault) {
@@ -31,7 +31,7 @@ public struct Identity: Sendable {
   }
 
   /// The key that opens what was sealed under this key id; the present one if no other does.
-  func sealing(named keyID: [UInt8], suite: any CryptoSuite) -> PrivateKey {
+  package func sealing(named keyID: [UInt8], suite: any CryptoSuite) -> PrivateKey {
     sealingKeys.first { Member.keyID(of: $0.publicKey.encoded, suite: suite) == keyID }
       ?? sealing
   }
@@ -43,7 +43,7 @@ public struct Identity: Sendable {
     var failure = CryptographyFault.notAuthentic
     for key in sealingKeys {
       do { return try suite.unwrap(wrapped, with: key) } catch .notAuthentic {} catch {
-        failure = error
+        if !failure.isOfDevice { failure = error }
       }
     }
     throw failure

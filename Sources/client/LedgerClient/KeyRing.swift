@@ -12,13 +12,22 @@ final class KeyRing: Sendable {
     let sealing: PrivateKey
   }
 
-  /// The pair that signs comes first.
-  private let ring: Mutex<(first: Pair, others: [Pair])>
-  private let findNew: @Sendable () async -> [Pair]
+  /// The key files beside the first one.
+  struct Found: Sendable {
+    var pairs: [Pair] = []
+    /// Those whose device was away. Without them, their contents would seem sealed to a stranger.
+    var absent: [(sealing: PrivateKey, fault: CryptographyFault)] = []
+  }
 
-  init(_ first: Pair, others: [Pair] = [], findNew: @escaping @Sendable () async -> [Pair] = { [] })
-  {
-    ring = Mutex((first, others))
+  /// The pair that signs comes first.
+  private let ring: Mutex<(first: Pair, others: [Pair], absent: [PrivateKey])>
+  private let findNew: @Sendable () async -> Found?
+
+  init(
+    _ first: Pair, others: [Pair] = [], absent: [PrivateKey] = [],
+    findNew: @escaping @Sendable () async -> Found? = { nil }
+  ) {
+    ring = Mutex((first, others, absent))
     self.findNew = findNew
   }
 
@@ -26,22 +35,43 @@ final class KeyRing: Sendable {
 
   var all: [Pair] { ring.withLock { [$0.first] + $0.others } }
 
+  var sealingKeys: [PrivateKey] {
+    ring.withLock { [$0.first.sealing] + $0.others.map(\.sealing) + $0.absent }
+  }
+
   func adding(_ pair: Pair) -> KeyRing {
-    ring.withLock { KeyRing($0.first, others: $0.others + [pair], findNew: findNew) }
+    ring.withLock {
+      KeyRing($0.first, others: $0.others + [pair], absent: $0.absent, findNew: findNew)
+    }
+  }
+
+  /// Opens the files whose device was away.
+  func complete() async throws(ClientFault) {
+    guard ring.withLock({ !$0.absent.isEmpty }), let found = await findNew() else { return }
+    if let absent = found.absent.first { throw ClientFault(device: absent.fault) }
+    ring.withLock { ring in
+      let known = [ring.first] + ring.others
+      ring.others += found.pairs.filter { new in !known.contains { $0.isSame(as: new) } }
+      ring.absent = []
+    }
   }
 
   /// Lets a key sign that a node has not refused.
   /// - Returns: Whether there is one.
-  func turn(from refused: [PublicKey]) async -> Bool {
+  /// - Throws: The fault of a device that may have one.
+  func turn(from refused: [PublicKey]) async throws(ClientFault) -> Bool {
     let found = await findNew()
-    return ring.withLock { ring in
+    let fresh = found?.pairs ?? []
+    let hasTurned = ring.withLock { ring in
       let known = [ring.first] + ring.others
-      var all = found.filter { new in !known.contains { $0.isSame(as: new) } } + known
+      var all = fresh.filter { new in !known.contains { $0.isSame(as: new) } } + known
       let place = all.firstIndex { !refused.contains($0.signing.publicKey) }
       let first = all.remove(at: place ?? 0)
-      ring = (first, all)
+      ring = (first, all, found?.absent.map(\.sealing) ?? ring.absent)
       return place != nil
     }
+    if !hasTurned, let absent = found?.absent.first { throw ClientFault(device: absent.fault) }
+    return hasTurned
   }
 }
 

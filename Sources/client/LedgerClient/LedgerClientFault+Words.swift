@@ -2,6 +2,8 @@ extension LedgerClientFault: CustomStringConvertible {
   /// One sentence for people: what was wrong, where, and what to do.
   public var description: String {
     switch self {
+    case .node(.unreachable(ClientFault.keyDevice, let reason)):
+      "the key device failed (\(reason)): check it, and try again"
     case .node(.unreachable(let url, let reason)):
       "no node answers at \(url) (\(reason)): start it, or name another with --node"
     case .node(.timedOut(let url)):

@@ -28,7 +28,7 @@ extension NodeConnection {
           continue
         }
         refusedKeys.append(key.publicKey)
-        guard error.refusesKey, await identity.keys.turn(from: refusedKeys) else { throw error }
+        guard error.refusesKey, try await identity.keys.turn(from: refusedKeys) else { throw error }
       }
     }
   }

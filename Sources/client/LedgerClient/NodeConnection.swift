@@ -29,7 +29,7 @@ public struct NodeConnection: Sendable {
   var health: NodeHealth = NodeHealth()
 
   /// The member who asks; `nil` for a stranger.
-  var identity: Identity? { asker?.asker.identity }
+  var identity: Identity? { try? asker?.asker.identity() }
 
   /// Answers a request in the place of a node. The member is `nil` for a stranger.
   package typealias Responder =
@@ -134,7 +134,7 @@ public struct NodeConnection: Sendable {
     _ path: String, post body: [UInt8]? = nil, accepting: [UInt] = [200], isPublic: Bool = true
   ) async throws(ClientFault) -> [UInt8] {
     if let responder {
-      return try await responder(path, body, isPublic ? nil : asker?.asker.identity?.member)
+      return try await responder(path, body, isPublic ? nil : asker?.asker.identity()?.member)
     }
     let deadline = NIODeadline.now() + TimeAmount(timeout)
     let turn = asker?.asker.turn
@@ -165,7 +165,7 @@ public struct NodeConnection: Sendable {
       if let authorization { request.headers.add(name: "authorization", value: authorization) }
       return try await unlessLeft { [request] in try await take(open(request, deadline: deadline)) }
     }
-    guard !isPublic, let (asker, genesis) = asker, let identity = asker.identity else {
+    guard !isPublic, let (asker, genesis) = asker, let identity = try asker.identity() else {
       return try await send(nil)
     }
     let target = "\(body == nil ? "GET" : "POST") \(path)"

@@ -1,4 +1,4 @@
-internal import BuiltinContracts
+package import BuiltinContracts
 package import Cryptography
 public import LedgerModel
 public import LightVerifier
@@ -102,13 +102,7 @@ extension RemoteLedger {
     let all = own.isEmpty ? try await releasedContents(of: record, head, under: use) : own
     let readable = all.first { attachment == nil || $0.content.attachment.octets == attachment }
     guard let readable else { throw .sealing(.noKey(member: identity.member)) }
-    let key: SecretBytes
-    do {
-      key = try SealedContent.dataKey(
-        readable.key, of: identity, grantor: readable.wrapper, suite: suite)
-    } catch {
-      throw .sealing(error)
-    }
+    let key = try dataKey(of: readable, for: identity)
     if readable.packet != nil {
       let (received, content) = try await packetContent(
         ciphertext, readable, in: packet, from: head.origin, suites[head.origin.suiteKey],
@@ -159,6 +153,19 @@ extension RemoteLedger {
       files += one.content.schema == Records.parcelSchema ? parts.map { ($0.bytes, nil) } : [file]
     }
     return OpenedRecord(value: main.value, bundle: main.bundle, files: files, foreign: main.foreign)
+  }
+
+  /// Opens the key of a content that is wrapped to the member.
+  package func dataKey(
+    of content: ReadableContent, for identity: Identity
+  ) throws(LedgerClientFault) -> SecretBytes {
+    do {
+      return try SealedContent.dataKey(
+        content.key, of: identity, grantor: content.wrapper, suite: suite)
+    } catch {
+      guard case .cryptography(let fault) = error else { throw .sealing(error) }
+      throw LedgerClientFault(ofKey: fault)
+    }
   }
 
   /// The contents with the keys that their owner released for a use.

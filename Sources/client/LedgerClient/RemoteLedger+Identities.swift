@@ -27,7 +27,7 @@ extension RemoteLedger {
     do {
       return try RelayIdentityStatement.sign(statement, with: identity.signing, suite: suite).bytes
     } catch {
-      throw .cryptography(error)
+      throw LedgerClientFault(ofKey: error)
     }
   }
 

@@ -31,7 +31,7 @@ extension RemoteLedger {
     let member = try await member(identity.member)
     guard !member.wrappedIndexKey.isEmpty else { return nil }
     // Anybody may read the registry, so no node need have refused a replaced key yet.
-    _ = await identity.hasSigningKey(member.signingKey)
+    _ = try await identity.hasSigningKey(member.signingKey)
     return try index(
       under: member.wrappedIndexKey, generation: member.indexGeneration, for: identity)
   }
@@ -45,7 +45,7 @@ extension RemoteLedger {
         key: try identity.unwrap(wrapped, suite: suite),
         generation: UInt8(truncatingIfNeeded: generation), suite: suite)
     } catch {
-      throw .cryptography(error)
+      throw LedgerClientFault(ofKey: error)
     }
   }
 

@@ -236,16 +236,11 @@ extension RemoteLedger {
     call.record = record.key
     call.member = member
     for readable in head.contents(readableBy: identity.member) {
+      let key = try dataKey(of: readable, for: identity)
       do {
-        let key = try SealedContent.dataKey(
-          readable.key, of: identity, grantor: readable.wrapper, suite: suite)
         call.keys.append(try SealedContent.wrap(key, to: reader, suite: suite))
-      } catch let fault as SealingFault {
-        throw .sealing(fault)
-      } catch let fault as CryptographyFault {
-        throw .cryptography(fault)
       } catch {
-        throw .cryptography(.libraryFailure(operation: "\(error)"))
+        throw .cryptography(error)
       }
     }
     return prepare(record.namespace, "addReader", call)
@@ -274,7 +269,7 @@ extension RemoteLedger {
         return try await node.ask(Answer.self, path, post: signed.encoded)
       }
     }
-    guard let answer else { throw .cryptography(failure ?? .notAuthentic) }
+    guard let answer else { throw LedgerClientFault(ofKey: failure ?? .notAuthentic) }
     return answer
   }
 }

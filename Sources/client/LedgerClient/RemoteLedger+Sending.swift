@@ -148,7 +148,8 @@ extension RemoteLedger {
           wrapped.wrapped.octets,
           with: identity.sealing(named: wrapped.keyID.octets, suite: suite)), suite: suite)
     } catch {
-      throw .sealing(.wrongKey(member: identity.member, grantor: "the router that brought it"))
+      throw LedgerClientFault(
+        ofKey: error, else: .wrongKey(member: identity.member, grantor: "the router that brought it"))
     }
     guard content.isContent(of: received.packet, suite: source) else {
       throw .sealing(.otherCommitment)

@@ -80,7 +80,7 @@ extension RemoteLedger {
         validUntil: validUntil, allOrNothing: allOrNothing, calls: calls,
         attachments: attachments, key: identity.signing, suite: suite)
     } catch {
-      throw .cryptography(error)
+      throw LedgerClientFault(ofKey: error)
     }
   }
 
@@ -105,10 +105,16 @@ extension RemoteLedger {
         refused += identity.keys.all.map(\.signing.publicKey).filter {
           suite.isValid(transaction.signature, of: id.span, by: $0)
         }
-        guard await identity.keys.turn(from: refused),
-          let signature = try? suite.sign(id.span, with: identity.signing)
-        else { throw error }
-        transaction = transaction.with(signature: signature)
+        let hasTurned: Bool
+        do throws(ClientFault) { hasTurned = try await identity.keys.turn(from: refused) } catch {
+          throw .node(error)
+        }
+        guard hasTurned else { throw error }
+        do throws(CryptographyFault) {
+          transaction = transaction.with(signature: try suite.sign(id.span, with: identity.signing))
+        } catch {
+          throw LedgerClientFault(ofKey: error)
+        }
       }
     }
   }

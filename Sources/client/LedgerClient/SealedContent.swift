@@ -144,6 +144,7 @@ public struct SealedContent: Sendable {
       return try suite.unwrap(
         wrapped.wrapped.octets, with: reader.sealing(named: wrapped.keyID.octets, suite: suite))
     } catch {
+      if error.isOfDevice { throw .cryptography(error) }
       throw .wrongKey(member: reader.member, grantor: grantor)
     }
   }

@@ -26,6 +26,7 @@ extension KeyFile {
     } catch .wrongPassphrase {
       throw Objection("the passphrase in \(passphraseFile.path) does not open \(file.path)")
     } catch {
+      if error.isOfDevice { throw LedgerClientFault(ofKey: error) }
       throw Objection("\(file.path) is not a usable key file: \(error)")
     }
   }

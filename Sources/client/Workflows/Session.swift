@@ -121,7 +121,9 @@ package struct Session: Sendable {
       $0.operation == call.method && $0.details == call.arguments && $0.actor == identity.member
     }
     guard let event else { return nil }
-    let receipts = try? await ledger.receipts(of: event.transactionID)
+    let receipts = try await unlessRefused {
+      try await ledger.receipts(of: event.transactionID)
+    }
     return receipts?.first { $0.callIndex == event.callIndex }
   }
 }

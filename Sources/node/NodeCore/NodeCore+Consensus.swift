@@ -57,12 +57,9 @@ extension NodeCore {
     case .requestProposal(let view, _, let parent):
       request = ProposalRequest(view: view, parent: parent, sinceMs: now.steadyMs)
     case .broadcastProposal(let permitted):
-      let vote = try sign(permitted)
-      if let block = try block(vote.subject.block ?? .zero) {
-        leave(.proposal(block.header, batches: block.batches, vote))
-      }
+      try cast(permitted, isProposal: true)
     case .vote(let permitted):
-      leave(.vote(try sign(permitted)))
+      try cast(permitted, isProposal: false)
     case .broadcastCertificate(let certificate):
       passOn(certificate)
     case .verifyBlock(let proposal, let parent):
@@ -87,22 +84,8 @@ extension NodeCore {
     }
   }
 
-  /// Signs a statement; it comes back to the machine as a vote like any other.
-  private mutating func sign(_ permitted: PermittedVote) throws(NodeCoreFault) -> Vote {
-    guard let me else { preconditionFailure("only a validator has a machine that votes") }
-    do {
-      let signature = try identity.sign(
-        permitted.subject.signingBytes(chainID: ledger.genesis.chainID))
-      let vote = Vote(subject: permitted.subject, signer: me, signature: signature)
-      inbox.append(.vote(vote))
-      return vote
-    } catch {
-      throw .signing(error)
-    }
-  }
-
   /// Sends to all other validators what must not leave before the journal is synced (N1).
-  private mutating func leave(_ message: PeerMessage) {
+  mutating func leave(_ message: PeerMessage) {
     // Also without links: the vote counts here, and may make a block final.
     if office.count > 1 { mustSync = true }
     send(message, to: validatorPeers)

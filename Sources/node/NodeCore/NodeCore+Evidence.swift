@@ -17,7 +17,7 @@ extension NodeCore {
   ///
   /// It takes no room that clients compete for, or who lies could keep it out with their
   /// transactions. There is at most one for each validator of the epoch.
-  private mutating func report(_ first: Vote, _ second: Vote) throws(NodeCoreFault) {
+  mutating func report(_ first: Vote, _ second: Vote) throws(NodeCoreFault) {
     if settings.sabotage == .concealLies { return }
     guard let me, reported.insert(first.signer).inserted, try !isOnLedger(first) else { return }
     var call = WireReportEquivocation()
@@ -37,7 +37,8 @@ extension NodeCore {
             arguments: call.encoded)
         ], suite: ledger.suite, sign: identity.sign)
     } catch {
-      throw .signing(error)
+      reported.remove(first.signer)
+      return try pauseSigning(after: error)
     }
     hold(
       own: CheckedBatch(Batch([transaction], suite: ledger.suite), epoch: epoch.number))

@@ -247,6 +247,7 @@ public struct NodeCore {
   var inspection: InspectionState
   /// Set while this node may have forgotten votes of its own.
   var abstention: Abstention?
+  var signingOutage: SigningOutage?
   /// Whether the journal had votes at the start. One that had none, of a new key or after an
   /// operator's word, cannot tell that others are missing.
   let remembersVotes: Bool
@@ -402,6 +403,7 @@ public struct NodeCore {
 
   /// What time alone brings about, and what became possible by the event.
   private mutating func work() throws(NodeCoreFault) {
+    try resumeSigning()
     let due = timers.filter { $0.value.atMs <= now.steadyMs }
     // All at once: what the first brings about may set another one anew.
     for timer in due.keys { timers[timer] = nil }

@@ -78,7 +78,8 @@ extension NodeCore {
       joining: joining?.words ?? "", waitsFor: waitsFor,
       evidence: evidence.count, damage: damageInWords,
       abstention: me == nil || mayVote
-        ? "" : abstention?.words(in: epoch, without: identity.id, forgetful) ?? "",
+        ? signingOutage?.words ?? ""
+        : abstention?.words(in: epoch, without: identity.id, forgetful) ?? "",
       clockBehindMs: clocks.behindMs(
         others: validatorPeers, maxFaulty: epoch.validators.maxFaulty),
       uninspectedHeight: inspection.height)

@@ -88,6 +88,8 @@ package struct ConnectorService: Service {
       } catch let fault as GatewayFault {
         throw Problem(
           "connector.busy", status: 503, field: "mailbox", value: "", remedy: "\(fault)")
+      } catch EnvelopeFault.cryptography(.device(let reason)) {
+        throw Problem("connector.busy", status: 503, field: "key", value: "", remedy: reason)
       } catch {
         throw Problem(
           "connector.envelope", status: 400, field: "envelope", value: "", remedy: "\(error)")

@@ -126,6 +126,9 @@ public struct RESTGateway: Gateway {
   private func believing<Value>(
     _ body: () throws(EnvelopeFault) -> Value
   ) throws(GatewayFault) -> Value {
-    do { return try body() } catch { throw .violation(reason: "\(error)") }
+    do { return try body() } catch {
+      if case .cryptography(.device(let reason)) = error { throw .unreachable(reason: reason) }
+      throw .violation(reason: "\(error)")
+    }
   }
 }

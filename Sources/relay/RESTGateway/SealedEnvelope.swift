@@ -91,7 +91,7 @@ public struct SealedEnvelope: Sendable {
         ciphertext.span, key: key, nonce: nonce, authenticating: binding.span
       ).copyBytes()
     } catch {
-      throw .notOpened(error)
+      throw error.isOfDevice ? .cryptography(error) : .notOpened(error)
     }
     self.bytes = bytes
   }

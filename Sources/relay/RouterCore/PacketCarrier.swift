@@ -74,6 +74,7 @@ public struct PacketCarrier: Sendable {
         opening: ciphertext, in: sent.packet, .source,
         key: suite.unwrap(key.wrapped.octets, with: opening), suite: suite)
     } catch {
+      if error.isOfDevice { throw error }
       carried.withheld = "the content does not open"
       return carried
     }
@@ -118,7 +119,7 @@ public struct PacketCarrier: Sendable {
         opening: ciphertext, in: packet, .between,
         key: keys.suite.unwrap(carried.wrapped.octets, with: keys.sealing), suite: keys.suite)
     } catch {
-      throw fault(.doesNotOpen)
+      throw error.isOfDevice ? .cryptography(error) : fault(.doesNotOpen)
     }
     guard content.isContent(of: packet, suite: source) else { throw fault(.otherCommitment) }
     do throws(CryptographyFault) {

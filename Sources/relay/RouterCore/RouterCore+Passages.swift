@@ -1,3 +1,4 @@
+internal import Cryptography
 internal import BuiltinContracts
 internal import Wire
 
@@ -89,6 +90,10 @@ extension RouterCore {
 
   mutating func judged(_ channel: String, _ judgement: Judgement) {
     guard case .judging(let router) = passages[channel]?.phase else { return }
+    if case .cryptography(let fault) = judgement.fault, fault.isOfDevice {
+      stall(channel, "\(fault)")
+      return pause(channel, settings.restMs.lowerBound)
+    }
     if let fault = judgement.fault {
       note(.blamed(router, channel: channel, reason: "\(fault)"))
     }

@@ -131,6 +131,7 @@ extension GatewayFault {
   init(_ fault: LedgerClientFault) {
     self =
       switch fault {
+      case .node(.unreachable(ClientFault.keyDevice, _)): .unreachable(reason: "\(fault)")
       case .node(.unreachable(let url, let reason)): .unreachable(reason: "\(url): \(reason)")
       case .node(.timedOut): .timedOut
       case .node(.protocolViolation(let reason)): .violation(reason: reason)

@@ -133,11 +133,18 @@ struct PlacePackets: Sendable {
       guard suite.hash(.attachment, ciphertext).bytes == sent.sealed.attachment.octets else {
         return .otherBytes
       }
-      guard
-        let opened = try? PacketContent(
+      let opened: PacketContent
+      do throws(CryptographyFault) {
+        opened = try PacketContent(
           opening: ciphertext, in: packet, .source,
-          key: identity.unwrap(key.wrapped.octets, suite: suite), suite: suite),
-        opened.isContent(of: packet, suite: suite),
+          key: suite.unwrap(
+            key.wrapped.octets, with: identity.sealing(named: key.keyID.octets, suite: suite)),
+          suite: suite)
+      } catch {
+        if error.isOfDevice { throw GatewayFault(LedgerClientFault(ofKey: error)) }
+        return .failure(.content, nil)
+      }
+      guard opened.isContent(of: packet, suite: suite),
         let file = try? packet.file(of: opened.plaintext, suite: suite)
       else { return .failure(.content, nil) }
       guard file.count <= GatewayLimits.contentBytes else {

@@ -92,9 +92,10 @@ public struct YilianGateway: Gateway {
       }
       let receipt = try await nodes.submit(call, attachments: attachments)
       age += 1
-      guard case .refused(let refused) = receipt.outcome, refused.code == "relay.other_document",
-        age < packets.identity.sealingKeys.count
+      guard case .refused(let refused) = receipt.outcome, refused.code == "relay.other_document"
       else { return receipt }
+      do { try await packets.identity.requireAllKeys() } catch { throw GatewayFault(error) }
+      guard age < packets.identity.sealingKeys.count else { return receipt }
     }
   }
 

@@ -55,7 +55,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
         view.provenBy = grade
         let isBatch = Kind.name == Funds.name
         (view.contents, view.table) = isBatch ? ([], opened.first) : (opened, nil)
-      } catch {
+      } catch where !error.isOutage {
         refusal = error
       }
     }

@@ -3,6 +3,7 @@
 // Build it with -DFIELD=32 for the older structures, -DFIVE_ARGUMENTS for a decryption without an
 // algorithm, and -DNO_DECRYPTION for none. The PIN is 12345678. In the working directory each wrong
 // PIN adds a byte to `wrong-pins`, and the device is lost while `lost` exists.
+// -DSTANDARD_ORDER keeps the order of a ciphertext's fields with -DFIELD=32.
 #include <openssl/asn1t.h>
 #include <openssl/core_names.h>
 #include <openssl/ec.h>
@@ -29,8 +30,8 @@ typedef struct {
 } Signature;
 
 typedef struct {
-#if FIELD == 64
-    unsigned char x[64], y[64], check[32];
+#if FIELD == 64 || defined STANDARD_ORDER
+    unsigned char x[FIELD], y[FIELD], check[32];
     uint32_t length;
     unsigned char masked[136];
 #else

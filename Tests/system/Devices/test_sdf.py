@@ -15,6 +15,7 @@ INVOICE = next((HERE.parents[1] / "Fixtures/invoices").glob("0000-*"))
 MODULES = {
     "usual": ([], "decrypt=6"),
     "older": (["-DFIELD=32", "-DFIVE_ARGUMENTS"], "decrypt=5 fields=32"),
+    "narrow": (["-DFIELD=32", "-DSTANDARD_ORDER"], "decrypt=6 fields=32 order=standard"),
     "signing": (["-DNO_DECRYPTION"], "decrypt=6"),
     "misdescribed": (["-DFIELD=32"], "decrypt=6"),
     "other": ([], "decrypt=6 algorithm=0x00020400"),
@@ -54,13 +55,13 @@ class Device(unittest.TestCase):
         device = f"--device sdf:module={module};index={index} --passphrase-file {pin}"
         return self.yilian(f"key create {name} --out {name}.key {device}", status)
 
-    def test_both_layouts_give_the_same_working_keys(self):
+    def test_all_layouts_give_the_same_working_keys(self):
         shown = []
-        for module in ("usual", "older"):
+        for module in ("usual", "older", "narrow"):
             self.create(module, module)
             self.yilian(f"key check {module}.key --passphrase-file pin")
             shown.append(json.loads(self.yilian(f"key show {module}.key --json")) | {"name": ""})
-        self.assertEqual(shown[0], shown[1])
+        self.assertEqual(shown, [shown[0]] * 3)
 
     def test_an_unfit_library_or_pin_is_named_and_no_file_is_written(self):
         causes = {

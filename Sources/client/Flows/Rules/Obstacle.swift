@@ -78,6 +78,10 @@ package struct Obstacle: Error, Codable, Hashable, Sendable {
       self.init(
         report.code, status: status, field: report.field, value: report.value,
         remedy: report.remedy, retryAfter: report.retryAfter)
+    case .node(.unreachable(ClientFault.keyDevice, _)):
+      self.init(
+        "desk.no_key_device", status: 503, field: "key", value: "", remedy: "\(fault)",
+        retryAfter: 2)
     case .node, .outdated:
       self.init(
         "desk.no_node", status: 503, field: "nodes", value: "",

@@ -65,15 +65,14 @@ extension RemoteLedger {
       else { continue }
       do {
         let keys = try contents.prefix(Limits.attachmentsPerCall).map { content in
-          let key = try SealedContent.dataKey(
-            content.key, of: identity, grantor: content.wrapper, suite: suite)
+          let key = try dataKey(of: content, for: identity)
           return try SealedContent.wrap(key, to: reader, suite: suite)
         }
         var released = AuthorisationKey()
         (released.record, released.key, released.further) = (record, keys[0], Array(keys[1...]))
         answer.keys.append(released)
-      } catch let fault as SealingFault {
-        throw .sealing(fault)
+      } catch let fault as LedgerClientFault {
+        throw fault
       } catch let fault as CryptographyFault {
         throw .cryptography(fault)
       } catch {

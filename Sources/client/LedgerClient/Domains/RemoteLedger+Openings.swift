@@ -60,7 +60,9 @@ extension RemoteLedger {
     _ use: AssetID, of record: AssetID, by identity: Identity, timeMs: UInt64
   ) async throws(LedgerClientFault) -> AssetID? {
     guard use == AuthorisationContract.asset(ofUse: use.key),
-      let state = try? await message(AuthorisationUseState.self, of: use).message,
+      let state = try await unlessRefused({
+ try await message(AuthorisationUseState.self, of: use).message
+ }),
       state.member == identity.member, state.use.authorisation.isEmpty,
       state.use.records.contains("\(record)"),
       timeMs < state.timeMs + AuthorisationContract.Limit.useMs,

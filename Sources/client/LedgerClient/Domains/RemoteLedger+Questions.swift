@@ -57,7 +57,12 @@ extension RemoteLedger {
       question.verdict == .open, question.ask.keeper == identity.member
     else { return false }
     // What does not open differs like any wrong code: the asker learns nothing about the key.
-    let code = try? identity.unwrap(question.ask.checkCode.octets, suite: suite).copyBytes()
+    var code: [UInt8]?
+    do throws(CryptographyFault) {
+      code = try identity.unwrap(question.ask.checkCode.octets, suite: suite).copyBytes()
+    } catch {
+      guard error == .notAuthentic else { throw LedgerClientFault(ofKey: error) }
+    }
     var reply = InvoiceReply.with { $0.name = asset.key }
     reply.verdict = try await compare(
       checkCode: code.map { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) } ?? "\0",

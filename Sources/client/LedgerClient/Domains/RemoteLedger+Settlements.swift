@@ -7,6 +7,11 @@ extension RemoteLedger {
   /// The calls that compare invoices with settlements that came before them (Z4). None if this
   /// member may not ask for settlements: any member can link them later.
   public func links(of invoices: [Invoice]) async -> [Transaction.Call] {
+    (try? await settlementLinks(of: invoices)) ?? []
+  }
+
+  /// The same, but an outage is thrown.
+  package func settlementLinks(of invoices: [Invoice]) async throws -> [Transaction.Call] {
     let links = invoices.filter { !$0.isRed }.map { facts(of: $0) }
       .filter { !$0.settled.id.isEmpty }.flatMap { facts in
         facts.placesOfCare.map { place in
@@ -16,8 +21,10 @@ extension RemoteLedger {
           }
         }
       }
-    let known = try? await allValues(
+    let known = try await unlessRefused {
+ try await allValues(
       of: links.map { AssetID(namespace: SettlementContract.name, key: $0.record) })
+}
     return zip(links, known ?? []).filter { $1 != nil }.map {
       prepare(SettlementContract.name, "link", $0.0).call
     }

@@ -78,6 +78,7 @@ extension ClientFault {
 extension LedgerClientFault {
   /// Whether a node that works has refused this caller or its request.
   var isOfCaller: Bool {
-    if case .node(.refused(let report)) = self { report.status < 429 } else { false }
+    guard case .node(.refused(let report)) = self else { return deviceFailure != nil }
+    return report.status < 429
   }
 }

@@ -128,7 +128,9 @@ extension Session {
     var numbers: [String?] = []
     for asset in invoices.map(\.asset) {
       numbers.append(
-        try? await invoice(asset, under: use, readBy: InvoiceParser()).payer.identifier)
+        try await unlessRefused {
+          try await invoice(asset, under: use, readBy: InvoiceParser()).payer.identifier
+        })
     }
     return numbers
   }

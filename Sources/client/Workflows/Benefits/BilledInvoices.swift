@@ -36,7 +36,7 @@ struct BilledInvoices: Sendable {
     (self.session, self.purpose) = (session, purpose)
     let recorded = try await session.ledger.invoices(of: .with { $0.facts.invoices = names })
     let found = try await session.settlements(paying: recorded, among: settlements)
-    counted = await session.countingFunds(
+    counted = try await session.countingFunds(
       recorded, paidBy: found, openingFor: opens ? purpose : nil)
     paying = found.map { $0.map(\.name) }
     bills = recorded.map { VisitGrants.Bill(stored: ClaimBill(), invoice: $0) }

@@ -89,7 +89,7 @@ extension RemoteLedger {
   ) throws -> [RecordAddReader] {
     guard !members.isEmpty else { return [] }
     let keys = try head.contents(readableBy: identity.member).map {
-      try SealedContent.dataKey($0.key, of: identity, grantor: $0.wrapper, suite: suite)
+      try dataKey(of: $0, for: identity)
     }
     return try members.map { member in
       try RecordAddReader.with {

@@ -19,16 +19,16 @@ extension Session {
     _ invoices: [InvoiceState], settledBy names: [String], openingFor purpose: String? = nil
   ) async throws -> [InvoiceRoom] {
     let paying = try await settlements(paying: invoices, among: names)
-    return await countingFunds(invoices, paidBy: paying, openingFor: purpose)
+    return try await countingFunds(invoices, paidBy: paying, openingFor: purpose)
   }
 
   /// The rooms by the settlements that were found for each invoice.
   func countingFunds(
     _ invoices: [InvoiceState], paidBy paying: [Named<SettlementState>], openingFor purpose: String?
-  ) async -> [InvoiceRoom] {
+  ) async throws -> [InvoiceRoom] {
     var listed = paying.flatMap(\.self).map { ListedSettlement(Settlements.asset($0), $1) }
     if let purpose {
-      await readFunds(of: &listed, for: purpose) {
+      try await readFunds(of: &listed, for: purpose) {
         $0.state.facts.otherFen != 0 && !$0.state.pair.needsOrigin
       }
     }
@@ -113,7 +113,7 @@ extension Session {
       do {
         let file = try await invoice(asset, under: use, readBy: InvoiceParser())
         rooms[place].count(fundsOf: file)
-      } catch {
+      } catch  where !error.isOutage {
         if case .node? = error as? LedgerClientFault { throw error }
         notify("warning: \(asset) could not be read: check what other funds paid of it")
       }

@@ -175,7 +175,9 @@ extension Session {
       // A payee is shown the money, and nothing of the patient's visits.
       guard isApproved, own.contains(where: { $0 == value.patient }),
         claims.count <= Self.explainedMax,
-        let result = try? await explain(claim: value.asset.key),
+        let result = try await unlessRefused({
+          try await explain(claim: value.asset.key)
+        }),
         result.coveredFen == state.coveredFen
       else { continue }
       claims[claims.count - 1].visits = result.visits

@@ -115,11 +115,15 @@ extension InvoiceRecorder {
   /// - Returns: `nil` if the file names another payer, or this member may not read it.
   func resubmitIfSamePayer(_ red: Sealed) async throws -> ReceiptOutcome? {
     guard let index, let name = red.invoice.related,
-      let use = try? await ledger.open(
-        [InvoiceContract.asset(code: name.code, number: name.number)],
-        because: AuthorisationReason("invoice import", by: person), by: identity),
-      let original = try? await ledger.read(
-        code: name.code, number: name.number, under: use, by: identity, timeMs: nowMs()),
+      let use = try await unlessRefused({
+        try await ledger.open(
+          [InvoiceContract.asset(code: name.code, number: name.number)],
+          because: AuthorisationReason("invoice import", by: person), by: identity)
+      }),
+      let original = try await unlessRefused({
+        try await ledger.read(
+          code: name.code, number: name.number, under: use, by: identity, timeMs: nowMs())
+      }),
       case .invoice(let blue, _) = await onThread({ try? parser.read(original.file) }),
       index.payer(of: blue) == index.payer(of: red.invoice)
     else { return nil }
@@ -158,8 +162,11 @@ extension InvoiceRecorder {
       .filter { !$0.invoice.isOfNationalDialect }
     // A member may record invoices that it may not ask for.
     guard !foreign.isEmpty,
-      let known = try? await ledger.messages(InvoiceState.self, of: foreign.map(\.invoice.asset))
+      let known = try await unlessRefused({
+        try await ledger.messages(InvoiceState.self, of: foreign.map(\.invoice.asset))
+      })
     else { return [] }
+    if known.contains(where: { $0 != nil }) { try await identity.requireAllKeys() }
     return try zip(foreign, known).compactMap { sealed, state in
       if let state, !state.isAnnulled,
         try !ledger.isMainFile(sealed.reading.bytes, of: state, by: identity)

@@ -153,7 +153,7 @@ package struct InvoiceRecorder: Sendable {
   private func submit(_ batch: [Sealed], _ done: inout Done) async throws {
     let completed = try await complete(batch)
     let calls = completed.puts + completed.forms
-    let links = ledger.mayHaveUnreserved ? await ledger.links(of: batch.map(\.invoice)) : []
+    let links = ledger.mayHaveUnreserved ? try await ledger.settlementLinks(of: batch.map(\.invoice)) : []
     let funds = try await ledger.statingFunds(
       of: batch.filter { $0.invoice.otherFundsFen > 0 }.map(\.invoice))
     let receipts = try await ledger.submit(
@@ -163,22 +163,24 @@ package struct InvoiceRecorder: Sendable {
       if let outcome = try await resubmitIfSamePayer(batch[place]) { outcomes[place].1 = outcome }
     }
     for start in stride(from: 0, to: outcomes.count, by: Self.openedCount) {
-      await note(outcomes[start...].prefix(Self.openedCount), &done)
+      try await note(outcomes[start...].prefix(Self.openedCount), &done)
     }
-    await noteDifferences(of: outcomes.filter(\.1.done).map(\.0), &done)
+    try await noteDifferences(of: outcomes.filter(\.1.done).map(\.0), &done)
     let recorded = outcomes.indices.filter { outcomes[$0].1.done && !outcomes[$0].1.already }
     try await finish(batch, completed, recorded: recorded, &done)
   }
 
   /// Notes where invoices differ from the settlements whose numbers they state.
-  private func noteDifferences(of batch: [Sealed], _ done: inout Done) async {
+  private func noteDifferences(of batch: [Sealed], _ done: inout Done) async throws {
     let stating = batch.compactMap { sealed -> AssetID? in
       let facts = ledger.facts(of: sealed.invoice)
       return facts.settled.id.isEmpty ? nil : facts.asset
     }
     // A member may record invoices that it may not ask for.
     guard !stating.isEmpty,
-      let values = try? await ledger.allValues(of: stating)
+      let values = try await unlessRefused({
+try await ledger.allValues(of: stating)
+})
     else { return }
     for case let value? in values {
       guard let state = try? InvoiceState(strict: value.value, limit: Limits.valueBytes),
@@ -191,12 +193,12 @@ package struct InvoiceRecorder: Sendable {
     }
   }
 
-  private func note(_ outcomes: ArraySlice<(Sealed, ReceiptOutcome)>, _ done: inout Done) async {
-    let use = await open(outcomes.filter { $1.code == "record.conflict" }.map(\.0.invoice))
+  private func note(_ outcomes: ArraySlice<(Sealed, ReceiptOutcome)>, _ done: inout Done) async throws {
+    let use = try await open(outcomes.filter { $1.code == "record.conflict" }.map(\.0.invoice))
     for (sealed, var outcome) in outcomes {
       let (reading, invoice) = (sealed.reading, sealed.invoice)
       if outcome.code == "record.conflict" {
-        switch await standing(of: reading, invoice, under: use) {
+        switch try await standing(of: reading, invoice, under: use) {
         case .same: (outcome.done, outcome.already) = (true, true)
         case .otherFile:
           done.later.append(reading.file)
@@ -220,20 +222,24 @@ package struct InvoiceRecorder: Sendable {
 
   /// Opens invoices that are on the ledger, to compare their files.
   /// - Returns: `nil` if this member may read none of them.
-  private func open(_ invoices: [Invoice]) async -> AssetID? {
+  private func open(_ invoices: [Invoice]) async throws -> AssetID? {
     guard !invoices.isEmpty else { return nil }
-    return try? await ledger.open(
+    return try await unlessRefused {
+try await ledger.open(
       invoices.map { InvoiceContract.asset(code: $0.code, number: $0.number) },
       because: AuthorisationReason("invoice import", by: person), by: identity)
+}
   }
 
   private func standing(
     of reading: Inbox.Reading, _ invoice: Invoice, under use: AssetID?
-  ) async -> Standing {
+  ) async throws -> Standing {
     let facts = ledger.facts(of: invoice)
     guard let use,
-      let original = try? await ledger.read(
-        code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs()),
+      let original = try await unlessRefused({
+try await ledger.read(
+        code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
+}),
       original.state.facts(completedBy: facts).isSame(as: facts)
     else { return .other }
     if original.file == reading.bytes { return .same }
@@ -271,6 +277,7 @@ package struct InvoiceRecorder: Sendable {
             code: "invoice.print_differs", place: named.form, value: difference,
             remedy: "check whether it is genuine")))
     }
+    try await identity.requireAllKeys()
     if try ledger.isMainFile(reading.bytes, of: state, by: identity) {
       return .done(ImportRow(reading.file, .known, name))
     }

@@ -41,7 +41,7 @@ extension Session {
   func readFunds(
     of settlements: inout [ListedSettlement], for purpose: String = "settlement reconcile",
     where isNeeded: (ListedSettlement) -> Bool
-  ) async {
+  ) async throws {
     let readable = settlements.indices.filter {
       isNeeded(settlements[$0])
         && !settlements[$0].state.head.contents(readableBy: identity.member).isEmpty
@@ -54,7 +54,7 @@ extension Session {
           try await settlements[place].take(content(of: settlements[place].asset, under: use))
         }
       }
-    } catch {
+    } catch  where !error.isOutage {
       notify("the settlements could not be opened: \(String(describing: error))")
     }
   }

@@ -72,7 +72,7 @@ extension RemoteLedger {
     let lines = try StatedSettlements(
       files.tables, reversed: files.reversed,
       ended: Set(listed.filter { !$0.state.isInForce }.map(\.number)))
-    let unlisted = await settlements(
+    let unlisted = try await settlements(
       Set(lines.amounts.keys).subtracting(listed.map(\.number)), of: institution, beside: listed)
     var earlier = unlisted.filter {
       $0.isReversed(by: lines) && $0.state.facts.insurance == insurance
@@ -89,8 +89,8 @@ extension RemoteLedger {
       let facts = settlement.state.facts
       return facts.otherFen != 0 || line.map { $0 != facts.pooledFen.magnitude } == true
     }
-    await reader?.readFunds(of: &listed) { $0.state.isInForce && isNeeded($0) }
-    await reader?.readFunds(of: &earlier, where: isNeeded)
+    try await reader?.readFunds(of: &listed) { $0.state.isInForce && isNeeded($0) }
+    try await reader?.readFunds(of: &earlier, where: isNeeded)
 
     var report = ReconciliationReport()
     let inForce = listed.filter(\.state.isInForce)
@@ -117,7 +117,7 @@ extension RemoteLedger {
   /// sought in the regions of the listed ones, and in those that the institution's code names.
   private func settlements(
     _ numbers: Set<String>, of institution: String, beside listed: [ListedSettlement]
-  ) async -> [ListedSettlement] {
+  ) async throws -> [ListedSettlement] {
     guard !numbers.isEmpty else { return [] }
     let county = institution.dropFirst().prefix(6)
     let places = Set(listed.map(\.asset.key.placeOfRecord))
@@ -127,7 +127,9 @@ extension RemoteLedger {
       let assets = numbers.sorted().compactMap {
         AssetID(named: "\(Settlements.name)/\(place):\($0)")
       }
-      let states = try? await messages(SettlementState.self, of: assets)
+      let states = try await unlessRefused {
+        try await messages(SettlementState.self, of: assets)
+      }
       for case (let asset, let state?) in zip(assets, states ?? [])
       where state.facts.institution == institution {
         found.append(ListedSettlement(asset, state))

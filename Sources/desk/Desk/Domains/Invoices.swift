@@ -51,6 +51,7 @@ extension Desk {
       let value = try await session.visible([asset]).values.first,
       let head = Records.head(of: value.value)
     else { return nil }
+    try await identity.requireAllKeys()
     return await onThread { [identity, ledger] in
       SealedContent.blinding(
         of: file, among: head.contents, of: asset, by: identity, suite: ledger.suite)

@@ -146,7 +146,7 @@ extension Desk {
     let (file, passphrase) = (home.resolving(key), home.resolving(configuration.passphrase))
     do {
       return try await blocking { try Identity.open(file, passphrase: passphrase) }
-    } catch {
+    } catch where !error.isOutage {
       logger.error("governor's key not opened", metadata: ["reason": "\(error)"])
       throw Problem.noGovernor
     }

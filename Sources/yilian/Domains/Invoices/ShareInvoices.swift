@@ -60,7 +60,7 @@ struct ShareInvoices: SessionCommand {
       let name = invoice.key.replacing(":", with: " ")
       let done: Words = status ? "reported the status of \(name)" : "shared \(name)"
       do { try await perform(plan.get(), in: session, done: done, json: json) } catch {
-        guard recorded.count > 1 else { throw error }
+        guard recorded.count > 1, !error.isOutage else { throw error }
         refused += 1
         Terminal.error("\(invoice.key): \(Failure(error).reason)")
       }

@@ -79,7 +79,7 @@ struct ShowInvoice: LedgerCommand {
         }
         let further = sealed.head.contents.count { $0.schema != SealedContent.standardForm } - 1
         view.sealed = try SealedView(file, parser, standard: main.standard, furtherFiles: further)
-      } catch {
+      } catch where !error.isOutage {
         refusal = error
       }
     } else {

@@ -2,7 +2,6 @@ import BuiltinContracts
 import Clocks
 import Cryptography
 import Foundation
-import LedgerClient
 import LedgerModel
 import LedgerStore
 import NetworkLayout
@@ -14,6 +13,8 @@ import Wire
 import Wording
 import Workflows
 
+@testable import LedgerClient
+
 /// A chain in memory: real contracts, blocks and proofs, and no socket.
 ///
 /// The node's own code decides which values, events and sealed contents a member gets.
@@ -23,6 +24,8 @@ final class MemoryChain: Sendable {
   /// By member, to open what is sealed to it outside a workflow.
   let sealingKeys: [String: PrivateKey]
   let node: Node
+  /// Holds the keys of the sessions and carriers that are made while it is set.
+  let device: Shared<MemoryDevice?> = Shared(nil)
   private let identities: [String: Identity]
 
   /// The chain of `genesis/fund.json`.
@@ -133,10 +136,14 @@ final class MemoryChain: Sendable {
 
   /// The session of a member.
   subscript(member: String) -> Session {
-    guard let identity = identities[member] else { preconditionFailure("no member \(member)") }
+    guard let plain = identities[member] else { preconditionFailure("no member \(member)") }
+    let identity = Identity(
+      member: member, signing: held(plain.signing), sealing: held(plain.sealing))
     let asker = Asker(nowMs: clock.nowMs) { identity }
     return Session(ledger.asked(by: asker), as: identity, clock: clock)
   }
+
+  func held(_ key: PrivateKey) -> PrivateKey { device.value?.holding(key) ?? key }
 
   /// Executes calls of a member, and proves nothing.
   @discardableResult

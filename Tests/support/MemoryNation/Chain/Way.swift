@@ -222,7 +222,7 @@ extension MemoryChain {
 
   fileprivate func carrier() throws -> PacketCarrier {
     PacketCarrier(
-      keys: try routerKeys(), member: router, opening: sealingKeys[router].map { [$0] } ?? [],
+      keys: try routerKeys(), member: router, opening: sealingKeys[router].map { [held($0)] } ?? [],
       suite: ledger.suite
     ) { suite in
       (SecretBytes(randomByteCount: suite.symmetricKeyByteCount), randomBytes(suite.nonceByteCount))
@@ -233,7 +233,7 @@ extension MemoryChain {
     let (suite, secret) = (SuiteID.intl.suite, ledger.genesis.chainID.bytes)
     return try RouterKeys(
       name: router, suite: suite,
-      signing: suite.privateKey(SecretBytes(copying: secret), use: .signing),
-      sealing: suite.privateKey(SecretBytes(copying: secret), use: .sealing))
+      signing: held(suite.privateKey(SecretBytes(copying: secret), use: .signing)),
+      sealing: held(suite.privateKey(SecretBytes(copying: secret), use: .sealing)))
   }
 }
