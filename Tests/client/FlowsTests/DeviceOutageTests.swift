@@ -2,6 +2,7 @@ import BuiltinContracts
 import Cryptography
 import Flows
 import LedgerModel
+import NetworkLayout
 import RouterCore
 import TestSupport
 import Testing
@@ -36,7 +37,10 @@ import Testing
 
   @Test("A keeper's verdict depends only on the check code")
   func checkCode() async throws {
-    let (nation, visit) = (try await Nation(), Visit(1))
+    let nation = try await Nation {
+      $0.chains[2].participants?.members[0].roles.append(InvoiceContract.reimburser)
+    }
+    let visit = Visit(1)
     let (chain, file) = (nation["finance"], try visit.invoiceFile())
     chain.device.value = device
     try await failingEachCall { try await nation.record(invoice: file) }

@@ -163,6 +163,10 @@ class Tiers:
             # Each file has a minute, which it would exceed beside a network.
             replace(self.with_deadlines("large-files"), takes={"slots": sys.maxsize}),
         )
+        yield from watching(
+            (*NODE, *COMMANDS, "Tests/system/Devices/"),
+            self.suite("device-faults", "devices", "--pattern", "outages.py", takes=NETWORK),
+        )
         yield from watching((*RELAY, *RULES, end_to_end), self.with_deadlines("routers"))
         yield from watching(
             (*COMMANDS, *RULES, *DOCUMENTS, end_to_end), self.with_deadlines("commands")

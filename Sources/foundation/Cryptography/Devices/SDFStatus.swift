@@ -1,12 +1,16 @@
 /// The code that a function of GM/T 0018 returns.
 struct SDFStatus {
-  /// The standard's names without `SDR_`, in the order of their codes from 0x01000001.
+  /// The standard's names, in the order of their codes from 0x01000001.
   private static let names: [String] = [
-    "UNKNOWERR", "NOTSUPPORT", "COMMFAIL", "HARDFAIL", "OPENDEVICE", "OPENSESSION", "PARDENY",
-    "KEYNOTEXIST", "ALGNOTSUPPORT", "ALGMODNOTSUPPORT", "PKOPERR", "SKOPERR", "SIGNERR",
-    "VERIFYERR", "SYMOPERR", "STEPERR", "FILESIZEERR", "FILENOEXIST", "FILEOFSERR", "KEYTYPEERR",
-    "KEYERR", "ENCDATAERR", "RANDERR", "PRKRERR", "MACERR", "FILEEXISTS", "FILEWERR", "NOBUFFER",
-    "INARGERR", "OUTARGERR",
+    "SDR_UNKNOWERR", "SDR_NOTSUPPORT", "SDR_COMMFAIL", "SDR_HARDFAIL", "SDR_OPENDEVICE",
+    "SDR_OPENSESSION", "SDR_PARDENY",
+    "SDR_KEYNOTEXIST", "SDR_ALGNOTSUPPORT", "SDR_ALGMODNOTSUPPORT", "SDR_PKOPERR", "SDR_SKOPERR",
+    "SDR_SIGNERR",
+    "SDR_VERIFYERR", "SDR_SYMOPERR", "SDR_STEPERR", "SDR_FILESIZEERR", "SDR_FILENOEXIST",
+    "SDR_FILEOFSERR", "SDR_KEYTYPEERR",
+    "SDR_KEYERR", "SDR_ENCDATAERR", "SDR_RANDERR", "SDR_PRKRERR", "SDR_MACERR", "SDR_FILEEXISTS",
+    "SDR_FILEWERR", "SDR_NOBUFFER",
+    "SDR_INARGERR", "SDR_OUTARGERR",
   ]
 
   private let code: Int32
@@ -15,9 +19,11 @@ struct SDFStatus {
 
   var isSuccess: Bool { code == 0 }
   /// Whether the link or the hardware failed, whatever the arguments were.
-  var isOutage: Bool { ["COMMFAIL", "HARDFAIL", "OPENDEVICE", "OPENSESSION"].contains(name) }
+  var isOutage: Bool {
+    ["SDR_COMMFAIL", "SDR_HARDFAIL", "SDR_OPENDEVICE", "SDR_OPENSESSION"].contains(name)
+  }
   /// Whether the session lacks the right to use the key.
-  var isDenial: Bool { ["PARDENY", "PRKRERR"].contains(name) }
+  var isDenial: Bool { ["SDR_PARDENY", "SDR_PRKRERR"].contains(name) }
 
   private var name: String? {
     let index = Int(code) - 0x0100_0001
@@ -27,7 +33,7 @@ struct SDFStatus {
   func check(_ function: String) throws(CryptographyFault) {
     guard !isSuccess else { return }
     let number = "0x" + String(UInt32(bitPattern: code), radix: 16)
-    let status = name.map { number + " (SDR_" + $0 + ")" } ?? number
+    let status = name.map { number + " (" + $0 + ")" } ?? number
     throw .device(reason: "SDF_\(function) failed with \(status): see the vendor's manual")
   }
 }

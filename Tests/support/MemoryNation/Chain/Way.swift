@@ -131,7 +131,7 @@ struct Way {
     try sent(sequence).packet.timeoutMs <= destination.clock.nowMs()
   }
 
-  private func received(_ sequence: UInt64) throws -> RelayReceivedPacket? {
+  func received(_ sequence: UInt64) throws -> RelayReceivedPacket? {
     try destination.value(RelayReceivedPacket.self, RelayContract.received(channel, sequence))
   }
 
