@@ -29,7 +29,8 @@ public final class Asker: Sendable {
   }
 
   /// The same for keys that may not open. Those are left out, unless their device is away.
-  package init(nowMs: @escaping @Sendable () -> UInt64, opening: [@Sendable () throws -> Identity?]) {
+  package init(nowMs: @escaping @Sendable () -> UInt64, opening: [@Sendable () throws -> Identity?])
+  {
     self.nowMs = nowMs
     identities = opening
   }

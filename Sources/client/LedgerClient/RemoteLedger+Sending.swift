@@ -149,7 +149,8 @@ extension RemoteLedger {
           with: identity.sealing(named: wrapped.keyID.octets, suite: suite)), suite: suite)
     } catch {
       throw LedgerClientFault(
-        ofKey: error, else: .wrongKey(member: identity.member, grantor: "the router that brought it"))
+        ofKey: error,
+        else: .wrongKey(member: identity.member, grantor: "the router that brought it"))
     }
     guard content.isContent(of: received.packet, suite: source) else {
       throw .sealing(.otherCommitment)

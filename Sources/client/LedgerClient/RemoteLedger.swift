@@ -388,7 +388,9 @@ public struct RemoteLedger: Sendable {
       do throws(LedgerClientFault) {
         return try await body()
       } catch {
-        guard others > 0, error.isOfOneNode, error.deviceFailure == nil, !Task.isCancelled else { throw error }
+        guard others > 0, error.isOfOneNode, error.deviceFailure == nil, !Task.isCancelled else {
+          throw error
+        }
         others -= 1
         nodes.moveOn(from: node)
       }

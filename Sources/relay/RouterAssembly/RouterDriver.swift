@@ -136,7 +136,8 @@ actor RouterDriver {
         }
       } catch {
         if !Task.isCancelled {
-          let isAway = error is LedgerClientFault || (error as? CryptographyFault)?.isOfDevice == true
+          let isAway =
+            error is LedgerClientFault || (error as? CryptographyFault)?.isOfDevice == true
           let code = isAway ? "router.chain_unavailable" : "router.refused"
           refuse(ask, code, String("\(error)".prefix(Self.valueMax)), key.router)
         }

@@ -1,5 +1,5 @@
-internal import Cryptography
 internal import BuiltinContracts
+internal import Cryptography
 internal import Wire
 
 // One channel at a time: look, ask, judge, submit, look again.

@@ -57,7 +57,7 @@ import Testing
   }
 
   @Test(
-    "Assessments and reviews leave no file out", arguments: [2, TestRules.newest],
+    "Assessments and reviews leave no file out", arguments: [2, UInt64(TestRules.newest)],
     [false, true])
   func claim(rules: UInt64, hasSettlement: Bool) async throws {
     let nation = try await Nation(rules: Nation.everywhere(rules))

@@ -65,7 +65,8 @@ private struct Driver: KeyDevice {
   @Test(
     "A call that hangs lets its caller go, and another session takes over", .timeLimit(.minutes(5)))
   func hanging() async throws {
-    let (stuck, logins) = (DispatchSemaphore(value: 0), Atomic(0))
+    let stuck = DispatchSemaphore(value: 0)
+    let logins = Atomic(0)
     defer { stuck.signal() }
     let device = SupervisedDevice("card:1", patience: .milliseconds(50)) {
       let isFirst = logins.add(1, ordering: .relaxed).oldValue == 0

@@ -61,8 +61,8 @@ extension RemoteLedger {
   ) async throws(LedgerClientFault) -> AssetID? {
     guard use == AuthorisationContract.asset(ofUse: use.key),
       let state = try await unlessRefused({
- try await message(AuthorisationUseState.self, of: use).message
- }),
+        try await message(AuthorisationUseState.self, of: use).message
+      }),
       state.member == identity.member, state.use.authorisation.isEmpty,
       state.use.records.contains("\(record)"),
       timeMs < state.timeMs + AuthorisationContract.Limit.useMs,

@@ -22,9 +22,9 @@ extension RemoteLedger {
         }
       }
     let known = try await unlessRefused {
- try await allValues(
-      of: links.map { AssetID(namespace: SettlementContract.name, key: $0.record) })
-}
+      try await allValues(
+        of: links.map { AssetID(namespace: SettlementContract.name, key: $0.record) })
+    }
     return zip(links, known ?? []).filter { $1 != nil }.map {
       prepare(SettlementContract.name, "link", $0.0).call
     }

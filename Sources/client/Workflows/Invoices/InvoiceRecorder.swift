@@ -153,7 +153,8 @@ package struct InvoiceRecorder: Sendable {
   private func submit(_ batch: [Sealed], _ done: inout Done) async throws {
     let completed = try await complete(batch)
     let calls = completed.puts + completed.forms
-    let links = ledger.mayHaveUnreserved ? try await ledger.settlementLinks(of: batch.map(\.invoice)) : []
+    let links =
+      ledger.mayHaveUnreserved ? try await ledger.settlementLinks(of: batch.map(\.invoice)) : []
     let funds = try await ledger.statingFunds(
       of: batch.filter { $0.invoice.otherFundsFen > 0 }.map(\.invoice))
     let receipts = try await ledger.submit(
@@ -179,8 +180,8 @@ package struct InvoiceRecorder: Sendable {
     // A member may record invoices that it may not ask for.
     guard !stating.isEmpty,
       let values = try await unlessRefused({
-try await ledger.allValues(of: stating)
-})
+        try await ledger.allValues(of: stating)
+      })
     else { return }
     for case let value? in values {
       guard let state = try? InvoiceState(strict: value.value, limit: Limits.valueBytes),
@@ -193,7 +194,9 @@ try await ledger.allValues(of: stating)
     }
   }
 
-  private func note(_ outcomes: ArraySlice<(Sealed, ReceiptOutcome)>, _ done: inout Done) async throws {
+  private func note(_ outcomes: ArraySlice<(Sealed, ReceiptOutcome)>, _ done: inout Done)
+    async throws
+  {
     let use = try await open(outcomes.filter { $1.code == "record.conflict" }.map(\.0.invoice))
     for (sealed, var outcome) in outcomes {
       let (reading, invoice) = (sealed.reading, sealed.invoice)
@@ -225,10 +228,10 @@ try await ledger.allValues(of: stating)
   private func open(_ invoices: [Invoice]) async throws -> AssetID? {
     guard !invoices.isEmpty else { return nil }
     return try await unlessRefused {
-try await ledger.open(
-      invoices.map { InvoiceContract.asset(code: $0.code, number: $0.number) },
-      because: AuthorisationReason("invoice import", by: person), by: identity)
-}
+      try await ledger.open(
+        invoices.map { InvoiceContract.asset(code: $0.code, number: $0.number) },
+        because: AuthorisationReason("invoice import", by: person), by: identity)
+    }
   }
 
   private func standing(
@@ -237,9 +240,9 @@ try await ledger.open(
     let facts = ledger.facts(of: invoice)
     guard let use,
       let original = try await unlessRefused({
-try await ledger.read(
-        code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
-}),
+        try await ledger.read(
+          code: invoice.code, number: invoice.number, under: use, by: identity, timeMs: nowMs())
+      }),
       original.state.facts(completedBy: facts).isSame(as: facts)
     else { return .other }
     if original.file == reading.bytes { return .same }

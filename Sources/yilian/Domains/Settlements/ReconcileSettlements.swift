@@ -28,7 +28,8 @@ struct ReconcileSettlements: AsyncParsableCommand {
     // Anybody who may see the lists can compare them.
     let identity =
       connection.namesMember
-      ? try connection.identity() : try await unlessRefused { try connection.identity(default: Settlements.recorder) }
+      ? try connection.identity()
+      : try await unlessRefused { try connection.identity(default: Settlements.recorder) }
     try await withLedger(connection, as: identity) { ledger in
       var reader = identity.map { Session(ledger, as: $0, clock: .system) }
       reader?.notify = { Terminal.error($0) }
