@@ -74,9 +74,18 @@ extension RemoteLedger {
     _ calls: [Transaction.Call], attachments: [[UInt8]] = [], allOrNothing: Bool = false,
     validUntil: UInt64, by identity: Identity
   ) throws(LedgerClientFault) -> Transaction {
+    try sign(
+      calls, attachments: attachments, allOrNothing: allOrNothing, validUntil: validUntil,
+      under: nil, by: identity)
+  }
+
+  package func sign(
+    _ calls: [Transaction.Call], attachments: [[UInt8]], allOrNothing: Bool, validUntil: UInt64,
+    under key: [UInt8]?, by identity: Identity
+  ) throws(LedgerClientFault) -> Transaction {
     do {
       return try Transaction(
-        chainID: genesis.chainID, member: identity.member, idempotencyKey: randomBytes(16),
+        chainID: genesis.chainID, member: identity.member, idempotencyKey: key ?? randomBytes(16),
         validUntil: validUntil, allOrNothing: allOrNothing, calls: calls,
         attachments: attachments, key: identity.signing, suite: suite)
     } catch {

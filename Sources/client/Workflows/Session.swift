@@ -100,12 +100,13 @@ package struct Session: Sendable {
   }
 
   /// Signs a plan, for a caller who keeps the transaction before submitting it.
-  package func sign(_ plan: Plan) async throws -> Transaction {
+  /// - Parameter key: The idempotency key on the ledger; a random one by default.
+  package func sign(_ plan: Plan, under key: [UInt8]? = nil) async throws -> Transaction {
     try await ledger.letReviewersRead(plan.forReviewers, by: identity, since: 1)
     let height = min(try await ledger.recentHeight(), .max / 2)
     return try ledger.sign(
       plan.calls, attachments: plan.attachments, allOrNothing: plan.isJoint,
-      validUntil: height + RemoteLedger.validBlocks, by: identity)
+      validUntil: height + RemoteLedger.validBlocks, under: key, by: identity)
   }
 
   private func receipts(of plan: Plan) async throws -> (all: [Receipt], last: Receipt) {

@@ -43,6 +43,13 @@ final class Attempts: Sendable {
     var kept: Kept
     fileprivate let onSave: @Sendable (Kept) -> Void
 
+    /// The key under which the ledger refuses a second transaction, should this row be lost. The
+    /// ledger keeps keys for ever and a caller may use one again after a week, so it names the week.
+    func ledgerKey(path: String, atMs time: UInt64) -> [UInt8] {
+      let text = Array("\(name) \(time / Attempts.keptMs) \(path)".utf8)
+      return Array(SuiteID.sm.suite.hash(text.span).bytes.prefix(16))
+    }
+
     /// - Throws: `Problem.busy` if another desk has stored another transaction or use meanwhile.
     func save() async throws {
       try await state.write { rows in

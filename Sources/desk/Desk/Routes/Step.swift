@@ -58,6 +58,14 @@ struct Step: Sendable {
     ) { desk, call in
       do {
         return try await call.flag("rehearse") ? rehearse(call, kind, desk) : take(call, kind, desk)
+      } catch LedgerClientFault.node(.refused(let report))
+        where report.code == "transaction.idempotency_conflict"
+      {
+        throw Problem(
+          "desk.answer_lost", status: 409, field: "idempotency-key",
+          value: call.request.header("idempotency-key") ?? "",
+          remedy: "the ledger has a step with this key, but the desk has lost its answer: "
+            + "read the record's trail before you send the step with a new key")
       } catch {
         await desk.noteStopped(error, step: self, of: kind, by: call)
         throw error
@@ -98,7 +106,8 @@ struct Step: Sendable {
       return (try Transaction(decoding: Array(kept), suite: suite, attachmentsIncluded: false), [:])
     }
     let plan = try await plan(call, kind, desk)
-    let transaction = try await desk.session(for: call).sign(plan)
+    let key = isRenewed ? nil : call.attempt?.ledgerKey(path: call.request.path, atMs: desk.nowMs())
+    let transaction = try await desk.session(for: call).sign(plan, under: key)
     var attempt = call.attempt
     attempt?.kept.transaction = Data(transaction.encoded())
     try await attempt?.save()
