@@ -50,4 +50,6 @@ struct Passage: Sendable {
   /// Nothing is asked before, because the last answer led to nothing.
   var pauseMs: UInt64 = 0
   var stalled: String?
+  /// Why the own key device failed on the last answer. The channel stays stalled while it asks.
+  var deviceFault: String?
 }

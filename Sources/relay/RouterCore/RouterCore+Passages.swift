@@ -91,9 +91,10 @@ extension RouterCore {
   mutating func judged(_ channel: String, _ judgement: Judgement) {
     guard case .judging(let router) = passages[channel]?.phase else { return }
     if case .cryptography(let fault) = judgement.fault, fault.isOfDevice {
-      stall(channel, "\(fault)")
+      passages[channel]?.deviceFault = "\(fault)"
       return pause(channel, settings.restMs.lowerBound)
     }
+    passages[channel]?.deviceFault = nil
     if let fault = judgement.fault {
       note(.blamed(router, channel: channel, reason: "\(fault)"))
     }
@@ -265,7 +266,7 @@ extension RouterCore {
       passages[channel]?.phase = .idle(untilMs: now.steadyMs + settings.restMs.lowerBound)
       return
     }
-    stall(channel, overdue(passage, view))
+    stall(channel, passage.deviceFault ?? overdue(passage, view))
     passages[channel]?.turn += 1
     fetchOld(channel, passage)
     let ask = ask(view, passage)

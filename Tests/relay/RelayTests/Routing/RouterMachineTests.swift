@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Cryptography
 import LedgerModel
 import LedgerStore
 import RouterCore
@@ -45,6 +46,31 @@ struct RouterMachineTests {
     #expect(story.core.overview.map(\.sent) == [2])
     #expect(story.core.overview.map(\.linked) == [0])
     #expect(story.core.overview.map(\.routers) == [view.routers.count])
+  }
+
+  @Test("A channel is stalled for as long as the own key device fails, and nobody is blamed")
+  func deviceFault() throws {
+    let view = try view { _ in }
+    var story = CoreStory()
+    story.tell(.linked(try #require(view.routers.first)))
+    var stalls: [String?] = []
+    for fault in [RouterFault.cryptography(.device(reason: "away")), nil] {
+      story.run(for: 20_000) { effect, _ in
+        switch effect {
+        case .look: return .looked(view)
+        case .ask(let ask, let router):
+          var answer = WireRouterAnswer()
+          (answer.number, answer.channel) = (ask.number, ask.channel)
+          return .answered(answer, by: router)
+        case .judge: return .judged(channel: view.id, Judgement(calls: [], fault: fault))
+        case .note(.stalled(_, let reason)): stalls.append(reason)
+        case .note(.blamed): Issue.record("the other router is blamed")
+        default: break
+        }
+        return nil
+      }
+    }
+    #expect(stalls == ["away", nil])
   }
 
   @Test("What a node that is behind does not have yet is no packet that was settled")
