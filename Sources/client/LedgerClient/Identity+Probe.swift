@@ -5,6 +5,7 @@ extension Identity {
   /// it can stand for no transaction or query, and the signature is dropped. Blocks.
   package func probeSigning() throws {
     let (key, text) = (signing, Array("yilian probe 1".utf8))
+    guard key.device != nil else { return }
     _ = try key.publicKey.suite.suite.sign(text.span, with: key)
   }
 }

@@ -28,7 +28,7 @@ import Testing
 
   private func renewed(_ desk: String) throws -> Lease {
     let lease = Lease(in: store, desk: desk, clock: clock)
-    try lease.renew()
+    try lease.renew(isReady: true)
     _ = lease.settle()
     return lease
   }
@@ -45,14 +45,25 @@ import Testing
   @Test("An unready desk keeps the lease for its grace, hands it over, and does not take it back")
   func handOver() throws {
     let first = try renewed("first")
+    #expect(try !renewed("second").isHeld)
     pass(seconds: 3)
-    try first.standDown()
+    try first.renew(isReady: false)
     #expect(try !renewed("second").isHeld && !first.settle())
     pass(seconds: 1)
-    try first.standDown()
+    try first.renew(isReady: false)
     #expect(try renewed("second").isHeld && first.settle() && !first.isHeld)
     try first.release()
     #expect(try !renewed("first").isHeld)
+  }
+
+  @Test("An unready desk keeps the lease only until another desk is ready")
+  func nobodyBetter() throws {
+    let (first, second) = (try renewed("first"), Lease(in: store, desk: "second", clock: clock))
+    for isReady in [false, true] {
+      try second.renew(isReady: isReady)
+      for _ in 0..<2 { try first.renew(isReady: false, hasGrace: false) }
+      #expect(first.settle() == isReady && first.isHeld != isReady)
+    }
   }
 
   @Test("A lease that is old, or from the future, is taken", arguments: [-10_000, 3_600_000])
@@ -61,7 +72,7 @@ import Testing
       try rows.merge([StateRow(.own, "lease", "first", timeMs: rows.nowMs() + offsetMs)])
     }
     #expect(try renewed("second").isHeld)
-    #expect(try store.read { try $0.leaseHolder() } == "second")
+    #expect(try !renewed("first").isHeld)
   }
 
   @Test("The second failure in a row counts and names its post, and one success ends it")

@@ -9,7 +9,7 @@ internal import Workflows
 extension Desk {
   private static let leaseLane: ThreadLane = ThreadLane("lease", threads: 1)
 
-  /// Why the desk should get no requests, and run no flows. It waits for nothing.
+  /// Why the desk should get no requests, and leave the flows to a standby. It waits for nothing.
   var obstacles: [String] { Need.allCases.flatMap(obstacles(to:)) }
 
   func obstacles(to need: Need) -> [String] {
@@ -32,7 +32,9 @@ extension Desk {
         let checks = allPosts.map { post -> Probe.Check in
           (post.identity.member, { try need.check(at: post) })
         }
-        tasks.addTask { await probe.run(checks) }
+        // Posts share a disk and a database, and a commit is dear. Each has its own key.
+        let rounds = need == .key ? [checks] : checks.map { [$0] }
+        tasks.addTask { await probe.run(rounds) }
       }
       var logged: [Need] = []
       repeat {
@@ -51,13 +53,11 @@ extension Desk {
   }
 
   private func tendLease(isReady: Bool) async {
-    // A desk without a standby has nobody to hand over to, and does what it still can.
-    let keeps = isReady || !logins.hasStandby
     // A node waits for its lost links before it reports them, so it has had its grace.
     let isCertain = allPosts.contains(where: \.ledger.isOutageCertain)
     // A slower renewal goes on, and counts in a later turn. The database's probe reports failures.
     try? await Self.leaseLane.run(within: .seconds(1)) { [lease] in
-      try keeps ? lease.renew() : lease.standDown(atOnce: isCertain)
+      try lease.renew(isReady: isReady, hasGrace: !isCertain)
     }
     guard lease.settle() else { return }
     logger.notice(lease.isHeld ? "this desk runs the flows" : "this desk has stopped its flows")

@@ -54,7 +54,7 @@ enum Need: String, CaseIterable {
     return "\(failure.member) cannot \(self == .key ? "sign" : "write"): \(cause)"
   }
 
-  private static func write(to store: StateStore) throws {
+  private static func write(to store: any StateAccess) throws {
     try store.write { try $0.set(.own, "probe", to: "written") }
   }
 }

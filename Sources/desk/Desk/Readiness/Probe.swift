@@ -37,11 +37,15 @@ final class Probe: Sendable {
   /// A call that blocks, with the member of its post.
   typealias Check = (member: String, call: @Sendable () throws -> Void)
 
-  /// Makes a round every two seconds, until the task is cancelled.
-  func run(_ checks: [Check]) async {
+  /// Makes one of the rounds every two seconds, and repeats one that fails, until it is cancelled.
+  func run(_ rounds: [[Check]]) async {
+    var turn = 0
     while !Task.isCancelled {
+      let checks = rounds[turn % rounds.count]
       try? await lane.run(within: .seconds(60)) { self.round(checks) }
-      try? await Task.sleep(for: .seconds(state.withLock(\.hasFailed) ? 1 : 2))
+      let isPassed = state.withLock { !$0.hasFailed && $0.running == nil }
+      if isPassed { turn += 1 }
+      try? await Task.sleep(for: .seconds(isPassed ? 2 : 1))
     }
   }
 

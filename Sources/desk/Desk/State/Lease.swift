@@ -15,13 +15,14 @@ final class Lease: Sendable {
   /// How long a holder may be unready, so that one late answer of a node moves no flows.
   private static let graceMs: UInt64 = 4_000
 
-  private let store: StateStore
+  private let store: any StateAccess
   private let desk: String
   private let clock: ProgramClock
   private let reliedUntilMs: Atomic<UInt64> = Atomic(0)
+  private let graceEndMs: Atomic<UInt64> = Atomic(0)
   private let held: Atomic<Bool> = Atomic(false)
 
-  init(in store: StateStore, desk: String, clock: ProgramClock) {
+  init(in store: any StateAccess, desk: String, clock: ProgramClock) {
     (self.store, self.desk, self.clock) = (store, desk, clock)
   }
 
@@ -47,40 +48,52 @@ final class Lease: Sendable {
     return held.exchange(isHeld, ordering: .acquiringAndReleasing) != isHeld
   }
 
-  /// Keeps the lease, or takes one that has run out. Blocks.
-  func renew() throws {
+  /// Keeps the lease, or takes one that has run out. An unready desk leaves it to a ready one; if
+  /// there is none, its other posts still get their work done. Blocks.
+  func renew(isReady: Bool, hasGrace: Bool = true) throws {
     let beganMs = clock.steadyMs()
+    if isReady { graceEndMs.store(beganMs + Self.graceMs, ordering: .relaxed) }
+    let isInGrace = hasGrace && beganMs < graceEndMs.load(ordering: .relaxed)
     let isOwn = try store.write { [desk] rows in
-      let holder = try rows.leaseHolder()
-      guard holder ?? desk == desk else { return false }
-      // A row's time never falls, and this one may be of a server whose clock was ahead.
-      if holder == nil { try rows.remove(.own, "lease") }
-      try rows.set(.own, "lease", to: desk)
+      let holder = try rows.desk(in: "lease")
+      guard holder ?? desk == desk else {
+        if isReady { try rows.enter(desk, in: "standby") }
+        return false
+      }
+      if !isReady, !isInGrace || holder == nil,
+        try rows.desk(in: "standby") ?? desk != desk
+      {
+        try rows.remove(.own, "lease")
+        return false
+      }
+      try rows.enter(desk, in: "lease")
       return true
     }
     reliedUntilMs.store(isOwn ? beganMs + Self.relianceMs : 0, ordering: .releasing)
-  }
-
-  /// Releases the lease of an unready desk once its grace is over. Blocks.
-  func standDown(atOnce: Bool = false) throws {
-    let untilMs = reliedUntilMs.load(ordering: .acquiring)
-    guard untilMs > 0 else { return }
-    if atOnce || clock.steadyMs() >= untilMs - Self.relianceMs + Self.graceMs { try release() }
   }
 
   /// Lets a standby take over at once. Blocks.
   @Sendable func release() throws {
     reliedUntilMs.store(0, ordering: .releasing)
     try store.write { [desk] rows in
-      if try rows.row(.own, "lease")?.value == desk { try rows.remove(.own, "lease") }
+      if try rows.desk(in: "lease") == desk { try rows.remove(.own, "lease") }
     }
   }
 }
 
 extension StateRows {
-  /// The desk whose lease has not run out. A lease from the future counts as run out.
-  func leaseHolder() throws -> String? {
-    guard let lease = try row(.own, "lease") else { return nil }
-    return (-1_000..<Lease.termMs).contains(try nowMs() - lease.timeMs) ? lease.value : nil
+  /// The desk that has lately entered its name in a row. A row from the future does not count.
+  fileprivate func desk(in name: String) throws -> String? {
+    guard let row = try row(.own, name) else { return nil }
+    let words = row.value.split(separator: " ").map(String.init)
+    // Earlier releases write only the name.
+    let timeMs = words.dropFirst().first.flatMap { Int64($0) } ?? row.timeMs
+    let now = try nowMs()
+    return timeMs > now - Lease.termMs && timeMs < now + 1_000 ? words.first : nil
+  }
+
+  fileprivate func enter(_ desk: String, in name: String) throws {
+    // The row's own time never falls, and may be of a server whose clock was ahead.
+    try set(.own, name, to: "\(desk) \(nowMs())")
   }
 }
