@@ -52,10 +52,10 @@ struct CheckBackup: ParsableCommand {
   func run() throws {
     let summary = try source.read { try $0.check(key: $1, number: source.files) }
     if source.json { return try show(summary) }
+    tell(summary.words)
     for kept in summary.kept where kept.file != summary.index.files {
       tell("also kept: --files \(kept.file), of \(kept.timeMs.map(isoTime) ?? "?")")
     }
-    tell(summary.words)
   }
 }
 

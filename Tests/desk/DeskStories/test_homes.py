@@ -163,7 +163,7 @@ class Homes(unittest.TestCase):
     def test_of_two_homes_with_one_port_only_a_restored_one_starts(self) -> None:
         """Neither has run, as after an upgrade from a release that noted no names."""
         run("yilian-desk", *self.backup, "--new")
-        shutil.copytree(self.desk.home, self.world.folder / "aside")
+        shutil.copytree(self.desk.home.rename(self.world.folder / "aside"), self.desk.home)
         self.assertEqual(self.started(), ["yilian-node@node-0"])
         self.assertIn("UNMET  aside and desk-finance both listen", self.checked())
         shutil.rmtree(self.desk.home)
