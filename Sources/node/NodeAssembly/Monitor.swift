@@ -1,3 +1,5 @@
+// The compiler takes `timespec` from the first C module that it loads.
+internal import CDispatch
 internal import Glibc
 
 /// A value under a lock, with a condition that a thread can wait for.
