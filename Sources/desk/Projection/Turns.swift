@@ -1,4 +1,4 @@
-import Dispatch
+internal import Dispatch
 import Synchronization
 
 /// Admits a few threads at a time, in the order of their arrival. With a plain semaphore, a thread
@@ -21,7 +21,11 @@ final class Turns: Sendable {
       return true
     }
     if isFree { return }
-    _ = call.wait(timeout: .now() + .milliseconds((deadline - .now).milliseconds))
+    // A semaphore's wait ends early if the clock is set forward.
+    while .now < deadline {
+      let time: DispatchTimeInterval = .milliseconds((deadline - .now).milliseconds)
+      if call.wait(timeout: .now() + time) == .success { return }
+    }
     try state.withLock { state throws(ProjectionFault) in
       guard let index = state.waiting.firstIndex(where: { $0 === call }) else { return }
       state.waiting.remove(at: index)
