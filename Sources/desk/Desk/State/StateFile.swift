@@ -57,8 +57,8 @@ struct StateFile {
 
   private func condition() throws -> StateStore.FileCondition {
     // SQLite would create a missing file, and delete the log of an empty one.
-    var facts = stat()
-    guard unsafe stat(path, &facts) == 0, facts.st_size > 0 else { return .empty }
+    let size = (try? FileManager.default.attributesOfItem(atPath: path))?[.size] as? NSNumber
+    guard let size, size.intValue > 0 else { return .empty }
     do { return try StateStore.condition(ofFile: path) } catch ProjectionFault.cannotOpen {
       throw unwritable
     }
