@@ -3,14 +3,11 @@
 import pathlib
 import shutil
 import subprocess
-import time
 import unittest
 
 from test_losses import INVOICES, LOCKED, answers, operator
 from waiting import eventually
 from world import PROGRAMS, Desk, World, postgresql, run
-
-WEEK: int = 7 * 86_400
 
 
 class GoingBack(unittest.TestCase):
@@ -63,7 +60,7 @@ class GoingBack(unittest.TestCase):
         key, passphrase = ["--key", safe / "key"], ["--passphrase-file", safe / "passphrase"]
         run("yilian", "key", "create", "backup", "--out", safe / "key", *passphrase)
         run("yilian-desk", "backup", "--new", *home, "--to", safe / "backup", *key)
-        began, lost = time.time(), self.lose_changes()
+        lost = self.lose_changes()
         self.go_back()
         self.check(self.desk, *lost)
 
@@ -75,12 +72,11 @@ class GoingBack(unittest.TestCase):
         self.assertEqual(self.leaver.refusal("/v1/todos"), LOCKED)
         self.assertEqual(Desk(self.desk.home, lost[1]).ask("/v1/staff").status, 401)
 
-        # No copy has the step's row, so only the ledger knows its key, which names the week.
+        # No copy has the step's row, so only the ledger knows its key.
         operator(self.desk, "confirm")
         eventually(lambda: self.desk.ask("/v1/todos").status == 200)
         again = self.desk.ask(f"/v1/invoice/{self.invoice}/print", {}, idempotency_key="once")
-        if time.time() // WEEK == began // WEEK:
-            self.assertEqual((again.status, again.body.get("code")), (409, "desk.answer_lost"))
+        self.assertEqual((again.status, again.body.get("code")), (409, "desk.answer_lost"))
 
     def test_the_standby_of_a_dead_desk_repairs_it_and_locks(self) -> None:
         # A copied home counts as restored, but the running desk confirms the database.

@@ -43,19 +43,19 @@ final class Attempts: Sendable {
     var kept: Kept
     fileprivate let onSave: @Sendable (Kept) -> Void
 
-    /// The key under which the ledger refuses a second transaction, should this row be lost. The
-    /// ledger keeps keys for ever and a caller may use one again after a week, so it names the week.
-    func ledgerKey(path: String, atMs time: UInt64) -> [UInt8] {
-      let text = Array("\(name) \(time / Attempts.keptMs) \(path)".utf8)
+    /// The key under which the ledger refuses a second transaction, should this row be lost.
+    func ledgerKey(path: String) -> [UInt8] {
+      let text = Array("\(name) \(path)".utf8)
       return Array(SuiteID.sm.suite.hash(text.span).bytes.prefix(16))
     }
 
+    /// - Parameter former: The stored transaction, if the ledger has refused it for good.
     /// - Throws: `Problem.busy` if another desk has stored another transaction or use meanwhile.
-    func save() async throws {
+    func save(replacing former: Data? = nil) async throws {
       try await state.write { rows in
         let stored: Kept = try rows.value(.attempts, name) ?? kept
         guard stored.request == kept.request, stored.use ?? kept.use == kept.use,
-          stored.transaction ?? kept.transaction == kept.transaction
+          [nil, former, kept.transaction].contains(stored.transaction)
         else { throw Problem.busy }
         try rows.store(kept, .attempts, name)
       }

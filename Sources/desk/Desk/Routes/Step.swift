@@ -4,6 +4,7 @@ internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import Logging
 internal import NetworkLayout
 internal import SwiftProtobuf
@@ -58,14 +59,6 @@ struct Step: Sendable {
     ) { desk, call in
       do {
         return try await call.flag("rehearse") ? rehearse(call, kind, desk) : take(call, kind, desk)
-      } catch LedgerClientFault.node(.refused(let report))
-        where report.code == "transaction.idempotency_conflict"
-      {
-        throw Problem(
-          "desk.answer_lost", status: 409, field: "idempotency-key",
-          value: call.request.header("idempotency-key") ?? "",
-          remedy: "the ledger has a step with this key, but the desk has lost its answer: "
-            + "read the record's trail before you send the step with a new key")
       } catch {
         await desk.noteStopped(error, step: self, of: kind, by: call)
         throw error
@@ -80,37 +73,58 @@ struct Step: Sendable {
     return try WebResponse(["accepted": true, "already": .flag(refused != nil)] + plan.notes())
   }
 
-  private func take(_ call: Call, _ kind: Kind, _ desk: Desk, renewals: Int = 0) async throws
-    -> WebResponse
-  {
-    let (transaction, notes) = try await transaction(call, kind, desk, isRenewed: renewals > 0)
+  private func take(
+    _ call: Call, _ kind: Kind, _ desk: Desk, after refused: [Transaction] = []
+  ) async throws -> WebResponse {
+    let (transaction, notes) = try await transaction(call, kind, desk, replacing: refused.last)
     if posts(kind) { desk.noteClerk(of: transaction, by: call) }
     var isStale = false
-    let response = try await desk.answer(call, submitting: transaction, adding: notes) { refusal in
-      isStale = refusal.refusalCode == Plan.staleCode
-      await desk.noteStopped(refusal, step: self, of: kind, by: call)
+    let response: WebResponse
+    do {
+      response = try await desk.answer(call, submitting: transaction, adding: notes) { refusal in
+        isStale = refusal.refusalCode == Plan.staleCode
+        await desk.noteStopped(refusal, step: self, of: kind, by: call)
+      }
+    } catch LedgerClientFault.node(.refused(let report))
+      where report.code == "transaction.idempotency_conflict" && refused.isEmpty
+    {
+      try await checkKeyHasExpired(call, kind, desk)
+      return try await take(call, kind, desk, after: [transaction])
     }
-    if isStale, renewals < Workflows.Session.renewalsMax {
-      return try await take(call, kind, desk, renewals: renewals + 1)
+    if isStale, refused.count < Workflows.Session.renewalsMax {
+      return try await take(call, kind, desk, after: refused + [transaction])
     }
     try await finish(desk, call)
     return response
   }
 
+  /// The ledger keeps a key for ever, but a caller may use it again after a week. The ledger does
+  /// not say when it was used, so the member's last event of the record stands for that.
+  private func checkKeyHasExpired(_ call: Call, _ kind: Kind, _ desk: Desk) async throws {
+    let events = try await desk.ledger.trail(of: kind.asset(call.key)).fact?.events
+    let last = events?.last { $0.actor == desk.identity.member }
+    if let last, last.timeMs + Attempts.keptMs < desk.nowMs() { return }
+    throw Problem(
+      "desk.answer_lost", status: 409, field: "idempotency-key",
+      value: call.request.header("idempotency-key") ?? "",
+      remedy: "the ledger has a step with this key, but the desk has lost its answer: "
+        + "read the record's trail before you send the step with a new key")
+  }
+
   /// That of an earlier attempt, or a new one, which is kept for later ones.
-  private func transaction(_ call: Call, _ kind: Kind, _ desk: Desk, isRenewed: Bool) async throws
-    -> (Transaction, notes: JSON)
-  {
-    if let kept = call.attempt?.kept.transaction, !isRenewed {
+  private func transaction(
+    _ call: Call, _ kind: Kind, _ desk: Desk, replacing former: Transaction?
+  ) async throws -> (Transaction, notes: JSON) {
+    if let kept = call.attempt?.kept.transaction, former == nil {
       let suite = desk.ledger.suite
       return (try Transaction(decoding: Array(kept), suite: suite, attachmentsIncluded: false), [:])
     }
     let plan = try await plan(call, kind, desk)
-    let key = isRenewed ? nil : call.attempt?.ledgerKey(path: call.request.path, atMs: desk.nowMs())
+    let key = former == nil ? call.attempt?.ledgerKey(path: call.request.path) : nil
     let transaction = try await desk.session(for: call).sign(plan, under: key)
     var attempt = call.attempt
     attempt?.kept.transaction = Data(transaction.encoded())
-    try await attempt?.save()
+    try await attempt?.save(replacing: former.map { Data($0.encoded()) })
     return (transaction, try plan.notes())
   }
 
