@@ -137,7 +137,8 @@ import Testing
   @Test("A restored home locks and ends sessions, unless a desk runs", arguments: [false, true])
   func restored(isRunning: Bool) throws {
     try DeskState.restore(home: home("restored")) { file in
-      try server.forEachPage { page in try file.write { try $0.merge(page.filter(\.isCopied)) } }
+      try server.forEachPage { page in _ = try file.write { try $0.merge(page.filter(\.isCopied)) }
+      }
     }
     let restored = try open("restored", beside: isRunning ? first : nil)
     #expect(try isLocked() != isRunning)
