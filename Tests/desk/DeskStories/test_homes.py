@@ -155,7 +155,8 @@ class Homes(unittest.TestCase):
             shutil.copytree(old, home)
             self.assertEqual(self.started(), units)
             self.assertIn("moved aside", refusal(f"yilian-{program}", "run", "--home", old))
-        shutil.rmtree(router)
+        for unfinished in (router, router.with_suffix(".old")):
+            shutil.rmtree(unfinished)
         said = self.checked()
         for name in ("node-0", "desk-finance"):
             self.assertIn(f"UNMET  {name}.old was moved or copied from {name}", said)

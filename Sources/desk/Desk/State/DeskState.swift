@@ -49,6 +49,7 @@ final class DeskState: Sendable {
     }
     let local = try Self.file(in: home)
     (self.home, self.local) = (home, local)
+    let isNew = try local.read { try $0.count(.own) == 0 }
     if isLost { try local.write { try $0.beginCopy(as: .restored) } }
     try Self.noticeRestore(of: home, in: local)
     try Generation(home: home).advance(in: local)
@@ -59,7 +60,8 @@ final class DeskState: Sendable {
     copy = try server.map {
       try StateCopy(of: $0, in: local, reader: Self.file(in: home), pause: pause)
     }
-    while isLost, try copy?.follow() == true { continue }
+    // An empty copy would refill a dropped database with nothing.
+    while isNew, try copy?.follow() == true { continue }
     guard copy == nil else { return }
     try local.write { rows in
       if try rows.copyRole() ?? .exact != .exact { try rows.holdAfterRestore() }
