@@ -61,12 +61,16 @@ import Testing
     [false, true])
   func claim(rules: UInt64, hasSettlement: Bool) async throws {
     let nation = try await Nation(rules: Nation.everywhere(rules))
-    let (chain, visit) = (nation["hainan"], Visit(1, isSettled: true, otherFundsFen: 30_000))
+    let (chain, visit) = (
+      nation["hainan"], Visit(1, isSettled: !hasSettlement, otherFundsFen: 30_000)
+    )
     try await nation.publish(in: ["hainan"])
-    try await nation.record(invoice: visit.invoiceFile())
+    try await nation.record(
+      invoice: visit.invoiceFile().replacing("<SettlementID>S1</SettlementID>", with: ""))
     if hasSettlement {
       try await nation.record(settlement: visit.settlementFile(insuredIn: "hainan"))
     }
+    try await nation.settle()
     let name = try await nation.apply(visit, in: "hainan")
     let claim = try nation.claim(name, on: "hainan")
     chain.device.value = device
@@ -77,7 +81,7 @@ import Testing
     try await Bureau(chain).step("return", Claims.asset(name), as: "review-1")
     try await Bureau(chain).step("accept", Claims.asset(name), as: "insurance")
     var assessing = AssessClaim(name)
-    assessing.decision = .of("insurance")
+    (assessing.typedFen, assessing.decision) = (claim.grantedFen, .of("insurance"))
     _ = try await failingEachCall { try await handler.submit(assessing.prepare(in: handler).plan) }
     #expect(try nation.claim(name, on: "hainan").grantedFen == claim.grantedFen)
   }
