@@ -32,8 +32,11 @@ struct Run: AsyncParsableCommand {
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     do {
       try HomeOwner(ofForeign: folder)?.refuseRoot()
-      try HomeName(home: folder).claim()
+      // A node that refuses its data writes nothing, so only the refusal comes first.
+      let name = HomeName(home: folder)
+      if name.isReplaced { try name.claim() }
       let node = try Node(home: folder, logger: logger) { [log] in log.setLevel($0) }
+      try name.claim()
       rotation.reload = { await node.reload() }
       let pidFile = folder.appending(path: "node.pid")
       try Data("\(ProcessInfo.processInfo.processIdentifier)\n".utf8).write(to: pidFile)
