@@ -1,5 +1,3 @@
-// The compiler takes `stat` from the first C module that it loads.
-internal import CDispatch
 internal import Foundation
 internal import NetworkLayout
 internal import Projection
