@@ -179,9 +179,10 @@ class LostDesk(Story):
             eventually(lambda: fault.hits)
             began = time.monotonic()
             eventually(lambda: self.leads(standby))
+            seconds = time.monotonic() - began
             Desk(standby.home, admin.token).done(*step)
             relay.mend()
-            return time.monotonic() - began
+            return seconds
 
 
 class Posts(Story):
