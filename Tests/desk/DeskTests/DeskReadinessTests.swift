@@ -86,7 +86,7 @@ import Testing
     }
     probe.round([well, ill])
     #expect(
-      Need.database.words(for: try #require(probe.failure))
+      Need.database.obstacle(for: try #require(probe.failure))
         == "treasurer cannot write: PostgreSQL refuses the login: see the desk's log")
     probe.round([well])
     #expect(probe.failure == nil)
@@ -99,7 +99,7 @@ import Testing
       pass(seconds: 5)
       #expect(probe.failure == nil)
       pass(seconds: 1)
-      #expect(probe.failure.map(Need.key.words)?.contains("device does not answer") == true)
+      #expect(probe.failure.map(Need.key.obstacle)?.contains("device does not answer") == true)
       throw ProjectionFault.silent
     }
     probe.round([("treasurer", hanging)])

@@ -13,7 +13,7 @@ extension Desk {
   var obstacles: [String] { Need.allCases.flatMap(obstacles(to:)) }
 
   func obstacles(to need: Need) -> [String] {
-    if let failure = probes[need]?.failure { return [need.words(for: failure)] }
+    if let failure = probes[need]?.failure { return [need.obstacle(for: failure)] }
     switch need {
     case .node: return Set(allPosts.compactMap(\.ledger.outage)).sorted()
     case .key:

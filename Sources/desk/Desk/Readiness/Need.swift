@@ -32,7 +32,7 @@ enum Need: String, CaseIterable {
   }
 
   /// The cause and its remedy. Anybody may read them, so paths and logins are left to the log.
-  func words(for failure: Probe.Failure) -> String {
+  func obstacle(for failure: Probe.Failure) -> String {
     let fault = failure.error == nil ? .silent : failure.error as? ProjectionFault
     let cause =
       switch (self, fault) {
