@@ -8,20 +8,23 @@ internal import Workflows
 // post, or give a post a database of its own, so the stored data decides.
 // Source: docs/spec/32-projections.md, rule PR14.
 extension DeskConfiguration {
-  /// Reads a home's settings, without a `postgresql` that means the bureau's database. Blocks.
+  /// Reads a home's settings. A `postgresql` that means the bureau's is replaced by it. Blocks.
   /// - Parameter bureau: The connection string of the desk in which the home is a post.
   init(home: URL, inheriting bureau: String?) throws {
     try self.init(home: home)
     guard let bureau, let own = postgresql else { return }
     let member = try PublicIdentity(file: home.resolving(key)).name
-    if try Self.means(bureau, own, of: member) { postgresql = nil }
+    if try Self.means(bureau, own, of: member) { postgresql = bureau }
   }
 
   /// The database and the schema of the member's projection. Blocks.
   func projection(of member: String, home: URL, inheriting bureau: String?) throws
     -> (database: Projection.Database, schema: String?)
   {
-    if let postgresql { return (.postgreSQL(connection: postgresql), nil) }
+    if let postgresql {
+      let schema = postgresql == bureau ? Self.schema(of: member) : nil
+      return (.postgreSQL(connection: postgresql), schema)
+    }
     let file = home.resolving("projection.sqlite").path
     // A file that is in use stays: it has notes, and texts that took an opening to make.
     guard let bureau,
