@@ -1,6 +1,7 @@
 """An administrator's mishaps with home directories lose no state, and give no right back."""
 
 import contextlib
+import fcntl
 import json
 import os
 import shutil
@@ -84,6 +85,27 @@ class Homes(unittest.TestCase):
                         self.assertRegex(said, f"{desk.home.name}/desk.db.*yilian-desk restore")
                 file.write_bytes(whole)
         self.assertEqual(self.kept(), [1])
+
+    def test_a_home_that_was_never_backed_up_does_not_pass_for_a_new_one(self) -> None:
+        operator(self.desk, "list")
+        remove_with_marks(self.desk.home / "desk.db")
+        for command in (["operator", "list", *self.home], ["run", *self.home]):
+            self.assertIn("yilian-desk restore", refusal("yilian-desk", *command))
+        (self.desk.home / ".has-state").unlink()
+        operator(self.desk, "add", "K4", "--roles", "issuer")
+
+    def test_no_command_upgrades_the_state_under_a_desk_of_an_earlier_release(self) -> None:
+        """Such a desk locks its home and notes its process, but leaves no mark of its state."""
+        folder = os.open(self.desk.home, os.O_RDONLY)
+        self.addCleanup(os.close, folder)
+        fcntl.flock(folder, fcntl.LOCK_EX)
+        (self.desk.home / "desk.pid").touch()
+        files = set(self.world.folder.rglob("*"))
+        for command in (["operator", "list", *self.home], [*self.backup, "--new"]):
+            self.assertIn("restart that desk first", refusal("yilian-desk", *command))
+        self.assertEqual(set(self.world.folder.rglob("*")), files)
+        fcntl.flock(folder, fcntl.LOCK_UN)
+        self.assertIn("admin", operator(self.desk, "list"))
 
     def test_postgresql_replaces_a_lost_copy_unless_it_is_empty_too(self) -> None:
         file = self.desk.home / "desk.db"

@@ -8,6 +8,7 @@ package struct DeskAdministration {
   private let state: DeskState
 
   package init(home: URL) throws {
+    try StateFile(home: home).refuseEarlierDesk()
     state = try DeskState(home: home, DeskConfiguration(home: home))
   }
 

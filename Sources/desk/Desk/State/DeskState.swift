@@ -53,6 +53,7 @@ final class DeskState: Sendable {
     if isLost { try local.write { try $0.beginCopy(as: .restored) } }
     try Self.noticeRestore(of: home, in: local)
     try Generation(home: home).advance(in: local)
+    try StateFile(home: home).noteState()
     try ReleasedFiles(home: home).move { rows in
       try local.write { try $0.merge(rows) }
       try server?.write { try $0.merge(rows) }

@@ -20,6 +20,7 @@ struct HomeContents {
   /// Blocks.
   /// - Parameter backup: The backup's own folder.
   init(home: URL, apartFrom backup: String) throws {
+    try StateFile(home: home).refuseEarlierDesk()
     let own = try DeskConfiguration(home: home)
     (self.home, self.backup) = (home, URL(filePath: backup).standardizedFileURL.path)
     chain = try Genesis(document: Files.read(home.resolving(own.genesis))).lineageID

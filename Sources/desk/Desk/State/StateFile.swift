@@ -12,6 +12,11 @@ struct StateFile {
 
   private var path: String { home.appending(path: DeskState.fileName).path }
 
+  /// Its name outlasts `rm desk.db*`. Releases up to 7b7eea7b wrote none.
+  private var mark: URL { home.appending(path: ".has-state") }
+
+  private var isMarked: Bool { FileManager.default.fileExists(atPath: mark.path) }
+
   /// Leaves a file that can be opened. It refuses one that is damaged, and a missing or empty one
   /// in a home that has had state.
   /// - Parameter isInPostgreSQL: Whether the state is there. The file is then only a copy, and a
@@ -34,6 +39,25 @@ struct StateFile {
       }
       // SQLite does not wait for another process that sets a new file up.
       _ = try StateStore(.sqlite(path: path), owner: "")
+    }
+  }
+
+  /// Notes that the file has rows, in this release's layout.
+  func noteState() throws {
+    if !isMarked { try Data().write(to: mark) }
+  }
+
+  /// Keeps a command from upgrading the state under a running desk that could then not write to it.
+  func refuseEarlierDesk() throws {
+    // A desk locks its home, opens its state, and only then notes its process.
+    guard FileManager.default.fileExists(atPath: home.appending(path: "desk.pid").path), !isMarked
+    else { return }
+    let folder = unsafe open(home.path, O_RDONLY | O_CLOEXEC)
+    guard folder >= 0 else { throw unwritable }
+    defer { close(folder) }
+    guard flock(folder, LOCK_SH | LOCK_NB) == 0 else {
+      throw LayoutFault.unwritable(
+        path: path, reason: "a desk of an earlier release uses it: restart that desk first")
     }
   }
 
@@ -62,9 +86,9 @@ struct StateFile {
     }
   }
 
-  /// The mark of a backup outlasts `rm desk.db*`.
+  /// A home of an earlier release has only the marks of its backup and its generation.
   private func hasMarks() throws -> Bool {
-    try BackupMark(home: home).seconds != nil
+    try isMarked || BackupMark(home: home).seconds != nil
       || FileManager.default.contentsOfDirectory(atPath: home.path).contains {
         $0.hasPrefix(DeskState.fileName + "-at-")
       }
