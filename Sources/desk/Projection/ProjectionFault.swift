@@ -43,7 +43,8 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
     case .damaged(let path):
       "the projection \(path) is damaged: stop the desk, delete this file and its -wal and -shm "
         + "files, and start the desk, which rebuilds it from the ledger"
-    case .refused(let reason): "the login at PostgreSQL failed: \(reason)"
+    case .refused(let reason):
+      "the login at PostgreSQL failed: \(reason): check postgresql in desk.json"
     case .silent: "the database of the projection does not answer in time: check its server"
     case .locked:
       "another session holds a lock in PostgreSQL: see pg_stat_activity, and check the replicas"

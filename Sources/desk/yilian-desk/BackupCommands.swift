@@ -78,8 +78,9 @@ struct RestoreBackup: ParsableCommand {
     if source.json { return try show(summary) }
     tell(summary.words)
     tell(
-      "start the desk. Its logins are locked: managers dismiss each person who has left since, and "
-        + "two of them confirm the staff list, or you run 'yilian-desk operator confirm'")
+      "start the desk. Its logins are locked unless its standby runs: managers dismiss each person "
+        + "who has left since, and two of them confirm the staff list, or you run "
+        + "'yilian-desk operator confirm'")
   }
 }
 

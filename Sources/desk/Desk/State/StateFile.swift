@@ -30,7 +30,8 @@ struct StateFile {
         throw LayoutFault.unreadable(
           path: path,
           reason: "it is missing, empty or damaged, and the ledger cannot rebuild the desk's "
-            + "state: stop the desk, move its home aside, and use 'yilian-desk restore'")
+            + "state: stop the desk, move its home and this file's folder aside, and use "
+            + "'yilian-desk restore'")
       }
       if found == .damaged {
         for ending in ["-wal", "-shm", ""] {
