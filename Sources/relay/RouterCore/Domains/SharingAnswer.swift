@@ -28,11 +28,13 @@ extension SharingCore {
     private var restMs: UInt64 = 0
     private var stalled: String?
 
-    mutating func looked(_ new: View?, _ settings: Settings, _ now: RouterMoment) -> [Effect] {
+    mutating func looked(
+      _ new: View?, _ channel: String, _ settings: Settings, _ now: RouterMoment
+    ) -> [Effect] {
       guard case .looking = phase else { return [] }
       view = new
       phase = .idle(untilMs: 0)
-      return new == nil ? pause(settings, now) : []
+      return new == nil ? pause(channel, settings, now) : []
     }
 
     /// Begins with a request that is newer than the last.
@@ -116,11 +118,11 @@ extension SharingCore {
       }
       var effects: [Effect] = []
       if view.request.sequence > request { effects = begin(view, channel) }
-      guard !isEnded else { return effects + pause(settings, now) }
+      guard !isEnded else { return effects + pause(channel, settings, now) }
       if waiting.isEmpty, wanted == 0 || position == nil {
         isEnded = true
         let note = Note.ended(channel: channel, request: request, shared: count)
-        return effects + stall(nil, channel) + [.note(note)] + pause(settings, now)
+        return effects + pause(channel, settings, now) + [.note(note)]
       }
       if waiting.isEmpty, let position {
         phase = .finding
@@ -133,16 +135,19 @@ extension SharingCore {
         return effects + rest(obstacle, channel, settings, now)
       }
       // The channel changes when there is room again.
-      guard view.room > 0 else { return effects + pause(settings, now) }
+      guard view.room > 0 else { return effects + pause(channel, settings, now) }
       let next = Array(waiting.prefix(min(settings.shared, view.room)))
       phase = .sharing(next)
       return effects + stall(nil, channel) + [.share(channel: channel, next, view)]
     }
 
-    private mutating func pause(_ settings: Settings, _ now: RouterMoment) -> [Effect] {
+    /// Nothing can be done now, so no earlier failure holds anything up.
+    private mutating func pause(
+      _ channel: String, _ settings: Settings, _ now: RouterMoment
+    ) -> [Effect] {
       view = nil
       phase = .pausing(untilMs: now.steadyMs + settings.lookMs)
-      return []
+      return stall(nil, channel)
     }
   }
 }

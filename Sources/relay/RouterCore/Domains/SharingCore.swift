@@ -125,7 +125,8 @@ public struct SharingCore: Sendable {
     let settings = settings
     switch event {
     case .changed(let channel): answers[channel]?.hasChanged = true
-    case .looked(let channel, let view): update(channel) { $0.looked(view, settings, now) }
+    case .looked(let channel, let view):
+      update(channel) { $0.looked(view, channel, settings, now) }
     case .found(let channel, let candidates, let next):
       update(channel) { $0.found(candidates, next) }
     case .shared(let channel, let outcomes):

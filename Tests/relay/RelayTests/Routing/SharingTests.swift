@@ -141,6 +141,25 @@ struct SharingTests {
     #expect(world.notes.count { if case .begun = $0 { true } else { false } } == 1)
   }
 
+  @Test("A stall ends with its cause, also while no request is open", arguments: [false, true])
+  func stallEnds(wasAsked: Bool) {
+    var core = SharingCore(channels: ["a"])
+    func handle(_ event: SharingCore.Event, minute: UInt64) -> [SharingCore.Effect] {
+      core.handle(event, now: RouterMoment(wallMs: 0, steadyMs: minute * 60_000))
+    }
+    var request = InvoiceRequested()
+    request.sequence = 1
+    let view = SharingCore.View(
+      request: request, height: 1, room: 1, obstacle: nil, timeMs: 0, maxTimeoutMs: 0)
+    let looked = SharingCore.Event.looked(channel: "a", wasAsked ? view : nil)
+    _ = handle(.tick, minute: 0) + handle(looked, minute: 0) + handle(.tick, minute: 1)
+
+    let failed = handle(.failed(channel: "a", reason: "no device"), minute: 1)
+    #expect(failed == [.note(.stalled(channel: "a", reason: "no device"))])
+    #expect(handle(.tick, minute: 2) == [.look(channel: "a")])
+    #expect(handle(looked, minute: 2) == [.note(.stalled(channel: "a", reason: nil))])
+  }
+
   @Test("A packet's timeout is within the channel's terms, whatever the clock says")
   func timeout() throws {
     let hour: UInt64 = 3_600_000
