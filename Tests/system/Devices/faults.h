@@ -2,6 +2,7 @@
 //   lost          each call fails
 //   restarts      has a byte for each restart, which ends the connection and all sessions
 //   changed-pin   each PIN is wrong
+//   vague         a failed login at the SDF device gives no cause
 //   wrong-pins    gets a byte for each wrong PIN
 // $FAILING is "FIRST COUNT": these calls of the process fail, and each adds a byte to `failed`.
 #include <stdio.h>

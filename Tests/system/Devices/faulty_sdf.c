@@ -16,7 +16,7 @@ int SDF_OpenDevice(void **device) {
 }
 
 int SDF_GetPrivateKeyAccessRight(void *s, int index, char *pin, int length) {
-    if (fails()) return COMMFAIL;
+    if (fails()) return size_of("vague") < 0 ? COMMFAIL : UNKNOWERR;
     return refuses_pin() ? PRKRERR : PLAIN(SDF_GetPrivateKeyAccessRight)(s, index, "12345678", 8);
 }
 

@@ -107,7 +107,8 @@ class Outages:
                 return self.assertGreater(first, 5)
 
     def test_each_call_fails_once_and_then_for_good(self):
-        opened = self.folder / "opened.xml"
+        opened, vague = self.folder / "opened.xml", self.folder / "vague"
+        vague.touch()
         for count in (1, 1_000_000):
             line = f"invoice show {NAME} --as finance --original {opened}"
             for done in self.failing_each_call(line, count):
@@ -119,6 +120,7 @@ class Outages:
                 # A command that cannot fetch its receipt names the transaction to ask for.
                 expected += done.returncode == 0 or "yilian transaction" in done.stdout
                 self.assertEqual(self.prints(), expected, done.stdout)
+            vague.unlink(missing_ok=True)
 
     def test_node_and_desk_wait_for_the_device_and_never_repeat_a_refused_pin(self):
         self.restart_device()

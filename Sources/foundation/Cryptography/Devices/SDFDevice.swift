@@ -166,7 +166,11 @@ extension SDFDevice {
     let export: Export = try library.function("ExportSignPublicKey_ECC")
     var session = Session()
     try SDFStatus(open(device, &session.handle)).check("OpenSession")
-    let status = SDFStatus(pin.withAddress { ask(session.handle, index, $0, UInt32(pin.count)) })
+    let givePIN = { [session] in
+      SDFStatus(pin.withAddress { ask(session.handle, index, $0, UInt32(pin.count)) })
+    }
+    var status = givePIN()
+    if status.isVague { status = givePIN() }
     if status.isSuccess { return session }
     defer { close(session, at: index, of: library) }
     // Vendors have their own codes for a wrong PIN. So an unclear code is a refusal too, if the
