@@ -705,7 +705,8 @@ let clientTests = area(
       dependencies: [
         "MemoryNation", "Flows", "Workflows", "LedgerClient", "BuiltinContracts", "Documents",
         "Clocks", "NetworkLayout", "LedgerStore", "LightVerifier", "LedgerModel", "Wording", "Wire",
-        "Cryptography", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        "Cryptography", "RouterCore", "TestSupport",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(
       name: "AuditTests",
