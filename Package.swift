@@ -22,10 +22,11 @@ let foundation = area(
     .target(name: "CSM2Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
     .target(name: "SM2Curve", dependencies: ["CSM2Lanes"]),
     .target(name: "CSM3Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
+    .target(name: "Waiting"),
     .target(
       name: "Cryptography",
       dependencies: [
-        "SM2Curve", "CSM3Lanes", "COpenSSL", "CGcrypt", "CSodium", "CP11Kit", "CGFShare",
+        "SM2Curve", "CSM3Lanes", "COpenSSL", "CGcrypt", "CSodium", "CP11Kit", "CGFShare", "Waiting",
       ]),
     .target(name: "CChecksum", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
     .target(name: "Storage", dependencies: ["CChecksum"]),
@@ -202,6 +203,7 @@ let node = area(
     .target(
       name: "NodeAssembly",
       dependencies: [
+        "Waiting",
         "Backup", "Buckets", "BucketArchives", "Clocks", "HTTPServer", "CMalloc",
         "RocksStorage", "Storage", "LedgerStore", "BuiltinContracts",
         "Execution", "TransactionPool", "Consensus", "NodeCore", "Listening", "Transport",
@@ -292,7 +294,7 @@ let desk = area(
   [
     .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
     .systemLibrary(name: "CPostgreSQL", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
-    .target(name: "Projection", dependencies: ["CSQLite", "CPostgreSQL"]),
+    .target(name: "Projection", dependencies: ["CSQLite", "CPostgreSQL", "Waiting"]),
     .target(name: "CWorkbench", exclude: ["files"]),
     .target(
       name: "Desk",
@@ -645,6 +647,7 @@ let nodeTests = area(
     .testTarget(
       name: "NodeAssemblyTests",
       dependencies: [
+        "Waiting",
         "TestSupport",
         "NodeAssembly", "NodeCore", "Cryptography", "LedgerStore", "TestLedger", "Transport",
         .product(name: "Logging", package: "swift-log"),

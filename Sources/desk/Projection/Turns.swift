@@ -1,17 +1,17 @@
-internal import Dispatch
 import Synchronization
+internal import Waiting
 
 /// Admits a few threads at a time, in the order of their arrival. With a plain semaphore, a thread
 /// that comes back at once could keep the others out.
 final class Turns: Sendable {
-  private let state: Mutex<(free: Int, waiting: [DispatchSemaphore])>
+  private let state: Mutex<(free: Int, waiting: [Monitor<Bool>])>
 
   init(_ count: Int) { state = Mutex((count, [])) }
 
   /// Blocks until it is the caller's turn, which the caller must `end`.
   /// - Throws: `silent` at the deadline.
   func begin(until deadline: ContinuousClock.Instant) throws(ProjectionFault) {
-    let call = DispatchSemaphore(value: 0)
+    let call = Monitor(false)
     let isFree = state.withLock { state in
       guard state.free > 0 else {
         state.waiting.append(call)
@@ -21,11 +21,7 @@ final class Turns: Sendable {
       return true
     }
     if isFree { return }
-    // A semaphore's wait ends early if the clock is set forward.
-    while .now < deadline {
-      let time: DispatchTimeInterval = .milliseconds((deadline - .now).milliseconds)
-      if call.wait(timeout: .now() + time) == .success { return }
-    }
+    call.wait(upToMs: (deadline - .now).milliseconds, until: \.self) { _ in }
     try state.withLock { state throws(ProjectionFault) in
       guard let index = state.waiting.firstIndex(where: { $0 === call }) else { return }
       state.waiting.remove(at: index)
@@ -35,7 +31,11 @@ final class Turns: Sendable {
 
   func end() {
     state.withLock { state in
-      if state.waiting.isEmpty { state.free += 1 } else { state.waiting.removeFirst().signal() }
+      if state.waiting.isEmpty {
+        state.free += 1
+      } else {
+        state.waiting.removeFirst().change { $0 = true }
+      }
     }
   }
 }

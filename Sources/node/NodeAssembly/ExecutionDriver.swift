@@ -8,6 +8,7 @@ internal import Logging
 internal import NodeCore
 internal import Synchronization
 internal import Telemetry
+internal import Waiting
 
 /// Executes finalised blocks in order on one thread, and writes and acknowledges them on another,
 /// so that executing a block overlaps with writing the one before.

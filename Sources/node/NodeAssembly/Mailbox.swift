@@ -1,3 +1,5 @@
+internal import Waiting
+
 /// Messages from any thread to one thread that waits for them.
 ///
 /// Senders bound what they put in: each message stands for a transaction, block or request that was

@@ -2,7 +2,7 @@ internal import Projection
 internal import Synchronization
 internal import Workflows
 
-// Calls from the cooperative pool. Reads have threads of their own, so they go on while writes wait.
+// Calls from the cooperative pool. Reads have their own threads, so they go on while writes wait.
 // Each call has a task of its own: finished work is stored also if its follower has been cancelled.
 extension DeskState {
   private static let readers: ThreadLane = ThreadLane("state-reading", threads: 8)

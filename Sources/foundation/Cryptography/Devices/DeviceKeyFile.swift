@@ -58,8 +58,8 @@ struct DeviceKeyFile {
 }
 
 extension PrivateKey {
-  /// The sealing key of a file whose device is away. It unwraps once the device is back. Nothing may
-  /// be sealed with it, because its `secret` is not the file's.
+  /// The sealing key of a file whose device is away. It unwraps once the device is back. Nothing
+  /// may be sealed with it, because its `secret` is not the file's.
   package init?(awaitingDeviceOf text: String, pin: SecretBytes) {
     guard let file = try? DeviceKeyFile(parsing: text) else { return nil }
     self.init(

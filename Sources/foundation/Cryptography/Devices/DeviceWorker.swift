@@ -1,5 +1,6 @@
 internal import Dispatch
 internal import Synchronization
+internal import Waiting
 
 /// One session with a device, on a thread of its own. A session that fails is replaced.
 ///
@@ -13,12 +14,12 @@ final class DeviceWorker: Sendable {
     /// Calls that run or wait for their turn.
     var calls: Int = 0
     /// The time by which the running call should end.
-    var deadline: DispatchTime = .distantFuture
+    var deadline: ContinuousClock.Instant?
     /// The device's fault in the last call.
     var fault: CryptographyFault?
   }
 
-  private static let briefly: DispatchTimeInterval = .milliseconds(250)
+  private static let briefly: Duration = .milliseconds(250)
 
   private let queue: DispatchQueue = DispatchQueue(label: "key-device")
   private let logIn: Login
@@ -34,11 +35,11 @@ final class DeviceWorker: Sendable {
     state = Mutex(State(fault: isSpare ? silence : nil))
   }
 
-  var hangs: Bool { state.withLock { $0.deadline < .now() } }
+  var hangs: Bool { state.withLock { $0.deadline.map { $0 < .now } ?? false } }
 
   /// - Parameter repeats: Whether a failed call is made once more, in a new session.
   func perform<Value: Sendable>(
-    within patience: DispatchTimeInterval, repeats: Bool, _ call: @escaping Call<Value>
+    within patience: Duration, repeats: Bool, _ call: @escaping Call<Value>
   ) throws(CryptographyFault) -> Value {
     let known = try state.withLock { (state) throws(CryptographyFault) in
       if let fault = state.fault, state.calls > 0 { throw fault }
@@ -47,7 +48,7 @@ final class DeviceWorker: Sendable {
     }
     let answer = Mutex<Result<Value, CryptographyFault>?>(nil)
     run(waiting: known == nil ? patience : Self.briefly) { [self] in
-      state.withLock { $0.deadline = .now() + patience }
+      state.withLock { $0.deadline = .now + patience }
       var result = attempt(call)
       if repeats, result.deviceFault != nil { result = attempt(call) }
       let fault = result.deviceFault ?? (hangs ? silence : nil)
@@ -66,13 +67,13 @@ final class DeviceWorker: Sendable {
     run(waiting: hangs ? .seconds(0) : .seconds(5)) { [self] in session.withLock { $0 = nil } }
   }
 
-  private func run(waiting time: DispatchTimeInterval, _ work: @escaping @Sendable () -> Void) {
-    let done = DispatchSemaphore(value: 0)
+  private func run(waiting time: Duration, _ work: @escaping @Sendable () -> Void) {
+    let done = Monitor(false)
     queue.async {
       work()
-      done.signal()
+      done.change { $0 = true }
     }
-    _ = done.wait(timeout: .now() + time)
+    done.wait(upToMs: Int(time / .milliseconds(1)), until: \.self) { _ in }
   }
 
   private func attempt<Value: Sendable>(_ call: Call<Value>) -> Result<Value, CryptographyFault> {

@@ -104,8 +104,8 @@ extension SDFLibrary.Variant {
     else {
       throw .device(
         reason: "\(Self.file) has '\(words.joined(separator: " "))': write the name, an absolute "
-          + "path, decrypt=5 or decrypt=6, and at most fields=32, order=standard and algorithm=0xHEX"
-      )
+          + "path, decrypt=5 or decrypt=6, and at most fields=32, order=standard and "
+          + "algorithm=0xHEX")
     }
     self.init(
       path: String(path), takesAlgorithm: arguments == "6", fieldBytes: fields,

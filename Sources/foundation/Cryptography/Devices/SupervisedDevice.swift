@@ -1,5 +1,3 @@
-internal import Dispatch
-
 /// A device that may fail, hang or restart. Each driver is used through it.
 ///
 /// `notAuthentic` from it is a verdict on the ciphertext. `device` is no verdict, and the same call
@@ -9,16 +7,16 @@ final class SupervisedDevice: KeyDevice {
   /// A call into a library cannot be cancelled, so each call that hangs keeps a thread.
   private static let sparesMax: Int = 2
   /// The time for the first login, and for making or destroying a key.
-  private static let longPatience: DispatchTimeInterval = .seconds(30)
+  private static let longPatience: Duration = .seconds(30)
 
   let address: String
-  private let patience: DispatchTimeInterval
+  private let patience: Duration
   private let first: DeviceWorker
   private let spares: [DeviceWorker]
 
   /// - Parameter logIn: Opens a new session.
   init(
-    _ address: String, patience: DispatchTimeInterval = .seconds(5),
+    _ address: String, patience: Duration = .seconds(5),
     logIn: @escaping DeviceWorker.Login
   ) {
     (self.address, self.patience) = (address, patience)

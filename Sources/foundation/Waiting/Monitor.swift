@@ -1,5 +1,3 @@
-// The compiler takes `timespec` from the first C module that it loads.
-internal import CDispatch
 internal import Glibc
 
 /// A value under a lock, with a condition that a thread can wait for.
@@ -8,13 +6,13 @@ internal import Glibc
 /// on Linux: when the clock is set back by an hour, a timeout of a second takes an hour.
 ///
 /// `@unchecked`: the value is touched under the lock only, which nothing else can reach.
-@safe final class Monitor<Value>: @unchecked Sendable {
+@safe package final class Monitor<Value>: @unchecked Sendable {
   // On the heap: a lock must not move.
   private let lock = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   private let changed = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
   private var value: Value
 
-  init(_ value: sending Value) {
+  package init(_ value: sending Value) {
     self.value = value
     var clock = pthread_condattr_t()
     unsafe pthread_condattr_init(&clock)
@@ -35,7 +33,7 @@ internal import Glibc
   }
 
   /// Changes the value and wakes the thread that waits.
-  func change(_ body: (inout Value) -> Void) {
+  package func change(_ body: (inout Value) -> Void) {
     unsafe pthread_mutex_lock(lock)
     body(&value)
     unsafe pthread_mutex_unlock(lock)
@@ -43,7 +41,7 @@ internal import Glibc
   }
 
   /// Waits until the condition holds or the time is over, and then uses the value.
-  func wait<Result>(
+  package func wait<Result>(
     upToMs milliseconds: Int, until isReady: (Value) -> Bool, _ body: (inout Value) -> Result
   ) -> Result {
     var end = timespec()
