@@ -67,7 +67,10 @@ struct ReadCommand: ParsableCommand {
       try reader.read(source, in: list.folder(of: file))
     }
     let today = CalendarDate(atMs: nowMs())
-    if let table = try ImportTable(source, named: file.name, today: today, known: known) {
+    let table = try ImportTable(source, named: file.name, today: today, known: known) {
+      Terminal.error("note: \(file.name): \($0)")
+    }
+    if let table {
       output.show(file.name, table)
       return nil
     }

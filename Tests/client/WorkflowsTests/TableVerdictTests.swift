@@ -153,6 +153,54 @@ import Wording
       try await run(kind == .policy ? .catalogue : .policy, Self.workbook([other.head, other.row]))
     }
     #expect(taken.contains("published already"))
+    guard kind == .policy else { return }
+    let changed = Self.workbook([head, row.replacing("80%", with: "58%")])
+    #expect(try await objection { try await run(kind, changed) }.contains("published already"))
+  }
+
+  @Test("Several files of one policy count as one table")
+  func severalFiles() async throws {
+    let head = Self.sample(.policy).head
+    let (pooled, other) = ("统筹,310,每次,80%,500", "统筹,390,每次,60%,500")
+    for second in ["大病,310,年度,60%,5000", "统筹,310,每次,70%,500", "统筹,390,每月,60%,500"] {
+      await #expect(throws: (any Error).self, "\(second)") {
+        try await run(.policy, Self.workbook([head, pooled]), Self.workbook([head, second]))
+      }
+      #expect(try await chain.ledger.record(Publications.asset(Self.policy)).record == nil)
+    }
+    try await run(.policy, Self.workbook([head, pooled]), Self.workbook([head, other]))
+    #expect(try await PublishedRows(of: Self.policy, on: chain.ledger).rows.count == 2)
+  }
+
+  @Test("A page of the national interface has its import's verdict in a preview and in 'read'")
+  func page() async throws {
+    let file = Checkout.fixtures.appending(path: "tables/offices/1312-own-class.json")
+    let page = Array(try String(contentsOf: file, encoding: .utf8).replacing("\"04\"", with: "\"丁\"").utf8)
+    await #expect(throws: DocumentFault.self) { try await run(.catalogue, page) }
+    #expect(code(.catalogue, page) == "table.unknown_value")
+    #expect(throws: DocumentFault.self) { try read(page) }
+  }
+
+  @Test("A missing scan enters no invoice of its table")
+  func missingScan() async throws {
+    let (head, row, _) = Self.sample(.paper)
+    let papers = try PaperInvoice.all(in: Self.workbook([head, row, "7" + row]), today: day)
+    let height = chain.height
+    await #expect(throws: Objection.self) {
+      try await chain["insurance"].enter(papers, by: "K1") { paper in
+        guard paper.name == papers[0].name else { throw Objection("no such file") }
+        return nil
+      }
+    }
+    #expect(chain.height == height)
+  }
+
+  @Test("A cell's comment is named as not read")
+  func comment() throws {
+    let (head, row, _) = Self.sample(.policy)
+    let file = String(decoding: Self.workbook([head, row]), as: UTF8.self)
+      .replacing("80%</Data>", with: "80%</Data><Comment><Data>一级医院提高10个百分点</Data></Comment>")
+    #expect(try preview(.policy, Array(file.utf8)).count { $0.contains("批注") } == 1)
   }
 
   private static func workbook(_ sheets: [String]...) -> [UInt8] {
@@ -197,11 +245,14 @@ import Wording
   /// Calls the workflow of the kind's command.
   /// - Returns: Its notes.
   @discardableResult
-  private func run(_ kind: TableKind, _ file: [UInt8]) async throws -> [String] {
+  private func run(_ kind: TableKind, _ file: [UInt8], _ further: [UInt8]? = nil) async throws
+    -> [String]
+  {
     let folder = FileManager.default.temporaryDirectory.appending(path: "\(UUID())")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
     try Data(file).write(to: folder.appending(path: "table.xls"))
+    try further.map { try Data($0).write(to: folder.appending(path: "table2.xls")) }
     let notes = Mutex<[String]>([])
     let said: @Sendable (Words) -> Void = { note in notes.withLock { $0.append("\(note)") } }
     let noted = { (note: Note) in said(Words(note: note)) }

@@ -35,6 +35,16 @@ class Tables(unittest.TestCase):
             sheet.append([row.get(heading) for heading in headings])
         return saved(workbook)
 
+    def test_the_template_of_a_policy_offers_choices_under_its_headings(self):
+        rows = openpyxl.load_workbook(io.BytesIO(self.desk.done("/v1/templates/policy"))).active
+        choices = {
+            rows.cell(1, min(one.min_col for one in rule.sqref.ranges)).value: rule.formula1.strip('"').split(",")
+            for rule in rows.data_validations.dataValidation
+            if rule.type == "list"
+        }
+        self.assertEqual(choices["基金"], ["统筹", "大额", "大病", "救助", "倾斜救助"])
+        self.assertEqual(choices["累计方式"], ["每次", "年度", "年度分段"])
+
     def claim(self, number):
         return {
             "受理单号": number,

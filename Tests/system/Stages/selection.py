@@ -94,7 +94,9 @@ SWIFT = {
         "Flows",
         "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange ClaimGate/withoutAuthors",
     ),
-    "nation-policies": suites("Flows", "CityYear ClaimFund NewerPolicy OwnCode StayFact"),
+    "nation-policies": suites(
+        "Flows", "CityYear ClaimFund NewerPolicy OwnCode StayFact UnclearPaper"
+    ),
     "memory-nation": modules("Flows"),
     "contracts": modules("Execution Relay Workflows"),
     "unit": [""],

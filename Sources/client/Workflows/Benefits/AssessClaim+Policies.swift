@@ -17,6 +17,7 @@ extension AssessClaim {
     var read = try await Policies(policies, at: policyVersions, on: session.ledger)
     try checkPolicies(fit: facts.insurance)
     try await chooseAmong(read, for: &papers, setting, on: session.ledger)
+    if stored == nil { try checkDischarges(of: papers.bills, under: read) }
     let tables = papers.bills.flatMap { bill in
       bill.policies.compactMap { read[$0, on: bill.stored.careDate]?.table }
     }
@@ -54,6 +55,10 @@ extension AssessClaim {
     result.isYearly = outcome.isYearly || setting.root != nil
     result.lists = setting.books.lists
     result.calculation.yearFen = result.lists.fen
+    if !result.calculation.grade.isEmpty {
+      let cause = outcome.usesGrade ? BenefitCause.statedFact : BenefitCause.unusedOption
+      result.notes.append(LedgerClientFault(cause, "grade", result.calculation.grade))
+    }
     result.notes += outcome.notes
     result.openFacts += grants.openFacts(of: papers.bills, outcome)
     if result.calculation.catalogues.isEmpty, setting.root == nil, typedFen == nil {
@@ -78,6 +83,16 @@ extension AssessClaim {
         continue
       }
       throw LedgerClientFault(BenefitCause.otherPolicy, policy, insurance)
+    }
+  }
+
+  /// The day of issue stands for a missing discharge only in the year and rows of the admission.
+  private func checkDischarges(of bills: [VisitGrants.Bill], under read: Policies) throws {
+    for bill in bills where bill.stored.source == .issue && bill.stored.admissionDate > 0 {
+      let (first, last) = (bill.stored.admissionDate, bill.stored.careDate)
+      guard first / 10_000 == last / 10_000,
+        bill.policies.allSatisfy({ read[$0, on: first]?.table == read[$0, on: last]?.table })
+      else { throw LedgerClientFault(BenefitCause.noDay, bill.stored.invoice, first.dayWords) }
     }
   }
 

@@ -201,7 +201,9 @@ extension AssessClaim {
       papers.insurances.first { Standings.basicInsurance(of: $0) != paying }
       ?? (papers.isOpen ? nil : stored?.insurance) ?? ""
     result.calculation = calculation
-    result.notes += calculation.notes
+    guard !calculation.insurance.isEmpty else { return }
+    result.notes.append(
+      LedgerClientFault(BenefitCause.otherInsurance, "insurance", calculation.insurance))
   }
 
   /// Gives each bill its eligible amount, and the assessment the parts of the claim's own invoices.
@@ -300,13 +302,6 @@ extension BilledInvoices {
 extension ClaimCalculation {
   /// Whether its table needs version 4 of the rules.
   var hasLayers: Bool { bills.contains { !$0.dueFen.isEmpty } }
-
-  /// The handler's grade, and a difference from the papers.
-  var notes: [LedgerClientFault] {
-    (grade.isEmpty ? [] : [LedgerClientFault(BenefitCause.statedFact, "grade", grade)])
-      + (insurance.isEmpty
-        ? [] : [LedgerClientFault(BenefitCause.otherInsurance, "insurance", insurance)])
-  }
 }
 
 extension Session {

@@ -26,8 +26,8 @@ package enum BenefitCause {
     "the papers name no known kind of care, and the policy needs it: state it with --care")
   static let noDay: Refusal.Code = Refusal.Code(
     "claim.no_day",
-    "the invoice's day of care is unreadable: state one from admission to today with --care-date. "
-      + "Claim invoices with different unreadable days separately")
+    "the invoice's day of care is unreadable or missing: state the day of discharge or of the visit "
+      + "with --care-date. If several invoices need different days, claim them separately")
   static let otherDayUnread: Refusal.Code = Refusal.Code(
     "claim.other_day_unread",
     "the year of the patient's stay on the named invoice is unreadable: claim that invoice first, "
@@ -41,8 +41,8 @@ package enum BenefitCause {
     "the named statement has no effect, since the papers decide that fact: leave it out")
   static let noGrade: Refusal.Code = Refusal.Code(
     "claim.no_grade",
-    "the policy needs the institution's grade, such as 三级 or 未定级: enter it with "
-      + "'account set licence --unit', or state it with --grade")
+    "the policy needs one grade of the institution, such as 三级 or 未定级: enter it or end a former "
+      + "one with 'account set licence --unit', or state it with --grade")
   static let noGroup: Refusal.Code = Refusal.Code(
     "claim.no_group", "of the patient's aid identities none is chosen: 'account set aid --chosen'")
   static let noPlace: Refusal.Code = Refusal.Code(

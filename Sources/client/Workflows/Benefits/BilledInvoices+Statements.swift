@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 
@@ -8,13 +9,26 @@ extension BilledInvoices {
     let care: RecordCare
     /// Whether the kind of care is stated for this calculation. An earlier word keeps its bills.
     let isNew: Bool
-    /// As yyyymmdd, for an unreadable day of care; 0 for none.
+    /// As yyyymmdd, for a day of care that is unreadable or missing; 0 for none.
     let day: UInt32
+  }
+
+  /// - Parameter visits: Those of the open files, by invoice.
+  mutating func apply(
+    _ stated: Statements, known: [ClaimBill], to visits: [String: InvoiceVisit], today: UInt32
+  ) throws {
+    applyCare(stated, known: known)
+    try applyDay(stated.day, known: known, to: visits, today: today)
+    let days = Set(bills.map(\.stored).filter { $0.source == .handler }.map(\.careDate))
+    for day in days.union([stated.day]).sorted() where day != 0 {
+      let cause = days.contains(day) ? BenefitCause.statedFact : BenefitCause.unusedOption
+      notes.append(LedgerClientFault(cause, "careDate", day.dayWords))
+    }
   }
 
   /// The handler's kind of care goes before an invoice's, and after a settlement's. Where some
   /// bills have none, it is meant for those.
-  mutating func apply(_ stated: Statements, known: [ClaimBill]) {
+  private mutating func applyCare(_ stated: Statements, known: [ClaimBill]) {
     let isForAll = stated.isNew && bills.allSatisfy { $0.stored.care != .unstated }
     let places = bills.indices.filter { place in
       let bill = bills[place].stored
@@ -27,10 +41,27 @@ extension BilledInvoices {
       let cause = places.isEmpty ? BenefitCause.unusedOption : BenefitCause.statedFact
       notes.append(LedgerClientFault(cause, "care", stated.care.label))
     }
-    let days = Set(bills.map(\.stored).filter { $0.source == .handler }.map(\.careDate))
-    for day in days.union([stated.day]).sorted() where day != 0 {
-      let cause = days.contains(day) ? BenefitCause.statedFact : BenefitCause.unusedOption
-      notes.append(LedgerClientFault(cause, "careDate", day.dayWords))
+  }
+
+  /// One stated day stands for one unreadable text, or else for one day of issue.
+  private mutating func applyDay(
+    _ stated: UInt32, known: [ClaimBill], to visits: [String: InvoiceVisit], today: UInt32
+  ) throws {
+    let unread = bills.map { visits[$0.stored.invoice]?.unreadDay?.asFact }
+    let missing = bills.map(\.stored).map { bill in
+      visits[bill.invoice] != nil && bill.source == .issue ? bill.careDate.dayWords : nil
+    }
+    let meant = unread.contains { $0 != nil } ? unread : missing
+    let isClear = stated != 0 && Set(meant.compactMap(\.self)).count == 1
+    for (place, bill) in bills.map(\.stored).enumerated() {
+      guard let text = unread[place] ?? missing[place] else { continue }
+      let earlier = known.first { $0.invoice == bill.invoice && $0.source == .handler }
+      let day = isClear && meant[place] != nil ? stated : earlier?.careDate ?? 0
+      if day == 0, unread[place] == nil { continue }
+      guard CalendarDate(number: day) != nil, visits[bill.invoice]?.admitted ?? 0 <= day,
+        day <= (unread[place] == nil ? bill.careDate : today)
+      else { throw LedgerClientFault(BenefitCause.noDay, bill.invoice, text) }
+      (bills[place].stored.careDate, bills[place].stored.source) = (day, .handler)
     }
   }
 }

@@ -96,12 +96,10 @@ struct BilledInvoices: Sendable {
   /// The eligible amount that a bill's papers state, if they exclude anything (CL25).
   func statedEligible(of bill: VisitGrants.Bill) -> (fen: Int64, isSettled: Bool)? {
     let amount = bill.invoice.facts.amountFen
-    // A figure below the pooled fund's payment only fills its field.
-    if let facts = bill.settlement?.state.facts,
-      let fen = bill.settlement?.particulars?.eligibleFen,
-      facts.pooledFen <= fen, fen < min(amount, facts.totalFen)
+    if let total = bill.settlement?.state.facts.totalFen, let fen = bill.settlement?.eligibleFen,
+      fen < min(amount, total)
     {
-      return (fen + max(0, amount - facts.totalFen), true)
+      return (fen + max(0, amount - total), true)
     }
     guard let payment = files[bill.invoice.asset.key]?.invoice.payment,
       let own = payment.selfFunded?.rawValue, own > 0
@@ -141,13 +139,8 @@ struct BilledInvoices: Sendable {
       let settlement = own.max { $0.state.fundsFen < $1.state.fundsFen }
       var bill = known.first { $0.invoice == name } ?? ClaimBill()
       if let file = files[name] {
-        if let text = file.visit.unreadDay {
-          let earlier = bill.source == .handler ? bill.careDate : 0
-          bill.careDate = try day(stated.day, else: earlier, for: text, of: name)
-          bill.source = .handler
-        } else {
-          bill.setDay(of: file.invoice, file.visit, settlement)
-        }
+        bill.setDay(of: file.invoice, file.visit, settlement)
+        bills[place].isRetired = file.visit.isRetired
         let meant = careCode(of: bills[place]).flatMap { meanings[$0] }
         bill.care = RecordCare(written: meant ?? file.invoice.medicalType)
         bill.takeFunds(of: file.invoice)
@@ -155,7 +148,7 @@ struct BilledInvoices: Sendable {
         bill.setDay(of: settlement, else: invoice.facts.issueDate)
       }
       (bill.invoice, bill.settlement) = (name, settlement?.name ?? "")
-      bill.care = settlement?.statedCare ?? bill.care
+      bill.care = settlement?.care(billedAs: bill.care) ?? bill.care
       if settlement != nil { bill.otherFundsFen = 0 }
       bill.stated = typedParts[name] ?? bill.stated
       let within = invoice.hasTyped ? bill.stated.seriousFen + bill.stated.aidFen : 0
@@ -168,22 +161,10 @@ struct BilledInvoices: Sendable {
         notes.append(LedgerClientFault(BenefitCause.noScan, "invoice", name))
       }
     }
-    apply(stated, known: known)
+    try apply(stated, known: known, to: files.mapValues(\.visit), today: session.today.number)
     for (place, bill) in bills.map(\.stored).enumerated() where files[bill.invoice] != nil {
       bills[place].stored.visit = visit(of: bill, before: place) ?? (isOpen ? "" : bill.visit)
     }
-  }
-
-  /// One stated day stands for one unreadable text.
-  private func day(_ stated: UInt32, else earlier: UInt32, for text: String, of invoice: String)
-    throws -> UInt32
-  {
-    let isOnly = files.values.allSatisfy { [nil, text].contains($0.visit.unreadDay) }
-    let day = isOnly && stated != 0 ? stated : earlier
-    guard CalendarDate(number: day) != nil, files[invoice]?.visit.admitted ?? 0 <= day,
-      day <= session.today.number
-    else { throw LedgerClientFault(BenefitCause.noDay, invoice, text.asFact) }
-    return day
   }
 
   private func careCode(of bill: VisitGrants.Bill) -> OwnCode? {
@@ -237,14 +218,14 @@ struct BilledInvoices: Sendable {
 }
 
 extension ClaimBill {
+  var isStay: Bool { care == .inpatient || care == .unstated && source == .discharge }
+
   /// For invoices of one person and institution.
   func isOfOneStay(with other: ClaimBill) -> Bool {
-    care == .inpatient && other.care == .inpatient && careDate == other.careDate
+    isStay && other.isStay && careDate == other.careDate
   }
 
-  fileprivate mutating func setDay(
-    of file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?
-  ) {
+  mutating func setDay(of file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?) {
     if let day = visit.discharged ?? visit.day {
       (careDate, source) = (day, visit.discharged == nil ? .visit : .discharge)
     } else if settlement == nil, let day = file.payment?.settlementDate {

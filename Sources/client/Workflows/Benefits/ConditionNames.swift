@@ -48,6 +48,6 @@ extension String {
     return word.contains(where: \.isLetter) && utf8.count <= Records.Limit.textBytes
       && word.allSatisfy { $0.isLetter || "0123456789-".contains($0) }
       && !word.contains(where: "及和或与且含除".contains)
-      && !["所有", "上述", "如上", "上同", "以外"].contains { word.contains($0) }
+      && !["所有", "上述", "如上", "上同", "以外", "限制", "任何", "任意"].contains { word.contains($0) }
   }
 }

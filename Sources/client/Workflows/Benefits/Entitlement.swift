@@ -39,7 +39,7 @@ struct Entitlement {
   /// only a typed paper, whose original the handler has, may have begun earlier.
   /// - Returns: 0 unless the right begins or ends shortly before the discharge.
   func assumedAdmission(of bill: ClaimBill, isTyped: Bool) -> UInt32 {
-    guard bill.care == .inpatient, isTyped || obstacle(on: bill.careDate) == nil else { return 0 }
+    guard bill.isStay, isTyped || obstacle(on: bill.careDate) == nil else { return 0 }
     var stay = bill
     stay.admissionDate = Standings.day(bill.careDate, plus: -Self.assumedDays)
     let isPart = openFacts(of: stay).contains { $0.cause.name == OpenFact.partOfStay.name }

@@ -24,8 +24,8 @@ struct OpenFact: Sendable {
       + "or give a --reason for more. If it is paid, submit a RECOVERY")
   static let otherGroup: Refusal.Code = Refusal.Code(
     "claim.other_group",
-    "the named settlement and the patient's entries differ on retirement (退休) or medical aid: "
-      + "correct the entries with 'account set', or give a --reason")
+    "the named settlement or invoice and the patient's entries differ on retirement (退休) or "
+      + "medical aid: correct the entries with 'account set', or give a --reason")
   static let statedReason: Refusal.Code = Refusal.Code(
     "claim.stated_reason", "the handler went on with the named reason: check it against the papers")
 

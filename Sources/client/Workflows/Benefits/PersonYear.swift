@@ -300,7 +300,7 @@ extension PersonYear.Visit {
   var eligibleFen: Int64? {
     guard !isEnded else { return nil }
     guard lines.isEmpty, let settlement else { return lines.map(\.bill.eligibleFen).sum }
-    return settlement.particulars?.eligibleFen ?? settlement.state.facts.totalFen
+    return settlement.eligibleFen ?? settlement.state.facts.totalFen
   }
 
   /// `nil` if a settlement does not say which part of the patient's own costs it is.

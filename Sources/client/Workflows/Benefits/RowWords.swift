@@ -15,14 +15,18 @@ extension BenefitTable {
 
   /// The conditions of a visit in the words of these rows.
   /// - Parameters:
-  ///   - grade: The handler's word, which counts only if no licence names a grade.
+  ///   - grade: The handler's word, which counts only for what the licences leave open.
   ///   - isRepeated: A stored calculation keeps its row, also if its grade cannot be read.
   func spell(_ visit: VisitConditions, grade: String = "", isRepeated: Bool = false)
     -> VisitConditions
   {
     var own = visit
     let (licensed, stated) = (visit.grades ?? [], grade.isEmpty ? [] : [grade])
-    own.grades = grades(of: licensed) ?? grades(of: stated)
+    if takes(grade, beside: licensed) {
+      own.grades = grades(of: stated + licensed.filter { HospitalGrade($0) == nil })
+    } else {
+      own.grades = differ(licensed) && !isRepeated ? nil : grades(of: licensed)
+    }
     if own.grades == nil, !(licensed + stated).isEmpty {
       // A kind of institution answers a table that asks only for kinds.
       let isOtherKind =
@@ -34,6 +38,27 @@ extension BenefitTable {
       groups(among: visit.groups), groups(among: visit.doubtfulGroups)
     )
     return own
+  }
+
+  /// Whether the handler's word counts: no licence has a grade, or it chooses between two grades,
+  /// or it adds the class that a row asks for.
+  func takes(_ grade: String, beside licences: [String]) -> Bool {
+    guard !grade.isEmpty, !rowGrades.isEmpty else { return false }
+    guard let fitting = grades(of: licences) else { return true }
+    guard let stated = HospitalGrade(grade),
+      licences.contains(where: { HospitalGrade($0)?.includes(stated) == true })
+    else { return false }
+    return differ(licences) || grades(of: licences + [grade]) != fitting
+  }
+
+  /// Whether two licences have grades that exclude each other, and that lead to different rows.
+  private func differ(_ licences: [String]) -> Bool {
+    licences.contains { one in
+      licences.contains { other in
+        guard let own = HospitalGrade(one), let theirs = HospitalGrade(other) else { return false }
+        return own.includes(theirs) == false && grades(of: [one]) != grades(of: [other])
+      }
+    }
   }
 
   /// The rows' grades that an institution has: 三级甲等 is 三级. `nil` if its licences do not say.

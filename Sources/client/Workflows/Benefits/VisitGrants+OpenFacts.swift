@@ -34,7 +34,7 @@ extension VisitGrants {
     }
   }
 
-  /// The entries as a settlement has them that contradicts those of its own day.
+  /// The entries as an invoice or settlement has them that contradicts those of its own day.
   private func otherGroups(of bills: [Bill], _ visit: ExplainedVisit) -> [(OpenFact, VisitFacts)] {
     let (day, standings) = (visit.careDate, facts.standings)
     guard let table = facts.policies[visit.policy, on: day]?.table else { return [] }
@@ -47,15 +47,18 @@ extension VisitGrants {
       let near = some.last { $0.careDate <= day } ?? some[0]
       return near.name == newest.name ? [near] : [near, newest]
     }
-    var supposed: [(KeptSettlement, [AccountStanding])] = []
+    var supposed: [(record: String, entries: [AccountStanding])] = []
     let entries = standings.entries(on: day)
     let retirements = table.rows.flatMap(\.groups).map { AccountStanding(.benefit, $0) }
       .filter(\.isRetirement)
-    for one in nearest(all.filter { $0.isRetired != nil })
-    where one.isRetired != standings.groups(on: one.careDate).contains(where: \.isRetirement) {
-      let retired = one.isRetired == true ? retirements : []
+    let stated =
+      nearest(all.filter { $0.isRetired != nil }).map { ($0.name, $0.careDate, $0.isRetired) }
+      + bills.filter { $0.isRetired != nil }.map { ($0.stored.invoice, day, $0.isRetired) }
+    for (record, day, isRetired) in stated
+    where isRetired != standings.groups(on: day).contains(where: \.isRetirement) {
+      let retired = isRetired == true ? retirements : []
       guard retired.isEmpty || !entries.contains(where: \.isRetirement) else { continue }
-      supposed.append((one, entries.filter { !$0.isRetirement } + retired))
+      supposed.append((record, entries.filter { !$0.isRetirement } + retired))
     }
     // The hospital paid aid, and no row of aid fits the patient.
     let groups = table.rows.filter { $0.fund == .aid }.flatMap(\.groups)
@@ -63,12 +66,12 @@ extension VisitGrants {
     where [one.careDate, day].allSatisfy({ standings.entries(.aid, on: $0).isEmpty })
       && !visit.steps.contains(where: { $0.fund == "\(RecordFund.aid)" })
     {
-      supposed.append((one, entries + groups.map { AccountStanding(.benefit, $0) }))
+      supposed.append((one.name, entries + groups.map { AccountStanding(.benefit, $0) }))
     }
-    return supposed.map { settlement, entries in
+    return supposed.map { record, entries in
       var other = facts
       other.standings.suppose(entries, on: day)
-      return (OpenFact(OpenFact.otherGroup, visit.invoices.first ?? "", settlement.name), other)
+      return (OpenFact(OpenFact.otherGroup, visit.invoices.first ?? "", record), other)
     }
   }
 }

@@ -44,6 +44,8 @@ struct VisitGrants {
     var entitledDay: UInt32 = 0
     /// Whether only its settlement divides its costs, without stating 先行自付.
     var hasOpenClassB: Bool = false
+    /// As its open file says.
+    var isRetired: Bool?
   }
 
   struct Outcome: Sendable {
@@ -52,6 +54,8 @@ struct VisitGrants {
     var policies: [ClaimCalculation.Policy] = []
     var visits: [ExplainedVisit] = []
     var isYearly: Bool = false
+    /// Whether the handler's grade stands for a licence.
+    var usesGrade: Bool = false
     /// Entries that one person made and a row depends on, and entries that no row names.
     var unconfirmed: [AccountStanding] = []
     var unmatched: [AccountStanding] = []
@@ -74,7 +78,7 @@ struct VisitGrants {
   let root: String?
   let books: PatientBooks
   var facts: VisitFacts
-  /// The grade that the handler stated for institutions without one.
+  /// The grade that the handler stated for institutions whose licences leave it open.
   let grade: String
   /// Whether a stored calculation is made again.
   let isRepeated: Bool
@@ -216,7 +220,10 @@ struct VisitGrants {
       ($0.name, $0.version) = (policy.name, policy.version)
     }
     if !outcome.policies.contains(used) { outcome.policies.append(used) }
-    note(entries(for: visit, conditions), under: policy.table, in: &outcome)
+    let entries = entries(for: visit, conditions)
+    note(entries, under: policy.table, in: &outcome)
+    let licences = entries.filter { $0.kind == .licence }.map(\.scope)
+    if policy.table.takes(grade, beside: licences) { outcome.usesGrade = true }
     var (earlier, granted) = (Int64(0), Int64(0))
     let parts = left.fen.spread(over: visit.bills)
     for (bill, fen) in zip(visit.bills, parts) {
@@ -318,7 +325,9 @@ extension VisitGrants.Bill {
   fileprivate func fault(_ gap: BenefitGap, under policy: String) -> LedgerClientFault {
     switch gap {
     case .noRow: LedgerClientFault(ApplicationCause.noPolicy, "policy", policy)
-    case .care: LedgerClientFault(BenefitCause.noCare, "invoice", stored.invoice)
+    case .care:
+      settlement?.unknownCare?.fault
+        ?? LedgerClientFault(BenefitCause.noCare, "invoice", stored.invoice)
     case .grade: LedgerClientFault(BenefitCause.noGrade, "institution", invoice.facts.institution)
     case .group: LedgerClientFault(BenefitCause.noGroup, "invoice", stored.invoice)
     case .place: LedgerClientFault(BenefitCause.noPlace, "institution", invoice.facts.institution)

@@ -37,6 +37,8 @@ extension Session {
     async throws -> [PaperResult]
   {
     guard !papers.isEmpty else { throw Objection("the table has no invoice: fill it in") }
+    // Before any entry, and again for each, since all scans together may not fit into memory.
+    for paper in papers { _ = try scan(paper) }
     var results: [PaperResult] = []
     for var paper in papers {
       do {
@@ -84,7 +86,8 @@ extension Session {
       let invoice = InvoiceState(stored: known.value),
       invoice.hasTyped, !invoice.isAnnulled
     {
-      try await check(typedOneOf: paper.spellings.lazy.map(\.file), of: asset)
+      let files = [paper, paper.plain].lazy.flatMap(\.spellings).map(\.file)
+      try await check(typedOneOf: files, of: asset)
       return .known
     }
     let index = try await ledger.blindIndex(for: identity)

@@ -17,6 +17,7 @@ package struct PaperInvoice: Sendable {
   private static let number: TableColumn = TableColumn("票据号码", "number")
   private static let issued: TableColumn = TableColumn("开票日期", "issueDate")
   private static let day: TableColumn = TableColumn("就诊日期", "careDate")
+  private static let admission: TableColumn = TableColumn("入院日期", "admissionDate")
   private static let care: TableColumn = TableColumn("医疗类别", "care")
   private static let institution: TableColumn = TableColumn("医疗机构", "institution")
   private static let institutionName: TableColumn = TableColumn("医疗机构名称", "institutionName")
@@ -26,6 +27,7 @@ package struct PaperInvoice: Sendable {
   private static let funded: TableColumn = TableColumn("基金支付", "funded")
   private static let serious: TableColumn = TableColumn("其中大病保险", "serious")
   private static let aid: TableColumn = TableColumn("其中医疗救助", "aid")
+  private static let own: TableColumn = TableColumn("个人自费", "selfFunded")
   private static let region: TableColumn = TableColumn("就医地", "region")
   private static let lineCode: TableColumn = TableColumn("项目编码", "itemCode")
   private static let lineName: TableColumn = TableColumn("项目名称", "itemName")
@@ -56,6 +58,8 @@ package struct PaperInvoice: Sendable {
     .init(column: lineAmount, content: .yuan, guidance: "元；各行连同税额之和等于金额"),
     .init(column: lineTax, content: .yuan, guidance: "元；税务发票的项目金额不含税时，填该行的税额"),
     .init(column: scan, guidance: "扫描件的文件名，与本表放在一起；由第二位录入人提供"),
+    .init(column: admission, content: .date, guidance: "住院票据照原件填写；不填则按住院 30 天核对参保"),
+    .init(column: own, content: .yuan, guidance: "元；票面的个人自费（目录外），不是个人自付；没有则不填"),
   ]
 
   /// With the number in ten digits.
@@ -65,6 +69,8 @@ package struct PaperInvoice: Sendable {
   let person: String
   var holder: String
   private let careDate: CalendarDate
+  private var admitted: CalendarDate?
+  private var selfFunded: Fen?
   private let care: RecordCare
   private var parts: ClaimAmounts = ClaimAmounts()
   var lines: [Line] = []
@@ -72,6 +78,13 @@ package struct PaperInvoice: Sendable {
   package let scan: String?
 
   package var name: String { facts.asset.key }
+
+  /// As release 7b7eea7b recorded it, which read neither an admission nor 个人自费.
+  var plain: PaperInvoice {
+    var plain = self
+    (plain.admitted, plain.selfFunded) = (nil, nil)
+    return plain
+  }
 
   /// Reads all rows, so that a faulty table enters nothing.
   /// - Parameter noted: Told which columns are read as what, and what is left out.
@@ -151,6 +164,10 @@ package struct PaperInvoice: Sendable {
     for (column, day) in [(Self.issued, issued), (Self.day, careDate)] where day > today {
       throw row.unknown("\(day)", in: column, accepted: "a day up to today")
     }
+    admitted = try row.date(Self.admission)
+    if let admitted, admitted > careDate {
+      throw row.unknown("\(admitted)", in: Self.admission, accepted: "a day up to the 就诊日期")
+    }
     let kinds = RecordCare.stated.map { (names: [$0.label, "\($0)"], value: $0) }
     care = try row.need(Self.care, row.choice(Self.care, of: kinds))
     (facts.issueDate, facts.signed) = (issued.number, .notSigned)
@@ -175,6 +192,12 @@ package struct PaperInvoice: Sendable {
     }
     guard Fen.zero...amount ~= funded else {
       throw row.unknown("\(funded)", in: Self.funded, accepted: "0 to \(amount)")
+    }
+    selfFunded = try row.amount(Self.own).flatMap { $0 == .zero ? nil : $0 }
+    if let selfFunded, case let most = Fen(rawValue: amount.rawValue - funded.rawValue),
+      selfFunded < .zero || selfFunded > most
+    {
+      throw row.unknown("\(selfFunded)", in: Self.own, accepted: "0 to \(most)")
     }
     var rest = funded.rawValue
     for (column, part) in [(Self.serious, \ClaimAmounts.seriousFen), (Self.aid, \.aidFen)] {
@@ -229,7 +252,8 @@ package struct PaperInvoice: Sendable {
       "IssueDate": "\(facts.issueDate)", "InvoicingPartyCode": facts.institution,
       "InvoicingPartyName": facts.institutionName, "PayerPartyType": "1", "PayerPartyCode": person,
       "PayerPartyName": holder, "MedicalType": care.label, "MedicalDate": "\(careDate.number)",
-      "FundPayAmount": "\(funded)",
+      "InHospitalDate": admitted.map { "\($0.number)" },
+      "SelfpaymentCost": selfFunded.map { "\($0)" }, "FundPayAmount": "\(funded)",
       "FundParts": parts.fen == 0 ? nil : "\(parts.seriousFen)/\(parts.aidFen)",
       "OwnPayAmount": "\(Fen(rawValue: total.rawValue - funded.rawValue))",
     ])

@@ -1,5 +1,5 @@
 package import Documents
-internal import Wording
+package import Wording
 
 /// A table that people fill in for a command, as `yilian read` shows it.
 package struct ImportTable {
@@ -14,12 +14,14 @@ package struct ImportTable {
 
 extension ImportTable {
   /// Reads a file as its import would.
-  /// - Parameter known: The outcome of `FileReader` for the file.
+  /// - Parameters:
+  ///   - known: The outcome of `FileReader` for the file.
+  ///   - assumed: Told what the import would assume or ask for.
   /// - Returns: `nil` for a file of which that outcome tells all.
   /// - Throws: The import's refusal.
   package init?(
     _ source: ByteSource, named name: String, today: CalendarDate,
-    known: Result<FileReading, DocumentFault>
+    known: Result<FileReading, DocumentFault>, assumed: (Words) -> Void = { _ in }
   ) throws(DocumentFault) {
     guard let kind = try TableKind(source, known: known) else { return nil }
     var options = TableReading.Options(today: today)
@@ -41,6 +43,7 @@ extension ImportTable {
         code: code, place: fault?.place ?? "file", value: "",
         description: String(reason.trimmingPrefix(code).drop(while: ":： ".contains)), remedy: "")
     }
+    reading.assumed.forEach(assumed)
     guard let titles = kind.titles else { return nil }
     self.init(
       kind: titles, outline: try Self.outline(of: source, kind, reading), notes: reading.notes)
@@ -80,6 +83,7 @@ extension TableKind {
       // Paper invoices have lines as a catalogue has, and the funds' payment as settlements have.
       case .catalogue(let list) where list.call == nil:
         kind = first(of: .paper, .codes) ?? .catalogue
+      case .catalogue, .cataloguePage: kind = .catalogue
       case .settlements(let table) where !file.headings.isEmpty && !table.isResult:
         kind = first(of: .paper) ?? .settlements
       default: break

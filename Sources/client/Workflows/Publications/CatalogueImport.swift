@@ -37,6 +37,8 @@ package struct CatalogueImport {
   private var count = 0
   /// The call that makes the publication, until it is sent.
   private var opening: [Transaction.Call] = []
+  /// Whether the new publication exists already.
+  private var isRepeated: Bool = false
   /// What `CataloguePages.mark` has; `nil` for a catalogue without pages.
   private var pagesMark: PublicationSource?
   private var sent: [(codes: Set<String>, done: Task<Void, any Error>)] = []
@@ -54,7 +56,8 @@ package struct CatalogueImport {
 
   /// Reads national catalogues (1301 to 1319), a policy's table, and JSON lines in `.jsonl` files.
   /// - Returns: The number of entries.
-  /// - Throws: At the first file or batch that is refused; batches before it stay on the ledger.
+  /// - Throws: At the first file or batch that is refused. A catalogue's batches before it stay on
+  ///   the ledger; a policy's tables take effect together, or not at all.
   package mutating func run(_ list: FileList) async throws -> Int {
     if let grade, ChargeClass(grade) == nil {
       throw Objection.usage("the class '\(grade)' is unknown: use A, B or C")
@@ -75,6 +78,7 @@ package struct CatalogueImport {
     }
     pagesMark = try await states(of: [CataloguePages.mark])[0]?.sources.rows.first
     var pages = CataloguePages(of: publication, from: first, classB: classBPercent * 100, choice)
+    var policy: PolicyTable?
     for file in list.files where !file.name.hasSuffix(".jsonl") {
       var read = try ItemsFile(list.source(of: file), named: file.name, as: sorts, options)
       if !read.meanings.unknown.isEmpty {
@@ -92,14 +96,21 @@ package struct CatalogueImport {
         }
         for item in items { try await add(item) }
       case .policy(let table):
-        try await submitWhole(table.plan(for: publication, on: ledger))
-        count += table.count
+        try policy?.add(table, of: file.name)
+        policy = policy ?? table
       case .catalogue(let catalogue, let survey): try await add(catalogue, survey, read.meanings)
       case .page(let entries, let number):
         try pages.add(entries.filter { !$0.isMapping }, of: file.name, page: number)
         for item in entries.filter(\.isMapping).compactMap(item) { try await add(item) }
       }
       try await send()
+    }
+    if let policy {
+      let changes = try await policy.plan(for: publication, on: ledger)
+      // A policy is published whole, so a repetition of that changes nothing.
+      if isRepeated, !changes.isEmpty { throw publishedAlready(as: newFacts?.title ?? "") }
+      try await submitWhole(changes)
+      count += policy.count
     }
     try await add(pages)
     for batch in sent { try await batch.done.value }
@@ -117,17 +128,20 @@ package struct CatalogueImport {
       return [known?.facts.sort ?? .catalogue, .catalogue]
     }
     if let known, known.status != .annulled {
-      guard known.facts == newFacts else {
-        throw Objection(
-          "\(publication) is published already as “\(known.facts.title)”: choose another number, "
-            + "or import the table into that publication")
-      }
+      guard known.facts == newFacts else { throw publishedAlready(as: known.facts.title) }
+      isRepeated = true
     } else {
       var put = PublicationPut()
       (put.facts, put.draft.name, put.draft.operator) = (newFacts, publication, person ?? "")
       opening = [ledger.preparePublic("put", of: Publications.name, put, documents: []).call]
     }
     return newFacts.sort == .policy ? [.policy] : [newFacts.sort, .catalogue]
+  }
+
+  private func publishedAlready(as title: String) -> Objection {
+    Objection(
+      "\(publication) is published already as “\(title)”: choose another number, "
+        + "or import the table into that publication")
   }
 
   /// All calls take effect, or none.
@@ -342,5 +356,5 @@ extension RemoteLedger {
 
 extension CatalogueEntry {
   /// Whether it says what an institution's own code means.
-  fileprivate var isMapping: Bool { ownCode != nil && (code ?? insuranceCode) != nil }
+  var isMapping: Bool { ownCode != nil && (code ?? insuranceCode) != nil }
 }

@@ -47,8 +47,9 @@ extension RemoteLedger {
       throw Objection(
         "the invoice's day of care '\(text.asFact)' is unreadable: assess a claim on it")
     }
-    let day =
-      (visit.discharged ?? visit.day).flatMap(CalendarDate.init(number:)) ?? invoice.issueDate
+    var bill = ClaimBill()
+    bill.setDay(of: invoice, visit, nil)
+    let day = CalendarDate(number: bill.careDate) ?? invoice.issueDate
     let unlisted = invoice.itemsWithoutLines.map { $0.amount.nearestFen?.rawValue ?? 0 }.sum
     let charges = try BillLine.charges(
       of: invoice.billLines, making: invoice.totalAmount.rawValue - unlisted, in: "invoice")

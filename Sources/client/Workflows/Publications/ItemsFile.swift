@@ -64,8 +64,12 @@ struct ItemsFile {
     case .cataloguePage(let entries):
       reading.count = entries.count
       var meant: [CatalogueEntry] = []
-      for entry in entries {
-        if let entry = meanings.apply(to: entry, options.choice) { meant.append(entry) }
+      for (entry, number) in zip(entries, 1...) {
+        guard let entry = meanings.apply(to: entry, options.choice) else { continue }
+        if options.choice.takes(entry), entry.isValid != false, !entry.isMapping {
+          try entry.checkCharge(at: "\(name), entry \(number)")
+        }
+        meant.append(entry)
       }
       content = .page(meant, number: file.page)
     case let other: throw Objection("\(name) is a \(Words(finished: other.kind.words))")

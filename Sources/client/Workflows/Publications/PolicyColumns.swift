@@ -138,7 +138,7 @@ extension PolicyTable {
     .init(column: Column.deductibleCare, guidance: "还有哪些医疗类别已负担的起付线计入起付线上限", choices: kindsOfCare),
     .init(
       column: Column.capCare, guidance: "还有哪些医疗类别计入本行的年度累计和年度限额；共用限额的各行互相填写", choices: kindsOfCare),
-    .init(column: Column.periodCap, guidance: "每次、每日、每月或每季，加基金最多支付的元数，如 每月 300"),
+    .init(column: Column.periodCap, guidance: "每次、每日、每月或每季，加基金最多支付的元数，如 每月 300；每种医疗类别分别计算"),
     .init(
       column: Column.base, guidance: "不填为政策范围内费用减去前面各基金的支付。含先行自付：加上乙类先行自付；不含起付线：减去统筹的起付线",
       choices: [

@@ -43,21 +43,41 @@ package struct PolicyTable: Sendable {
     for (term, visits) in zip(terms, visits) { try term.checkOrder(visits) }
     let examples = try checkExamples(source)
     for row in terms.flatMap(\.rows) { try row.checkUnits() }
-    notes += namesNotes + shorterTermsNotes
-    notes += zip(terms, visits).flatMap { $0.notes($1, hasExamples: examples > 0) }
-    notes.append(
-      Note(
-        place: FormColumn.exampleSheet, value: "",
-        meaning: examples > 0
-          ? "all \(examples) worked examples are right to the fen"
-          : "there is no worked example, so no row is tested"))
+    // A page folds all but the first notes.
+    let verdict = Note(
+      place: FormColumn.exampleSheet, value: "",
+      meaning: examples > 0
+        ? "all \(examples) worked examples are right to the fen"
+        : "there is no worked example, so no row is tested")
+    let untested = terms.flatMap(\.rows).filter { examples > 0 && !$0.isReached }
+      .map { $0.note(meaning: "no worked example (算例) reaches this row") }
+    notes = [verdict] + untested + namesNotes + shorterTermsNotes + periodNotes + notes
+    notes += zip(terms, visits).flatMap { $0.notes($1) }
+  }
+
+  /// Takes the rows of another file, unless they would replace some of these.
+  mutating func add(_ other: PolicyTable, of file: String) throws {
+    for term in other.terms {
+      guard let own = terms.first(where: { $0.insurance == term.insurance && $0.from == term.from })
+      else {
+        terms.append(term)
+        continue
+      }
+      guard own.table == term.table else {
+        throw Objection(
+          "\(file) and an earlier file both have rows of insurance \(term.insurance) from "
+            + "\(term.from): put them into one table")
+      }
+    }
+    count += other.count
   }
 
   func checkFunds() throws {
     for term in terms where !term.hasPooledRow {
+      let place = Words(finished: term.rows.first?.cells.place(of: Column.insurance) ?? "")
       throw Objection(
-        "table.no_pooled_row: insurance \(term.insurance) has no row for 统筹 from \(term.from): "
-          + "add it, as a later 开始日期 replaces all rows of its insurance")
+        "table.no_pooled_row: insurance \(term.insurance) has no row for 统筹 (\(place)): add one "
+          + "with the same 险种 and 开始日期, as a later 开始日期 replaces all rows of its insurance")
     }
   }
 
@@ -150,6 +170,17 @@ package struct PolicyTable: Sendable {
     }
   }
 
+  /// A row adds its kinds of care up for every other figure.
+  private var periodNotes: [Note] {
+    let periods: [PublicationRow.Period] = [.day, .month, .quarter]
+    return terms.flatMap(\.rows).filter { periods.contains($0.row.period) && $0.row.care.count != 1 }
+      .map {
+        Note(
+          place: $0.cells.place(of: Column.periodCap), value: "",
+          meaning: "each kind of care has this limit for itself")
+      }
+  }
+
   /// One note for each of a city's own words, which match nobody until accounts have them.
   private var namesNotes: [Note] {
     var seen = Set(String.usualGroups + [""])
@@ -190,8 +221,8 @@ extension PolicyTable.Term {
     }
   }
 
-  fileprivate func notes(_ visits: RowVisits, hasExamples: Bool) -> [Note] {
-    let calculated = rows.enumerated().map { index, typed -> Note in
+  fileprivate func notes(_ visits: RowVisits) -> [Note] {
+    rows.enumerated().map { index, typed -> Note in
       guard let (fen, step) = RowExample.first(by: index, among: visits) else {
         return typed.note(meaning: "pays nothing, because no row of 统筹 matches its visits")
       }
@@ -200,8 +231,6 @@ extension PolicyTable.Term {
         meaning: "of a first visit's \(yuan[0]) eligible yuan, this row pays \(yuan[1]) "
           + "(base \(yuan[2]), deductible \(yuan[3]))")
     }
-    let untested = rows.filter { hasExamples && !$0.isReached }
-    return calculated + untested.map { $0.note(meaning: "no worked example (算例) reaches this row") }
   }
 }
 

@@ -1,4 +1,4 @@
-internal import BuiltinContracts
+package import BuiltinContracts
 internal import Documents
 internal import Wording
 
@@ -52,7 +52,8 @@ extension TypedRow {
 
   /// Refuses a figure that is out of scale, as one in 万 is that has lost its unit.
   func checkUnits() throws(DocumentFault) {
-    guard !isReached, let column = scales.first(where: { !$0.fits })?.column else { return }
+    let filled = Column.bands.filter { (try? cells.text($0.above)) != nil }
+    guard !isReached, let column = row.columnOutOfScale(bands: filled) else { return }
     let (place, text) = (cells.place(of: column), try cells.text(column) ?? "")
     throw DocumentFault(
       code: "table.unlikely_figure", place: place, value: text,
@@ -65,29 +66,46 @@ extension TypedRow {
   private var deductibles: [Int64] {
     [row.benefit.deductibleFen, row.again.deductibleFen] + row.laterDeductiblesFen
   }
+}
 
-  private var scales: [(column: TableColumn, fits: Bool)] {
-    let (first, isSerious) = (row.benefit.deductibleFen, row.fund == .serious)
+extension PublicationBenefit {
+  /// Refuses a figure that a policy's table would refuse as out of scale.
+  package func checkUnits() throws {
+    let row = PublicationRow.with { $0.benefit = self }
+    guard let column = row.columnOutOfScale(bands: PolicyColumn.bands) else { return }
+    throw Objection(
+      "table.unlikely_figure: the \(column.label) is out of scale: write yuan and percent, as 150000 "
+        + "and 85. If it is right, import a table with a worked example (算例)")
+  }
+}
+
+extension PublicationRow {
+  private typealias Column = PolicyColumn
+
+  /// - Parameter bands: The columns of the row's further bands.
+  fileprivate func columnOutOfScale(bands: [(above: TableColumn, ratio: TableColumn)])
+    -> TableColumn?
+  {
+    let (first, isSerious) = (benefit.deductibleFen, fund == .serious)
     // The least limit of a year: 1,000 yuan where stays are paid, and else 100.
-    let least: Int64 = isSerious || row.care.contains(.inpatient) ? 100_000 : 10_000
+    let least: Int64 = isSerious || care.contains(.inpatient) ? 100_000 : 10_000
     func isDeductible(_ fen: Int64) -> Bool { fen == 0 || fen >= (isSerious ? 10_000 : 500) }
     func isLimit(_ fen: Int64) -> Bool { fen == 0 || fen >= max(least, first) }
     func isShare(_ share: UInt32) -> Bool { share == 0 || share > 100 }
     var all: [(column: TableColumn, fits: Bool)] = [
       // `800,400` reads as one amount, and `12 500` as a list.
-      (Column.deductible, isDeductible(first) && (isSerious || first < 10_000_000)),
-      (Column.deductible, row.laterDeductiblesFen.allSatisfy { isDeductible($0) && $0 <= first }),
-      (Column.again, isDeductible(row.again.deductibleFen)),
-      (Column.deductibleCap, row.deductibleCapFen == 0 || row.deductibleCapFen >= first),
-      (Column.cap, isLimit(row.benefit.capFen)),
-      (Column.periodCap, row.periodCapFen == 0 || row.periodCapFen >= least / 20),
-      (Column.ratio, isShare(row.benefit.tiers[0].ratioBp)),
-      (Column.firstShare, isShare(row.firstSelfPaidBp)),
+      (Column.deductible, isDeductible(first) && (layer == .serious || first < 10_000_000)),
+      (Column.deductible, laterDeductiblesFen.allSatisfy { isDeductible($0) && $0 <= first }),
+      (Column.again, isDeductible(again.deductibleFen)),
+      (Column.deductibleCap, deductibleCapFen == 0 || deductibleCapFen >= first),
+      (Column.cap, isLimit(benefit.capFen)),
+      (Column.periodCap, periodCapFen == 0 || periodCapFen >= least / 20),
+      (Column.ratio, isShare(benefit.tiers[0].ratioBp)),
+      (Column.firstShare, isShare(firstSelfPaidBp)),
     ]
-    let filled = Column.bands.filter { (try? cells.text($0.above)) != nil }
-    for (band, tier) in zip(filled, row.benefit.tiers.dropFirst()) {
+    for (band, tier) in zip(bands, benefit.tiers.dropFirst()) {
       all += [(band.above, isLimit(tier.aboveFen)), (band.ratio, isShare(tier.ratioBp))]
     }
-    return all
+    return all.first { !$0.fits }?.column
   }
 }

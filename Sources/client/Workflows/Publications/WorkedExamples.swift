@@ -101,7 +101,9 @@ struct WorkedExamples {
 
   private static func fen(_ column: TableColumn, _ cells: HeadedRow) throws(DocumentFault) -> Int64
   {
-    try cells.bounded(cells.amount(column)?.rawValue ?? 0, in: column)
+    let all = try cells.figures(column)
+    guard all.count < 2 else { throw cells.refusal(of: column, remedy: "Write one amount.") }
+    return try cells.bounded(all.first?.rawValue ?? 0, in: column)
   }
 
   private static func compare(

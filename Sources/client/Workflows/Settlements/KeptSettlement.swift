@@ -79,6 +79,17 @@ struct KeptSettlement: Sendable {
 
   var statedCare: RecordCare? { particulars?.care == .unstated ? nil : particulars?.care }
 
+  var unknownCare: OwnCode? { unknownCodes.first { $0.list == .care } }
+
+  /// Invoices of all kinds say 门诊 or 住院, so these words do not explain an unknown code.
+  func care(billedAs billed: RecordCare) -> RecordCare {
+    let isOpen = unknownCare != nil && [.outpatient, .inpatient].contains(billed)
+    return statedCare ?? (isOpen ? .unstated : billed)
+  }
+
+  /// `nil` also for a figure that only fills its field, as earlier programs stored it.
+  var eligibleFen: Int64? { particulars.flatMap { state.facts.eligible($0.eligibleFen) } }
+
   /// Its kind of care, or all that it may have.
   var possibleCare: [RecordCare] {
     if let statedCare { return [statedCare] }

@@ -65,7 +65,8 @@ extension SettlementParticulars {
     let shares = message.shares
     let rest = [shares.uncovered, shares.overLimit, shares.firstSelfPaid]
       .reduce(facts.totalFen) { $0 &- ($1?.rawValue ?? 0) }
-    eligibleFen = max(0, min(shares.eligible?.rawValue ?? rest, facts.totalFen))
+    let stated = shares.eligible.flatMap { facts.eligible($0.rawValue) }
+    eligibleFen = max(0, min(stated ?? rest, facts.totalFen))
     details = SettlementDetails(message, totalFen: facts.totalFen)
     guard let further = message.furtherShares?.mapValues(\.rawValue) else { return }
     let undivided = self
@@ -121,7 +122,8 @@ extension SettlementFundLine {
   fileprivate init(_ line: FundShare) {
     self.init()
     (code, fen) = (line.fund.map(RecordNumber.of) ?? "", line.amount?.rawValue ?? 0)
-    (payer, inSum) = (Payer(named: line.payer?.rawValue), line.isBesideSum)
+    payer = line.isOfMaternity ? .pooled : Payer(named: line.payer?.rawValue)
+    inSum = line.isBesideSum
   }
 }
 
@@ -132,6 +134,9 @@ extension SettlementFundLine.Payer {
 }
 
 extension SettlementFacts {
+  /// A figure below the pooled fund's payment only fills its field.
+  func eligible(_ fen: Int64) -> Int64? { fen >= pooledFen ? fen : nil }
+
   var ownInsurance: OwnCode? {
     Settlement.isNational(insurance: insurance)
       ? nil : OwnCode(.insurance, insurance, of: carePlace)

@@ -1,5 +1,8 @@
 /// The stay or outpatient visit that an invoice bills, as far as its file names it.
 package struct InvoiceVisit: Sendable {
+  /// An invoice may be issued shortly before a planned discharge.
+  private static let daysAheadMax: Int = 7
+
   /// 业务流水号: the institution's number of the visit.
   private let number: String?
   /// The days of admission and discharge, and the day of an outpatient visit, as yyyymmdd.
@@ -8,7 +11,9 @@ package struct InvoiceVisit: Sendable {
   package let day: UInt32?
   /// 医保类型: the national code of the basic insurance, if the file names one.
   package let insurance: String?
-  /// The text of the day of care, if it is there and is no day.
+  /// Whether 医保类型 says 退休 or 在职; `nil` for neither.
+  package let isRetired: Bool?
+  /// The text of the day of care, if it is there and is no possible day.
   package let unreadDay: String?
   package let hasUnreadAdmission: Bool
 
@@ -21,16 +26,23 @@ package struct InvoiceVisit: Sendable {
         return last.lowercased().filter(\.isLetter) == name
       }?.value
     }
+    func read(_ text: String) -> CalendarDate? {
+      trace?.dateFormats.lazy.compactMap { $0.read(text) }.first ?? WrittenDate(text)?.date
+    }
+    /// Programs fill the place of a day that does not apply, also with their first or last day.
+    func isFiller(_ text: String) -> Bool {
+      text.lowercased() == "null" || text.allSatisfy("0-—/.: 无".contains)
+        || ["0001", "1753", "1899", "1900", "1970", "9999"].contains(where: text.hasPrefix)
+    }
+    let issued = trace?.taken.first { $0.field == Dialect.Field.issueDate.rawValue }
+      .flatMap { read($0.value) }
     func date(_ name: String) -> UInt32? {
-      guard let text = text(name) else { return nil }
-      let own = trace?.dateFormats.lazy.compactMap { $0.read(text) }.first
-      return (own ?? WrittenDate(text)?.date)?.number
+      guard let text = text(name), !isFiller(text), let day = read(text) else { return nil }
+      let ahead = day.daysSince1970 - (issued ?? day).daysSince1970
+      return ahead <= Self.daysAheadMax ? day.number : nil
     }
     func unread(_ name: String) -> String? {
-      guard let text = text(name), date(name) == nil else { return nil }
-      // Programs fill the place of a day that does not apply.
-      let isFiller = text.lowercased() == "null" || text.allSatisfy("0-—/.: 无".contains)
-      return isFiller ? nil : text
+      text(name).flatMap { date(name) == nil && !isFiller($0) ? $0 : nil }
     }
     number = text("businessnumber") ?? text("bizcode")
     (admitted, discharged) = (date("inhospitaldate"), date("outhospitaldate"))
@@ -38,9 +50,10 @@ package struct InvoiceVisit: Sendable {
     unreadDay = unread("outhospitaldate") ?? (discharged == nil ? unread("medicaldate") : nil)
     hasUnreadAdmission = unread("inhospitaldate") != nil
     // A remark may stand beside it, as in 职工医保(在职).
-    insurance =
-      text("medicalinsurancetype")?.split { !$0.isLetter && !$0.isNumber }
-      .compactMap { CodeList.insurance(named: String($0)) }.first
+    let words = (text("medicalinsurancetype") ?? "").split { !$0.isLetter && !$0.isNumber }
+    insurance = words.compactMap { CodeList.insurance(named: String($0)) }.first
+    let (retired, working) = (words.contains("退休"), words.contains("在职"))
+    isRetired = retired == working ? nil : retired
   }
 
   /// No invoice of the visit was issued before this day.

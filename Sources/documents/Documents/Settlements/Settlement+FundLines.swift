@@ -88,6 +88,9 @@ extension Settlement {
 }
 
 extension FundShare {
+  /// 生育基金 has a monthly claim among the other funds, but pays what a policy's row of 统筹 states.
+  package var isOfMaternity: Bool { payer == .other && fund?.hasPrefix("5101") == true }
+
   fileprivate mutating func readPayer(besideSum: Bool) {
     let coded = fund.flatMap(Fund.init(code:))
     (payer, isBesideSum) = (coded, besideSum)

@@ -31,9 +31,11 @@ extension Settlement {
     return Fen(rawValue: Int64(clamping: max(0, Int128(all.rawValue) - Int128(pooled.rawValue))))
   }
 
-  /// The lines that need their code's meaning. Those of funds lie within the share `other`.
+  /// The lines that count by their code's meaning. Those of funds lie within the share `other`.
   package var openLines: [FundShare] {
-    let lines = funds.filter { ($0.payer == nil || $0.isAssumed) && $0.amount ?? .zero > .zero }
+    let lines = funds.filter {
+      ($0.payer == nil || $0.isAssumed || $0.isOfMaternity) && $0.amount ?? .zero > .zero
+    }
     guard !lines.isEmpty, furtherShares?[.other] == .zero else { return lines }
     return lines.filter { !$0.payer.isFund }
   }

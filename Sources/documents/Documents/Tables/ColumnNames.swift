@@ -100,6 +100,7 @@ struct ColumnNames: Sendable {
     if isGroup, ["上", "去", "原", "旧"].contains(where: word.hasPrefix), usage.measure != nil {
       return .other
     }
+    if isGroup, usage.isReversed(by: word) { return .grouped }
     guard usage.hasOwner else {
       return isGroup || Heading.isUnit(word) || Heading.isInstruction(word) ? .plain : .remarked
     }

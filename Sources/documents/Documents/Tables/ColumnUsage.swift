@@ -17,6 +17,8 @@ struct ColumnUsage: Sendable {
     case threshold
     /// A policy's limit, of which there may be none.
     case cap
+    /// The fund's share in a band of a policy.
+    case ratio
     /// A word in it is never taken for an empty cell.
     case status
     case quantity
@@ -72,6 +74,12 @@ struct ColumnUsage: Sendable {
 
   func isOwner(_ word: String) -> Bool { owners.contains(where: word.hasPrefix) }
 
+  /// Whether a group above a fund's ratio or limit makes it the patient's, or a limit on costs.
+  func isReversed(by group: String) -> Bool {
+    let isPatients = (Self.insured + ["个人", "自"]).contains(where: group.hasPrefix)
+    return role == .ratio && isPatients || role == .cap && (isPatients || group.contains("费用"))
+  }
+
   func isNoValue(_ text: String) -> Bool {
     switch role {
     case .status: text.isMarkOfNothing && !text.contains(where: \.isLetter)
@@ -98,12 +106,13 @@ struct ColumnUsage: Sendable {
       "起付线": ColumnUsage("起付标准|起付金额|首次起付线", .yuan, role: .threshold),
       "年度限额": ColumnUsage("年度最高支付限额|最高支付限额|年度支付限额|年度封顶线", .yuan, role: .cap),
       "起付线上限": ColumnUsage("", .yuan, role: .cap), "周期限额": ColumnUsage("", .yuan, role: .cap),
-      "支付比例": ColumnUsage("报销比例|基金支付比例|补偿比例|比例1"),
+      "支付比例": ColumnUsage("报销比例|基金支付比例|补偿比例|比例1", role: .ratio),
       "医院等级": ColumnUsage("医疗机构等级|医院级别|医疗机构级别"),
     ]
     for name in ["再次起付线"] + (2...16).map({ "起点\($0)" }) {
       all[name] = ColumnUsage("", .yuan, role: .threshold)
     }
+    for band in 2...16 { all["比例\(band)"] = ColumnUsage("", role: .ratio) }
     return all
   }
 
@@ -166,7 +175,8 @@ struct ColumnUsage: Sendable {
     // Paper invoices.
     "基金支付": ColumnUsage("", .yuan), "其中大病保险": ColumnUsage("", .yuan),
     "其中医疗救助": ColumnUsage("", .yuan), "项目金额": ColumnUsage("", .yuan, role: .lineAmount),
-    "项目税额": ColumnUsage("", .yuan, role: .lineAmount),
+    "项目税额": ColumnUsage("", .yuan, role: .lineAmount), "个人自费": ColumnUsage("", .yuan),
+    "入院日期": ColumnUsage("入院时间"),
     // Claims and enrolments.
     "身份证号": ColumnUsage("身份证号码|公民身份号码|证件号码|证件号|身份证|社会保障号码", hints: "证件|身份", role: .person),
     "代办人身份证号": ColumnUsage("", role: .furtherPerson),

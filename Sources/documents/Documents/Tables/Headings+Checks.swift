@@ -10,9 +10,9 @@ extension Headings {
       let usage = column.usage
       // Classes or shares for several cases are compared row by row.
       let isAlone = self[column].count == 1 && [.share, .grade].contains(usage.measure)
-      let isUnclear =
-        fits[place, default: .plain] > .plain && (usage.hasOwner || usage.isCompared || isAlone)
-      if isUnclear { throw .unclearColumn(texts[place], at: place, of: form, like: column) }
+      let isStrict = usage.hasOwner || usage.isCompared || usage.role == .ratio || isAlone
+      guard isStrict, fits[place, default: .plain] > .plain else { continue }
+      throw .unclearColumn(texts[place], at: place, of: form, like: column)
     }
   }
 

@@ -12,7 +12,7 @@ struct Workbook: Sendable {
 
   /// The visible sheets that have a value.
   private(set) var sheets: [Sheet] = []
-  /// Names the hidden sheets, which are not read.
+  /// Names the hidden sheets and the comments, which are not read.
   private(set) var notes: [Note] = []
 
   /// Whether a file with these first bytes may be a workbook.
@@ -43,6 +43,11 @@ struct Workbook: Sendable {
 
   mutating func add(hidden name: String) {
     notes.append(Note(sheet: name, meaning: "hidden, and not read"))
+  }
+
+  mutating func noteComments() {
+    let note = Note(place: "workbook", value: "", meaning: "its comments (批注) are not read")
+    if !notes.contains(note) { notes.append(note) }
   }
 }
 

@@ -11,6 +11,7 @@ struct XLSFile {
   private var sheets: [(name: String, offset: Int, isHidden: Bool)] = []
   private var texts: SharedTexts = SharedTexts()
   private var formats: CellFormats = CellFormats()
+  private var hasComments: Bool = false
 
   /// Whether a file begins with a record, as those of Excel 2 to 4 do.
   static func isOlder(_ head: [UInt8]) -> Bool {
@@ -38,6 +39,7 @@ struct XLSFile {
         workbook.add(try file.sheet(name, at: offset))
       }
     }
+    if file.hasComments { workbook.noteComments() }
     return workbook
   }
 
@@ -91,7 +93,9 @@ struct XLSFile {
     sheets.append((try record.text(lengthBytes: 1), offset, isHidden))
   }
 
-  private func sheet(_ name: String, at offset: Int) throws(DocumentFault) -> Workbook.Sheet {
+  private mutating func sheet(_ name: String, at offset: Int) throws(DocumentFault)
+    -> Workbook.Sheet
+  {
     var builder = SheetBuilder(name, budget)
     var rest = stream.dropFirst(offset)
     guard try XLSRecord(from: &rest).kind == .begin else {
@@ -109,6 +113,7 @@ struct XLSFile {
       case .begin: depth += 1
       case .end: depth -= 1
       case _ where depth > 1: break
+      case .comment: hasComments = true
       case .formulaText:
         if let address = formula.take() { try builder.set(address, to: record.text()) }
       case .row:

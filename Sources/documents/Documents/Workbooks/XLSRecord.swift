@@ -3,6 +3,7 @@ struct XLSRecord {
   enum Kind: Int {
     case formula = 0x06
     case end = 0x0A
+    case comment = 0x1C
     case dateSystem = 0x22
     case password = 0x2F
     case font = 0x31

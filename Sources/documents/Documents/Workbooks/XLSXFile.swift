@@ -78,6 +78,7 @@ struct XLSXFile {
       try read(index.partsByID[sheet.id] ?? sheet.name, into: cells)
       workbook.add(try cells.builder.finish())
     }
+    if parts.keys.contains(where: { $0.contains("/comments") }) { workbook.noteComments() }
     return workbook
   }
 

@@ -52,7 +52,9 @@ final class XMLWorkbook: XMLListener {
     switch element.name {
     case "Cell": try startCell(element)
     case "Data": (type, isInData) = (element["Type"] ?? "String", true)
-    case "Comment": isInComment = true
+    case "Comment":
+      isInComment = true
+      workbook.noteComments()
     case "S" where isInData: style.mark = .inPart
     case "Row":
       let row = element.number("Index").map { $0 - 1 } ?? nextRow

@@ -14,9 +14,9 @@ struct CalculationOptions: ParsableArguments {
   var policy: [String] = []
   @Option(help: "The kind of care (医疗类别), in the place of the invoice's: 门诊, 住院, 慢特病, 购药 or 生育.")
   var care: String?
-  @Option(help: "The day of discharge or of the visit, if the invoice's is unreadable.")
+  @Option(help: "The day of discharge or of the visit, if the invoice's is unreadable or missing.")
   var careDate: String?
-  @Option(help: "The institution's grade (医院等级), if the ledger has none.")
+  @Option(help: "The institution's grade (医院等级), if its licences leave it open.")
   var grade: String = ""
   @Option(help: "Why a bill is no duplicate of a like one. It is kept for ever: name no person.")
   var distinct: String = ""

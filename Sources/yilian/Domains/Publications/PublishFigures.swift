@@ -62,6 +62,7 @@ struct SetBenefit: RecordCommand {
     term.benefit.deductibleFen = deductible.fen
     term.benefit.tiers = [tier]
     term.benefit.capFen = cap?.fen ?? 0
+    try term.benefit.checkUnits()
     try await options.change(
       name.record,
       by: session.naming(staff.person, in: session.set(term, for: code, in: name.record)),

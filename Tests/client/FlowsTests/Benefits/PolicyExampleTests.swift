@@ -25,12 +25,13 @@ import Testing
   @Test("Visits add up by person and year, and a row that they reach may have a small limit")
   func reached() throws {
     let stays = [
-      "甲,2025-03-10,住院,三甲,11000,1000,7360", "乙,,住院,三级,10000,,7360",
+      "甲,2025-03-10,住院,三甲,11000,1000,7360", "乙,,住院,三级,1万,,7360",
       "甲,2025-05-10,住院,三级,10000,,7680", "甲,2026-01-10,住院,三级,10000,,7360",
     ]
     #expect(try Self.book(stays).fault().code == "table.unlikely_figure")
     let notes = try Self.book(stays + [",,门诊,,200,,80"]).read().notes
     #expect(notes.filter { $0.meaning.contains("reaches") }.map(\.place) == ["sheet 政策, row 4"])
+    #expect(notes.first?.meaning == "all 5 worked examples are right to the fen")
     let paid = notes.compactMap { $0.meaning.firstMatch(of: /this row pays (\S+)/)?.1 }
     #expect(paid == ["160.00", "80.00", "6384.00"])
   }

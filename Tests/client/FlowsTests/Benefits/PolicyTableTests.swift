@@ -29,6 +29,7 @@ struct PolicyTableTests {
       "医院等级=省属三级", "医院等级=待定", "医院等级=定点医疗机构", "医院等级=市外医院", "人员类别=在职",
       "人员类别=在职及退休", "人员类别=同前", "人员类别=非低保", "人员类别=普通居民", "人员类别=退休、低保",
       "人员类别=在岗职工", "人员类别=城乡居民", "人员类别=参保职工", "人员类别=低保特困", "人员类别=退休 退职",
+      "人员类别=无限制", "人员类别=任何人员",
       "人员类别=低保 特困", "人员类别=退 休", "人员类别=退休*", "就医地=省内 本地", "周期限额=300", "周期限额=每月",
       "周期限额=每月 -300", "基数=全部", "年度限额=10万 20万", "年度限额(万元)=100000",
       "累计方式=年度|起付线=800 400", "累计方式=年度|再次起付线=400", "累计方式=年度|起付线上限=800",
@@ -56,6 +57,29 @@ struct PolicyTableTests {
     let heading = try #require(row.split(separator: "|").last?.prefix { $0 != "=" })
     #expect(fault.code == code, "\(fault)")
     #expect(fault.place.hasPrefix("cell 政策!") && fault.place.hasSuffix("2, \(heading)"), "\(fault)")
+  }
+
+  @Test(
+    "A heading's further words may turn its figure into the patient's share, or a limit on costs",
+    arguments: [
+      (["年度限额↓", "支付比例（个人负担）↓"], ["", ""], false), (["年度限额↓", "个人"], ["", "支付比例"], false),
+      (["医疗费用", "支付比例↓"], ["年度限额", ""], false), (["统筹基金", "医疗费用"], ["年度限额", "支付比例（%）"], true),
+    ])
+  func headings(upper: [String], lower: [String], isRead: Bool) throws {
+    let book = PolicyBook(cells: [
+      ["基金↓", "险种↓", "累计方式↓", "起付线↓"] + upper, ["", "", "", ""] + lower,
+      ["统筹", "310", "每次", "800", "15000", "20%"],
+    ])
+    guard isRead else { return #expect(try book.fault().code == "table.unread_column") }
+    #expect(try book.stored() == PolicyBook(["年度限额=15000|支付比例=20%"]).stored())
+  }
+
+  @Test("The import says that each kind of care has a period's limit for itself")
+  func periodOfSeveralKinds() throws {
+    for (care, count) in [("门诊", 0), ("门诊 购药", 1), ("", 1)] {
+      let notes = try PolicyBook(["医疗类别=\(care)|周期限额=每月 300"]).read().notes
+      #expect(notes.count { $0.place.hasSuffix("周期限额") } == count, "\(care)")
+    }
   }
 
   @Test("A range is refused with the columns of bands", arguments: ["起点2=0-3万", "3万以上=90%"])
@@ -98,6 +122,8 @@ struct PolicyTableTests {
   @Test("大额 needs a limit of the pooled fund")
   func largeWithoutLimit() throws {
     #expect(try PolicyBook(["", "基金=大额"]).fault().code == "table.hidden_row")
+    let repeated = try PolicyBook(["年度限额=15万", "基金=大额|起付线=15万"]).fault()
+    #expect([repeated.code, repeated.place] == ["table.unlikely_figure", "cell 政策!D3, 起付线"])
   }
 
   @Test("An export gives the same rows again, and its first 22 columns keep their places")

@@ -172,9 +172,7 @@ extension Province {
   }
 
   /// Assesses a claim without a reason, as the flow does.
-  fileprivate func stop(of name: String, change: (inout AssessClaim) -> Void = { _ in }) async
-    -> String?
-  {
+  func stop(of name: String, change: (inout AssessClaim) -> Void = { _ in }) async -> String? {
     await code {
       try await bureau.assess(name) {
         $0.decision = Decision(by: Bureau.staff("insurance"))

@@ -41,6 +41,7 @@ struct FundLineTests {
       ("2024/12/5", 20_241_205, false), ("2024年12月5日", 20_241_205, false),
       ("2024/1/2 10:30:00", 20_240_102, false), ("05/12/2024", nil, true),
       ("20240230", nil, true), ("不详", nil, true), ("-", nil, false), ("null", nil, false),
+      ("1900-01-01 00:00:00", nil, false), ("9999-12-31", nil, false), ("20281205", nil, true),
     ] as [(String, UInt32?, Bool)])
   func discharge(text: String, day: UInt32?, isUnread: Bool) throws {
     let file = Checkout.fixtures.appending(path: "invoices/0005-blue-46060125-3361672518.xml")

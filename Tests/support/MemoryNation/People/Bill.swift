@@ -35,6 +35,8 @@ struct Bill {
   var visit: Int?
   /// Further or other fields of its settlement's reply.
   var reply: [String: String] = [:]
+  /// Texts of its invoice's file, and their replacements.
+  var edits: [String: String] = [:]
 
   init(_ number: Int, of person: String, fen: Int64, change: (inout Bill) -> Void = { _ in }) {
     (self.number, self.person, totalFen) = (number, person, fen)
@@ -48,7 +50,7 @@ struct Bill {
   private var fundsFen: Int64 { funds.values.reduce(0, +) }
   private var pooledFen: Int64 { funds[insurance + "100"] ?? 0 }
 
-  var file: String { file(reversing: nil) }
+  var file: String { edits.reduce(file(reversing: nil)) { $0.replacing($1.key, with: $1.value) } }
 
   var redFile: String {
     var red = Bill(number + 500_000, of: person, fen: -totalFen)

@@ -89,6 +89,7 @@ export function publishPage(kind, { state }) {
     const [file, chosen] = [input.files?.[0], sort.read()];
     items = file && chosen ? itemsControl(chosen, file, first.read) : undefined;
     fill(preview, items?.element);
+    preview.closest('form')?.querySelector('.outcome')?.replaceChildren();
   }
   for (const element of [sort.element, input]) element.addEventListener('change', showTable);
   first.element.addEventListener('change', () => items?.show());
@@ -101,7 +102,7 @@ export function publishPage(kind, { state }) {
   const controls = [
     sort, textControl('title', t('标题', 'Title'), undefined, {}),
     textControl('region', t('适用地区的区划代码', 'Code of the region in which it holds'),
-      us.region ?? undefined, { pattern: String.raw`\d{6}`, inputmode: 'numeric' }),
+      us.region ?? undefined, { pattern: String.raw`\d{6}`, inputmode: 'numeric', placeholder: '460100' }),
     textControl('number', [t('编号（机构的代码表填机构编号；全省的代码表填 ',
       "Number (for an institution's codes, its code; for a province's codes, "), h('code', 'CODES'), t('）', ')')],
     newNumber('GB'), { pattern: String.raw`[\w.\-]+` }),
@@ -138,7 +139,7 @@ function rowTable(rows) {
     .filter((column) => column !== '序号' && column !== '名称');
   return h('div.rows', { tabindex: 0 }, table([t('条目', 'Entry'), ...columns],
     rows.map((row, index) => [[recorded(`${row.code} ${row.title}`), period(row)],
-      ...columns.map((column) => recorded(cells[index].get(column) ?? '–'))])));
+      ...columns.map((column) => cells[index].has(column) && recorded(cells[index].get(column)))])));
 }
 
 /** @param {Proven} record */

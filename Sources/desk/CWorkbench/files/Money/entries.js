@@ -21,9 +21,9 @@ export function statedControls(typed) {
   return {
     care: field('care', t('医疗类别（票据没写或写错时）', "Kind of care, in the place of the invoice's"),
       { choices: careChoices() }),
-    careDate: field('careDate', t('出院或就诊日期（票据上无法识别时）', 'Day of care, if it is unreadable'),
+    careDate: field('careDate', t('出院或就诊日期（票据上缺失或无法识别时）', 'Day of care, if it is unreadable or missing'),
       { type: 'uint32' }),
-    grade: field('grade', t('医院等级（链上没有时）', "Institution's grade, if the ledger has none")),
+    grade: field('grade', t('医院等级（链上不明确时）', "Institution's grade, if the ledger leaves it open")),
     policy: field('policy', t('适用政策（有多个时）', 'Policy, if several fit')),
     overLimitFen: field('overLimitFen', t('按纸质清单：超限价', 'By the fee list: above price limits'), money),
     classBFen: field('classBFen', t('按纸质清单：乙类先自付', 'By the fee list: paid first of class B'), money),

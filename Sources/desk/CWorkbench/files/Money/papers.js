@@ -17,6 +17,7 @@ import { careChoices } from './entries.js';
 const COLUMNS = [
   ['票据代码', 'Code', 'code', { required: false }], ['票据号码', 'Number', 'number'],
   ['开票日期', 'Day of issue', 'issueDate', { type: 'uint32' }],
+  ['入院日期', 'Day of admission, for a stay', 'admissionDate', { type: 'uint32', required: false }],
   ['就诊日期', 'Day of care', 'careDate', { type: 'uint32' }],
   ['医疗类别', 'Kind of care', 'care'],
   ['医疗机构', "Institution's code", 'institution'], ['医疗机构名称', "Institution's name", 'institutionName'],
@@ -24,6 +25,9 @@ const COLUMNS = [
   ['身份证号', 'Identity number', 'person', { attributes: { class: 'masked' } }], ['姓名', 'Name', 'name'],
   ['金额', 'Amount', 'amountFen', { type: 'sint64' }],
   ['基金支付', 'Paid by funds', 'fundedFen', { type: 'sint64' }],
+  ['其中大病保险', 'Of that, by serious-illness insurance', 'seriousFen', { type: 'sint64', required: false }],
+  ['其中医疗救助', 'Of that, by medical aid', 'aidFen', { type: 'sint64', required: false }],
+  ['个人自费', 'Outside the catalogue', 'selfFundedFen', { type: 'sint64', required: false }],
 ];
 
 /** @param {Blob} file */
@@ -35,7 +39,8 @@ async function base64(file) {
 /** @param {Record<string, any>} values */
 function tableOf(values) {
   const cells = COLUMNS.map(([, , name]) =>
-    (name.endsWith('Fen') ? amount(values[name]).replaceAll(',', '') : String(values[name] ?? '')));
+    (name.endsWith('Fen') && values[name] !== undefined
+      ? amount(values[name]).replaceAll(',', '') : String(values[name] ?? '')));
   const quoted = cells.map((cell) => `"${cell.replaceAll('"', '""')}"`);
   return new Blob([`${COLUMNS.map(([title]) => title).join()}\n${quoted.join()}\n`]);
 }

@@ -45,7 +45,7 @@ function rowsOf({ columns, rows, count, notes }) {
   return [
     read.length > 0 && [note(sentence), h('div.rows', { tabindex: 0 },
       table(read.map((place) => columns[place].name),
-        rows.map((row) => read.map((place) => recorded(row[place])))))],
+        rows.map((row) => read.map((place) => row[place] && recorded(row[place])))))],
     lines, more.length > 0 && h('details.fold',
       h('summary', t(`另有 ${more.length} 条提示`, `${more.length} more notes`)), more),
   ];
