@@ -45,6 +45,7 @@ struct Yilian: AsyncParsableCommand {
       default:
         let failure = Failure(error)
         Terminal.error("yilian: \(failure.reason)")
+        warnOfRefusedPIN()
         leave(failure.exitCode)
       }
     }

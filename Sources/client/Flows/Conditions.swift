@@ -57,7 +57,8 @@ extension Session {
       if try await identity.hasSigningKey(found.signingKey) { member = found }
       if found.isSuspended { (member, reason) = (nil, "the member is suspended") }
     } catch {
-      guard !error.isOfOneNode else { throw error }
+      // A new key may be in a device that this program cannot reach.
+      guard !error.isOfOneNode || error.deviceFailure != nil else { throw error }
       reason = Words(finished: "\(error)")
     }
     var condition = Condition(

@@ -89,6 +89,11 @@ public final class Desk: Service {
     }
     let genesis = try Genesis(document: Files.read(home.resolving(configuration.genesis)))
     let state = try DeskState(home: home, configuration, orIn: bureau?.postgresql)
+    if state.wasFileLost {
+      logger.warning(
+        "desk.db was missing or damaged, and is made anew from PostgreSQL: check its disk",
+        metadata: ["home": "\(home.path)"])
+    }
     let lease = try bureau?.lease ?? Lease(state, clock: clock)
     let probed = bureau == nil ? Need.probed : []
     probes = Dictionary(uniqueKeysWithValues: probed.map { ($0, Probe(clock: clock)) })

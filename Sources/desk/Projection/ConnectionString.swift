@@ -45,7 +45,10 @@ package struct ConnectionString {
       else { continue }
       reasons.append(line[start.upperBound...])
     }
-    guard let reason = reasons.last else { return .unreachable }
+    // Replicas say so under target_session_attrs, while the primary is away.
+    guard let reason = reasons.last(where: { $0 != "session is read-only" }) else {
+      return reasons.isEmpty ? .unreachable : .readOnly
+    }
     return reason == "timeout expired" ? .silent : .refused(String(reason))
   }
 }

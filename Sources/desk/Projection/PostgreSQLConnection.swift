@@ -41,7 +41,7 @@ final class PostgreSQLConnection: Connection {
     handle = PQconnectdbParams(keys + [nil], values + [nil], 1)
     guard PQstatus(handle) == CONNECTION_OK, PQsetnonblocking(handle, 1) == 0 else {
       let message = String(cString: PQerrorMessage(handle))
-      throw ConnectionString(connection)?.fault(ofLogin: message) ?? .unreachable
+      throw ConnectionString(connection)?.fault(ofLogin: message) ?? .malformed
     }
     PQsetNoticeProcessor(handle, { _, _ in }, nil)
   }

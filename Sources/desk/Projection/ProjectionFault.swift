@@ -8,6 +8,8 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
   case unreachable
   /// PostgreSQL was reached, but the login failed for this reason.
   case refused(String)
+  /// libpq cannot read the connection string.
+  case malformed
   /// The database has not answered in time.
   case silent
   /// Another session of PostgreSQL has held a lock for too long.
@@ -45,6 +47,8 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
         + "files, and start the desk, which rebuilds it from the ledger"
     case .refused(let reason):
       "the login at PostgreSQL failed: \(reason): check postgresql in desk.json"
+    case .malformed:
+      "postgresql in desk.json is malformed: write pairs such as host=db password='a b'"
     case .silent: "the database of the projection does not answer in time: check its server"
     case .locked:
       "another session holds a lock in PostgreSQL: see pg_stat_activity, and check the replicas"
@@ -52,7 +56,7 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
       "the database has not confirmed the change, and may have stored it: check the result when "
         + "the database answers again"
     case .readOnly:
-      "PostgreSQL is read-only: name the primary, with target_session_attrs=read-write"
+      "PostgreSQL is read-only: promote a replica, or name the primary with target_session_attrs=read-write"
     case .wentBack: "the database has lost its newest rows: wait until the desk has written them"
     case .otherSource:
       "the database has the projection of another chain or member: check key, genesis and "

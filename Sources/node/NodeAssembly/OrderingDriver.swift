@@ -326,6 +326,9 @@ final class OrderingDriver {
         than that vote, or another process has the same key. This node does not vote before it is \
         safe
         """, metadata: ["view": "\(view)"])
+    case .deviceFailed(let reason):
+      logger.error("this node does not vote until its key device works", metadata: ["reason": "\(reason)"])
+    case .deviceWorks: logger.notice("the key device works again")
     case .votesAgain(let view):
       logger.notice(
         "this node takes part again: none of its votes can contradict one that it has forgotten",

@@ -27,6 +27,8 @@ extension NodeCore {
       signingOutage?.votes = others.suffix(SigningOutage.votesMax - 1) + [(permitted, isProposal)]
       return
     }
+    if hasDeviceFailed { actions.append(.note(.deviceWorks)) }
+    hasDeviceFailed = false
     let vote = Vote(subject: subject, signer: me, signature: signature)
     if !isProposal {
       leave(.vote(vote))
@@ -40,6 +42,8 @@ extension NodeCore {
   mutating func pauseSigning(after fault: CryptographyFault) throws(NodeCoreFault) {
     guard fault.isOfDevice else { throw .signing(fault) }
     signingOutage = signingOutage ?? SigningOutage(fault: fault, sinceMs: now.steadyMs)
+    if !hasDeviceFailed { actions.append(.note(.deviceFailed(reason: "\(fault)"))) }
+    hasDeviceFailed = true
   }
 
   mutating func resumeSigning() throws(NodeCoreFault) {

@@ -123,6 +123,8 @@ public struct NodeCore {
     case forgotten(view: UInt64)
     /// A node that had forgotten its votes takes part again.
     case votesAgain(aboveView: UInt64)
+    case deviceFailed(reason: String)
+    case deviceWorks
   }
 
   /// Where a node's own transactions wait, shared with the threads that judge them.
@@ -248,6 +250,8 @@ public struct NodeCore {
   /// Set while this node may have forgotten votes of its own.
   var abstention: Abstention?
   var signingOutage: SigningOutage?
+  /// Outlasts the tries of an outage, which is noted once.
+  var hasDeviceFailed: Bool = false
   /// Whether the journal had votes at the start. One that had none, of a new key or after an
   /// operator's word, cannot tell that others are missing.
   let remembersVotes: Bool

@@ -30,6 +30,7 @@ extension AsyncParsableCommand {
       return 2
     default:
       complain("\(error)")
+      warnOfRefusedPIN()
       // The systemd units do not restart after this code, EX_NOPERM: the device would lock.
       return KeyDevices.hasRefusedPIN ? 77 : 1
     }
@@ -43,6 +44,13 @@ extension ParsableCommand {
   package static func leave(_ code: Int32) -> Never {
     fflush(nil)
     _exit(code)
+  }
+
+  /// A device's PIN is its key file's passphrase, and most errors speak only of that.
+  package static func warnOfRefusedPIN() {
+    guard KeyDevices.hasRefusedPIN else { return }
+    let warning: Words = "the key device has refused this PIN, and may lock after a few more tries"
+    complain(warning)
   }
 
   /// The arguments of the process without `--lang`, and the language that its user chose. Ends the

@@ -56,6 +56,32 @@ import Testing
     }
   }
 
+  @Test("A governor's check of a new index key finds no fault in it")
+  func indexKey() async throws {
+    let chain = try await Nation()["finance"]
+    let change = try await chain["finance"].ledger.newIndexKey(
+      after: [], by: chain["finance"].identity)
+    chain.device.value = device
+    let keeper = chain["finance"]
+    try await failingEachCall {
+      try await keeper.ledger.checkIndexKey(of: [change], for: keeper.identity)
+    }
+  }
+
+  @Test("A program that cannot reach the device of its new key has no key that counts")
+  func nextKey() async throws {
+    let chain = try await Nation()["finance"]
+    let (member, former) = (chain["finance"], chain["governor"].identity)
+    var identity = Identity(member: "finance", signing: former.signing, sealing: former.sealing)
+    identity.keys = KeyRing(identity.keys.signer) { [key = member.identity.sealing] in
+      KeyRing.Found(absent: [(key, .device(reason: MemoryDevice.cause))])
+    }
+    let session = Session(member.ledger, as: identity, clock: member.clock)
+    let (condition, _) = try await session.keyCondition()
+    #expect(!condition.isMet && condition.isOfKey)
+    #expect("\(condition.words)".contains(MemoryDevice.cause))
+  }
+
   @Test(
     "Assessments and reviews leave no file out", arguments: [2, UInt64(TestRules.newest)],
     [false, true])

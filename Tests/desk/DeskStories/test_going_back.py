@@ -23,9 +23,9 @@ class GoingBack(unittest.TestCase):
         self.invoice = self.desk.done("/v1/invoice", INVOICES[0].read_bytes())["records"][0]["key"]
         self.leaver = self.desk.program("leaver", "reader")
 
-    def sql(self, statements: str) -> None:
+    def sql(self, statements: str) -> bytes:
         psql = max(pathlib.Path("/usr/lib/postgresql").iterdir()) / "bin/psql"
-        subprocess.run([psql, self.server, "-Xqc", statements], check=True)
+        return subprocess.check_output([psql, self.server, "-XAtqc", statements])
 
     def dump(self) -> None:
         self.sql("CREATE TABLE dump AS SELECT * FROM desk_state")
@@ -77,6 +77,18 @@ class GoingBack(unittest.TestCase):
         eventually(lambda: self.desk.ask("/v1/todos").status == 200)
         again = self.desk.ask(f"/v1/invoice/{self.invoice}/print", {}, idempotency_key="once")
         self.assertEqual((again.status, again.body.get("code")), (409, "desk.answer_lost"))
+
+    def test_texts_that_the_rules_gave_up_do_not_come_back(self) -> None:
+        admin = self.desk.admin()
+        admin.done("/v1/rules", {"index": ["invoice"]})
+        eventually(lambda: self.sql("SELECT 1 FROM invoice_texts"))
+        self.dump()
+        self.sql("CREATE TABLE texts AS TABLE invoice_texts")
+        admin.done("/v1/rules", {"index": []})
+        eventually(lambda: not self.sql("SELECT 1 FROM invoice_texts"))
+        self.sql("INSERT INTO invoice_texts OVERRIDING SYSTEM VALUE TABLE texts")
+        self.go_back()
+        eventually(lambda: not self.sql("SELECT 1 FROM invoice_texts"))
 
     def test_the_standby_of_a_dead_desk_repairs_it_and_locks(self) -> None:
         # A copied home counts as restored, but the running desk confirms the database.

@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from test_losses import operator, refusal
+from waiting import eventually
 from world import PROGRAMS, ROOT, World, postgresql, run
 
 
@@ -107,6 +108,23 @@ class Homes(unittest.TestCase):
         fcntl.flock(folder, fcntl.LOCK_UN)
         self.assertIn("admin", operator(self.desk, "list"))
 
+    def test_no_command_moves_the_state_under_a_running_desk(self) -> None:
+        server = self.enterContext(postgresql())
+        self.world.start()
+        self.desk.configure(lambda settings: settings.update(postgresql=server))
+        self.assertIn("restart the desk first", refusal("yilian-desk", *self.backup, "--new"))
+        self.desk.kill()
+        self.world.start()
+        run("yilian-desk", *self.backup, "--new")
+        said = refusal("yilian-desk", "operator", "list", "--home", self.post.home)
+        self.assertIn("name its desk's home", said)
+        self.desk.done("/v1/todos")
+
+    def test_a_desk_whose_file_was_deleted_is_not_ready(self) -> None:
+        self.world.start()
+        remove_with_marks(self.post.home / "desk.db")
+        eventually(lambda: b"desk.db is missing" in self.desk.ask("/readyz").body)
+
     def test_postgresql_replaces_a_lost_copy_unless_it_is_empty_too(self) -> None:
         file = self.desk.home / "desk.db"
         with postgresql() as server:
@@ -177,6 +195,7 @@ class Homes(unittest.TestCase):
             shutil.copytree(old, home)
             self.assertEqual(self.started(), units)
             self.assertIn("moved aside", refusal(f"yilian-{program}", "run", "--home", old))
+        self.assertIn("moved aside", refusal("yilian-desk", "operator", "list", "--home", old))
         for unfinished in (router, router.with_suffix(".old")):
             shutil.rmtree(unfinished)
         said = self.checked()

@@ -155,6 +155,17 @@ class Patients(unittest.TestCase):
         statuses = [visitor.ask("/v1/codes", one).status for one in phones]
         self.assertEqual(statuses, [200] * ATTEMPTS + [429])
 
+    def test_an_outage_before_the_check_counts_as_no_wrong_code(self):
+        who = ZHOU | {"phone": "13800000005"}
+        self.addCleanup(self.nation.start)
+        for home in self.desk.home.parent.glob("node-*"):
+            self.nation.kill(home)
+        for _ in range(6):
+            self.assertEqual(Visitor(self.url).ask("/v1/login", who | SMS).status, 503)
+        self.nation.start()
+        eventually(lambda: self.desk.ask("/readyz").status == 200)
+        self.log_in(who)
+
     def test_a_patient_decides_once_and_reaches_nothing_of_another(self):
         page, window = self.log_in(ZHOU)
         stranger, strangers_window = self.log_in(NOBODY)

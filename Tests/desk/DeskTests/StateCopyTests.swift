@@ -160,6 +160,24 @@ import Testing
     #expect(try isLocked() == isNewer)
   }
 
+  @Test("A restore's lock outlasts the move into a database that has state")
+  func lockedFile() throws {
+    let alone = try DeskState(home: home("alone"), server: nil)
+    try alone.store.write { try $0.holdAfterRestore() }
+    _ = try open("alone")
+    #expect(try isLocked())
+  }
+
+  @Test("A clone that rewrites the shared mark hides no dismissal from the home's next start")
+  func clone() throws {
+    try dump()
+    try change(first)
+    try goBack()
+    try sql("UPDATE desk_state SET change = change + 3600000 WHERE kind = 'marks'")
+    #expect(try open(".").store.read { try $0.row(.operators, "K4") } == nil)
+    #expect(try isLocked())
+  }
+
   @Test("A change that the file cannot take is no refusal, and its loss locks")
   func fullDisk() throws {
     try dump()

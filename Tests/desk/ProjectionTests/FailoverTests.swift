@@ -134,6 +134,17 @@ private func run(_ database: TestDatabase, _ statement: String) throws -> [[Proj
     }
   }
 
+  @Test("Replicas without their primary refuse no login")
+  func onlyReplicas() throws {
+    let parsed = try #require(ConnectionString("host=db1,db2 target_session_attrs=read-write"))
+    let message = """
+      connection to server at "db1", port 5432 failed: Connection refused
+      \tIs the server running on that host and accepting TCP/IP connections?
+      connection to server at "db2", port 5432 failed: session is read-only
+      """
+    #expect(parsed.fault(ofLogin: message) == .readOnly)
+  }
+
   @Test("A message that may quote a part of the password is dropped")
   func strayCharacter() throws {
     let parsed = try #require(ConnectionString("postgres://a:se@cret@db/b"))

@@ -176,7 +176,7 @@ private let invoices = Projection.Table(
 
   @Test("A fault does not quote a malformed connection string")
   func password() {
-    #expect(throws: ProjectionFault.unreachable) {
+    #expect(throws: ProjectionFault.malformed) {
       try Projection(.postgreSQL(connection: "postgres://a:secret%zz@/b"), source: "", tables: [])
     }
   }

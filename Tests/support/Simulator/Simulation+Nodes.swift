@@ -308,6 +308,7 @@ extension Simulation {
       joined += 1
       node.countedHeight = height
     case .epochBegan, .damaged, .repaired, .beyondRepair, .inspected, .votesAgain: break
+    case .deviceFailed, .deviceWorks: break
     }
   }
 }

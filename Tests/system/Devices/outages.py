@@ -134,6 +134,8 @@ class Outages:
         (self.folder / "lost").unlink()
         self.until(lambda: self.print_at_desk("lost")[0] == 200)
         self.assertEqual(self.prints(), 2)
+        log = (self.folder / "net/node-0/node.log").read_text()
+        self.assertRegex(log, "(?s)until its key device works.*device works again")
 
         (self.folder / "changed-pin").touch()
         self.restart_device()
@@ -144,6 +146,7 @@ class Outages:
         self.assertEqual((self.folder / "wrong-pins").read_text(), "xx")
         for program, home in (("node", "node-0"), ("desk", "desk-finance")):
             done = self.attempt(f"run --home net/{home}", f"yilian-{program}")
+            self.assertIn("may lock after a few more tries", done.stdout)
             unit = HERE.parents[2] / f"packaging/systemd/yilian-{program}@.service"
             self.assertRegex(unit.read_text(), rf"RestartPreventExitStatus=.*\b{done.returncode}\b")
         self.assertEqual((self.folder / "wrong-pins").read_text(), "xxxx")

@@ -32,6 +32,8 @@ package struct IdentityProvider: Sendable {
   private static let noticeLength: Int = 300
 
   package let url: String
+  /// Called before a patient's code is checked.
+  package var willCheckCode: @Sendable () -> Void = {}
   private let token: String?
   private let seconds: Int
   private let client: WebClient

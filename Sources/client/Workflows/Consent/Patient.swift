@@ -157,6 +157,7 @@ extension Session {
     let evidence = CheckEvidence(
       means: "sms", number: patient.number, name: patient.name, phone: patient.phone,
       challenge: sms.challenge, code: sms.code)
+    provider.willCheckCode()
     let (outcome, request) = try await check(evidence, terms, at: provider)
     let providers = try await ledger.standing().settings.providers
     do throws(Refusal) {

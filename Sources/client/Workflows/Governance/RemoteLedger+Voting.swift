@@ -108,9 +108,11 @@ extension RemoteLedger {
     for key in changes.map(\.replaceIndexKey) where key.generation > 0 {
       guard let own = key.keepers.first(where: { $0.member == keeper.member }) else { continue }
       let known = try await blindIndexes(for: keeper).reversed()
-      let brought = try? formers(
-        key.former.map(\.octets),
-        under: index(under: own.wrappedIndexKey.octets, generation: key.generation, for: keeper))
+      let brought = try await unlessRefused {
+        try formers(
+          key.former.map(\.octets),
+          under: index(under: own.wrappedIndexKey.octets, generation: key.generation, for: keeper))
+      }
       guard let brought, brought.count == known.count,
         zip(brought, known).allSatisfy({ $0.isSame(as: $1) })
       else {

@@ -51,11 +51,15 @@ extension Desk {
       let value = try await session.visible([asset]).values.first,
       let head = Records.head(of: value.value)
     else { return nil }
-    try await identity.requireAllKeys()
-    return await onThread { [identity, ledger] in
-      SealedContent.blinding(
-        of: file, among: head.contents, of: asset, by: identity, suite: ledger.suite)
+    func find() async -> [UInt8]? {
+      await onThread { [identity, ledger] in
+        SealedContent.blinding(
+          of: file, among: head.contents, of: asset, by: identity, suite: ledger.suite)
+      }
     }
+    if let found = await find() { return found }
+    try await identity.requireAllKeys()
+    return await find()
   }
 
   private func recognise(_ file: [UInt8]) throws -> JSON {

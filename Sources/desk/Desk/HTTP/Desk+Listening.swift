@@ -3,6 +3,7 @@ internal import Foundation
 internal import HTTPServer
 internal import Logging
 internal import NetworkLayout
+internal import Projection
 internal import Synchronization
 internal import Workflows
 
@@ -50,13 +51,21 @@ extension Desk {
         let new = try DeskConfiguration(home: self.home)
         let certificate = try self.tlsFiles(of: new).map(ServedCertificate.init)
         if let certificate { self.listener.withLock { $0?.serve(certificate) } }
-        for post in self.allPosts { try post.rules.change([:]) }
         return self.needsRestart(for: new)
       }
-      logger.notice("configuration reloaded")
+      try await reloadRules()
       if needsRestart { logger.warning("changed fields of desk.json need a restart") }
     } catch {
       logger.error("configuration not reloaded", metadata: ["reason": "\(error)"])
+    }
+  }
+
+  private func reloadRules() async throws {
+    do {
+      try await blocking { for post in self.allPosts { try post.rules.change([:]) } }
+      logger.notice("configuration reloaded")
+    } catch let fault as ProjectionFault {
+      logger.error("configuration reloaded, but not its rules", metadata: ["reason": "\(fault)"])
     }
   }
 

@@ -63,7 +63,7 @@ extension Problem {
   private init?(fault: ProjectionFault) {
     let told: ProjectionFault
     switch fault {
-    case .unreachable, .refused: told = .unreachable
+    case .unreachable, .refused, .malformed: told = .unreachable
     case .silent, .locked, .outcomeUnknown, .readOnly, .wentBack: told = fault
     case .damaged(let path): told = .damaged(path: String(path.split(separator: "/").last ?? ""))
     case .cannotOpen, .otherSource, .unfit, .positionTooLarge, .searchTooCostly, .failed: return nil

@@ -13,6 +13,7 @@ enum Need: String, CaseIterable {
   private static let freeBytesMin: UInt64 = 1 << 20
 
   private struct DiskFull: Error {}
+  private struct FileGone: Error {}
 
   /// Uses the thing once. Blocks.
   func check(at post: Desk) throws {
@@ -26,6 +27,9 @@ enum Need: String, CaseIterable {
       {
         throw DiskFull()
       }
+      // An open file takes writes also after it was deleted.
+      let path = post.home.appending(path: DeskState.fileName).path
+      guard FileManager.default.fileExists(atPath: path) else { throw FileGone() }
       try Self.write(to: post.state.local)
     case .key: try post.identity.probeSigning()
     }
@@ -39,6 +43,8 @@ enum Need: String, CaseIterable {
       case (.key, .silent): "the key's device does not answer: check it and its link"
       case (.key, _): "the key's device fails: check it, and see the desk's log"
       case (.disk, _) where failure.error is DiskFull: "the disk of its home is full: free space"
+      case (.disk, _) where failure.error is FileGone:
+        "desk.db is missing: put it back, or else restart the desk, which names the remedy"
       case (.disk, .silent): "desk.db does not answer: check its disk, and who else has it open"
       case (.disk, .failed(let message)): "desk.db fails (\(message)): check its disk"
       case (.disk, .damaged): "desk.db is damaged: see the desk's log"

@@ -54,6 +54,11 @@ final class Rulebook: Sendable {
       }
     }
     guard isChanged || !fields.fields.isEmpty else { return }
+    applyAgain()
+  }
+
+  /// Makes the followers begin anew under the present rules.
+  func applyAgain() {
     changes.add(1, ordering: .releasing)
     changed.wake()
   }

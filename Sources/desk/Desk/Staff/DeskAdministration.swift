@@ -8,8 +8,8 @@ package struct DeskAdministration {
   private let state: DeskState
 
   package init(home: URL) throws {
-    try StateFile(home: home).refuseEarlierDesk()
-    state = try DeskState(home: home, DeskConfiguration(home: home))
+    try StateFile(home: home).checkForCommand()
+    state = try DeskState(home: home, DeskConfiguration(home: home), forCommand: true)
   }
 
   package func operators() throws -> [DeskOperator] { try state.store.read { try $0.operators() } }

@@ -18,6 +18,8 @@ extension Desk {
           post.logger.warning(
             "the database went back, and was repaired from desk.db",
             metadata: ["locked": "\(loss == .uncertain)"])
+          // Texts that were deleted may be back.
+          for post in allPosts { post.rules.applyAgain() }
           // The posts share the database, and what one of them misses the others may miss too.
           if loss == .uncertain { unheld.formUnion(copies.indices.filter { $0 != index }) }
         }

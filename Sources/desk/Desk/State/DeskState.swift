@@ -22,6 +22,9 @@ final class DeskState: Sendable {
   /// Absent if the file is the state itself.
   let copy: StateCopy?
 
+  /// Whether the file was missing or damaged, and is made anew from PostgreSQL.
+  let wasFileLost: Bool
+
   var store: any StateAccess { copy ?? local }
 
   /// Whether a standby may use the same state.
@@ -29,26 +32,35 @@ final class DeskState: Sendable {
 
   /// Blocks.
   /// - Parameter connection: That of the bureau's desk, for a post that names none.
-  convenience init(home: URL, _ configuration: DeskConfiguration, orIn connection: String? = nil)
-    throws
-  {
+  convenience init(
+    home: URL, _ configuration: DeskConfiguration, orIn connection: String? = nil,
+    forCommand: Bool = false
+  ) throws {
     let server = try (configuration.postgresql ?? connection).map {
       try StateStore(
         .postgreSQL(connection: $0), owner: Self.owner(of: configuration, in: home), hasCopies: true
       )
     }
-    try self.init(home: home, server: server)
+    try self.init(home: home, server: server, forCommand: forCommand)
   }
 
   /// Takes over the files of earlier releases, and gives the server what it lacks. Blocks.
-  init(home: URL, server: StateStore?, pause: @escaping StateCopy.Pause = StateCopy.sleep) throws {
+  init(
+    home: URL, server: StateStore?, forCommand: Bool = false,
+    pause: @escaping StateCopy.Pause = StateCopy.sleep
+  ) throws {
     var isLost = false
     try StateFile(home: home).prepare {
       isLost = true
       return try server?.read { try $0.row(.own, "filled") != nil } ?? false
     }
     let local = try Self.file(in: home)
-    (self.home, self.local) = (home, local)
+    (self.home, self.local, wasFileLost) = (home, local, isLost)
+    if forCommand, !isLost {
+      try StateFile(home: home).refuseMove {
+        try local.read { try $0.copyRole() != nil } == (server != nil)
+      }
+    }
     let isNew = try local.read { try $0.count(.own) == 0 }
     if isLost { try local.write { try $0.beginCopy(as: .restored) } }
     try Self.noticeRestore(of: home, in: local)

@@ -20,7 +20,7 @@ struct HomeContents {
   /// Blocks.
   /// - Parameter backup: The backup's own folder.
   init(home: URL, apartFrom backup: String) throws {
-    try StateFile(home: home).refuseEarlierDesk()
+    try StateFile(home: home).checkForCommand()
     let own = try DeskConfiguration(home: home)
     (self.home, self.backup) = (home, URL(filePath: backup).standardizedFileURL.path)
     chain = try Genesis(document: Files.read(home.resolving(own.genesis))).lineageID
@@ -33,7 +33,8 @@ struct HomeContents {
           path: path, reason: "a restore could not bring this position back: move it into the home")
       }
       let configuration = try DeskConfiguration(home: post, inheriting: own.postgresql)
-      states.append((path, try DeskState(home: post, configuration, orIn: own.postgresql)))
+      let state = try DeskState(home: post, configuration, orIn: own.postgresql, forCommand: true)
+      states.append((path, state))
       named += [post] + configuration.namedFiles(home: post)
     }
     // Only now, because opening a post's state moves its first operators out of their files.

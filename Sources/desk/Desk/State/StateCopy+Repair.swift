@@ -60,9 +60,25 @@ extension StateCopy {
     // The database's to-dos fit its positions, and a copy may have some that were closed since.
     let kept: [StateKind] = isEmpty ? [] : role == nil ? [.restored] : [.todos, .positions]
     let taken = try send(from: 0, apartFrom: kept + [.sessions]).taken
+    if role == nil, !isEmpty {
+      // The hold of a restore outlasts the move into PostgreSQL.
+      return try reader.read { try $0.loginHold() != nil || $0.holdsOrders() }
+    }
     guard role == .stale || role == .restored else { return false }
-    if isEmpty || !taken.isDisjoint(with: [.operators, .bankProfiles, .rules]) { return true }
+    if isEmpty || !taken.isDisjoint(with: StateKind.ofRights) { return true }
     return try role == .restored && !isConfirmed(server.write { try $0.signal() })
+  }
+
+  /// A clone of this home's disk has the same mark, and may have hidden a loss by rewriting it.
+  func compareRights() throws {
+    let own = try reader.read { try $0.withWithdrawn(StateKind.ofRights) }
+    let stored = try read { try $0.withWithdrawn(StateKind.ofRights) }
+    let times = Dictionary(stored.map { ([$0.kind, $0.name], $0.timeMs) }, uniquingKeysWith: max)
+    let newer = own.filter { $0.timeMs > times[[$0.kind, $0.name]] ?? -1 }
+    guard !newer.isEmpty else { return }
+    try write { rows in
+      if try !rows.merge(newer).isEmpty { try rows.holdAfterRestore() }
+    }
   }
 
   /// Merges the file's rows from a number on into the database.

@@ -57,7 +57,7 @@ final class StateCopy: StateAccess {
     (self.server, self.file, self.reader, self.pause) = (server, file, reader, pause)
     // Stores a new home's name.
     try file.write { try $0.changeProgress { _ in } }
-    try read { _ in }
+    try compareRights()
   }
 
   func read<Value: Sendable>(_ body: @Sendable (StateRows) throws -> Value) throws -> Value {

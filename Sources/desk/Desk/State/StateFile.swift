@@ -6,6 +6,7 @@ internal import Projection
 /// - Source: docs/spec/31-backups.md, "A desk's backup".
 struct StateFile {
   private static let lockTries: Int = 1_200
+  private static let startTries: Int = 200
   private static let pauseMicroseconds: UInt32 = 50_000
 
   let home: URL
@@ -48,18 +49,37 @@ struct StateFile {
     if !isMarked { try Data().write(to: mark) }
   }
 
-  /// Keeps a command from upgrading the state under a running desk that could then not write to it.
-  func refuseEarlierDesk() throws {
+  /// Keeps a command from a home that was moved aside, and from upgrading the state under a running
+  /// desk that could then not write to it.
+  func checkForCommand() throws {
+    let name = HomeName(home: home)
+    if name.isReplaced { try name.claim() }
     // A desk locks its home, opens its state, and only then notes its process.
-    guard FileManager.default.fileExists(atPath: home.appending(path: "desk.pid").path), !isMarked
+    guard FileManager.default.fileExists(atPath: home.appending(path: "desk.pid").path), !isMarked,
+      try hasRunningDesk()
     else { return }
+    throw LayoutFault.unwritable(
+      path: path, reason: "a desk of an earlier release uses it: restart that desk first")
+  }
+
+  /// Keeps a command from moving the state into PostgreSQL, or out of it, under a running desk.
+  /// - Parameter isInPlace: Whether the state is where the settings say. A start moves it there.
+  func refuseMove(unless isInPlace: () throws -> Bool) throws {
+    for _ in 0..<Self.startTries {
+      guard try !isInPlace(), try hasRunningDesk() else { return }
+      usleep(Self.pauseMicroseconds)
+    }
+    throw LayoutFault.unwritable(
+      path: path,
+      reason: "the running desk has another 'postgresql' than this desk.json: restart the desk "
+        + "first. For a staff position, name its desk's home")
+  }
+
+  private func hasRunningDesk() throws -> Bool {
     let folder = unsafe open(home.path, O_RDONLY | O_CLOEXEC)
     guard folder >= 0 else { throw unwritable }
     defer { close(folder) }
-    guard flock(folder, LOCK_SH | LOCK_NB) == 0 else {
-      throw LayoutFault.unwritable(
-        path: path, reason: "a desk of an earlier release uses it: restart that desk first")
-    }
+    return flock(folder, LOCK_SH | LOCK_NB) != 0
   }
 
   /// Runs work that a home needs once, while no other process does so.

@@ -27,6 +27,7 @@ extension StateKind {
 
   /// These describe one database and the desks that use it. No copy has them.
   static let ofDatabase: [StateKind] = [.own, .desks, .marks]
+  static let ofRights: [StateKind] = [.operators, .bankProfiles, .rules]
 
   static func stops(in month: Int64) -> StateKind { StateKind("stops-\(month)") }
 }

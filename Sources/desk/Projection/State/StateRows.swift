@@ -70,6 +70,11 @@ package final class StateRows {
     try select("\(of(kind)) AND length(value) > 0 ORDER BY name")
   }
 
+  /// The rows of small kinds, the withdrawn ones included.
+  package func withWithdrawn(_ kinds: [StateKind]) throws -> [StateRow] {
+    try select("owner = \(owner) AND kind IN \(list(kinds))")
+  }
+
   package func count(_ kind: StateKind) throws -> Int {
     let query = "SELECT count(*) FROM desk_state WHERE \(of(kind)) AND length(value) > 0"
     return Int(try connection.run(query)[0].integer(0))

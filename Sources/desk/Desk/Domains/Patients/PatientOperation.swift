@@ -120,7 +120,7 @@ extension PatientPage {
   fileprivate func logIn(_ visit: Visit) async throws -> WebResponse {
     let (patient, sms) = (try visit.claimed(), try visit.sms())
     try await guessing(for: patient, visit) {
-      try await desk.session.logIn(patient, by: sms, at: provider)
+      try await desk.session.logIn(patient, by: sms, at: $0)
     }
     let token = randomBytes(32).hex
     try visitors.withLock { try $0.logIn(patient, token: token, atMs: steadyMs) }
@@ -175,7 +175,7 @@ extension PatientPage {
   fileprivate func consent(_ visit: Visit) async throws -> WebResponse {
     let (patient, number, sms) = (try visit.patient(), try visit.number(), try visit.sms())
     try await guessing(for: patient, visit) {
-      try await desk.session.consent(to: number, as: patient, by: sms, at: provider)
+      try await desk.session.consent(to: number, as: patient, by: sms, at: $0)
     }
     return try done("consented", visit)
   }
@@ -194,17 +194,17 @@ extension PatientPage {
 
   /// A fault after the provider's check counts too: it could hide a wrong guess.
   private func guessing(
-    for patient: Patient, _ visit: Visit, _ check: () async throws -> Void
+    for patient: Patient, _ visit: Visit, _ check: (IdentityProvider) async throws -> Void
   ) async throws {
     let count = Visitors.Count.wrongCodes(number: patient.number, phone: patient.phone)
     try attempt(count, visit)
-    do { try await check() } catch {
-      let isBeforeCheck =
-        switch error {
-        case PatientFault.unknown, PatientFault.closed, is UnfitRecordCount: true
-        default: (error as? ProviderFault)?.kind == .away
-        }
-      if isBeforeCheck { visitors.withLock { $0.forgive(count) } }
+    let wasAsked = Mutex(false)
+    var provider = provider
+    provider.willCheckCode = { wasAsked.withLock { $0 = true } }
+    do { try await check(provider) } catch {
+      if !wasAsked.withLock(\.self) || (error as? ProviderFault)?.kind == .away {
+        visitors.withLock { $0.forgive(count) }
+      }
       throw error
     }
     visitors.withLock { $0.forgive(count) }
