@@ -175,7 +175,8 @@ import Wording
   @Test("A page of the national interface has its import's verdict in a preview and in 'read'")
   func page() async throws {
     let file = Checkout.fixtures.appending(path: "tables/offices/1312-own-class.json")
-    let page = Array(try String(contentsOf: file, encoding: .utf8).replacing("\"04\"", with: "\"丁\"").utf8)
+    let page = Array(
+      try String(contentsOf: file, encoding: .utf8).replacing("\"04\"", with: "\"丁\"").utf8)
     await #expect(throws: DocumentFault.self) { try await run(.catalogue, page) }
     #expect(code(.catalogue, page) == "table.unknown_value")
     #expect(throws: DocumentFault.self) { try read(page) }

@@ -38,7 +38,9 @@ class Tables(unittest.TestCase):
     def test_the_template_of_a_policy_offers_choices_under_its_headings(self):
         rows = openpyxl.load_workbook(io.BytesIO(self.desk.done("/v1/templates/policy"))).active
         choices = {
-            rows.cell(1, min(one.min_col for one in rule.sqref.ranges)).value: rule.formula1.strip('"').split(",")
+            rows.cell(1, min(one.min_col for one in rule.sqref.ranges)).value: rule.formula1.strip(
+                '"'
+            ).split(",")
             for rule in rows.data_validations.dataValidation
             if rule.type == "list"
         }

@@ -173,12 +173,14 @@ package struct PolicyTable: Sendable {
   /// A row adds its kinds of care up for every other figure.
   private var periodNotes: [Note] {
     let periods: [PublicationRow.Period] = [.day, .month, .quarter]
-    return terms.flatMap(\.rows).filter { periods.contains($0.row.period) && $0.row.care.count != 1 }
-      .map {
-        Note(
-          place: $0.cells.place(of: Column.periodCap), value: "",
-          meaning: "each kind of care has this limit for itself")
-      }
+    return terms.flatMap(\.rows).filter {
+      periods.contains($0.row.period) && $0.row.care.count != 1
+    }
+    .map {
+      Note(
+        place: $0.cells.place(of: Column.periodCap), value: "",
+        meaning: "each kind of care has this limit for itself")
+    }
   }
 
   /// One note for each of a city's own words, which match nobody until accounts have them.

@@ -1,5 +1,6 @@
 package import BuiltinContracts
 internal import Documents
+internal import SwiftProtobuf
 internal import Wording
 
 // Cells that can be read, and hardly mean what they say.
