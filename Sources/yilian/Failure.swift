@@ -28,8 +28,6 @@ extension Failure {
     case let fault as ClientFault: self.init(LedgerClientFault.node(fault))
     case let fault as LayoutFault: self = .usage("\(fault)")
     case let fault as ModelFault: self = .refused("\(fault)")
-    case let fault as CryptographyFault where fault.isOfDevice:
-      self.init(LedgerClientFault(ofKey: fault))
     case let fault as CryptographyFault: self = .refused("\(fault)")
     case let fault as DocumentFault: self = .refused(FileFault(fault).reason)
     case let fault as ProviderFault:

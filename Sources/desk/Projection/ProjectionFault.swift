@@ -56,7 +56,8 @@ public enum ProjectionFault: Error, Hashable, Sendable, CustomStringConvertible 
       "the database has not confirmed the change, and may have stored it: check the result when "
         + "the database answers again"
     case .readOnly:
-      "PostgreSQL is read-only: promote a replica, or name the primary with target_session_attrs=read-write"
+      "PostgreSQL is read-only: promote a replica, or name the primary with "
+        + "target_session_attrs=read-write"
     case .wentBack: "the database has lost its newest rows: wait until the desk has written them"
     case .otherSource:
       "the database has the projection of another chain or member: check key, genesis and "

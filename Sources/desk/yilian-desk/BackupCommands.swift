@@ -80,8 +80,8 @@ struct RestoreBackup: ParsableCommand {
     tell(
       "start the desk. Its logins are locked unless its standby runs: managers dismiss each person "
         + "who has left since, and two of them confirm the staff list, or you run "
-        + "'yilian-desk operator confirm'. Before that, remove each program whose token was withdrawn"
-    )
+        + "'yilian-desk operator confirm'. Before that, remove each program whose token was "
+        + "withdrawn")
   }
 }
 

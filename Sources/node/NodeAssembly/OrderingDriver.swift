@@ -327,7 +327,8 @@ final class OrderingDriver {
         safe
         """, metadata: ["view": "\(view)"])
     case .deviceFailed(let reason):
-      logger.error("this node does not vote until its key device works", metadata: ["reason": "\(reason)"])
+      logger.error(
+        "this node does not vote until its key device works", metadata: ["reason": "\(reason)"])
     case .deviceWorks: logger.notice("the key device works again")
     case .votesAgain(let view):
       logger.notice(

@@ -26,8 +26,8 @@ package enum BenefitCause {
     "the papers name no known kind of care, and the policy needs it: state it with --care")
   static let noDay: Refusal.Code = Refusal.Code(
     "claim.no_day",
-    "the invoice's day of care is unreadable or missing: state the day of discharge or of the visit "
-      + "with --care-date. If several invoices need different days, claim them separately")
+    "the invoice's day of care is unreadable or missing: state the day of discharge or of the "
+      + "visit with --care-date. If several invoices need different days, claim them separately")
   static let otherDayUnread: Refusal.Code = Refusal.Code(
     "claim.other_day_unread",
     "the year of the patient's stay on the named invoice is unreadable: claim that invoice first, "

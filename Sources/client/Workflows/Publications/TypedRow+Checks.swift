@@ -75,8 +75,8 @@ extension PublicationBenefit {
     let row = PublicationRow.with { $0.benefit = self }
     guard let column = row.columnOutOfScale(bands: PolicyColumn.bands) else { return }
     throw Objection(
-      "table.unlikely_figure: the \(column.label) is out of scale: write yuan and percent, as 150000 "
-        + "and 85. If it is right, import a table with a worked example (算例)")
+      "table.unlikely_figure: the \(column.label) is out of scale: write yuan and percent, as "
+        + "150000 and 85. If it is right, import a table with a worked example (算例)")
   }
 }
 
