@@ -11,10 +11,12 @@ struct Assumption {
   private var isSameInsurance: Bool = false
 
   /// Each with the refusal of an amount that it changes. A fact comes alone before it is combined.
-  /// - Parameter own: The settlements of the claim's bills.
-  static func all(about visits: [PersonYear.Visit], _ own: [KeptSettlement], in insurance: String)
-    -> [(Assumption, LedgerClientFault)]
-  {
+  /// - Parameters:
+  ///   - own: The settlements of the claim's bills.
+  ///   - care: Whether the other visits' kinds of care can change an amount.
+  static func all(
+    about visits: [PersonYear.Visit], _ own: [KeptSettlement], in insurance: String, care: Bool
+  ) -> [(Assumption, LedgerClientFault)] {
     var all: [(Assumption, LedgerClientFault)] = []
     func vary<Value>(
       _ fact: WritableKeyPath<Assumption, Value>, over values: [Value], _ list: OwnCode.List,
@@ -35,7 +37,7 @@ struct Assumption {
         \.payer, over: [.pooled, .large, .serious, .aid, .other], .fund, of: open,
         "\(Settlements.asset(open.name))")
     }
-    if let open = visits.first(where: { $0.care == .unstated }) {
+    if care, let open = visits.first(where: { $0.care == .unstated }) {
       vary(\.care, over: RecordCare.stated, .care, of: open.settlement, open.record)
     }
     if let open = visits.first(where: { $0.insurance != insurance }) {
@@ -52,4 +54,9 @@ struct Assumption {
     let isPossible = visit.settlement?.possibleCare.contains(care) != false
     return visit.care == .unstated && isPossible ? care : visit.care
   }
+}
+
+extension BenefitTable {
+  /// Later stays and short limits count by kind of care, even in a row that names none.
+  var mayReadCare: Bool { needsFourthRules || rows.contains { !$0.care.isEmpty } }
 }

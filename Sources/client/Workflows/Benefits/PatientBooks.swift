@@ -125,9 +125,9 @@ struct PatientBooks: Sendable {
   mutating func inspect(withNewest: Bool, for purpose: String, in session: Session) async throws {
     let all = settlements.map(\.settlement)
     guard !all.allSatisfy(\.hasDetails) else { return }
-    let newest = all.filter(\.state.isInForce).sorted { $0.careDate < $1.careDate }
-      .suffix(withNewest ? 1 : 0)
-    take(try await session.inspect(all, named: newest.map(\.name), for: purpose), year.claims)
+    let candidates = withNewest ? all.filter(\.state.isInForce) : []
+    let newest = candidates.reversed().max { $0.careDate < $1.careDate }.map { [$0.name] }
+    take(try await session.inspect(all, named: newest ?? [], for: purpose), year.claims)
   }
 
   /// Takes the particulars that the ledger lacks from the messages that the member can open.

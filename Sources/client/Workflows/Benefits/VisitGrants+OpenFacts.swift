@@ -40,9 +40,9 @@ extension VisitGrants {
     guard let table = facts.policies[visit.policy, on: day]?.table else { return [] }
     let all = (books.year.visits.compactMap(\.settlement) + bills.compactMap(\.settlement))
       .filter { $0.state.facts.insurance == Standings.basicInsurance(of: insurance) }
-      .sorted { $0.careDate < $1.careDate }
     /// The last one up to the visit, or else the first one after it; and the newest.
-    func nearest(_ some: [KeptSettlement]) -> [KeptSettlement] {
+    func nearest(_ unsorted: [KeptSettlement]) -> [KeptSettlement] {
+      let some = unsorted.sorted { $0.careDate < $1.careDate }
       guard let newest = some.last else { return [] }
       let near = some.last { $0.careDate <= day } ?? some[0]
       return near.name == newest.name ? [near] : [near, newest]
@@ -62,7 +62,7 @@ extension VisitGrants {
     }
     // The hospital paid aid, and no row of aid fits the patient.
     let groups = table.rows.filter { $0.fund == .aid }.flatMap(\.groups)
-    for one in nearest(all.filter { $0.paid.aidFen > 0 })
+    for one in nearest(groups.isEmpty ? [] : all.filter { $0.paid.aidFen > 0 })
     where [one.careDate, day].allSatisfy({ standings.entries(.aid, on: $0).isEmpty })
       && !visit.steps.contains(where: { $0.fund == "\(RecordFund.aid)" })
     {

@@ -92,7 +92,10 @@ struct VisitGrants {
         && years.contains($0.careDate / 10_000)
     }
     let own = bills.compactMap(\.settlement)
-    for (assumption, fault) in Assumption.all(about: visits, own, in: insurance)
+    let readsCare = outcome.visits.contains {
+      facts.policies[$0.policy, on: $0.careDate]?.table.mayReadCare != false
+    }
+    for (assumption, fault) in Assumption.all(about: visits, own, in: insurance, care: readsCare)
     where (try? divide(bills, assuming: assumption))?.bills != outcome.bills {
       throw fault
     }
@@ -154,8 +157,11 @@ struct VisitGrants {
         (other.name, other.table) = ("claim/\(claim)", chosen[index].policy.table)
         others.append((visit.place, other))
       }
+      // Visits are large values, so their indices are sorted.
+      let places = others.map { $0.place }
+      let order = places.indices.sorted { places[$0] < places[$1] }
       try grant(
-        &visits[turn], by: chosen[turn], beside: others.sorted { $0.place < $1.place }.map(\.visit),
+        &visits[turn], by: chosen[turn], beside: order.map { others[$0].visit },
         claimedFen: visits.prefix(turn).map(\.eligibleFen).sum, into: &outcome)
     }
     return outcome
