@@ -3,6 +3,7 @@
 import { ask, lines, Refused, send, Unanswered } from './desk/connection.js';
 import { agrees, readValue } from './desk/description.js';
 import { Routes } from './desk/Generated/routes.js';
+import { completed } from './desk/keys.js';
 import { hex } from './src/bytes.js';
 import { check, NotProven } from './src/errors.js';
 import { decode } from './src/wire.js';
@@ -31,15 +32,17 @@ export class Desk {
   #verifier;
   #ageMaxSeconds;
   #description;
+  #region;
   #logSize = 0n;
 
-  constructor(url, token, verifier, { ageMaxSeconds = 300, description } = {}) {
+  constructor(url, token, verifier, { ageMaxSeconds = 300, description, region } = {}) {
     const [root, bearer] = [`${url.replace(/\/$/, '')}/v1/`, { Authorization: `Bearer ${token}` }];
     this.#ask = (route, body = null, headers) => ask(root + route, body, { ...bearer, ...headers });
     this.routes = new Routes(caller(root, bearer));
     this.#verifier = verifier;
     this.#ageMaxSeconds = ageMaxSeconds;
     this.#description = description;
+    this.#region = region;
   }
 
   record(kind, content, parameters = {}) {
@@ -60,11 +63,13 @@ export class Desk {
   }
 
   show(kind, key) {
-    return wellFormed(async () => (await this.#read(kind, key, [], ['value'])).record);
+    return this.#withKey(kind, key, async (whole) =>
+      (await this.#read(kind, whole, [], ['value'])).record);
   }
 
   trail(kind, key) {
-    return wellFormed(async () => (await this.#read(kind, key, ['trail'], ['trail'])).record);
+    return this.#withKey(kind, key, async (whole) =>
+      (await this.#read(kind, whole, ['trail'], ['trail'])).record);
   }
 
   search(kind, filters, cursor) {
@@ -95,8 +100,8 @@ export class Desk {
     }
     const body = JSON.stringify(fields);
     const headers = { ...AS_JSON, 'Idempotency-Key': idempotencyKey };
-    return wellFormed(async () => {
-      const answer = await this.#ask(path(kind, key, name), body, headers);
+    return this.#withKey(kind, key, async (whole) => {
+      const answer = await this.#ask(path(kind, whole, name), body, headers);
       // A repeated request gets the first proof, so this one may have any age.
       const { facts } = await this.#verifier.verify(unbase64(answer.proof));
       // Over a channel, a packet takes an invoice's step: only the event has the step's name.
@@ -111,17 +116,27 @@ export class Desk {
       expect(!already || DONE_ALREADY.includes(receipt.refusal.code), 'the step was refused');
       const fits = (event) => event.callIndex === receipt.callIndex
         && (!isSent || sentType(event) === `${kind}.${name}`);
-      const record = await this.#written(kind, key, already ? null : [id], fits);
+      const record = await this.#written(kind, whole, already ? null : [id], fits);
       return { receipt, already, record };
     });
   }
 
   open(kind, key, fields) {
     const body = JSON.stringify(fields);
-    return wellFormed(async () => {
-      const { files } = await this.#ask(path(kind, key, 'open'), body, AS_JSON);
+    return this.#withKey(kind, key, async (whole) => {
+      const { files } = await this.#ask(path(kind, whole, 'open'), body, AS_JSON);
       return files.map(({ type, content }) => ({ type, content: unbase64(content) }));
     });
+  }
+
+  #withKey(kind, given, work) {
+    const region = async () => this.#region || (await this.#described()).region;
+    return wellFormed(async () => work(await completed(kind, namespace(kind), given, region)));
+  }
+
+  async #described() {
+    this.#description ??= await this.#ask('desk');
+    return this.#description;
   }
 
   /** Receipts name no record: only an event shows that one of these transactions wrote it. */
@@ -192,9 +207,8 @@ export class Desk {
   }
 
   async #decoded(kind, claim, { fact, header, proof }) {
-    this.#description ??= await this.#ask('desk');
     const { current = fact, events = [], complete = false } = fact;
-    const value = readValue(this.#description, kind, current.value);
+    const value = readValue(await this.#described(), kind, current.value);
     expect(agrees(value, claim.value), `'${current.key}' has another value in its proof`);
     return { key: current.key, value, events, complete, header, proof };
   }

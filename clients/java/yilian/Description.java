@@ -25,7 +25,11 @@ final class Description {
   private final Map<String, String> messages = new HashMap<>();
   private final Map<String, Map<Long, Field>> schemas = new HashMap<>();
 
+  /** Empty if the desk's member has none, or the desk does not say. */
+  final String region;
+
   Description(JsonObject document) {
+    region = document.get("region") instanceof JsonPrimitive code ? code.getAsString() : "";
     for (JsonElement kind : document.getAsJsonArray("kinds")) {
       messages.put(text(kind, "name"), text(kind, "value"));
     }

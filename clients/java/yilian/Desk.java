@@ -70,18 +70,30 @@ public final class Desk {
   private final Connection connection;
   private final Verifier verifier;
   private final Duration ageMax;
+  private final String region;
   private final AtomicLong logSize = new AtomicLong();
   private volatile Description description;
 
   /** Takes states of up to 300 seconds, and the desk's word for the names of fields. */
   public Desk(String url, String token, Verifier verifier) {
+    this(url, token, verifier, (String) null);
+  }
+
+  /** The same, with a region whose province completes a claim's number. */
+  public Desk(String url, String token, Verifier verifier, String region) {
     this(
         url, token, verifier,
-        new Options(Duration.ofSeconds(300), null, HttpClient.newHttpClient()));
+        new Options(Duration.ofSeconds(300), null, HttpClient.newHttpClient()), region);
   }
 
   /** Asks the desk at an address, as the operator who has this token. */
   public Desk(String url, String token, Verifier verifier, Options options) {
+    this(url, token, verifier, options, null);
+  }
+
+  /** The region's province completes a claim's number; if null, that of the description does. */
+  public Desk(String url, String token, Verifier verifier, Options options, String region) {
+    this.region = region;
     connection = new Connection(url, token, options.http);
     this.verifier = verifier;
     ageMax = options.ageMax;
@@ -111,14 +123,16 @@ public final class Desk {
 
   /** Returns the record, or null if it is proven to be absent. */
   public ProvenRecord show(String kind, String key) throws NotProven, Refused, Unanswered {
-    var request = connection.request(Map.of(), kind, key);
-    return wellFormed(() -> read(kind, key, request, Set.of(Fact.Value.class)).record);
+    String whole = completed(kind, key);
+    var request = connection.request(Map.of(), kind, whole);
+    return wellFormed(() -> read(kind, whole, request, Set.of(Fact.Value.class)).record);
   }
 
   /** Returns the record with its events, or null if it is proven to be absent. */
   public ProvenRecord trail(String kind, String key) throws NotProven, Refused, Unanswered {
-    var request = connection.request(Map.of(), kind, key, "trail");
-    return wellFormed(() -> read(kind, key, request, Set.of(Fact.Trail.class)).record);
+    String whole = completed(kind, key);
+    var request = connection.request(Map.of(), kind, whole, "trail");
+    return wellFormed(() -> read(kind, whole, request, Set.of(Fact.Trail.class)).record);
   }
 
   /** Returns a page of hits for filters such as "amountFen.min". The first cursor is null. */
@@ -158,7 +172,9 @@ public final class Desk {
       throw new IllegalArgumentException(
           kind + "/" + name + " is a workflow, not a step: call it through routes()");
     }
-    var request = connection.post(fields, kind, key, name).header(Connection.ONCE, idempotencyKey);
+    String whole = completed(kind, key);
+    var request = connection.post(fields, kind, whole, name)
+        .header(Connection.ONCE, idempotencyKey);
     return wellFormed(() -> {
       JsonObject answer = connection.ask(request);
       // A repeated request gets the first proof, so this one may have any age.
@@ -173,14 +189,14 @@ public final class Desk {
           !already || DONE_ALREADY.contains(receipt.refusal().code()), "the step was refused");
       Fit fits = event -> event.callIndex() == receipt.callIndex()
           && (!isSent || (kind + "." + name).equals(sentType(event)));
-      return new Step(receipt, already, written(kind, key, already ? null : Set.of(id), fits));
+      return new Step(receipt, already, written(kind, whole, already ? null : Set.of(id), fits));
     });
   }
 
   /** Opens the sealed files for a "purpose", maybe under an "authorisation". Not proven. */
   public List<File> open(String kind, String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
-    var request = connection.post(fields, kind, key, "open");
+    var request = connection.post(fields, kind, completed(kind, key), "open");
     return wellFormed(() -> {
       var files = new ArrayList<File>();
       for (JsonElement file : connection.ask(request).getAsJsonArray("files")) {
@@ -188,6 +204,19 @@ public final class Desk {
       }
       return files;
     });
+  }
+
+  private String completed(String kind, String key) throws NotProven, Refused, Unanswered {
+    return Keys.completed(
+        kind, namespace(kind), key,
+        () -> region == null || region.isEmpty() ? wellFormed(this::described).region : region);
+  }
+
+  private Description described() throws NotProven, Refused, Unanswered {
+    if (description == null) {
+      description = new Description(connection.ask(connection.request(Map.of(), "desk")));
+    }
+    return description;
   }
 
   private Row row(String kind, JsonElement row, Set<String> ids) throws NotProven, Unanswered {
@@ -310,12 +339,9 @@ public final class Desk {
 
   private ProvenRecord decoded(String kind, Fact fact, Header header, byte[] proof)
       throws NotProven, Refused, Unanswered {
-    if (description == null) {
-      description = new Description(connection.ask(connection.request(Map.of(), "desk")));
-    }
     Fact.Trail trail = fact instanceof Fact.Value current
         ? new Fact.Trail(current, List.of(), false) : (Fact.Trail) fact;
-    JsonObject value = description.value(kind, trail.current().value());
+    JsonObject value = described().value(kind, trail.current().value());
     return new ProvenRecord(trail.key(), value, trail.events(), trail.complete(), header, proof);
   }
 

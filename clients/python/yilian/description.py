@@ -11,6 +11,7 @@ class Description:
     def __init__(self, document):
         self._messages = {kind["name"]: kind["value"] for kind in document["kinds"]}
         self._schemas = document["schemas"]
+        self.region = document.get("region", "")
 
     def value(self, kind, data):
         """Refuses a field that the schema lacks: leaving one out must not hide it."""

@@ -14,6 +14,7 @@ from .description import Description, agrees
 from .errors import Fault, NotProven
 from .facts import Absence, LoggedEvent, LoggedReceipt, Trail, Value
 from .Generated.routes import Routes
+from .keys import completed
 from .messages import Event, Header, Receipt
 from .verifier import Verifier
 from .wire import decode
@@ -82,14 +83,19 @@ class Desk:
 
     def __init__(
             self, url: str, token: str, verifier: Verifier, *, age_max_seconds: float = 300,
-            description: dict | None = None, tls: SSLContext | None = None):
-        """`description` is a trusted answer to `GET /v1/desk`; without it this desk is asked."""
+            description: dict | None = None, tls: SSLContext | None = None,
+            region: str | None = None):
+        """`description` is a trusted answer to `GET /v1/desk`; without it this desk is asked.
+
+        A claim's number is completed with the province of `region`, or else of the description's.
+        """
         connection = Connection(url, token, tls)
         self.routes = Routes(_Caller(connection))
         self._ask = connection.ask
         self._verifier = verifier
         self._age_max_seconds = age_max_seconds
         self._description = None if description is None else Description(description)
+        self._region = region
         self._log_size = 0
 
     def record(self, kind: str, file: bytes, parameters: dict | None = None) -> list[Row]:
@@ -103,10 +109,12 @@ class Desk:
 
     def show(self, kind: str, key: str) -> Record | None:
         """Returns the record, or `None` if it is proven to be absent."""
+        key = self._key(kind, key)
         return self._read(kind, key, _path(kind, key), Value)[0]
 
     def trail(self, kind: str, key: str) -> Record | None:
         """Returns the record with its events, or `None` if it is proven to be absent."""
+        key = self._key(kind, key)
         return self._read(kind, key, _path(kind, key, "trail"), Trail)[0]
 
     def search(self, kind: str, filters: dict, cursor: str | None = None) -> Page:
@@ -130,6 +138,7 @@ class Desk:
         """Takes a step once, however often it is called with this idempotency key in a week."""
         if f"{kind}/{name}" in WORKFLOWS:
             raise ValueError(f"{kind}/{name} is a workflow, not a step: call it through `routes`")
+        key = self._key(kind, key)
         path, body = _path(kind, key, name), json.dumps(fields).encode()
         headers = {"Content-Type": "application/json", "Idempotency-Key": idempotency_key}
         with _well_formed():
@@ -156,10 +165,21 @@ class Desk:
 
     def open(self, kind: str, key: str, fields: dict) -> list[File]:
         """Opens the sealed files for a `purpose`, maybe under an `authorisation`. Not proven."""
-        path, body = _path(kind, key, "open"), json.dumps(fields).encode()
+        path, body = _path(kind, self._key(kind, key), "open"), json.dumps(fields).encode()
         with _well_formed():
             answer = self._ask(path, body, {"Content-Type": "application/json"})
             return [File(file["type"], b64decode(file["content"])) for file in answer["files"]]
+
+    def _key(self, kind: str, given: str) -> str:
+        def region() -> str:
+            with _well_formed():
+                return str(self._region or self._described().region)
+
+        return completed(kind, NAMESPACES.get(kind, kind), given, region)
+
+    def _described(self) -> Description:
+        self._description = self._description or Description(self._ask("desk"))
+        return self._description
 
     def _row(self, kind, row, ids):
         outcome, record = row["outcome"], None
@@ -233,9 +253,8 @@ class Desk:
         return proven
 
     def _decoded(self, kind, claim, fact, header, proof):
-        self._description = self._description or Description(self._ask("desk"))
         trail = fact if isinstance(fact, Trail) else Trail(fact, (), complete=False)
-        key, value = trail.current.key, self._description.value(kind, trail.current.value)
+        key, value = trail.current.key, self._described().value(kind, trail.current.value)
         expect(agrees(value, claim["value"]), f"'{key}' has another value in its proof")
         return Record(key, value, trail.events, trail.complete, header, proof)
 

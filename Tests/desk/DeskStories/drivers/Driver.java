@@ -50,10 +50,13 @@ final class Driver {
         case "open" -> desk.open(text(1), text(2), map(3));
         case "routes" -> Stream.of(Routes.class.getMethods()).map(Method::getName).toList();
         case "route" -> route();
+        case "refusal" -> refusal();
         default -> {
           var age = Duration.ofSeconds(line.get(3).getAsLong());
           JsonObject description = line.get(4) instanceof JsonObject given ? given : null;
-          desk = new Desk(text(1), text(2), verifier, new Desk.Options(age, description, http));
+          var options = new Desk.Options(age, description, http);
+          desk = line.size() > 5 ? new Desk(text(1), text(2), verifier, options, text(5))
+              : new Desk(text(1), text(2), verifier, options);
           yield null;
         }
       };
@@ -65,6 +68,14 @@ final class Driver {
       return "UNANSWERED";
     } catch (IllegalArgumentException error) {
       return "MISUSED";
+    }
+  }
+
+  private Object refusal() throws NotProven, Unanswered {
+    try {
+      return desk.show(text(1), text(2));
+    } catch (Refused error) {
+      return new String[] {error.field, error.value, error.remedy};
     }
   }
 
