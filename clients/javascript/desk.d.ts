@@ -1,4 +1,4 @@
-import type { Routes } from './desk/Generated/routes.js';
+import type { RouteFields, Routes } from './desk/Generated/routes.js';
 import type { Event, Header, Receipt, Verifier } from './index.js';
 
 /**
@@ -32,7 +32,12 @@ export interface Options {
   ageMaxSeconds?: number;
   /** A trusted answer to `GET /v1/desk`; without it this desk is asked. */
   description?: object;
+  /** Its province completes a claim's number; by default the description's region. */
+  region?: string;
 }
+
+/** The fields that each method of `routes` takes, such as `Fields['claimMake']`. */
+export type Fields = RouteFields;
 
 export type Query = Record<string, string | number | boolean>;
 

@@ -5,16 +5,16 @@ export class Routes {
   /**
    * POST /v1/account/{key}/addTag. Calls `account.addTag`, and answers with the proven receipt.
    */
-  accountAddTag(key: string, fields: { 'tag'?: AccountsTag }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountAddTag(key: string, fields: RouteFields['accountAddTag'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/adoptFiling. Calls `account.adoptFiling`, and answers with the
    * proven receipt.
    */
-  accountAdoptFiling(key: string, fields: { 'key'?: string; 'standing'?: AccountsStanding; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountAdoptFiling(key: string, fields: RouteFields['accountAdoptFiling'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/annul. Calls `account.annul`, and answers with the proven receipt.
    */
-  accountAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountAnnul(key: string, fields: RouteFields['accountAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/account/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -24,30 +24,30 @@ export class Routes {
    * POST /v1/account/{key}/certificate. Opens the record, and answers with a certificate that
    * its originals are compared by.
    */
-  accountCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  accountCertificateOfOriginals(key: string, fields: RouteFields['accountCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with the
    * proven receipt.
    */
-  accountCheckIdentity(key: string, fields: { 'check'?: AccountsIdentityCheck }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountCheckIdentity(key: string, fields: RouteFields['accountCheckIdentity'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/close. Calls `account.close`, and answers with the proven receipt.
    */
-  accountClose(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountClose(key: string, fields: RouteFields['accountClose'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/confirmStanding. Calls `account.confirmStanding`, and answers with
    * the proven receipt.
    */
-  accountConfirmStanding(key: string, fields: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountConfirmStanding(key: string, fields: RouteFields['accountConfirmStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/endStanding. Calls `account.endStanding`, and answers with the
    * proven receipt.
    */
-  accountEndStanding(key: string, fields: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountEndStanding(key: string, fields: RouteFields['accountEndStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/endTag. Calls `account.endTag`, and answers with the proven receipt.
    */
-  accountEndTag(key: string, fields: { 'tag'?: AccountsTag }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountEndTag(key: string, fields: RouteFields['accountEndTag'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/exports/account. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -66,21 +66,21 @@ export class Routes {
    * POST /v1/lists/account.listed/{key}/open. The entries in force of black:REGION or
    * white:REGION, with their owners' names.
    */
-  accountListOpen(key: string, fields: { 'name'?: string; 'purpose'?: string }): Promise<{ 'entries'?: Array<{ 'account'?: string; 'change'?: AccountsStanding; 'name'?: string; 'person'?: string; 'standing'?: AccountsStanding; 'unit'?: string }>; 'height'?: number }>;
+  accountListOpen(key: string, fields: RouteFields['accountListOpen']): Promise<{ 'entries'?: Array<{ 'account'?: string; 'change'?: AccountsStanding; 'name'?: string; 'person'?: string; 'standing'?: AccountsStanding; 'unit'?: string }>; 'height'?: number }>;
   /**
    * POST /v1/account/{key}/moveEnrolment. Calls `account.moveEnrolment`, and answers with the
    * proven receipt.
    */
-  accountMoveEnrolment(key: string, fields: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountMoveEnrolment(key: string, fields: RouteFields['accountMoveEnrolment'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/name. Seals the name of the account's person or unit, or a new one.
    */
-  accountName(key: string, fields: { 'name'?: string }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountName(key: string, fields: RouteFields['accountName'], idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  accountOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  accountOpen(key: string, fields: RouteFields['accountOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -90,7 +90,7 @@ export class Routes {
    * POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
    * proven receipt.
    */
-  accountSetStanding(key: string, fields: { 'standing'?: AccountsStanding }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountSetStanding(key: string, fields: RouteFields['accountSetStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -113,7 +113,7 @@ export class Routes {
    * POST /v1/aid. Lists the aided persons whose own share of a year is over their identity's
    * line.
    */
-  aidCheck(fields: { 'measure'?: 'selfPaid' | 'paid'; 'persons'?: Array<string>; 'thresholds'?: string; 'year'?: number }): Promise<{ 'date'?: number; 'notCompared'?: number; 'over'?: number; 'persons'?: Array<{ 'account'?: string; 'identity'?: string; 'lineFen'?: number; 'number'?: string; 'overFen'?: number; 'ownFen'?: number; 'place'?: string; 'reason'?: string; 'settlements'?: number; 'verdict'?: 'OVER' | 'NOT_COMPARED' | 'WITHIN' }>; 'within'?: number }>;
+  aidCheck(fields: RouteFields['aidCheck']): Promise<{ 'date'?: number; 'notCompared'?: number; 'over'?: number; 'persons'?: Array<{ 'account'?: string; 'identity'?: string; 'lineFen'?: number; 'number'?: string; 'overFen'?: number; 'ownFen'?: number; 'place'?: string; 'reason'?: string; 'settlements'?: number; 'verdict'?: 'OVER' | 'NOT_COMPARED' | 'WITHIN' }>; 'within'?: number }>;
   /**
    * GET /v1/applications/{key}. The progress of the organisation's application with this
    * number.
@@ -123,16 +123,16 @@ export class Routes {
    * POST /v1/staff/{key}. Adds or changes the person with this login. Money posts need a second
    * manager.
    */
-  appoint(key: string, fields: { 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'posts'?: Array<string> }): Promise<{ 'password'?: string; 'waits'?: boolean }>;
+  appoint(key: string, fields: RouteFields['appoint']): Promise<{ 'password'?: string; 'waits'?: boolean }>;
   /**
    * POST /v1/archive/{key}/addReader. Calls `archive.addReader`, and answers with the proven
    * receipt.
    */
-  archiveAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveAddReader(key: string, fields: RouteFields['archiveAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/archive/{key}/annul. Calls `archive.annul`, and answers with the proven receipt.
    */
-  archiveAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveAnnul(key: string, fields: RouteFields['archiveAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/archive/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -142,11 +142,11 @@ export class Routes {
    * POST /v1/archive/{key}/certificate. Opens the record, and answers with a certificate that
    * its originals are compared by.
    */
-  archiveCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  archiveCertificateOfOriginals(key: string, fields: RouteFields['archiveCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven receipt.
    */
-  archiveCheck(key: string, fields: { 'check'?: ArchivesCheck }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveCheck(key: string, fields: RouteFields['archiveCheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/exports/archive. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -160,7 +160,7 @@ export class Routes {
    * POST /v1/archive/{key}/layout. Opens the record, and answers with a layout file that has
    * its originals inside.
    */
-  archiveLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  archiveLayout(key: string, fields: RouteFields['archiveLayout'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * GET /v1/lists/archive.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -170,21 +170,21 @@ export class Routes {
    * POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  archiveOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  archiveOpen(key: string, fields: RouteFields['archiveOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
    * in micrometres.
    */
-  archivePreview(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
+  archivePreview(key: string, fields: RouteFields['archivePreview'], idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
   /**
    * POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
    * proven receipt.
    */
-  archiveRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveRemoveReader(key: string, fields: RouteFields['archiveRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/archive/{key}/revoke. Calls `archive.revoke`, and answers with the proven receipt.
    */
-  archiveRevoke(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveRevoke(key: string, fields: RouteFields['archiveRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/archive. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -207,17 +207,17 @@ export class Routes {
   /**
    * POST /v1/staff. Assigns a staff number to an operator; an empty one removes it.
    */
-  assignStaff(fields: { 'operator'?: string; 'staff'?: string }): Promise<{ 'operator'?: string; 'staff'?: string }>;
+  assignStaff(fields: RouteFields['assignStaff']): Promise<{ 'operator'?: string; 'staff'?: string }>;
   /**
    * POST /v1/authorisation/{key}/accept. Calls `authorisation.accept`, and answers with the
    * proven receipt.
    */
-  authorisationAccept(key: string, fields: { 'person'?: string; 'records'?: Array<string>; 'unit'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationAccept(key: string, fields: RouteFields['authorisationAccept'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/authorisation/{key}/approve. Calls `authorisation.approve`, and answers with the
    * proven receipt.
    */
-  authorisationApprove(key: string, fields: { 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationApprove(key: string, fields: RouteFields['authorisationApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/authorisation/{key}/certificate. The record's facts and trail as PDF, with their
    * proof attached.
@@ -232,7 +232,7 @@ export class Routes {
    * POST /v1/authorisation/{key}/grant. Calls `authorisation.grant`, and answers with the
    * proven receipt.
    */
-  authorisationGrant(key: string, fields: { 'account'?: string; 'facts'?: AuthorisationsFacts; 'tags'?: Array<string> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationGrant(key: string, fields: RouteFields['authorisationGrant'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -242,17 +242,17 @@ export class Routes {
    * POST /v1/authorisation/{key}/refuse. Calls `authorisation.refuse`, and answers with the
    * proven receipt.
    */
-  authorisationRefuse(key: string, fields: { 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationRefuse(key: string, fields: RouteFields['authorisationRefuse'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/authorisation/{key}/request. Calls `authorisation.request`, and answers with the
    * proven receipt.
    */
-  authorisationRequest(key: string, fields: { 'code'?: string; 'facts'?: AuthorisationsFacts }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationRequest(key: string, fields: RouteFields['authorisationRequest'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/authorisation/{key}/revoke. Calls `authorisation.revoke`, and answers with the
    * proven receipt.
    */
-  authorisationRevoke(key: string, fields: { 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationRevoke(key: string, fields: RouteFields['authorisationRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/authorisation. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
@@ -292,7 +292,7 @@ export class Routes {
    * POST /v1/budget/{key}/certificate. Opens the record, and answers with a certificate that
    * its originals are compared by.
    */
-  budgetCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  budgetCertificateOfOriginals(key: string, fields: RouteFields['budgetCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * GET /v1/exports/budget. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -302,7 +302,7 @@ export class Routes {
    * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  budgetOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  budgetOpen(key: string, fields: RouteFields['budgetOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -326,12 +326,12 @@ export class Routes {
    * POST /v1/password. Draws a new password for the person who gives the present one, and ends
    * sessions.
    */
-  changePassword(fields: { 'password'?: string }): Promise<{ 'password'?: string }>;
+  changePassword(fields: RouteFields['changePassword']): Promise<{ 'password'?: string }>;
   /**
    * POST /v1/rules. Changes the named rules, immediately and permanently, and returns all
    * rules.
    */
-  changeRules(fields: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }): Promise<{ 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }>;
+  changeRules(fields: RouteFields['changeRules']): Promise<{ 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }>;
   /**
    * GET /v1/changes. Searches the trails of records, the newest event first. Each hit is
    * proven.
@@ -341,38 +341,38 @@ export class Routes {
    * POST /v1/identity/checks. Has the provider check a person, and records its signed outcome,
    * a failure too.
    */
-  checkPerson(fields: { 'application'?: string; 'authorisation'?: string; 'challenge'?: string; 'code'?: string; 'grantee'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'name'?: string; 'person'?: string; 'phone'?: string; 'picture'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'check'?: { 'outcome'?: { 'means'?: string; 'notice'?: string; 'outcome'?: 'failed' | 'recognised' | 'verified'; 'person'?: string; 'provider'?: string; 'signature'?: string; 'standIn'?: boolean; 'terms'?: { 'account'?: string; 'application'?: string; 'authorisation'?: string; 'chain'?: string; 'grantee'?: string; 'id'?: string; 'purpose'?: string }; 'timeMs'?: number }; 'salt'?: string }; 'notice'?: string; 'standIn'?: boolean; 'verified'?: boolean }>;
+  checkPerson(fields: RouteFields['checkPerson'], idempotencyKey?: string): Promise<{ 'check'?: { 'outcome'?: { 'means'?: string; 'notice'?: string; 'outcome'?: 'failed' | 'recognised' | 'verified'; 'person'?: string; 'provider'?: string; 'signature'?: string; 'standIn'?: boolean; 'terms'?: { 'account'?: string; 'application'?: string; 'authorisation'?: string; 'chain'?: string; 'grantee'?: string; 'id'?: string; 'purpose'?: string }; 'timeMs'?: number }; 'salt'?: string }; 'notice'?: string; 'standIn'?: boolean; 'verified'?: boolean }>;
   /**
    * POST /v1/claim/{key}/accept. Calls `claim.accept`, and answers with the proven receipt.
    */
-  claimAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  claimAccept(key: string, fields: RouteFields['claimAccept'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/addReader. Calls `claim.addReader`, and answers with the proven
    * receipt.
    */
-  claimAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAddReader(key: string, fields: RouteFields['claimAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/annul. Calls `claim.annul`, and answers with the proven receipt.
    */
-  claimAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAnnul(key: string, fields: RouteFields['claimAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/annulReview. Calls `claim.annulReview`, and answers with the proven
    * receipt.
    */
-  claimAnnulReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  claimAnnulReview(key: string, fields: RouteFields['claimAnnulReview'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/approve. Calls `claim.approve`, and answers with the proven receipt.
    */
-  claimApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
+  claimApprove(key: string, fields: RouteFields['claimApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt.
    */
-  claimAssess(key: string, fields: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'distinct'?: string; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'sharesFen'?: Array<number>; 'version'?: number; 'yearly'?: boolean }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAssess(key: string, fields: RouteFields['claimAssess'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
    */
-  claimCalculate(key: string, fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number }): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean; 'withoutPatient'?: boolean }>;
+  claimCalculate(key: string, fields: RouteFields['claimCalculate']): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean; 'withoutPatient'?: boolean }>;
   /**
    * GET /v1/claim/{key}/calculation. Each step of a calculated claim; of a granted one, by its
    * policy's version then.
@@ -387,35 +387,35 @@ export class Routes {
    * POST /v1/claim/{key}/certificate. Opens the record, and answers with a certificate that its
    * originals are compared by.
    */
-  claimCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  claimCertificateOfOriginals(key: string, fields: RouteFields['claimCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
    * receipt.
    */
-  claimCheckDebt(key: string, fields: { 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<ClaimsLeftOut>; 'period'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimCheckDebt(key: string, fields: RouteFields['claimCheckDebt'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
-  claimComplete(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
+  claimComplete(key: string, fields: RouteFields['claimComplete'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/claim/{key}/confirmBasis. Calls `claim.confirmBasis`, and answers with the proven
    * receipt.
    */
-  claimConfirmBasis(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimConfirmBasis(key: string, fields: RouteFields['claimConfirmBasis'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that moves
    * the difference.
    */
-  claimCorrect(key: string, fields: { 'catalogues'?: Array<string>; 'distinct'?: string; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'claim'?: string; 'correction'?: string; 'differenceFen'?: number; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }>;
+  claimCorrect(key: string, fields: RouteFields['claimCorrect'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'claim'?: string; 'correction'?: string; 'differenceFen'?: number; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }>;
   /**
    * POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt.
    */
-  claimDecide(key: string, fields: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
+  claimDecide(key: string, fields: RouteFields['claimDecide'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/differences. The calculated claims of a year of care that are due another amount
    * today.
    */
-  claimDifferences(fields: { 'catalogues'?: Array<string>; 'policies'?: Array<string>; 'year'?: number }): Promise<{ 'differences'?: Array<{ 'claim'?: string; 'differenceFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }> }>;
+  claimDifferences(fields: RouteFields['claimDifferences']): Promise<{ 'differences'?: Array<{ 'claim'?: string; 'differenceFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }> }>;
   /**
    * GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -425,7 +425,7 @@ export class Routes {
    * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
    * and policy.
    */
-  claimGrant(key: string, fields: { 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'seriousFen'?: number; 'uncoveredFen'?: number; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimGrant(key: string, fields: RouteFields['claimGrant'], idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -449,54 +449,54 @@ export class Routes {
    * POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
    * returned one. Then enters its payee, accepts and assesses it.
    */
-  claimMake(key: string, fields: { 'aidFen'?: number; 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'seriousFen'?: number; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimMake(key: string, fields: RouteFields['claimMake'], idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
    */
-  claimNamePayee(key: string, fields: { 'account'?: string; 'bank'?: string; 'city'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'replace'?: boolean; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimNamePayee(key: string, fields: RouteFields['claimNamePayee'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  claimOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  claimOpen(key: string, fields: RouteFields['claimOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
    */
-  claimPapers(key: string, fields: { 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'grade'?: string; 'overLimitFen'?: number; 'policy'?: string; 'uncoveredFen'?: number }): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean; 'withoutPatient'?: boolean }>;
+  claimPapers(key: string, fields: RouteFields['claimPapers']): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean; 'withoutPatient'?: boolean }>;
   /**
    * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
    * reviews the claim.
    */
-  claimPass(key: string, fields: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'version'?: number }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
+  claimPass(key: string, fields: RouteFields['claimPass'], idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/claim/{key}/payer. Opens a person's invoices for a new claim, and gives their name
    * and insurance.
    */
-  claimPayer(key: string, fields: { 'identityNumber'?: string; 'invoices'?: Array<string> }): Promise<{ 'insurance'?: string; 'name'?: string }>;
+  claimPayer(key: string, fields: RouteFields['claimPayer']): Promise<{ 'insurance'?: string; 'name'?: string }>;
   /**
    * POST /v1/claim/{key}/post. Posts a decided claim and completes its approval, as the flow
    * `postings` does.
    */
-  claimPost(key: string, fields: Record<string, any>, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  claimPost(key: string, fields: RouteFields['claimPost'], idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/claim/{key}/refuse. Calls `claim.refuse`, and answers with the proven receipt.
    */
-  claimRefuse(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  claimRefuse(key: string, fields: RouteFields['claimRefuse'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/removeReader. Calls `claim.removeReader`, and answers with the proven
    * receipt.
    */
-  claimRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimRemoveReader(key: string, fields: RouteFields['claimRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/return. Calls `claim.return`, and answers with the proven receipt.
    */
-  claimReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  claimReturn(key: string, fields: RouteFields['claimReturn'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/review. Calls `claim.review`, and answers with the proven receipt.
    */
-  claimReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
+  claimReview(key: string, fields: RouteFields['claimReview'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -523,21 +523,21 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven receipt.
    */
-  claimWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  claimWithdraw(key: string, fields: RouteFields['claimWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven receipt.
    */
-  claimWriteOff(key: string, fields: { 'amountFen'?: number; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimWriteOff(key: string, fields: RouteFields['claimWriteOff'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
    * second half, or drops it.
    */
-  confirmAppointment(key: string, fields: { 'drop'?: boolean; 'id'?: string }): Promise<{ 'password'?: string; 'waits'?: boolean }>;
+  confirmAppointment(key: string, fields: RouteFields['confirmAppointment']): Promise<{ 'password'?: string; 'waits'?: boolean }>;
   /**
    * POST /v1/restore/confirm. Confirms the staff list of a restored desk. The second manager
    * unlocks the logins.
    */
-  confirmStaff(fields: { 'id'?: string }): Promise<{ 'waits'?: boolean }>;
+  confirmStaff(fields: RouteFields['confirmStaff']): Promise<{ 'waits'?: boolean }>;
   /**
    * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
    */
@@ -558,11 +558,11 @@ export class Routes {
    * POST /v1/staff/{key}/dismiss. Ends a person's login and sessions. The name stays for the
    * trails.
    */
-  dismiss(key: string, fields: Record<string, any>): Promise<Record<string, any>>;
+  dismiss(key: string, fields: RouteFields['dismiss']): Promise<Record<string, any>>;
   /**
    * POST /v1/qr. The modules of a QR code.
    */
-  drawCode(fields: { 'text'?: string }): Promise<{ 'rows'?: Array<string> }>;
+  drawCode(fields: RouteFields['drawCode']): Promise<{ 'rows'?: Array<string> }>;
   /**
    * GET /v1/events. Server-sent events about records, from now on or from a position. Not
    * proven.
@@ -572,28 +572,28 @@ export class Routes {
    * POST /v1/scans. Files prints or scans as a business archive. With `record` and `version` it
    * updates one.
    */
-  fileScans(fields: { 'about'?: string; 'channel'?: string; 'code'?: string; 'date'?: number; 'files'?: Array<string>; 'institution'?: string; 'person'?: string; 'place'?: string; 'record'?: string; 'reference'?: string; 'remark'?: string; 'title'?: string; 'version'?: number; 'years'?: number }, idempotencyKey?: string): Promise<{ 'key'?: string; 'outcome'?: 'recorded' | 'known'; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  fileScans(fields: RouteFields['fileScans'], idempotencyKey?: string): Promise<{ 'key'?: string; 'outcome'?: 'recorded' | 'known'; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/persons. The key of a person's or unit's account, and their lists of the last 30
    * years.
    */
-  findPerson(fields: { 'person'?: string; 'unit'?: string }): Promise<{ 'account'?: string; 'lists'?: Array<{ 'key'?: string; 'kind'?: string; 'namespace'?: string; 'year'?: number }> }>;
+  findPerson(fields: RouteFields['findPerson']): Promise<{ 'account'?: string; 'lists'?: Array<{ 'key'?: string; 'kind'?: string; 'namespace'?: string; 'year'?: number }> }>;
   /**
    * POST /v1/fund/{key}/accept. Calls `fund.accept`, and answers with the proven receipt.
    */
-  fundAccept(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundAccept(key: string, fields: RouteFields['fundAccept'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/add. Calls `fund.add`, and answers with the proven receipt.
    */
-  fundAdd(key: string, fields: { 'payments'?: Array<FundsAddEntry> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundAdd(key: string, fields: RouteFields['fundAdd'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/addReader. Calls `fund.addReader`, and answers with the proven receipt.
    */
-  fundAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundAddReader(key: string, fields: RouteFields['fundAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/annul. Calls `fund.annul`, and answers with the proven receipt.
    */
-  fundAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundAnnul(key: string, fields: RouteFields['fundAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/answer. Records the bank's answer to an order, from its file.
    */
@@ -601,7 +601,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt.
    */
-  fundApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundApprove(key: string, fields: RouteFields['fundApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/fund/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -611,11 +611,11 @@ export class Routes {
    * POST /v1/fund/{key}/certificate. Opens the record, and answers with a certificate that its
    * originals are compared by.
    */
-  fundCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  fundCertificateOfOriginals(key: string, fields: RouteFields['fundCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/fund/{key}/correct. Calls `fund.correct`, and answers with the proven receipt.
    */
-  fundCorrect(key: string, fields: { 'reason'?: string; 'result'?: FundsResult }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundCorrect(key: string, fields: RouteFields['fundCorrect'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/exports/fund. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -625,7 +625,7 @@ export class Routes {
    * POST /v1/fund/{key}/forward. Sends a batch's trail with its proof to a member of another
    * chain.
    */
-  fundForward(key: string, fields: { 'channel'?: string; 'recipient'?: string }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundForward(key: string, fields: RouteFields['fundForward'], idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -642,30 +642,30 @@ export class Routes {
    * POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  fundOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  fundOpen(key: string, fields: RouteFields['fundOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt.
    */
-  fundOrder(key: string, fields: { 'despiteSuspensions'?: boolean; 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundOrder(key: string, fields: RouteFields['fundOrder'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/orderFile. Orders a batch if it is approved, and gives the bank's file
    * until the bank answers.
    */
-  fundOrderFile(key: string, fields: { 'account'?: string; 'despiteSuspensions'?: boolean; 'format'?: 'icbc' | 'cmb' | 'text'; 'profile'?: Record<string, any>; 'reason'?: string; 'version'?: number }): Promise<{ 'copy'?: number; 'count'?: number; 'file'?: string; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  fundOrderFile(key: string, fields: RouteFields['fundOrderFile']): Promise<{ 'copy'?: number; 'count'?: number; 'file'?: string; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
    * POST /v1/fund/{key}/override. Calls `fund.override`, and answers with the proven receipt.
    */
-  fundOverride(key: string, fields: { 'payments'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundOverride(key: string, fields: RouteFields['fundOverride'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/payees. Opens a batch's payee table, checks it against the ledger, and
    * lists the payees.
    */
-  fundPayees(key: string, fields: Record<string, any>): Promise<{ 'account'?: string; 'payees'?: Array<{ 'account'?: string; 'amountFen'?: number; 'bank'?: string; 'city'?: string; 'marks'?: Array<string>; 'name'?: string; 'payment'?: string }>; 'unnumbered'?: number; 'version'?: number }>;
+  fundPayees(key: string, fields: RouteFields['fundPayees']): Promise<{ 'account'?: string; 'payees'?: Array<{ 'account'?: string; 'amountFen'?: number; 'bank'?: string; 'city'?: string; 'marks'?: Array<string>; 'name'?: string; 'payment'?: string }>; 'unnumbered'?: number; 'version'?: number }>;
   /**
    * POST /v1/fund/{key}/pick. Makes a batch of approved claims: one payment for each, to its
    * payee.
    */
-  fundPick(key: string, fields: { 'account'?: string; 'bank'?: string; 'banks'?: Array<{ 'bank'?: string; 'city'?: string; 'claim'?: string }>; 'claims'?: Array<string>; 'date'?: number; 'summary'?: string }, idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
+  fundPick(key: string, fields: RouteFields['fundPick'], idempotencyKey?: string): Promise<{ 'count'?: number; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'status'?: string; 'totalFen'?: number; 'version'?: number }>;
   /**
    * POST /v1/fund/{key}/readAnswer. Compares the bank's file with the order, and counts its new
    * results. Records none.
@@ -674,40 +674,40 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt.
    */
-  fundReceive(key: string, fields: { 'file'?: string; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReceive(key: string, fields: RouteFields['fundReceive'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/recheck. Calls `fund.recheck`, and answers with the proven receipt.
    */
-  fundRecheck(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundRecheck(key: string, fields: RouteFields['fundRecheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/reconcile. Calls `fund.reconcile`, and answers with the proven receipt.
    */
-  fundReconcile(key: string, fields: { 'paid'?: FundsTally; 'reason'?: string; 'unpaid'?: FundsTally; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReconcile(key: string, fields: RouteFields['fundReconcile'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/release. Calls `fund.release`, and answers with the proven receipt.
    */
-  fundRelease(key: string, fields: { 'payments'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundRelease(key: string, fields: RouteFields['fundRelease'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/removeReader. Calls `fund.removeReader`, and answers with the proven
    * receipt.
    */
-  fundRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundRemoveReader(key: string, fields: RouteFields['fundRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/report. Calls `fund.report`, and answers with the proven receipt.
    */
-  fundReport(key: string, fields: { 'results'?: Array<FundsResult> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReport(key: string, fields: RouteFields['fundReport'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/return. Calls `fund.return`, and answers with the proven receipt.
    */
-  fundReturn(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundReturn(key: string, fields: RouteFields['fundReturn'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/review. Calls `fund.review`, and answers with the proven receipt.
    */
-  fundReview(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundReview(key: string, fields: RouteFields['fundReview'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/revoke. Calls `fund.revoke`, and answers with the proven receipt.
    */
-  fundRevoke(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundRevoke(key: string, fields: RouteFields['fundRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/fund. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -716,7 +716,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/setTerms. Calls `fund.setTerms`, and answers with the proven receipt.
    */
-  fundSetTerms(key: string, fields: { 'account'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundSetTerms(key: string, fields: RouteFields['fundSetTerms'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -724,7 +724,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/stop. Calls `fund.stop`, and answers with the proven receipt.
    */
-  fundStop(key: string, fields: { 'payments'?: Array<string>; 'reason'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundStop(key: string, fields: RouteFields['fundStop'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/table. Makes a batch from a payee table: a workbook or CSV.
    */
@@ -751,11 +751,11 @@ export class Routes {
    * POST /v1/invoice/{key}/addReader. Calls `invoice.addReader`, and answers with the proven
    * receipt.
    */
-  invoiceAddReader(key: string, fields: { 'channel'?: string; 'member'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceAddReader(key: string, fields: RouteFields['invoiceAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/annul. Calls `invoice.annul`, and answers with the proven receipt.
    */
-  invoiceAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceAnnul(key: string, fields: RouteFields['invoiceAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/invoice/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -765,7 +765,7 @@ export class Routes {
    * POST /v1/invoice/{key}/certificate. Opens the record, and answers with a certificate that
    * its originals are compared by.
    */
-  invoiceCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  invoiceCertificateOfOriginals(key: string, fields: RouteFields['invoiceCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * GET /v1/invoice/{key}/claims. The claims of this chain that name the invoice and have not
    * ended. Not proven.
@@ -775,12 +775,12 @@ export class Routes {
    * POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
    * proven receipt.
    */
-  invoiceConfirmPayer(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceConfirmPayer(key: string, fields: RouteFields['invoiceConfirmPayer'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/exchangePaper. Calls `invoice.exchangePaper`, and answers with the
    * proven receipt.
    */
-  invoiceExchangePaper(key: string, fields: { 'paperCode'?: string; 'paperNumber'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceExchangePaper(key: string, fields: RouteFields['invoiceExchangePaper'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/exports/invoice. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -794,7 +794,7 @@ export class Routes {
    * POST /v1/invoice/{key}/layout. Opens the record, and answers with a layout file that has
    * its originals inside.
    */
-  invoiceLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  invoiceLayout(key: string, fields: RouteFields['invoiceLayout'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * GET /v1/lists/invoice.matched/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -808,35 +808,35 @@ export class Routes {
   /**
    * POST /v1/invoice/{key}/lock. Calls `invoice.lock`, and answers with the proven receipt.
    */
-  invoiceLock(key: string, fields: { 'channel'?: string; 'expiresMs'?: number; 'purpose'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceLock(key: string, fields: RouteFields['invoiceLock'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  invoiceOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  invoiceOpen(key: string, fields: RouteFields['invoiceOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt.
    */
-  invoicePost(key: string, fields: { 'amountFen'?: number; 'channel'?: string; 'postingId'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoicePost(key: string, fields: RouteFields['invoicePost'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/preview. Opens the record, and answers with the pages of its layout,
    * in micrometres.
    */
-  invoicePreview(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
+  invoicePreview(key: string, fields: RouteFields['invoicePreview'], idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
   /**
    * POST /v1/invoice/{key}/print. Calls `invoice.print`, and answers with the proven receipt.
    */
-  invoicePrint(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoicePrint(key: string, fields: RouteFields['invoicePrint'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/removeReader. Calls `invoice.removeReader`, and answers with the
    * proven receipt.
    */
-  invoiceRemoveReader(key: string, fields: { 'channel'?: string; 'member'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceRemoveReader(key: string, fields: RouteFields['invoiceRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/reportPayment. Calls `invoice.reportPayment`, and answers with the
    * proven receipt.
    */
-  invoiceReportPayment(key: string, fields: { 'payment'?: InvoicesPayment; 'postingId'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceReportPayment(key: string, fields: RouteFields['invoiceReportPayment'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/invoice. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -859,25 +859,25 @@ export class Routes {
   /**
    * POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven receipt.
    */
-  invoiceUnlock(key: string, fields: { 'channel'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceUnlock(key: string, fields: RouteFields['invoiceUnlock'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/unpost. Calls `invoice.unpost`, and answers with the proven receipt.
    */
-  invoiceUnpost(key: string, fields: { 'channel'?: string; 'postingId'?: string; 'recipient'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceUnpost(key: string, fields: RouteFields['invoiceUnpost'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/codes. A one-time code that a person shows to a unit that wants to request
    * consent.
    */
-  issueCode(fields: { 'person'?: string; 'unit'?: string }): Promise<{ 'code'?: string; 'expiresMs'?: number }>;
+  issueCode(fields: RouteFields['issueCode']): Promise<{ 'code'?: string; 'expiresMs'?: number }>;
   /**
    * POST /v1/imports/{key}. Keeps or replaces the list of an import. Its key is 32 hexadecimal
    * digits.
    */
-  keepImportList(key: string, fields: { 'rows'?: Array<Record<string, any>>; 'summary'?: Record<string, any> }): Promise<{ 'key'?: string; 'summary'?: Record<string, any>; 'timeMs'?: number }>;
+  keepImportList(key: string, fields: RouteFields['keepImportList']): Promise<{ 'key'?: string; 'summary'?: Record<string, any>; 'timeMs'?: number }>;
   /**
    * POST /v1/sessions. Begins a person's session.
    */
-  logIn(fields: { 'operator'?: string; 'password'?: string }): Promise<{ 'idleSeconds'?: number; 'token'?: string }>;
+  logIn(fields: RouteFields['logIn']): Promise<{ 'idleSeconds'?: number; 'token'?: string }>;
   /**
    * DELETE /v1/sessions. Ends the session.
    */
@@ -890,16 +890,16 @@ export class Routes {
    * POST /v1/months/{key}/approve. Approves each reviewed claim of a month, but for those with
    * differences.
    */
-  monthApprove(key: string, fields: { 'despiteDifferences'?: boolean; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthApprove(key: string, fields: RouteFields['monthApprove'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions and
    * insurances.
    */
-  monthClaim(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthClaim(key: string, fields: RouteFields['monthClaim'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces.
    */
-  monthClear(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthClear(key: string, fields: RouteFields['monthClear'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
    * table of institutions.
@@ -908,16 +908,16 @@ export class Routes {
   /**
    * POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month.
    */
-  monthRefuse(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthRefuse(key: string, fields: RouteFields['monthRefuse'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
    * settlements changed.
    */
-  monthReturn(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthReturn(key: string, fields: RouteFields['monthReturn'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/review. Reviews each assessed claim of a month.
    */
-  monthReview(key: string, fields: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthReview(key: string, fields: RouteFields['monthReview'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ.
    */
@@ -930,12 +930,12 @@ export class Routes {
   /**
    * POST /v1/accounts. Opens the account of a person or unit, unless there is one.
    */
-  openAccount(fields: { 'insurance'?: string; 'name'?: string; 'person'?: string; 'place'?: string; 'unit'?: string }, idempotencyKey?: string): Promise<{ 'account'?: string; 'already'?: boolean }>;
+  openAccount(fields: RouteFields['openAccount'], idempotencyKey?: string): Promise<{ 'account'?: string; 'already'?: boolean }>;
   /**
    * POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
    * CHANNEL:SEQUENCE.
    */
-  packetOpen(key: string, fields: { 'purpose'?: string }): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'sender'?: string; 'sourceChain'?: string }>;
+  packetOpen(key: string, fields: RouteFields['packetOpen']): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'sender'?: string; 'sourceChain'?: string }>;
   /**
    * GET /v1/packets/{key}/trail. Packet CHANNEL:SEQUENCE of one direction, with all that this
    * chain did to it, proven.
@@ -954,7 +954,7 @@ export class Routes {
    * POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
    * records them.
    */
-  papersEnter(fields: { 'scan'?: string; 'table'?: string }, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string }, idempotencyKey?: string): Promise<{ 'invoices'?: Array<{ 'entry'?: 'entered' | 'recorded' | 'known'; 'invoice'?: string; 'refusal'?: string }>; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  papersEnter(fields: RouteFields['papersEnter'], parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string }, idempotencyKey?: string): Promise<{ 'invoices'?: Array<{ 'entry'?: 'entered' | 'recorded' | 'known'; 'invoice'?: string; 'refusal'?: string }>; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * GET /v1/patientPage. The address of the page for insured persons; empty if the desk knows
    * none.
@@ -969,7 +969,7 @@ export class Routes {
    * POST /v1/payment/{key}/certificate. Opens the record, and answers with a certificate that
    * its originals are compared by.
    */
-  paymentCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  paymentCertificateOfOriginals(key: string, fields: RouteFields['paymentCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * GET /v1/exports/payment. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -994,7 +994,7 @@ export class Routes {
    * POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  paymentOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  paymentOpen(key: string, fields: RouteFields['paymentOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -1021,7 +1021,7 @@ export class Routes {
   /**
    * POST /v1/years. A person's visits of a year, and the deductibles and caps that are left.
    */
-  personYear(fields: { 'person'?: string; 'policies'?: Array<string>; 'year'?: number }): Promise<{ 'limits'?: Array<{ 'capFen'?: number; 'capLeftFen'?: number; 'conditions'?: string; 'deductibleFen'?: number; 'deductibleLeftFen'?: number; 'policy'?: string; 'usedFen'?: number }>; 'pending'?: Array<string>; 'proofs'?: Array<string>; 'visits'?: Array<{ 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'eligibleFen'?: number; 'institution'?: string; 'insurance'?: string; 'pooledFen'?: number; 'records'?: Array<string>; 'reversed'?: boolean; 'seriousFen'?: number }>; 'year'?: number }>;
+  personYear(fields: RouteFields['personYear']): Promise<{ 'limits'?: Array<{ 'capFen'?: number; 'capLeftFen'?: number; 'conditions'?: string; 'deductibleFen'?: number; 'deductibleLeftFen'?: number; 'policy'?: string; 'usedFen'?: number }>; 'pending'?: Array<string>; 'proofs'?: Array<string>; 'visits'?: Array<{ 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'eligibleFen'?: number; 'institution'?: string; 'insurance'?: string; 'pooledFen'?: number; 'records'?: Array<string>; 'reversed'?: boolean; 'seriousFen'?: number }>; 'year'?: number }>;
   /**
    * GET /v1/templates/policy. An empty workbook with the columns of a policy's table.
    */
@@ -1030,17 +1030,17 @@ export class Routes {
    * POST /v1/proposals/{key}. Proposes changes, in the JSON of `yilian governance propose
    * --changes`.
    */
-  propose(key: string, fields: { 'changes'?: Array<Record<string, any>>; 'hours'?: number; 'reason'?: string }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  propose(key: string, fields: RouteFields['propose'], idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/publication/{key}/approve. Calls `publication.approve`, and answers with the
    * proven receipt.
    */
-  publicationApprove(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationApprove(key: string, fields: RouteFields['publicationApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/publication/{key}/assess. Classifies charges by this catalogue, and computes what
    * a policy pays. Records nothing.
    */
-  publicationAssess(key: string, fields: { 'care'?: string; 'charges'?: Array<{ 'amountFen'?: number; 'code'?: string; 'quantity'?: number | string }>; 'codes'?: string; 'date'?: number; 'earlierEligibleFen'?: number; 'earlierPaidFen'?: Array<number>; 'grade'?: string; 'groups'?: Array<string>; 'place'?: string; 'policy'?: string }): Promise<{ 'charges'?: Array<{ 'code'?: string; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'grade'?: string; 'listed'?: boolean; 'name'?: string; 'overLimitFen'?: number; 'uncoveredFen'?: number }>; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'height'?: number; 'overLimitFen'?: number; 'paidFen'?: number; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }>; 'uncoveredFen'?: number }>;
+  publicationAssess(key: string, fields: RouteFields['publicationAssess']): Promise<{ 'charges'?: Array<{ 'code'?: string; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'grade'?: string; 'listed'?: boolean; 'name'?: string; 'overLimitFen'?: number; 'uncoveredFen'?: number }>; 'eligibleFen'?: number; 'firstSelfPaidFen'?: number; 'height'?: number; 'overLimitFen'?: number; 'paidFen'?: number; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }>; 'uncoveredFen'?: number }>;
   /**
    * GET /v1/publication/{key}/certificate. The record's facts and trail as PDF, with their
    * proof attached.
@@ -1055,7 +1055,7 @@ export class Routes {
    * POST /v1/publication/{key}/discard. Calls `publication.discard`, and answers with the
    * proven receipt.
    */
-  publicationDiscard(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationDiscard(key: string, fields: RouteFields['publicationDiscard'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
@@ -1076,7 +1076,7 @@ export class Routes {
    * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  publicationOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  publicationOpen(key: string, fields: RouteFields['publicationOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
    * version of it.
@@ -1096,7 +1096,7 @@ export class Routes {
    * POST /v1/publication/{key}/setItems. Calls `publication.setItems`, and answers with the
    * proven receipt.
    */
-  publicationSetItems(key: string, fields: { 'items'?: Array<PublicationsItem> }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationSetItems(key: string, fields: RouteFields['publicationSetItems'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -1120,7 +1120,7 @@ export class Routes {
    * POST /v1/publication/{key}/withdraw. Calls `publication.withdraw`, and answers with the
    * proven receipt.
    */
-  publicationWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationWithdraw(key: string, fields: RouteFields['publicationWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/files. Identifies which invoice or settlement a file or a picture of a QR code is
    * about.
@@ -1144,22 +1144,22 @@ export class Routes {
    * POST /v1/applications. Sends an application for reimbursement to its province. Sending it
    * again is harmless.
    */
-  sendApplication(fields: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'number'?: string; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } }): Promise<{ 'already'?: boolean; 'cause'?: { 'code'?: string; 'remedy'?: string }; 'claim'?: string; 'grantedFen'?: number; 'number'?: string; 'packet'?: string; 'status'?: string }>;
+  sendApplication(fields: RouteFields['sendApplication']): Promise<{ 'already'?: boolean; 'cause'?: { 'code'?: string; 'remedy'?: string }; 'claim'?: string; 'grantedFen'?: number; 'number'?: string; 'packet'?: string; 'status'?: string }>;
   /**
    * POST /v1/identity/codes. Has the provider send a code to a person's phone, for a check by
    * SMS.
    */
-  sendSmsCode(fields: { 'account'?: string; 'grantee'?: string; 'holder'?: string; 'name'?: string; 'person'?: string; 'phone'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'challenge'?: string; 'notice'?: string; 'standIn'?: boolean }>;
+  sendSmsCode(fields: RouteFields['sendSmsCode'], idempotencyKey?: string): Promise<{ 'challenge'?: string; 'notice'?: string; 'standIn'?: boolean }>;
   /**
    * POST /v1/settlement/{key}/addReader. Calls `settlement.addReader`, and answers with the
    * proven receipt.
    */
-  settlementAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementAddReader(key: string, fields: RouteFields['settlementAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/annul. Calls `settlement.annul`, and answers with the proven
    * receipt.
    */
-  settlementAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementAnnul(key: string, fields: RouteFields['settlementAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/settlement/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -1169,27 +1169,27 @@ export class Routes {
    * POST /v1/settlement/{key}/certificate. Opens the record, and answers with a certificate
    * that its originals are compared by.
    */
-  settlementCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  settlementCertificateOfOriginals(key: string, fields: RouteFields['settlementCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/settlement/{key}/compareCopy. Calls `settlement.compareCopy`, and answers with the
    * proven receipt.
    */
-  settlementCompareCopy(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementCompareCopy(key: string, fields: RouteFields['settlementCompareCopy'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/confirm. Calls `settlement.confirm`, and answers with the proven
    * receipt.
    */
-  settlementConfirm(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementConfirm(key: string, fields: RouteFields['settlementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/confirmDecision. Calls `settlement.confirmDecision`, and answers
    * with the proven receipt.
    */
-  settlementConfirmDecision(key: string, fields: { 'invoice'?: string; 'reason'?: string; 'verdict'?: SettlementsDecideVerdict }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementConfirmDecision(key: string, fields: RouteFields['settlementConfirmDecision'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/decide. Calls `settlement.decide`, and answers with the proven
    * receipt.
    */
-  settlementDecide(key: string, fields: { 'invoice'?: string; 'reason'?: string; 'verdict'?: SettlementsDecideVerdict }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementDecide(key: string, fields: RouteFields['settlementDecide'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/exports/settlement. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
@@ -1203,12 +1203,12 @@ export class Routes {
    * POST /v1/settlement/{key}/layout. Opens the record, and answers with a layout file that has
    * its originals inside.
    */
-  settlementLayout(key: string, fields: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  settlementLayout(key: string, fields: RouteFields['settlementLayout'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/settlement/{key}/link. Calls `settlement.link`, and answers with the proven
    * receipt.
    */
-  settlementLink(key: string, fields: { 'invoice'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementLink(key: string, fields: RouteFields['settlementLink'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -1233,32 +1233,32 @@ export class Routes {
    * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  settlementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  settlementOpen(key: string, fields: RouteFields['settlementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
    * layout, in micrometres.
    */
-  settlementPreview(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
+  settlementPreview(key: string, fields: RouteFields['settlementPreview'], idempotencyKey?: string): Promise<{ 'height'?: number; 'pages'?: Array<Array<{ 'boxes'?: Array<Array<number>>; 'colour'?: string; 'sort'?: string; 'text'?: string }>>; 'width'?: number }>;
   /**
    * POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
    * receipt.
    */
-  settlementRefund(key: string, fields: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementRefund(key: string, fields: RouteFields['settlementRefund'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/removeReader. Calls `settlement.removeReader`, and answers with
    * the proven receipt.
    */
-  settlementRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementRemoveReader(key: string, fields: RouteFields['settlementRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/reserve. Calls `settlement.reserve`, and answers with the proven
    * receipt.
    */
-  settlementReserve(key: string, fields: { 'invoice'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementReserve(key: string, fields: RouteFields['settlementReserve'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/revoke. Calls `settlement.revoke`, and answers with the proven
    * receipt.
    */
-  settlementRevoke(key: string, fields: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementRevoke(key: string, fields: RouteFields['settlementRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/settlement. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
@@ -1282,12 +1282,12 @@ export class Routes {
    * POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded the
    * invoice; with `revoke` frees it.
    */
-  settlementUpload(key: string, fields: { 'channel'?: string; 'recipient'?: string; 'revoke'?: boolean }, idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementUpload(key: string, fields: RouteFields['settlementUpload'], idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/void. Calls `settlement.void`, and answers with the proven
    * receipt.
    */
-  settlementVoid(key: string, fields: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementVoid(key: string, fields: RouteFields['settlementVoid'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/staff. The operators with their posts, and the changes that wait for a second
    * manager.
@@ -1297,12 +1297,12 @@ export class Routes {
    * POST /v1/statement/{key}/addReader. Calls `statement.addReader`, and answers with the
    * proven receipt.
    */
-  statementAddReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementAddReader(key: string, fields: RouteFields['statementAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/statement/{key}/annul. Calls `statement.annul`, and answers with the proven
    * receipt.
    */
-  statementAnnul(key: string, fields: Record<string, any>, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementAnnul(key: string, fields: RouteFields['statementAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/statement/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -1312,17 +1312,17 @@ export class Routes {
    * POST /v1/statement/{key}/certificate. Opens the record, and answers with a certificate that
    * its originals are compared by.
    */
-  statementCertificateOfOriginals(key: string, fields: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string }, idempotencyKey?: string): Promise<Uint8Array>;
+  statementCertificateOfOriginals(key: string, fields: RouteFields['statementCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
    * POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
    * receipt.
    */
-  statementConfirm(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementConfirm(key: string, fields: RouteFields['statementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/statement/{key}/dispute. Calls `statement.dispute`, and answers with the proven
    * receipt.
    */
-  statementDispute(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementDispute(key: string, fields: RouteFields['statementDispute'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/exports/statement. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -1332,7 +1332,7 @@ export class Routes {
    * POST /v1/statement/{key}/gap. Computes a year's gap and its shares, and issues them as
    * statements.
    */
-  statementGap(key: string, fields: { 'baseFen'?: number; 'basis'?: 'accrual' | 'cash' | 'reported'; 'dueDate'?: number; 'governmentFen'?: number; 'insurance'?: string; 'own'?: boolean; 'recipient'?: string; 'region'?: string; 'reports'?: Array<string>; 'shares'?: string; 'update'?: boolean; 'year'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'statements'?: Array<{ 'advancedFen'?: number; 'key'?: string; 'lines'?: Array<{ 'count'?: number; 'fen'?: number; 'item'?: string }>; 'sort'?: string; 'unassignedFen'?: number }> }>;
+  statementGap(key: string, fields: RouteFields['statementGap'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'statements'?: Array<{ 'advancedFen'?: number; 'key'?: string; 'lines'?: Array<{ 'count'?: number; 'fen'?: number; 'item'?: string }>; 'sort'?: string; 'unassignedFen'?: number }> }>;
   /**
    * POST /v1/statement. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -1351,12 +1351,12 @@ export class Routes {
    * POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  statementOpen(key: string, fields: { 'authorisation'?: string; 'purpose'?: string }, idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  statementOpen(key: string, fields: RouteFields['statementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with the
    * proven receipt.
    */
-  statementRemoveReader(key: string, fields: { 'member'?: string }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementRemoveReader(key: string, fields: RouteFields['statementRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/statement. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -1380,17 +1380,17 @@ export class Routes {
    * POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
    * receipt.
    */
-  statementUphold(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementUphold(key: string, fields: RouteFields['statementUphold'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/statement/{key}/withdraw. Calls `statement.withdraw`, and answers with the proven
    * receipt.
    */
-  statementWithdraw(key: string, fields: { 'reason'?: string; 'version'?: number }, parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementWithdraw(key: string, fields: RouteFields['statementWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/bankProfiles/{key}. Stores the profile of a bank's organisation. Without `profile`
    * it removes that.
    */
-  storeBankProfile(key: string, fields: { 'profile'?: Record<string, any> }): Promise<{ 'formats'?: Array<{ 'elements'?: Array<Record<string, any>>; 'name'?: string }>; 'profiles'?: Record<string, any> }>;
+  storeBankProfile(key: string, fields: RouteFields['storeBankProfile']): Promise<{ 'formats'?: Array<{ 'elements'?: Array<Record<string, any>>; 'name'?: string }>; 'profiles'?: Record<string, any> }>;
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
@@ -1410,11 +1410,179 @@ export class Routes {
    * POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final; repeating
    * is safe.
    */
-  vote(key: string, fields: { 'approve'?: boolean; 'opinion'?: string }): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  vote(key: string, fields: RouteFields['vote']): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * GET /v1/votes. Open governance proposals, with their changes in the caller's language.
    */
   votes(): Promise<{ 'height'?: number; 'needed'?: number; 'proposals'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'deadlineMs'?: number; 'id'?: string; 'organisation'?: string; 'reason'?: string }> }>;
+}
+
+/** The fields that routes take, named after the route. The desk says which it needs. */
+export interface RouteFields {
+  accountAddTag: { 'tag'?: AccountsTag };
+  accountAdoptFiling: { 'key'?: string; 'standing'?: AccountsStanding; 'version'?: number };
+  accountAnnul: Record<string, any>;
+  accountCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  accountCheckIdentity: { 'check'?: AccountsIdentityCheck };
+  accountClose: { 'reason'?: string; 'version'?: number };
+  accountConfirmStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
+  accountEndStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
+  accountEndTag: { 'tag'?: AccountsTag };
+  accountListOpen: { 'name'?: string; 'purpose'?: string };
+  accountMoveEnrolment: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
+  accountName: { 'name'?: string };
+  accountOpen: { 'authorisation'?: string; 'purpose'?: string };
+  accountSetStanding: { 'standing'?: AccountsStanding };
+  aidCheck: { 'measure'?: 'selfPaid' | 'paid'; 'persons'?: Array<string>; 'thresholds'?: string; 'year'?: number };
+  appoint: { 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'posts'?: Array<string> };
+  archiveAddReader: { 'member'?: string };
+  archiveAnnul: Record<string, any>;
+  archiveCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  archiveCheck: { 'check'?: ArchivesCheck };
+  archiveLayout: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string };
+  archiveOpen: { 'authorisation'?: string; 'purpose'?: string };
+  archivePreview: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  archiveRemoveReader: { 'member'?: string };
+  archiveRevoke: { 'reason'?: string; 'version'?: number };
+  assignStaff: { 'operator'?: string; 'staff'?: string };
+  authorisationAccept: { 'person'?: string; 'records'?: Array<string>; 'unit'?: string };
+  authorisationApprove: { 'reason'?: string };
+  authorisationGrant: { 'account'?: string; 'facts'?: AuthorisationsFacts; 'tags'?: Array<string> };
+  authorisationRefuse: { 'reason'?: string };
+  authorisationRequest: { 'code'?: string; 'facts'?: AuthorisationsFacts };
+  authorisationRevoke: { 'reason'?: string };
+  budgetCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  budgetOpen: { 'authorisation'?: string; 'purpose'?: string };
+  changePassword: { 'password'?: string };
+  changeRules: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> };
+  checkPerson: { 'application'?: string; 'authorisation'?: string; 'challenge'?: string; 'code'?: string; 'grantee'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'name'?: string; 'person'?: string; 'phone'?: string; 'picture'?: string; 'purpose'?: string };
+  claimAccept: { 'reason'?: string; 'version'?: number };
+  claimAddReader: { 'member'?: string };
+  claimAnnul: Record<string, any>;
+  claimAnnulReview: { 'reason'?: string; 'version'?: number };
+  claimApprove: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number };
+  claimAssess: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'distinct'?: string; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'sharesFen'?: Array<number>; 'version'?: number; 'yearly'?: boolean };
+  claimCalculate: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number };
+  claimCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  claimCheckDebt: { 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<ClaimsLeftOut>; 'period'?: number };
+  claimComplete: { 'reason'?: string; 'version'?: number };
+  claimConfirmBasis: { 'reason'?: string; 'version'?: number };
+  claimCorrect: { 'catalogues'?: Array<string>; 'distinct'?: string; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string };
+  claimDecide: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number };
+  claimDifferences: { 'catalogues'?: Array<string>; 'policies'?: Array<string>; 'year'?: number };
+  claimGrant: { 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'seriousFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
+  claimMake: { 'aidFen'?: number; 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'seriousFen'?: number; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number };
+  claimNamePayee: { 'account'?: string; 'bank'?: string; 'city'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'replace'?: boolean; 'version'?: number };
+  claimOpen: { 'authorisation'?: string; 'purpose'?: string };
+  claimPapers: { 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'grade'?: string; 'overLimitFen'?: number; 'policy'?: string; 'uncoveredFen'?: number };
+  claimPass: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'version'?: number };
+  claimPayer: { 'identityNumber'?: string; 'invoices'?: Array<string> };
+  claimPost: Record<string, any>;
+  claimRefuse: { 'reason'?: string; 'version'?: number };
+  claimRemoveReader: { 'member'?: string };
+  claimReturn: { 'reason'?: string; 'version'?: number };
+  claimReview: { 'reason'?: string; 'version'?: number };
+  claimWithdraw: { 'reason'?: string; 'version'?: number };
+  claimWriteOff: { 'amountFen'?: number; 'reason'?: string };
+  confirmAppointment: { 'drop'?: boolean; 'id'?: string };
+  confirmStaff: { 'id'?: string };
+  dismiss: Record<string, any>;
+  drawCode: { 'text'?: string };
+  fileScans: { 'about'?: string; 'channel'?: string; 'code'?: string; 'date'?: number; 'files'?: Array<string>; 'institution'?: string; 'person'?: string; 'place'?: string; 'record'?: string; 'reference'?: string; 'remark'?: string; 'title'?: string; 'version'?: number; 'years'?: number };
+  findPerson: { 'person'?: string; 'unit'?: string };
+  fundAccept: { 'reason'?: string; 'version'?: number };
+  fundAdd: { 'payments'?: Array<FundsAddEntry> };
+  fundAddReader: { 'member'?: string };
+  fundAnnul: Record<string, any>;
+  fundApprove: { 'reason'?: string; 'version'?: number };
+  fundCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  fundCorrect: { 'reason'?: string; 'result'?: FundsResult };
+  fundForward: { 'channel'?: string; 'recipient'?: string };
+  fundOpen: { 'authorisation'?: string; 'purpose'?: string };
+  fundOrder: { 'despiteSuspensions'?: boolean; 'reason'?: string; 'version'?: number };
+  fundOrderFile: { 'account'?: string; 'despiteSuspensions'?: boolean; 'format'?: 'icbc' | 'cmb' | 'text'; 'profile'?: Record<string, any>; 'reason'?: string; 'version'?: number };
+  fundOverride: { 'payments'?: Array<string>; 'reason'?: string };
+  fundPayees: Record<string, any>;
+  fundPick: { 'account'?: string; 'bank'?: string; 'banks'?: Array<{ 'bank'?: string; 'city'?: string; 'claim'?: string }>; 'claims'?: Array<string>; 'date'?: number; 'summary'?: string };
+  fundReceive: { 'file'?: string; 'reason'?: string };
+  fundRecheck: { 'reason'?: string; 'version'?: number };
+  fundReconcile: { 'paid'?: FundsTally; 'reason'?: string; 'unpaid'?: FundsTally; 'version'?: number };
+  fundRelease: { 'payments'?: Array<string>; 'reason'?: string };
+  fundRemoveReader: { 'member'?: string };
+  fundReport: { 'results'?: Array<FundsResult> };
+  fundReturn: { 'reason'?: string; 'version'?: number };
+  fundReview: { 'reason'?: string; 'version'?: number };
+  fundRevoke: { 'reason'?: string; 'version'?: number };
+  fundSetTerms: { 'account'?: string };
+  fundStop: { 'payments'?: Array<string>; 'reason'?: string };
+  invoiceAddReader: { 'channel'?: string; 'member'?: string; 'recipient'?: string };
+  invoiceAnnul: Record<string, any>;
+  invoiceCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  invoiceConfirmPayer: Record<string, any>;
+  invoiceExchangePaper: { 'paperCode'?: string; 'paperNumber'?: string };
+  invoiceLayout: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string };
+  invoiceLock: { 'channel'?: string; 'expiresMs'?: number; 'purpose'?: string; 'recipient'?: string };
+  invoiceOpen: { 'authorisation'?: string; 'purpose'?: string };
+  invoicePost: { 'amountFen'?: number; 'channel'?: string; 'postingId'?: string; 'recipient'?: string };
+  invoicePreview: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  invoicePrint: Record<string, any>;
+  invoiceRemoveReader: { 'channel'?: string; 'member'?: string; 'recipient'?: string };
+  invoiceReportPayment: { 'payment'?: InvoicesPayment; 'postingId'?: string };
+  invoiceUnlock: { 'channel'?: string; 'recipient'?: string };
+  invoiceUnpost: { 'channel'?: string; 'postingId'?: string; 'recipient'?: string };
+  issueCode: { 'person'?: string; 'unit'?: string };
+  keepImportList: { 'rows'?: Array<Record<string, any>>; 'summary'?: Record<string, any> };
+  logIn: { 'operator'?: string; 'password'?: string };
+  monthApprove: { 'despiteDifferences'?: boolean; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
+  monthClaim: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string };
+  monthClear: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string };
+  monthRefuse: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
+  monthReturn: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
+  monthReview: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
+  openAccount: { 'insurance'?: string; 'name'?: string; 'person'?: string; 'place'?: string; 'unit'?: string };
+  packetOpen: { 'purpose'?: string };
+  papersEnter: { 'scan'?: string; 'table'?: string };
+  paymentCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  paymentOpen: { 'authorisation'?: string; 'purpose'?: string };
+  personYear: { 'person'?: string; 'policies'?: Array<string>; 'year'?: number };
+  propose: { 'changes'?: Array<Record<string, any>>; 'hours'?: number; 'reason'?: string };
+  publicationApprove: { 'reason'?: string; 'version'?: number };
+  publicationAssess: { 'care'?: string; 'charges'?: Array<{ 'amountFen'?: number; 'code'?: string; 'quantity'?: number | string }>; 'codes'?: string; 'date'?: number; 'earlierEligibleFen'?: number; 'earlierPaidFen'?: Array<number>; 'grade'?: string; 'groups'?: Array<string>; 'place'?: string; 'policy'?: string };
+  publicationDiscard: { 'reason'?: string; 'version'?: number };
+  publicationOpen: { 'authorisation'?: string; 'purpose'?: string };
+  publicationSetItems: { 'items'?: Array<PublicationsItem> };
+  publicationWithdraw: { 'reason'?: string; 'version'?: number };
+  sendApplication: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'insurance'?: string; 'invoices'?: Array<string>; 'number'?: string; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'region'?: string; 'settlements'?: Array<string>; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string } };
+  sendSmsCode: { 'account'?: string; 'grantee'?: string; 'holder'?: string; 'name'?: string; 'person'?: string; 'phone'?: string; 'purpose'?: string };
+  settlementAddReader: { 'member'?: string };
+  settlementAnnul: Record<string, any>;
+  settlementCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  settlementCompareCopy: Record<string, any>;
+  settlementConfirm: { 'reason'?: string; 'version'?: number };
+  settlementConfirmDecision: { 'invoice'?: string; 'reason'?: string; 'verdict'?: SettlementsDecideVerdict };
+  settlementDecide: { 'invoice'?: string; 'reason'?: string; 'verdict'?: SettlementsDecideVerdict };
+  settlementLayout: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string };
+  settlementLink: { 'invoice'?: string };
+  settlementOpen: { 'authorisation'?: string; 'purpose'?: string };
+  settlementPreview: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  settlementRefund: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number };
+  settlementRemoveReader: { 'member'?: string };
+  settlementReserve: { 'invoice'?: string };
+  settlementRevoke: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number };
+  settlementUpload: { 'channel'?: string; 'recipient'?: string; 'revoke'?: boolean };
+  settlementVoid: { 'channel'?: string; 'reason'?: string; 'recipient'?: string; 'version'?: number };
+  statementAddReader: { 'member'?: string };
+  statementAnnul: Record<string, any>;
+  statementCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  statementConfirm: { 'reason'?: string; 'version'?: number };
+  statementDispute: { 'reason'?: string; 'version'?: number };
+  statementGap: { 'baseFen'?: number; 'basis'?: 'accrual' | 'cash' | 'reported'; 'dueDate'?: number; 'governmentFen'?: number; 'insurance'?: string; 'own'?: boolean; 'recipient'?: string; 'region'?: string; 'reports'?: Array<string>; 'shares'?: string; 'update'?: boolean; 'year'?: number };
+  statementOpen: { 'authorisation'?: string; 'purpose'?: string };
+  statementRemoveReader: { 'member'?: string };
+  statementUphold: { 'reason'?: string; 'version'?: number };
+  statementWithdraw: { 'reason'?: string; 'version'?: number };
+  storeBankProfile: { 'profile'?: Record<string, any> };
+  vote: { 'approve'?: boolean; 'opinion'?: string };
 }
 
 export type AccountsAdoptFiling = { 'key'?: string; 'record'?: string; 'standing'?: AccountsStanding; 'version'?: number };

@@ -3,17 +3,19 @@
 
 from collections.abc import Iterator
 
+from . import fields as typed
+
 
 class Routes:
     def __init__(self, caller):
         self._caller = caller
 
-    def account_add_tag(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_add_tag(self, key: str, fields: typed.AccountAddTag | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/addTag. Calls `account.addTag`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "account/{key}/addTag", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_adopt_filing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_adopt_filing(self, key: str, fields: typed.AccountAdoptFiling | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/adoptFiling. Calls `account.adoptFiling`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "account/{key}/adoptFiling", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -28,32 +30,32 @@ class Routes:
         attached."""
         return self._caller.file("GET", "account/{key}/certificate", key=key)
 
-    def account_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def account_certificate_of_originals(self, key: str, fields: typed.AccountCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/account/{key}/certificate. Opens the record, and answers with a certificate
         that its originals are compared by."""
         return self._caller.file("POST", "account/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def account_check_identity(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_check_identity(self, key: str, fields: typed.AccountCheckIdentity | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "account/{key}/checkIdentity", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_close(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_close(self, key: str, fields: typed.AccountClose | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/close. Calls `account.close`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "account/{key}/close", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_confirm_standing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_confirm_standing(self, key: str, fields: typed.AccountConfirmStanding | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/confirmStanding. Calls `account.confirmStanding`, and answers
         with the proven receipt."""
         return self._caller.json("POST", "account/{key}/confirmStanding", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_end_standing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_end_standing(self, key: str, fields: typed.AccountEndStanding | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/endStanding. Calls `account.endStanding`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "account/{key}/endStanding", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_end_tag(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_end_tag(self, key: str, fields: typed.AccountEndTag | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/endTag. Calls `account.endTag`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "account/{key}/endTag", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -72,22 +74,22 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/account.listed/{key}", key=key)
 
-    def account_list_open(self, key: str, fields: dict) -> dict:
+    def account_list_open(self, key: str, fields: typed.AccountListOpen | dict) -> dict:
         """POST /v1/lists/account.listed/{key}/open. The entries in force of black:REGION or
         white:REGION, with their owners' names."""
         return self._caller.json("POST", "lists/account.listed/{key}/open", key=key, fields=fields)
 
-    def account_move_enrolment(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_move_enrolment(self, key: str, fields: typed.AccountMoveEnrolment | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/moveEnrolment. Calls `account.moveEnrolment`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "account/{key}/moveEnrolment", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_name(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def account_name(self, key: str, fields: typed.AccountName | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/name. Seals the name of the account's person or unit, or a new
         one."""
         return self._caller.json("POST", "account/{key}/name", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def account_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def account_open(self, key: str, fields: typed.AccountOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/open. Opens the record's files, by the member's own right or
         under an authorisation."""
         return self._caller.json("POST", "account/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -97,7 +99,7 @@ class Routes:
         may be missing."""
         return self._caller.json("GET", "account", parameters=parameters)
 
-    def account_set_standing(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def account_set_standing(self, key: str, fields: typed.AccountSetStanding | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "account/{key}/setStanding", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -120,7 +122,7 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "account/{key}/trail", key=key)
 
-    def aid_check(self, fields: dict) -> dict:
+    def aid_check(self, fields: typed.AidCheck | dict) -> dict:
         """POST /v1/aid. Lists the aided persons whose own share of a year is over their identity's
         line."""
         return self._caller.json("POST", "aid", fields=fields)
@@ -130,12 +132,12 @@ class Routes:
         number."""
         return self._caller.json("GET", "applications/{key}", key=key)
 
-    def appoint(self, key: str, fields: dict) -> dict:
+    def appoint(self, key: str, fields: typed.Appoint | dict) -> dict:
         """POST /v1/staff/{key}. Adds or changes the person with this login. Money posts need a
         second manager."""
         return self._caller.json("POST", "staff/{key}", key=key, fields=fields)
 
-    def archive_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def archive_add_reader(self, key: str, fields: typed.ArchiveAddReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/addReader. Calls `archive.addReader`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "archive/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -150,12 +152,12 @@ class Routes:
         attached."""
         return self._caller.file("GET", "archive/{key}/certificate", key=key)
 
-    def archive_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def archive_certificate_of_originals(self, key: str, fields: typed.ArchiveCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/archive/{key}/certificate. Opens the record, and answers with a certificate
         that its originals are compared by."""
         return self._caller.file("POST", "archive/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def archive_check(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def archive_check(self, key: str, fields: typed.ArchiveCheck | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "archive/{key}/check", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -169,7 +171,7 @@ class Routes:
         """POST /v1/archive. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
         return self._caller.json("POST", "archive", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def archive_layout(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def archive_layout(self, key: str, fields: typed.ArchiveLayout | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/archive/{key}/layout. Opens the record, and answers with a layout file that has
         its originals inside."""
         return self._caller.file("POST", "archive/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -179,22 +181,22 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/archive.person/{key}", key=key)
 
-    def archive_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def archive_open(self, key: str, fields: typed.ArchiveOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or
         under an authorisation."""
         return self._caller.json("POST", "archive/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def archive_preview(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def archive_preview(self, key: str, fields: typed.ArchivePreview | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its
         layout, in micrometres."""
         return self._caller.json("POST", "archive/{key}/preview", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def archive_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def archive_remove_reader(self, key: str, fields: typed.ArchiveRemoveReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "archive/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def archive_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def archive_revoke(self, key: str, fields: typed.ArchiveRevoke | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/revoke. Calls `archive.revoke`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "archive/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -218,16 +220,16 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "archive/{key}/trail", key=key)
 
-    def assign_staff(self, fields: dict) -> dict:
+    def assign_staff(self, fields: typed.AssignStaff | dict) -> dict:
         """POST /v1/staff. Assigns a staff number to an operator; an empty one removes it."""
         return self._caller.json("POST", "staff", fields=fields)
 
-    def authorisation_accept(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def authorisation_accept(self, key: str, fields: typed.AuthorisationAccept | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/authorisation/{key}/accept. Calls `authorisation.accept`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/accept", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def authorisation_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def authorisation_approve(self, key: str, fields: typed.AuthorisationApprove | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/authorisation/{key}/approve. Calls `authorisation.approve`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -242,7 +244,7 @@ class Routes:
         Cursor` names the next page."""
         return self._caller.file("GET", "exports/authorisation", parameters=parameters)
 
-    def authorisation_grant(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def authorisation_grant(self, key: str, fields: typed.AuthorisationGrant | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/authorisation/{key}/grant. Calls `authorisation.grant`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/grant", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -252,17 +254,17 @@ class Routes:
         be complete."""
         return self._caller.json("GET", "lists/authorisation.person/{key}", key=key)
 
-    def authorisation_refuse(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def authorisation_refuse(self, key: str, fields: typed.AuthorisationRefuse | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/authorisation/{key}/refuse. Calls `authorisation.refuse`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/refuse", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def authorisation_request(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def authorisation_request(self, key: str, fields: typed.AuthorisationRequest | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/authorisation/{key}/request. Calls `authorisation.request`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/request", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def authorisation_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def authorisation_revoke(self, key: str, fields: typed.AuthorisationRevoke | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/authorisation/{key}/revoke. Calls `authorisation.revoke`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -302,7 +304,7 @@ class Routes:
         attached."""
         return self._caller.file("GET", "budget/{key}/certificate", key=key)
 
-    def budget_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def budget_certificate_of_originals(self, key: str, fields: typed.BudgetCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/budget/{key}/certificate. Opens the record, and answers with a certificate that
         its originals are compared by."""
         return self._caller.file("POST", "budget/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -312,7 +314,7 @@ class Routes:
         names the next page."""
         return self._caller.file("GET", "exports/budget", parameters=parameters)
 
-    def budget_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def budget_open(self, key: str, fields: typed.BudgetOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under
         an authorisation."""
         return self._caller.json("POST", "budget/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -336,12 +338,12 @@ class Routes:
         that are left out."""
         return self._caller.json("GET", "budget/{key}/trail", key=key)
 
-    def change_password(self, fields: dict) -> dict:
+    def change_password(self, fields: typed.ChangePassword | dict) -> dict:
         """POST /v1/password. Draws a new password for the person who gives the present one, and
         ends sessions."""
         return self._caller.json("POST", "password", fields=fields)
 
-    def change_rules(self, fields: dict) -> dict:
+    def change_rules(self, fields: typed.ChangeRules | dict) -> dict:
         """POST /v1/rules. Changes the named rules, immediately and permanently, and returns all
         rules."""
         return self._caller.json("POST", "rules", fields=fields)
@@ -351,16 +353,16 @@ class Routes:
         proven."""
         return self._caller.json("GET", "changes", parameters=parameters)
 
-    def check_person(self, fields: dict, idempotency_key: str | None = None) -> dict:
+    def check_person(self, fields: typed.CheckPerson | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/identity/checks. Has the provider check a person, and records its signed
         outcome, a failure too."""
         return self._caller.json("POST", "identity/checks", fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def claim_accept(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_accept(self, key: str, fields: typed.ClaimAccept | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/accept. Calls `claim.accept`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/accept", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_add_reader(self, key: str, fields: typed.ClaimAddReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/addReader. Calls `claim.addReader`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -369,21 +371,21 @@ class Routes:
         """POST /v1/claim/{key}/annul. Calls `claim.annul`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/annul", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_annul_review(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_annul_review(self, key: str, fields: typed.ClaimAnnulReview | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/annulReview. Calls `claim.annulReview`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/annulReview", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_approve(self, key: str, fields: typed.ClaimApprove | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/approve. Calls `claim.approve`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_assess(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_assess(self, key: str, fields: typed.ClaimAssess | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/assess", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_calculate(self, key: str, fields: dict) -> dict:
+    def claim_calculate(self, key: str, fields: typed.ClaimCalculate | dict) -> dict:
         """POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and
         calculates a claim without making it."""
         return self._caller.json("POST", "claim/{key}/calculate", key=key, fields=fields)
@@ -398,36 +400,36 @@ class Routes:
         attached."""
         return self._caller.file("GET", "claim/{key}/certificate", key=key)
 
-    def claim_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def claim_certificate_of_originals(self, key: str, fields: typed.ClaimCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/claim/{key}/certificate. Opens the record, and answers with a certificate that
         its originals are compared by."""
         return self._caller.file("POST", "claim/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def claim_check_debt(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_check_debt(self, key: str, fields: typed.ClaimCheckDebt | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/checkDebt", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_complete(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_complete(self, key: str, fields: typed.ClaimComplete | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/complete", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_confirm_basis(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_confirm_basis(self, key: str, fields: typed.ClaimConfirmBasis | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/confirmBasis. Calls `claim.confirmBasis`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "claim/{key}/confirmBasis", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_correct(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_correct(self, key: str, fields: typed.ClaimCorrect | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that
         moves the difference."""
         return self._caller.json("POST", "claim/{key}/correct", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_decide(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_decide(self, key: str, fields: typed.ClaimDecide | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/decide", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_differences(self, fields: dict) -> dict:
+    def claim_differences(self, fields: typed.ClaimDifferences | dict) -> dict:
         """POST /v1/differences. The calculated claims of a year of care that are due another
         amount today."""
         return self._caller.json("POST", "differences", fields=fields)
@@ -437,7 +439,7 @@ class Routes:
         names the next page."""
         return self._caller.file("GET", "exports/claim", parameters=parameters)
 
-    def claim_grant(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def claim_grant(self, key: str, fields: typed.ClaimGrant | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
         and policy."""
         return self._caller.json("POST", "claim/{key}/grant", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -461,32 +463,32 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/claim.person/{key}", key=key)
 
-    def claim_make(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def claim_make(self, key: str, fields: typed.ClaimMake | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
         returned one. Then enters its payee, accepts and assesses it."""
         return self._caller.json("POST", "claim/{key}/make", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def claim_name_payee(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_name_payee(self, key: str, fields: typed.ClaimNamePayee | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/namePayee", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def claim_open(self, key: str, fields: typed.ClaimOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under
         an authorisation."""
         return self._caller.json("POST", "claim/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def claim_papers(self, key: str, fields: dict) -> dict:
+    def claim_papers(self, key: str, fields: typed.ClaimPapers | dict) -> dict:
         """POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
         today's calculation."""
         return self._caller.json("POST", "claim/{key}/papers", key=key, fields=fields)
 
-    def claim_pass(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def claim_pass(self, key: str, fields: typed.ClaimPass | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
         reviews the claim."""
         return self._caller.json("POST", "claim/{key}/pass", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def claim_payer(self, key: str, fields: dict) -> dict:
+    def claim_payer(self, key: str, fields: typed.ClaimPayer | dict) -> dict:
         """POST /v1/claim/{key}/payer. Opens a person's invoices for a new claim, and gives their
         name and insurance."""
         return self._caller.json("POST", "claim/{key}/payer", key=key, fields=fields)
@@ -496,20 +498,20 @@ class Routes:
         `postings` does."""
         return self._caller.json("POST", "claim/{key}/post", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def claim_refuse(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_refuse(self, key: str, fields: typed.ClaimRefuse | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/refuse. Calls `claim.refuse`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/refuse", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_remove_reader(self, key: str, fields: typed.ClaimRemoveReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/removeReader. Calls `claim.removeReader`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "claim/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_return(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_return(self, key: str, fields: typed.ClaimReturn | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/return. Calls `claim.return`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/return", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_review(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_review(self, key: str, fields: typed.ClaimReview | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/review. Calls `claim.review`, and answers with the proven receipt."""
         return self._caller.json("POST", "claim/{key}/review", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
@@ -536,22 +538,22 @@ class Routes:
         that are left out."""
         return self._caller.json("GET", "claim/{key}/trail", key=key)
 
-    def claim_withdraw(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_withdraw(self, key: str, fields: typed.ClaimWithdraw | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_write_off(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def claim_write_off(self, key: str, fields: typed.ClaimWriteOff | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "claim/{key}/writeOff", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def confirm_appointment(self, key: str, fields: dict) -> dict:
+    def confirm_appointment(self, key: str, fields: typed.ConfirmAppointment | dict) -> dict:
         """POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
         second half, or drops it."""
         return self._caller.json("POST", "staff/{key}/confirm", key=key, fields=fields)
 
-    def confirm_staff(self, fields: dict) -> dict:
+    def confirm_staff(self, fields: typed.ConfirmStaff | dict) -> dict:
         """POST /v1/restore/confirm. Confirms the staff list of a restored desk. The second manager
         unlocks the logins."""
         return self._caller.json("POST", "restore/confirm", fields=fields)
@@ -578,7 +580,7 @@ class Routes:
         trails."""
         return self._caller.json("POST", "staff/{key}/dismiss", key=key, fields=fields)
 
-    def draw_code(self, fields: dict) -> dict:
+    def draw_code(self, fields: typed.DrawCode | dict) -> dict:
         """POST /v1/qr. The modules of a QR code."""
         return self._caller.json("POST", "qr", fields=fields)
 
@@ -587,25 +589,25 @@ class Routes:
         proven."""
         return self._caller.stream("GET", "events", parameters=parameters)
 
-    def file_scans(self, fields: dict, idempotency_key: str | None = None) -> dict:
+    def file_scans(self, fields: typed.FileScans | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/scans. Files prints or scans as a business archive. With `record` and `version`
         it updates one."""
         return self._caller.json("POST", "scans", fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def find_person(self, fields: dict) -> dict:
+    def find_person(self, fields: typed.FindPerson | dict) -> dict:
         """POST /v1/persons. The key of a person's or unit's account, and their lists of the last
         30 years."""
         return self._caller.json("POST", "persons", fields=fields)
 
-    def fund_accept(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_accept(self, key: str, fields: typed.FundAccept | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/accept. Calls `fund.accept`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/accept", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_add(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_add(self, key: str, fields: typed.FundAdd | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/add. Calls `fund.add`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/add", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_add_reader(self, key: str, fields: typed.FundAddReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/addReader. Calls `fund.addReader`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "fund/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -618,7 +620,7 @@ class Routes:
         """POST /v1/fund/{key}/answer. Records the bank's answer to an order, from its file."""
         return self._caller.json("POST", "fund/{key}/answer", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_approve(self, key: str, fields: typed.FundApprove | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
@@ -627,12 +629,12 @@ class Routes:
         attached."""
         return self._caller.file("GET", "fund/{key}/certificate", key=key)
 
-    def fund_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def fund_certificate_of_originals(self, key: str, fields: typed.FundCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/fund/{key}/certificate. Opens the record, and answers with a certificate that
         its originals are compared by."""
         return self._caller.file("POST", "fund/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def fund_correct(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_correct(self, key: str, fields: typed.FundCorrect | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/correct. Calls `fund.correct`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/correct", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
@@ -641,7 +643,7 @@ class Routes:
         names the next page."""
         return self._caller.file("GET", "exports/fund", parameters=parameters)
 
-    def fund_forward(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def fund_forward(self, key: str, fields: typed.FundForward | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/forward. Sends a batch's trail with its proof to a member of another
         chain."""
         return self._caller.json("POST", "fund/{key}/forward", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -660,21 +662,21 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/fund.person/{key}", key=key)
 
-    def fund_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def fund_open(self, key: str, fields: typed.FundOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under
         an authorisation."""
         return self._caller.json("POST", "fund/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def fund_order(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_order(self, key: str, fields: typed.FundOrder | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/order", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_order_file(self, key: str, fields: dict) -> dict:
+    def fund_order_file(self, key: str, fields: typed.FundOrderFile | dict) -> dict:
         """POST /v1/fund/{key}/orderFile. Orders a batch if it is approved, and gives the bank's
         file until the bank answers."""
         return self._caller.json("POST", "fund/{key}/orderFile", key=key, fields=fields)
 
-    def fund_override(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_override(self, key: str, fields: typed.FundOverride | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/override. Calls `fund.override`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "fund/{key}/override", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -684,7 +686,7 @@ class Routes:
         and lists the payees."""
         return self._caller.json("POST", "fund/{key}/payees", key=key, fields=fields)
 
-    def fund_pick(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def fund_pick(self, key: str, fields: typed.FundPick | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/pick. Makes a batch of approved claims: one payment for each, to its
         payee."""
         return self._caller.json("POST", "fund/{key}/pick", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -694,41 +696,41 @@ class Routes:
         new results. Records none."""
         return self._caller.json("POST", "fund/{key}/readAnswer", key=key, file=file, parameters=parameters)
 
-    def fund_receive(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_receive(self, key: str, fields: typed.FundReceive | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/receive", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_recheck(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_recheck(self, key: str, fields: typed.FundRecheck | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/recheck. Calls `fund.recheck`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/recheck", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_reconcile(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_reconcile(self, key: str, fields: typed.FundReconcile | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/reconcile. Calls `fund.reconcile`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "fund/{key}/reconcile", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_release(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_release(self, key: str, fields: typed.FundRelease | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/release. Calls `fund.release`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/release", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_remove_reader(self, key: str, fields: typed.FundRemoveReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/removeReader. Calls `fund.removeReader`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "fund/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_report(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_report(self, key: str, fields: typed.FundReport | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/report. Calls `fund.report`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/report", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_return(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_return(self, key: str, fields: typed.FundReturn | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/return. Calls `fund.return`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/return", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_review(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_review(self, key: str, fields: typed.FundReview | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/review. Calls `fund.review`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/review", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_revoke(self, key: str, fields: typed.FundRevoke | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/revoke. Calls `fund.revoke`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
@@ -737,7 +739,7 @@ class Routes:
         be missing."""
         return self._caller.json("GET", "fund", parameters=parameters)
 
-    def fund_set_terms(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_set_terms(self, key: str, fields: typed.FundSetTerms | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/setTerms. Calls `fund.setTerms`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "fund/{key}/setTerms", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -746,7 +748,7 @@ class Routes:
         """GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence."""
         return self._caller.json("GET", "fund/{key}", key=key)
 
-    def fund_stop(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def fund_stop(self, key: str, fields: typed.FundStop | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/stop. Calls `fund.stop`, and answers with the proven receipt."""
         return self._caller.json("POST", "fund/{key}/stop", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
@@ -773,7 +775,7 @@ class Routes:
         first."""
         return self._caller.json("GET", "imports")
 
-    def invoice_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_add_reader(self, key: str, fields: typed.InvoiceAddReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/addReader. Calls `invoice.addReader`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "invoice/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -788,7 +790,7 @@ class Routes:
         attached."""
         return self._caller.file("GET", "invoice/{key}/certificate", key=key)
 
-    def invoice_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def invoice_certificate_of_originals(self, key: str, fields: typed.InvoiceCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/invoice/{key}/certificate. Opens the record, and answers with a certificate
         that its originals are compared by."""
         return self._caller.file("POST", "invoice/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -803,7 +805,7 @@ class Routes:
         proven receipt."""
         return self._caller.json("POST", "invoice/{key}/confirmPayer", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def invoice_exchange_paper(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_exchange_paper(self, key: str, fields: typed.InvoiceExchangePaper | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/exchangePaper. Calls `invoice.exchangePaper`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "invoice/{key}/exchangePaper", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -817,7 +819,7 @@ class Routes:
         """POST /v1/invoice. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
         return self._caller.json("POST", "invoice", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def invoice_layout(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def invoice_layout(self, key: str, fields: typed.InvoiceLayout | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/invoice/{key}/layout. Opens the record, and answers with a layout file that has
         its originals inside."""
         return self._caller.file("POST", "invoice/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -832,20 +834,20 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/invoice.person/{key}", key=key)
 
-    def invoice_lock(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_lock(self, key: str, fields: typed.InvoiceLock | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/lock. Calls `invoice.lock`, and answers with the proven receipt."""
         return self._caller.json("POST", "invoice/{key}/lock", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def invoice_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def invoice_open(self, key: str, fields: typed.InvoiceOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or
         under an authorisation."""
         return self._caller.json("POST", "invoice/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def invoice_post(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_post(self, key: str, fields: typed.InvoicePost | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt."""
         return self._caller.json("POST", "invoice/{key}/post", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def invoice_preview(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def invoice_preview(self, key: str, fields: typed.InvoicePreview | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/preview. Opens the record, and answers with the pages of its
         layout, in micrometres."""
         return self._caller.json("POST", "invoice/{key}/preview", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -855,12 +857,12 @@ class Routes:
         receipt."""
         return self._caller.json("POST", "invoice/{key}/print", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def invoice_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_remove_reader(self, key: str, fields: typed.InvoiceRemoveReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/removeReader. Calls `invoice.removeReader`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "invoice/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def invoice_report_payment(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_report_payment(self, key: str, fields: typed.InvoiceReportPayment | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/reportPayment. Calls `invoice.reportPayment`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "invoice/{key}/reportPayment", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -884,27 +886,27 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "invoice/{key}/trail", key=key)
 
-    def invoice_unlock(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_unlock(self, key: str, fields: typed.InvoiceUnlock | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "invoice/{key}/unlock", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def invoice_unpost(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_unpost(self, key: str, fields: typed.InvoiceUnpost | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/unpost. Calls `invoice.unpost`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "invoice/{key}/unpost", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def issue_code(self, fields: dict) -> dict:
+    def issue_code(self, fields: typed.IssueCode | dict) -> dict:
         """POST /v1/codes. A one-time code that a person shows to a unit that wants to request
         consent."""
         return self._caller.json("POST", "codes", fields=fields)
 
-    def keep_import_list(self, key: str, fields: dict) -> dict:
+    def keep_import_list(self, key: str, fields: typed.KeepImportList | dict) -> dict:
         """POST /v1/imports/{key}. Keeps or replaces the list of an import. Its key is 32
         hexadecimal digits."""
         return self._caller.json("POST", "imports/{key}", key=key, fields=fields)
 
-    def log_in(self, fields: dict) -> dict:
+    def log_in(self, fields: typed.LogIn | dict) -> dict:
         """POST /v1/sessions. Begins a person's session."""
         return self._caller.json("POST", "sessions", fields=fields)
 
@@ -916,17 +918,17 @@ class Routes:
         """GET /v1/metrics. Metrics of all posts, in the text format of Prometheus."""
         return self._caller.file("GET", "metrics")
 
-    def month_approve(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def month_approve(self, key: str, fields: typed.MonthApprove | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/approve. Approves each reviewed claim of a month, but for those
         with differences."""
         return self._caller.json("POST", "months/{key}/approve", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def month_claim(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def month_claim(self, key: str, fields: typed.MonthClaim | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions
         and insurances."""
         return self._caller.json("POST", "months/{key}/claim", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def month_clear(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def month_clear(self, key: str, fields: typed.MonthClear | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces."""
         return self._caller.json("POST", "months/{key}/clear", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
@@ -935,16 +937,16 @@ class Routes:
         table of institutions."""
         return self._caller.json("POST", "months/{key}/payees", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def month_refuse(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def month_refuse(self, key: str, fields: typed.MonthRefuse | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month."""
         return self._caller.json("POST", "months/{key}/refuse", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def month_return(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def month_return(self, key: str, fields: typed.MonthReturn | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
         settlements changed."""
         return self._caller.json("POST", "months/{key}/return", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def month_review(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def month_review(self, key: str, fields: typed.MonthReview | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/review. Reviews each assessed claim of a month."""
         return self._caller.json("POST", "months/{key}/review", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
@@ -957,11 +959,11 @@ class Routes:
         Not proven."""
         return self._caller.json("GET", "network")
 
-    def open_account(self, fields: dict, idempotency_key: str | None = None) -> dict:
+    def open_account(self, fields: typed.OpenAccount | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/accounts. Opens the account of a person or unit, unless there is one."""
         return self._caller.json("POST", "accounts", fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def packet_open(self, key: str, fields: dict) -> dict:
+    def packet_open(self, key: str, fields: typed.PacketOpen | dict) -> dict:
         """POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
         CHANNEL:SEQUENCE."""
         return self._caller.json("POST", "packets/{key}/open", key=key, fields=fields)
@@ -980,7 +982,7 @@ class Routes:
         """GET /v1/templates/paper. An empty workbook with the columns of paper invoices."""
         return self._caller.file("GET", "templates/paper")
 
-    def papers_enter(self, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def papers_enter(self, fields: typed.PapersEnter | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
         records them."""
         return self._caller.json("POST", "papers", fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -995,7 +997,7 @@ class Routes:
         attached."""
         return self._caller.file("GET", "payment/{key}/certificate", key=key)
 
-    def payment_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def payment_certificate_of_originals(self, key: str, fields: typed.PaymentCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/payment/{key}/certificate. Opens the record, and answers with a certificate
         that its originals are compared by."""
         return self._caller.file("POST", "payment/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -1020,7 +1022,7 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/payment.person/{key}", key=key)
 
-    def payment_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def payment_open(self, key: str, fields: typed.PaymentOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or
         under an authorisation."""
         return self._caller.json("POST", "payment/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -1048,7 +1050,7 @@ class Routes:
         """POST /v1/todos/{key}/perform. Performs a to-do entry, or retries it."""
         return self._caller.json("POST", "todos/{key}/perform", key=key)
 
-    def person_year(self, fields: dict) -> dict:
+    def person_year(self, fields: typed.PersonYear | dict) -> dict:
         """POST /v1/years. A person's visits of a year, and the deductibles and caps that are left."""
         return self._caller.json("POST", "years", fields=fields)
 
@@ -1056,17 +1058,17 @@ class Routes:
         """GET /v1/templates/policy. An empty workbook with the columns of a policy's table."""
         return self._caller.file("GET", "templates/policy")
 
-    def propose(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def propose(self, key: str, fields: typed.Propose | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/proposals/{key}. Proposes changes, in the JSON of `yilian governance propose
         --changes`."""
         return self._caller.json("POST", "proposals/{key}", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def publication_approve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def publication_approve(self, key: str, fields: typed.PublicationApprove | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/approve. Calls `publication.approve`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "publication/{key}/approve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def publication_assess(self, key: str, fields: dict) -> dict:
+    def publication_assess(self, key: str, fields: typed.PublicationAssess | dict) -> dict:
         """POST /v1/publication/{key}/assess. Classifies charges by this catalogue, and computes
         what a policy pays. Records nothing."""
         return self._caller.json("POST", "publication/{key}/assess", key=key, fields=fields)
@@ -1081,7 +1083,7 @@ class Routes:
         changed what before."""
         return self._caller.json("GET", "publication/{key}/changes", key=key, parameters=parameters)
 
-    def publication_discard(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def publication_discard(self, key: str, fields: typed.PublicationDiscard | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/discard. Calls `publication.discard`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "publication/{key}/discard", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1102,7 +1104,7 @@ class Routes:
         too. Repeating is safe."""
         return self._caller.json("POST", "publication/{key}/items", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def publication_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def publication_open(self, key: str, fields: typed.PublicationOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
         under an authorisation."""
         return self._caller.json("POST", "publication/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -1122,7 +1124,7 @@ class Routes:
         some may be missing."""
         return self._caller.json("GET", "publication", parameters=parameters)
 
-    def publication_set_items(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def publication_set_items(self, key: str, fields: typed.PublicationSetItems | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/setItems. Calls `publication.setItems`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "publication/{key}/setItems", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1147,7 +1149,7 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "publication/{key}/trail", key=key)
 
-    def publication_withdraw(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def publication_withdraw(self, key: str, fields: typed.PublicationWithdraw | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/withdraw. Calls `publication.withdraw`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "publication/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1172,17 +1174,17 @@ class Routes:
         """GET /v1/rules. The rules by which the desk acts for its member."""
         return self._caller.json("GET", "rules")
 
-    def send_application(self, fields: dict) -> dict:
+    def send_application(self, fields: typed.SendApplication | dict) -> dict:
         """POST /v1/applications. Sends an application for reimbursement to its province. Sending
         it again is harmless."""
         return self._caller.json("POST", "applications", fields=fields)
 
-    def send_sms_code(self, fields: dict, idempotency_key: str | None = None) -> dict:
+    def send_sms_code(self, fields: typed.SendSmsCode | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/identity/codes. Has the provider send a code to a person's phone, for a check
         by SMS."""
         return self._caller.json("POST", "identity/codes", fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def settlement_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_add_reader(self, key: str, fields: typed.SettlementAddReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/addReader. Calls `settlement.addReader`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "settlement/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1197,7 +1199,7 @@ class Routes:
         proof attached."""
         return self._caller.file("GET", "settlement/{key}/certificate", key=key)
 
-    def settlement_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def settlement_certificate_of_originals(self, key: str, fields: typed.SettlementCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/settlement/{key}/certificate. Opens the record, and answers with a certificate
         that its originals are compared by."""
         return self._caller.file("POST", "settlement/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
@@ -1207,17 +1209,17 @@ class Routes:
         the proven receipt."""
         return self._caller.json("POST", "settlement/{key}/compareCopy", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_confirm(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_confirm(self, key: str, fields: typed.SettlementConfirm | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/confirm. Calls `settlement.confirm`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "settlement/{key}/confirm", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_confirm_decision(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_confirm_decision(self, key: str, fields: typed.SettlementConfirmDecision | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/confirmDecision. Calls `settlement.confirmDecision`, and
         answers with the proven receipt."""
         return self._caller.json("POST", "settlement/{key}/confirmDecision", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_decide(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_decide(self, key: str, fields: typed.SettlementDecide | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/decide. Calls `settlement.decide`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "settlement/{key}/decide", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1232,12 +1234,12 @@ class Routes:
         safe."""
         return self._caller.json("POST", "settlement", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_layout(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def settlement_layout(self, key: str, fields: typed.SettlementLayout | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/settlement/{key}/layout. Opens the record, and answers with a layout file that
         has its originals inside."""
         return self._caller.file("POST", "settlement/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def settlement_link(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_link(self, key: str, fields: typed.SettlementLink | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/link. Calls `settlement.link`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "settlement/{key}/link", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1262,32 +1264,32 @@ class Routes:
         complete."""
         return self._caller.json("GET", "lists/settlement.person/{key}", key=key)
 
-    def settlement_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def settlement_open(self, key: str, fields: typed.SettlementOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
         under an authorisation."""
         return self._caller.json("POST", "settlement/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def settlement_preview(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def settlement_preview(self, key: str, fields: typed.SettlementPreview | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
         layout, in micrometres."""
         return self._caller.json("POST", "settlement/{key}/preview", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def settlement_refund(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_refund(self, key: str, fields: typed.SettlementRefund | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "settlement/{key}/refund", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_remove_reader(self, key: str, fields: typed.SettlementRemoveReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/removeReader. Calls `settlement.removeReader`, and answers
         with the proven receipt."""
         return self._caller.json("POST", "settlement/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_reserve(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_reserve(self, key: str, fields: typed.SettlementReserve | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/reserve. Calls `settlement.reserve`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "settlement/{key}/reserve", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_revoke(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_revoke(self, key: str, fields: typed.SettlementRevoke | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/revoke. Calls `settlement.revoke`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "settlement/{key}/revoke", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1312,12 +1314,12 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "settlement/{key}/trail", key=key)
 
-    def settlement_upload(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def settlement_upload(self, key: str, fields: typed.SettlementUpload | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded
         the invoice; with `revoke` frees it."""
         return self._caller.json("POST", "settlement/{key}/upload", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def settlement_void(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def settlement_void(self, key: str, fields: typed.SettlementVoid | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/void. Calls `settlement.void`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "settlement/{key}/void", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1327,7 +1329,7 @@ class Routes:
         manager."""
         return self._caller.json("GET", "staff")
 
-    def statement_add_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def statement_add_reader(self, key: str, fields: typed.StatementAddReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/addReader. Calls `statement.addReader`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "statement/{key}/addReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1342,17 +1344,17 @@ class Routes:
         proof attached."""
         return self._caller.file("GET", "statement/{key}/certificate", key=key)
 
-    def statement_certificate_of_originals(self, key: str, fields: dict, idempotency_key: str | None = None) -> bytes:
+    def statement_certificate_of_originals(self, key: str, fields: typed.StatementCertificateOfOriginals | dict, idempotency_key: str | None = None) -> bytes:
         """POST /v1/statement/{key}/certificate. Opens the record, and answers with a certificate
         that its originals are compared by."""
         return self._caller.file("POST", "statement/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def statement_confirm(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def statement_confirm(self, key: str, fields: typed.StatementConfirm | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "statement/{key}/confirm", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def statement_dispute(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def statement_dispute(self, key: str, fields: typed.StatementDispute | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/dispute. Calls `statement.dispute`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "statement/{key}/dispute", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1362,7 +1364,7 @@ class Routes:
         Cursor` names the next page."""
         return self._caller.file("GET", "exports/statement", parameters=parameters)
 
-    def statement_gap(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def statement_gap(self, key: str, fields: typed.StatementGap | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/gap. Computes a year's gap and its shares, and issues them as
         statements."""
         return self._caller.json("POST", "statement/{key}/gap", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1382,12 +1384,12 @@ class Routes:
         be complete."""
         return self._caller.json("GET", "lists/statement.recipient/{key}", key=key)
 
-    def statement_open(self, key: str, fields: dict, idempotency_key: str | None = None) -> dict:
+    def statement_open(self, key: str, fields: typed.StatementOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or
         under an authorisation."""
         return self._caller.json("POST", "statement/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def statement_remove_reader(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def statement_remove_reader(self, key: str, fields: typed.StatementRemoveReader | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with
         the proven receipt."""
         return self._caller.json("POST", "statement/{key}/removeReader", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -1412,17 +1414,17 @@ class Routes:
         events that are left out."""
         return self._caller.json("GET", "statement/{key}/trail", key=key)
 
-    def statement_uphold(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def statement_uphold(self, key: str, fields: typed.StatementUphold | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
         receipt."""
         return self._caller.json("POST", "statement/{key}/uphold", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def statement_withdraw(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def statement_withdraw(self, key: str, fields: typed.StatementWithdraw | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/withdraw. Calls `statement.withdraw`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "statement/{key}/withdraw", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def store_bank_profile(self, key: str, fields: dict) -> dict:
+    def store_bank_profile(self, key: str, fields: typed.StoreBankProfile | dict) -> dict:
         """POST /v1/bankProfiles/{key}. Stores the profile of a bank's organisation. Without
         `profile` it removes that."""
         return self._caller.json("POST", "bankProfiles/{key}", key=key, fields=fields)
@@ -1442,7 +1444,7 @@ class Routes:
         records, proven."""
         return self._caller.json("GET", "transactions/{key}", key=key, parameters=parameters)
 
-    def vote(self, key: str, fields: dict) -> dict:
+    def vote(self, key: str, fields: typed.Vote | dict) -> dict:
         """POST /v1/votes/{key}. Casts the vote of the member's organisation. It is final;
         repeating is safe."""
         return self._caller.json("POST", "votes/{key}", key=key, fields=fields)
