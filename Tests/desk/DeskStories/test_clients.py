@@ -14,12 +14,15 @@ import sys
 import tempfile
 import threading
 import time
+import typing
 import unittest
 import zipfile
 
 from test_chains import CHANNEL, manifest
 from waiting import eventually
 from world import FIXTURES, PROGRAMS, ROOT, Desk, World, base_port, run
+from yilian import fields as typed
+from yilian.Generated.routes import Routes
 
 DRIVERS = pathlib.Path(__file__).resolve().with_name("drivers")
 GENERATOR = ROOT / ".build/desk-venv/bin"
@@ -135,6 +138,33 @@ class Library:
             [row] = self.call("record", kind, (FIXTURES / file).read_bytes().hex(), parameters)
             self.assertEqual(row["record"]["value"], insurance.done(f"/v1/{kind}/{row['key']}")["value"])
         self.assertIsNone(self.call("show", "publication", "460000:none"))
+
+    def test_a_key_is_accepted_with_its_kind_in_front(self):
+        key = recorded()
+        printed = f"invoice/{key}"
+        self.connect(finance)
+        for method in "show", "trail":
+            self.assertEqual((self.call(method, "invoice", printed) or {}).get("key"), key)
+        self.assertEqual(self.call("step", "invoice", printed, "print", {}, key)["record"]["key"], key)
+        self.assertEqual(self.call("open", "invoice", printed, {"purpose": "核对"})[0]["type"], "xml")
+        self.assertIsNone(self.call("show", "invoice", "invoice/46060225:0000000000"))
+        self.assertIsNone(self.call("show", "account", "account/" + "0" * 64))
+
+    def test_a_key_that_names_no_one_record_is_refused_and_not_proven_absent(self):
+        self.connect(finance)
+        for kind, key, remedy in [
+            ("invoice", "7766385917", "CODE:NUMBER"),
+            ("settlement", "settlement/S1", "REGION:NUMBER"),
+            ("invoice", "claim/460000:LX1", "'claim'"),
+            ("claim", "LX1", "option 'region'"),
+            ("claim", "", "REGION:NUMBER"),
+        ]:
+            with self.subTest(key):
+                self.assertEqual(self.call("trail", kind, key), "400 request.invalid key")
+                self.assertEqual(self.call("step", kind, key, "annul", {}, "1"), "400 request.invalid key")
+                field, value, said = self.call("refusal", kind, key)
+                self.assertEqual((field, value), ("key", key))
+                self.assertIn(remedy, said)
 
     def test_a_search_goes_on_at_its_cursor(self):
         older, newer = recorded(), recorded()
@@ -254,6 +284,13 @@ class Python(Library, unittest.TestCase):
     @staticmethod
     def command():
         return sys.executable, "-B", DRIVERS / "driver.py"
+
+    def test_a_route_takes_its_typed_fields_or_a_dict(self):
+        self.assertEqual(typing.get_type_hints(Routes.claim_make)["fields"], typed.ClaimMake | dict)
+        hints = {name: typing.get_type_hints(one) for name, one in vars(typed).items() if typing.is_typeddict(one)}
+        self.assertIs(hints["ClaimMake"]["grantedFen"], int)
+        self.assertEqual(hints["FundPick"]["banks"], list[typed.FundPickBanks])
+        self.assertIn("heir", typing.get_args(hints["ClaimPass"]["relation"]))
 
 
 class JavaScript(Library, unittest.TestCase):
@@ -402,6 +439,84 @@ class Listing(unittest.TestCase):
             self.assertEqual(proxy.last_path, f"/v1/transactions/{own['transaction']}?kind=claim&record=460000%3AOwn")
 
 
+class Claims(unittest.TestCase):
+    """On the network that the guide prepares for its claim."""
+
+    @classmethod
+    def setUpClass(cls):
+        guide = (ROOT / "docs/guides/desk.md").read_text(encoding="utf-8")
+        block = guide.split("```console\n")[1].split("```")[0].replace("$ ", "")
+        block = block.replace("network create", f"network create --base-port {base_port()}")
+        cls.folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.net = cls.folder / "city"
+        for name in "Tests", "genesis":
+            (cls.folder / name).symlink_to(ROOT / name)
+        cls.addClassCleanup(run, "yilian", "network", "stop", "--dir", cls.net)
+        output("bash", "-ec", block, cwd=cls.folder, env=os.environ | {"PATH": f"{PROGRAMS}:{os.environ['PATH']}"})
+        cls.desk, cls.genesis = Desk(cls.net / "desk-insurance"), cls.net / "genesis.json"
+
+    def test_each_quick_start_makes_a_claim_and_proves_it_by_its_number(self):
+        for language, file in [
+            (Python, "python/quickstart.py"), (JavaScript, "javascript/quickstart.mjs"), (Java, "java/QuickStart.java"),
+        ]:
+            with self.subTest(file):
+                number, proof = f"LX-{language.__name__}", self.folder / "proof.bundle"
+                key = f"460000:{number}"
+                command = *language.command()[:-1], ROOT / "clients" / file
+                command += self.desk.url, self.desk.home / "first-token", self.genesis, "--claim"
+                self.assertEqual(output(*command, number, cwd=self.folder), f"proven {key} ASSESSED 4631\n")
+                self.assertIn(f"'claim/{key}'", run("yilian", "verify", proof, "--genesis", self.genesis))
+                second = subprocess.run([*command, "LX-2"], capture_output=True, text=True, timeout=300)
+                self.assertEqual(second.returncode, 1)
+                self.assertIn("claim.in_claim", second.stderr)
+                # That frees the invoice for the next language.
+                run("yilian", "claim", "refuse", key, "--reason", "重复", "--as", "review-1", "--operator", "staff:R1",
+                    "--dir", self.net)
+
+    def submitted(self, key):
+        facts = {"business": "ALLOWANCE", "agency": "insurance-bureau", "insurance": "310", "date": 20251009}
+        facts |= {"askedFen": 10000, "basis": f"filing/{key}"}
+        line = {"name": key, "person": f"X{next(NUMBERS)}", "facts": facts, "content": {"a": 1}}
+        self.desk.done("/v1/claim?name=claim.jsonl", json.dumps(line).encode())
+
+    def test_a_claim_is_proven_by_each_form_of_its_key(self):
+        desk, description = self.desk, self.desk.done("/v1/desk")
+        older = {name: value for name, value in description.items() if name != "region"}
+        for language, call in clients(self, self.genesis):
+            with self.subTest(language):
+                number = f"LX{next(NUMBERS)}"
+                key = f"460000:{number}"
+                self.submitted(key)
+                for options in [
+                    (description | {"region": "460100"},), (older, "460106"), (description | {"region": "110000"}, "460000"),
+                ]:
+                    call("connect", desk.url, desk.token, 300, *options)
+                    for method, form in itertools.product(("show", "trail"), (number, f"claim/{key}", f"claim/{number}")):
+                        self.assertEqual((call(method, "claim", form) or {}).get("key"), key, (method, form))
+                    self.assertIsNone(call("show", "claim", "LX0"))
+                    self.assertIsNone(call("show", "claim", f"110000:{number}"))
+                step = call("step", "claim", number, "withdraw", {"reason": "重复"}, key)
+                self.assertEqual(step["record"]["key"], key)
+                for form in "publication/460000:YP", "public.publication/460000:YP":
+                    self.assertEqual(call("show", "publication", form)["key"], "460000:YP")
+                for options in (older,), (None, "46"):
+                    call("connect", desk.url, desk.token, 300, *options)
+                    self.assertEqual(call("show", "claim", number), "400 request.invalid key")
+
+    def test_the_proof_is_about_the_completed_key(self):
+        proxy = started_proxy(self)
+        for key in "460000:Own", "460100:Own":
+            self.submitted(key)
+        lies = [self.desk.ask(f"/v1/claim/{key}")[:2] for key in ("460100:Own", "110000:Own")]
+        self.assertEqual([status for status, _ in lies], [200, 404])
+        for language, call in clients(self, self.genesis):
+            for lie in lies:
+                proxy.lies = [lie]
+                call("connect", f"http://127.0.0.1:{proxy.server_port}", "any", 300, self.desk.done("/v1/desk"), "460100")
+                self.assertEqual(call("show", "claim", "Own"), "OTHER_ANSWER", language)
+                self.assertEqual(proxy.last_path, "/v1/claim/460000%3AOwn")
+
+
 class Channel(unittest.TestCase):
     def test_a_step_on_both_chains_is_proven_by_the_receipt_of_its_packet(self):
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -449,6 +564,18 @@ class Newcomer(unittest.TestCase):
 
     def test_the_methods_of_the_three_clients_have_the_arguments_of_their_routes(self):
         self.assertEqual(output(sys.executable, ROOT / "scripts/generate-clients", "--check", PROGRAMS), "")
+
+    def test_a_compiler_finds_wrong_fields_and_accepts_the_released_arguments(self):
+        """Only the lines that end in `wrong` have a finding."""
+        javac = "javac", "-cp", Java.command()[-2], "-d", self.folder
+        tsc = "tsc --noEmit --strict --skipDefaultLibCheck --target es2022 --module node16".split()
+        for file, compiler in ("Typed.java", javac), ("typed.mts", tsc):
+            with self.subTest(file):
+                lines = (DRIVERS / file).read_text().splitlines()
+                wrong = {number for number, line in enumerate(lines, 1) if line.endswith("wrong")}
+                done = subprocess.run([*compiler, DRIVERS / file], capture_output=True, text=True, timeout=300)
+                said = done.stdout + done.stderr
+                self.assertEqual(set(map(int, re.findall(rf"{file}[:(](\d+)", said))), wrong, said)
 
     def test_a_client_generated_from_the_openapi_document_records_and_proves_an_invoice(self):
         (self.folder / "api.json").write_text(json.dumps(finance.done("/v1/openapi.json")))

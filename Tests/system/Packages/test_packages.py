@@ -17,7 +17,7 @@ import references
 ROOT = Path(__file__).resolve().parents[3]
 PACKAGES = Path(os.environ["YILIAN_PACKAGES"])
 FOLDER = Path(tempfile.mkdtemp(prefix="yilian-packages."))
-USR, NET = FOLDER / "usr", FOLDER / "net"
+USR, NET, CITY = FOLDER / "usr", FOLDER / "net", FOLDER / "city"
 SHARE = USR / "share/yilian"
 # Without Swift, and without the caller's settings.
 BARE = {"PATH": f"{USR}/bin:/usr/bin:/bin", "YILIAN_LANG": "en"}
@@ -42,7 +42,8 @@ def is_free(port):
     return True
 
 
-PORT = next(p for p in range(8300, 8400) if all(map(is_free, (p, p + 500, p + 750, p + 1000))))
+PORTS = (p for p in range(8300, 8400) if all(map(is_free, (p, p + 500, p + 750, p + 1000))))
+PORT = next(PORTS)
 
 
 def setUpModule():
@@ -58,6 +59,11 @@ def setUpModule():
 
 def package(ending):
     return PACKAGES / f"yilian-{run('yilian', '--version').split()[0]}{ending}"
+
+
+def reaching(desk):
+    url = f"http://127.0.0.1:{json.loads((desk / 'desk.json').read_text())['port']}"
+    return url, desk / "first-token", desk.parent / "genesis.json"
 
 
 class Installed(unittest.TestCase):
@@ -84,11 +90,22 @@ class Installed(unittest.TestCase):
         self.assertRegex(proven, f"PROVEN +'invoice/{name}'")
         return name
 
+    def claims(self, *command):
+        number = f"LX-{self.folder.name}"
+        key = f"460000:{number}"
+        self.assertEqual(self.tool(*command, "--claim", number), f"proven {key} ASSESSED 4631\n")
+        proven = run(
+            "yilian", "verify", self.folder / "proof.bundle", "--genesis", CITY / "genesis.json"
+        )
+        self.assertRegex(proven, f"PROVEN +'claim/{key}'")
+        # That frees the invoice for the next test.
+        reviewer = "--as", "review-1", "--operator", "staff:R1"
+        run("yilian", "claim", "refuse", key, "--reason", "again", *reviewer, "--dir", CITY)
+
     def quick_start(self, file, *command):
-        desk = NET / "desk-finance"
-        url = f"http://127.0.0.1:{json.loads((desk / 'desk.json').read_text())['port']}"
         copy = shutil.copy(SHARE / "clients" / file, self.folder)
-        self.records(*command, copy, url, desk / "first-token", NET / "genesis.json")
+        self.records(*command, copy, *reaching(NET / "desk-finance"))
+        self.claims(*command, copy, *reaching(CITY / "desk-insurance"))
 
     def python(self, source):
         self.tool("/usr/bin/python3", "-m", "venv", "venv")
@@ -105,8 +122,21 @@ class Installed(unittest.TestCase):
 
 
 class Clients(Installed):
+    @classmethod
+    def setUpClass(cls):
+        """Starts the network that the guide prepares for its claim."""
+        guide = (SHARE / "docs/guides/desk.md").read_text()
+        block = guide.split("```console\n")[1].split("```")[0].replace("$ ", "")
+        block = block.replace("network create", f"network create --base-port {next(PORTS)}")
+        for name in "Tests", "genesis":
+            (FOLDER / name).symlink_to(SHARE / name)
+        cls.addClassCleanup(run, "yilian", "network", "stop", "--dir", CITY)
+        run("bash", "-ec", block)
+
     def test_the_wheel(self):
         self.python(package("-py3-none-any.whl"))
+        # Without it, mypy ignores the types of an installed package.
+        self.assertTrue(any(self.folder.glob("venv/lib/*/site-packages/yilian/py.typed")))
 
     def test_python_from_a_git_url(self):
         self.python(f"git+{ROOT.as_uri()}#subdirectory=clients/python")
