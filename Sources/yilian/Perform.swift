@@ -70,7 +70,8 @@ struct CallOptions: ParsableArguments {
 
   func run(_ plan: Plan, in session: Session, done: Words) async throws {
     guard rehearse else { return try await perform(plan, in: session, done: done, json: json) }
-    let refused = try await session.rehearse(plan).flatMap { $0.isDoneAlready ? nil : $0 }
+    var plan = plan
+    let refused = try await session.rehearse(noting: &plan).flatMap { $0.isDoneAlready ? nil : $0 }
     if json {
       try Terminal.json(
         Rehearsed(
@@ -80,6 +81,11 @@ struct CallOptions: ParsableArguments {
     }
     if let refused { throw LedgerClientFault(refused) }
     guard !json else { return }
+    guard !plan.skipped.contains(Plan.unreadCause) else {
+      return Terminal.print(
+        "the member may take this step, but may not read all that it changes, so only the real step "
+          + "checks the rest; nothing was submitted")
+    }
     if session.dryRun == .recordsReadings {
       Terminal.print("the contract would accept it; nothing was submitted but any reading of files")
     } else {

@@ -27,6 +27,8 @@ public struct Rehearsal: Sendable {
   private let timeMs: UInt64
   /// What was asked for; `nil` for what is proven not to exist.
   private var assets: [AssetID: AssetValue?] = [:]
+  /// Whether the last call's own records were read, so that only those which they name were left.
+  package private(set) var hasReadNamedAssets: Bool = false
 
   /// - Parameter timeMs: The time that a block would have.
   public init(on ledger: RemoteLedger, as member: String, timeMs: UInt64) async throws {
@@ -47,6 +49,7 @@ public struct Rehearsal: Sendable {
   /// - Returns: Why the contract would refuse the call; `nil` if it would carry it out.
   /// - Throws: If the member may not ask for something that the call reads.
   public mutating func run(_ call: Transaction.Call) async throws -> Receipt.Refused? {
+    hasReadNamedAssets = false
     do {
       guard let method = contracts[call.contract]?.method(call.method) else {
         throw Refusal(.unknownMethod, field: "method", value: "\(call.contract).\(call.method)")
@@ -55,6 +58,7 @@ public struct Rehearsal: Sendable {
       let decoded = try method.prepare(call.arguments)
       try method.permit(caller, of: call.contract, standing.permissions)
       try await load(decoded.touches)
+      hasReadNamedAssets = true
       // As a node does: what was derived may name further assets.
       var derived: [AssetID] = []
       for _ in 0..<Limits.derivations {

@@ -32,7 +32,9 @@ package struct Objection: Error, CustomStringConvertible {
 
 /// Finds the value that a word names.
 package func choice<Value>(_ word: String, _ option: String, of values: [Value]) throws -> Value {
-  guard let value = values.first(where: { "\($0)" == word }) else {
+  // JSON prints them in capitals, with underscores.
+  let plain = word.lowercased().filter { $0 != "_" }
+  guard let value = values.first(where: { "\($0)" == word || "\($0)".lowercased() == plain }) else {
     throw Objection.usage(
       "\(option) is '\(word)': use one of \(values.map { "\($0)" }.joined(separator: ", "))")
   }

@@ -8,6 +8,9 @@ package import Wording
 /// Calls that take effect together or not at all. A workflow makes the plan; its caller submits or
 /// rehearses it.
 package struct Plan: Sendable {
+  /// Stands in `skipped` if the member may not read all that the calls change.
+  package static let unreadCause: String = "query.not_permitted"
+
   package internal(set) var calls: [Transaction.Call]
   private(set) var attachments: [[UInt8]]
   /// The asset whose trail has the first of such calls, with its arguments as details.

@@ -91,10 +91,23 @@ package struct Session: Sendable {
   /// Tries a plan without signing it.
   /// - Returns: The contract's refusal, which may say that the ledger has the same from before.
   package func rehearse(_ plan: Plan) async throws -> Receipt.Refused? {
+    var plan = plan
+    return try await rehearse(noting: &plan)
+  }
+
+  /// The same, and marks a plan whose dry run could not be finished. A member may take a step that
+  /// changes more than it may read, as the bank's word changes a budget. That is no refusal.
+  package func rehearse(noting plan: inout Plan) async throws -> Receipt.Refused? {
     var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: clock.nowMs())
     var refused: Receipt.Refused?
-    for call in plan.calls where refused?.isDoneAlready ?? true {
-      refused = try await rehearsal.run(call)
+    do {
+      for call in plan.calls where refused?.isDoneAlready ?? true {
+        refused = try await rehearsal.run(call)
+      }
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      guard rehearsal.hasReadNamedAssets else { throw fault }
+      plan.skipped.append(Plan.unreadCause)
+      return nil
     }
     return refused
   }

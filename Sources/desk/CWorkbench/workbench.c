@@ -1,4 +1,4 @@
-// DO NOT EDIT. Written by scripts/generate from the folder `files` and the JavaScript client.
+// DO NOT EDIT. Written by scripts/generate from `files`, the JavaScript client and the handbook.
 #include "workbench.h"
 
 #include <string.h>
@@ -87,6 +87,27 @@ static const unsigned char file_static_Domains_settlement_js[] = {
 static const unsigned char file_static_Domains_shares_js[] = {
 #embed "files/Domains/shares.js"
 };
+static const unsigned char file_static_Handbook_README_md[] = {
+#embed "../../../docs/zh/handbook/README.md"
+};
+static const unsigned char file_static_Handbook_bank_md[] = {
+#embed "../../../docs/zh/handbook/bank.md"
+};
+static const unsigned char file_static_Handbook_checking_md[] = {
+#embed "../../../docs/zh/handbook/checking.md"
+};
+static const unsigned char file_static_Handbook_counter_md[] = {
+#embed "../../../docs/zh/handbook/counter.md"
+};
+static const unsigned char file_static_Handbook_manager_md[] = {
+#embed "../../../docs/zh/handbook/manager.md"
+};
+static const unsigned char file_static_Handbook_review_md[] = {
+#embed "../../../docs/zh/handbook/review.md"
+};
+static const unsigned char file_static_Handbook_treasury_md[] = {
+#embed "../../../docs/zh/handbook/treasury.md"
+};
 static const unsigned char file_static_Money_batch_js[] = {
 #embed "files/Money/batch.js"
 };
@@ -108,6 +129,9 @@ static const unsigned char file_static_Money_debts_js[] = {
 static const unsigned char file_static_Money_entries_js[] = {
 #embed "files/Money/entries.js"
 };
+static const unsigned char file_static_Money_evidence_js[] = {
+#embed "files/Money/evidence.js"
+};
 static const unsigned char file_static_Money_gate_js[] = {
 #embed "files/Money/gate.js"
 };
@@ -116,6 +140,15 @@ static const unsigned char file_static_Money_grant_js[] = {
 };
 static const unsigned char file_static_Money_month_js[] = {
 #embed "files/Money/month.js"
+};
+static const unsigned char file_static_Money_monthRows_js[] = {
+#embed "files/Money/monthRows.js"
+};
+static const unsigned char file_static_Money_needs_js[] = {
+#embed "files/Money/needs.js"
+};
+static const unsigned char file_static_Money_owed_js[] = {
+#embed "files/Money/owed.js"
 };
 static const unsigned char file_static_Money_papers_js[] = {
 #embed "files/Money/papers.js"
@@ -126,6 +159,12 @@ static const unsigned char file_static_Money_payable_js[] = {
 static const unsigned char file_static_Money_payee_js[] = {
 #embed "files/Money/payee.js"
 };
+static const unsigned char file_static_Money_payments_js[] = {
+#embed "files/Money/payments.js"
+};
+static const unsigned char file_static_Money_person_js[] = {
+#embed "files/Money/person.js"
+};
 static const unsigned char file_static_Money_profiles_js[] = {
 #embed "files/Money/profiles.js"
 };
@@ -134,6 +173,9 @@ static const unsigned char file_static_Money_refusals_js[] = {
 };
 static const unsigned char file_static_Money_stages_js[] = {
 #embed "files/Money/stages.js"
+};
+static const unsigned char file_static_Money_sums_js[] = {
+#embed "files/Money/sums.js"
 };
 static const unsigned char file_static_Money_visits_js[] = {
 #embed "files/Money/visits.js"
@@ -155,6 +197,9 @@ static const unsigned char file_static_Pages_dropped_js[] = {
 };
 static const unsigned char file_static_Pages_find_js[] = {
 #embed "files/Pages/find.js"
+};
+static const unsigned char file_static_Pages_handbook_js[] = {
+#embed "files/Pages/handbook.js"
 };
 static const unsigned char file_static_Pages_health_js[] = {
 #embed "files/Pages/health.js"
@@ -291,6 +336,9 @@ static const unsigned char file_static_Styles_contents_css[] = {
 static const unsigned char file_static_Styles_counter_css[] = {
 #embed "files/Styles/counter.css"
 };
+static const unsigned char file_static_Styles_handbook_css[] = {
+#embed "files/Styles/handbook.css"
+};
 static const unsigned char file_static_Styles_lists_css[] = {
 #embed "files/Styles/lists.css"
 };
@@ -426,6 +474,13 @@ static const struct {
     {"/static/Domains/qr.js", file_static_Domains_qr_js, sizeof file_static_Domains_qr_js},
     {"/static/Domains/settlement.js", file_static_Domains_settlement_js, sizeof file_static_Domains_settlement_js},
     {"/static/Domains/shares.js", file_static_Domains_shares_js, sizeof file_static_Domains_shares_js},
+    {"/static/Handbook/README.md", file_static_Handbook_README_md, sizeof file_static_Handbook_README_md},
+    {"/static/Handbook/bank.md", file_static_Handbook_bank_md, sizeof file_static_Handbook_bank_md},
+    {"/static/Handbook/checking.md", file_static_Handbook_checking_md, sizeof file_static_Handbook_checking_md},
+    {"/static/Handbook/counter.md", file_static_Handbook_counter_md, sizeof file_static_Handbook_counter_md},
+    {"/static/Handbook/manager.md", file_static_Handbook_manager_md, sizeof file_static_Handbook_manager_md},
+    {"/static/Handbook/review.md", file_static_Handbook_review_md, sizeof file_static_Handbook_review_md},
+    {"/static/Handbook/treasury.md", file_static_Handbook_treasury_md, sizeof file_static_Handbook_treasury_md},
     {"/static/Money/batch.js", file_static_Money_batch_js, sizeof file_static_Money_batch_js},
     {"/static/Money/calculation.js", file_static_Money_calculation_js, sizeof file_static_Money_calculation_js},
     {"/static/Money/claim.js", file_static_Money_claim_js, sizeof file_static_Money_claim_js},
@@ -433,15 +488,22 @@ static const struct {
     {"/static/Money/counter.js", file_static_Money_counter_js, sizeof file_static_Money_counter_js},
     {"/static/Money/debts.js", file_static_Money_debts_js, sizeof file_static_Money_debts_js},
     {"/static/Money/entries.js", file_static_Money_entries_js, sizeof file_static_Money_entries_js},
+    {"/static/Money/evidence.js", file_static_Money_evidence_js, sizeof file_static_Money_evidence_js},
     {"/static/Money/gate.js", file_static_Money_gate_js, sizeof file_static_Money_gate_js},
     {"/static/Money/grant.js", file_static_Money_grant_js, sizeof file_static_Money_grant_js},
     {"/static/Money/month.js", file_static_Money_month_js, sizeof file_static_Money_month_js},
+    {"/static/Money/monthRows.js", file_static_Money_monthRows_js, sizeof file_static_Money_monthRows_js},
+    {"/static/Money/needs.js", file_static_Money_needs_js, sizeof file_static_Money_needs_js},
+    {"/static/Money/owed.js", file_static_Money_owed_js, sizeof file_static_Money_owed_js},
     {"/static/Money/papers.js", file_static_Money_papers_js, sizeof file_static_Money_papers_js},
     {"/static/Money/payable.js", file_static_Money_payable_js, sizeof file_static_Money_payable_js},
     {"/static/Money/payee.js", file_static_Money_payee_js, sizeof file_static_Money_payee_js},
+    {"/static/Money/payments.js", file_static_Money_payments_js, sizeof file_static_Money_payments_js},
+    {"/static/Money/person.js", file_static_Money_person_js, sizeof file_static_Money_person_js},
     {"/static/Money/profiles.js", file_static_Money_profiles_js, sizeof file_static_Money_profiles_js},
     {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},
     {"/static/Money/stages.js", file_static_Money_stages_js, sizeof file_static_Money_stages_js},
+    {"/static/Money/sums.js", file_static_Money_sums_js, sizeof file_static_Money_sums_js},
     {"/static/Money/visits.js", file_static_Money_visits_js, sizeof file_static_Money_visits_js},
     {"/static/Money/work.js", file_static_Money_work_js, sizeof file_static_Money_work_js},
     {"/static/Money/year.js", file_static_Money_year_js, sizeof file_static_Money_year_js},
@@ -449,6 +511,7 @@ static const struct {
     {"/static/Pages/chips.js", file_static_Pages_chips_js, sizeof file_static_Pages_chips_js},
     {"/static/Pages/dropped.js", file_static_Pages_dropped_js, sizeof file_static_Pages_dropped_js},
     {"/static/Pages/find.js", file_static_Pages_find_js, sizeof file_static_Pages_find_js},
+    {"/static/Pages/handbook.js", file_static_Pages_handbook_js, sizeof file_static_Pages_handbook_js},
     {"/static/Pages/health.js", file_static_Pages_health_js, sizeof file_static_Pages_health_js},
     {"/static/Pages/help.js", file_static_Pages_help_js, sizeof file_static_Pages_help_js},
     {"/static/Pages/importing.js", file_static_Pages_importing_js, sizeof file_static_Pages_importing_js},
@@ -494,6 +557,7 @@ static const struct {
     {"/static/Proofs/suites.js", file_static_Proofs_suites_js, sizeof file_static_Proofs_suites_js},
     {"/static/Styles/contents.css", file_static_Styles_contents_css, sizeof file_static_Styles_contents_css},
     {"/static/Styles/counter.css", file_static_Styles_counter_css, sizeof file_static_Styles_counter_css},
+    {"/static/Styles/handbook.css", file_static_Styles_handbook_css, sizeof file_static_Styles_handbook_css},
     {"/static/Styles/lists.css", file_static_Styles_lists_css, sizeof file_static_Styles_lists_css},
     {"/static/Styles/money.css", file_static_Styles_money_css, sizeof file_static_Styles_money_css},
     {"/static/Styles/network.css", file_static_Styles_network_css, sizeof file_static_Styles_network_css},

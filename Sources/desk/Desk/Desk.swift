@@ -62,6 +62,8 @@ public final class Desk: Service {
   let streams = Slots(16, patience: .zero)
   /// Reading a file may take a core and some memory for seconds.
   let readers = Slots(32)
+  /// How far each running request about a month has come.
+  let monthProgress: Mutex<[String: String]> = Mutex([:])
   let uploads: UploadBudget = UploadBudget()
 
   /// Opens the key and the projection of a home. No node need be up.

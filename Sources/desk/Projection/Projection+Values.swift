@@ -63,7 +63,7 @@ extension Projection {
 
   /// How a fact must relate to the value of a filter.
   public enum Comparison: Hashable, Sendable {
-    case equal, atLeast, atMost
+    case equal, unequal, atLeast, atMost
     /// Of texts only, by their bytes.
     case contains, endsWith
   }

@@ -20,6 +20,7 @@ extension Projection.Table {
       let condition =
         switch filter.comparison {
         case .equal: "\(name) = \(value)"
+        case .unequal: "\(name) <> \(value)"
         case .atLeast: "\(name) >= \(value)"
         case .atMost: "\(name) <= \(value)"
         // The index of a column has only rows with a value, and is used only if that is asked for.

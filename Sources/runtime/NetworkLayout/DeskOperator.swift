@@ -116,3 +116,9 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     }
   }
 }
+
+extension DeskOperator {
+  /// Whether a position with these roles of the chain comes with the role `keeper`. The second
+  /// handler needs it to confirm the entries in a person's account.
+  package static func findsPersons(as roles: [String]) -> Bool { roles.contains("handler") }
+}

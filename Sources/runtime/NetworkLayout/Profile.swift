@@ -119,7 +119,7 @@ package enum Profile: String, Codable, Sendable {
       member(
         "treasurer", ["treasurer", "sender"], post: "基金财务岗", flows: ["batches", "results"],
         partners: hub.merging(["trading": "trading", "centre": "centre"]) { $1 }),
-      member("treasurer-2", ["treasurer"], indexKey: true), member("router", ["router"]),
+      member("treasurer-2", ["treasurer"], post: "基金对账岗"), member("router", ["router"]),
       member("router-2", ["router"]), member("governor", ["governor", "auditor"]),
     ]
   }

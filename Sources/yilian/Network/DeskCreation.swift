@@ -50,8 +50,9 @@ struct DeskCreation {
     // Changes of staff need a second manager.
     try addPerson("manager", roles: [manager], post: nil, passwordIn: "second-password")
     for post in posts {
+      let own = clerk + (DeskOperator.findsPersons(as: post.roles) ? [.keeper] : [])
       try addPerson(
-        post.id, roles: post.roles + clerk.map(\.rawValue), post: post.id,
+        post.id, roles: post.roles + own.map(\.rawValue), post: post.id,
         passwordIn: "\(path(of: post))/first-password")
     }
   }

@@ -17,7 +17,8 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
       abstract: "Lists the records of a person, unit or institution, proven to be complete.",
       discussion: """
         Persons and units are listed by an index-key holder; other parties also by their \
-        representatives. Records not yet linked to a person or unit are in no such list.
+        representatives. Records not yet linked to a person or unit are in no such list. \
+        Without a party, 'claim list' shows the last 366 days of the member's own agency.
         """)
   }
 
@@ -65,9 +66,15 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
 
   private var partyLists: PartyLists? { Kind.partyLists.first { named[$0.party] != nil } }
 
+  /// Whether it lists the claims of the member's own agency, since no party is named.
+  private var isOfOwnAgency: Bool {
+    named.isEmpty && Kind.partyLists.contains { $0.party == "agency" }
+  }
+
   func validate() throws {
     let parties = ["person", "unit"] + Kind.partyLists.map(\.party)
-    guard named.count == 1, let party = named.keys.first, parties.contains(party) else {
+    let party = isOfOwnAgency ? "agency" : named.keys.first ?? ""
+    guard named.count <= 1, parties.contains(party) else {
       throw ValidationError("Name one of \(parties.map { "--\($0)" }.joined(separator: ", ")).")
     }
     for day in [from, to].compactMap(\.self) where CalendarDate(number: day) == nil {
@@ -84,7 +91,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
       "--insurance": partyLists?.isByInsurance == true && insurance == nil,
       "--from": period == .day && from == nil, "--year": period == .year && year == nil,
     ].filter(\.value).keys.sorted()
-    guard missing.isEmpty else {
+    guard missing.isEmpty || isOfOwnAgency else {
       throw ValidationError("--\(party) needs \(missing.joined(separator: ", ")).")
     }
   }
@@ -137,6 +144,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
 
   /// The lists of the party; none for a person or unit.
   private func lists(on ledger: RemoteLedger) async throws -> [AssetID] {
+    guard !isOfOwnAgency else { return try await ownLists(on: ledger) }
     guard let lists = partyLists, let code = named[lists.party] else { return [] }
     let insurance = lists.isByInsurance ? insurance ?? "" : ""
     switch lists.period {
@@ -147,6 +155,28 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
       return Kind.dailyLists(
         of: lists.party, code, insurance: insurance, from: first,
         to: to.flatMap(CalendarDate.init(number:)) ?? first)
+    }
+  }
+
+  /// Without further options, those of the last 366 days in all national insurances.
+  private func ownLists(on ledger: RemoteLedger) async throws -> [AssetID] {
+    let session = Session(
+      ledger, as: try connection.identity(default: Kind.recorder), clock: .system)
+    let agency = try await session.member().organisation
+    let last = to.flatMap(CalendarDate.init(number:)) ?? session.today
+    let first =
+      from.flatMap(CalendarDate.init(number:))
+      ?? year.flatMap { CalendarDate(number: $0 * 10_000 + 101) }
+      ?? CalendarDate(daysSince1970: last.daysSince1970 - 365)
+    let end = to == nil ? year.flatMap { CalendarDate(number: $0 * 10_000 + 1_231) } ?? last : last
+    let insurances = insurance.map { [$0] } ?? Settlement.insurances
+    if !json {
+      Terminal.print(
+        "\(agency), applied for from \(first.number) to \(end.number), in the insurances "
+          + "\(insurances.joined(separator: " "))")
+    }
+    return insurances.flatMap {
+      Kind.dailyLists(of: "agency", agency, insurance: $0, from: first, to: end)
     }
   }
 

@@ -51,7 +51,7 @@ struct RecordName<Kind: RecordDomain>: ParsableArguments {
   var asset: AssetID { Kind.asset(record) }
 
   mutating func validate() throws {
-    record.trimPrefix("\(Kind.asset("").namespace)/")
+    record = Kind.key(printedAs: record)
     guard record.contains(":") || Kind.isNamedByTag else {
       throw ValidationError("'\(record)' lacks its region code: write REGION:NUMBER.")
     }

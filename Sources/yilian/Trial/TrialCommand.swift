@@ -158,7 +158,8 @@ struct TrialCommand: AsyncParsableCommand {
     let (owner, entry) = ("--person \(patient.identityNumber)", "enrolment CB-\(patient.phone)")
     let region = "\(owner) --place \(patient.region)"
     do {
-      try await perform("account open \(region) --insurance \(patient.insurance)", on: chain)
+      try await perform(
+        "account open \(region) --insurance \(patient.insurance) --name \(patient.name)", on: chain)
       try await perform(
         "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101 \(first)",
         on: chain)

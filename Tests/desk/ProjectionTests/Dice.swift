@@ -29,7 +29,7 @@ struct Dice: RandomNumberGenerator {
   }
 
   mutating func filter() -> Projection.Filter {
-    let comparison = [Projection.Comparison.equal, .atLeast, .atMost][below(3)]
+    let comparison = [Projection.Comparison.equal, .unequal, .atLeast, .atMost][below(4)]
     return below(2) == 0
       ? .init(column: "order", comparison: comparison, value: .integer(Int64(below(20) - 10)))
       : .init(column: "from", comparison: comparison, value: .text(text(shorterThan: 3)))

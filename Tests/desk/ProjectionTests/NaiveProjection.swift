@@ -32,6 +32,7 @@ struct NaiveProjection {
   private func holds<T: Comparable>(_ fact: T, _ sign: Projection.Comparison, _ value: T) -> Bool {
     switch sign {
     case .equal: fact == value
+    case .unequal: fact != value
     case .atLeast: fact >= value
     case .atMost: fact <= value
     case .contains: "\(value)".isEmpty || "\(fact)".contains("\(value)")

@@ -70,13 +70,7 @@ extension Session {
         $0.check.purpose = purpose
       }
     case .tag(let kind, let text, let ends):
-      let index = try await ledger.blindIndex(for: identity)
-      let method = ends ? AccountMethods.endTag : AccountMethods.addTag
-      return method {
-        $0.record = name
-        $0.tag.kind = kind
-        $0.tag.tag = (kind == .phone ? index.phone(text) : index.insuredPerson(text)).hex
-      }
+      return try await tag(account: name, with: text, kind, ends: ends)
     case .set(let entry, let region, let from, let until, let scope, let institution, let isChosen):
       let isBar = [.black, .suspension].contains(entry.kind)
       let links = isBar ? try await self.links(of: owner, to: name) : []
@@ -95,6 +89,19 @@ extension Session {
     case .confirm(let entry, let reason): return step(AccountMethods.confirmStanding, entry, reason)
     case .end(let entry, let reason): return step(AccountMethods.endStanding, entry, reason)
     case .move(let number): return step(AccountMethods.moveEnrolment, (.enrolment, number), "")
+    }
+  }
+
+  /// Lets a phone number or an insured person's code lead to an account, or ends that.
+  package func tag(account name: String, with text: String, _ kind: AccountTag.Kind, ends: Bool)
+    async throws -> Plan
+  {
+    let index = try await ledger.blindIndex(for: identity)
+    let method = ends ? AccountMethods.endTag : AccountMethods.addTag
+    return method {
+      $0.record = name
+      $0.tag.kind = kind
+      $0.tag.tag = (kind == .phone ? index.phone(text) : index.insuredPerson(text)).hex
     }
   }
 

@@ -3,10 +3,10 @@ internal import Cryptography
 internal import Documents
 package import LedgerClient
 internal import LedgerModel
-package import LightVerifier
+internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
-package import Wording
+internal import Wording
 
 /// Calculates a paid claim again, at its place in the patient's year. Only the difference moves, by
 /// one MAKE_UP (补差) or RECOVERY (追回).
@@ -21,6 +21,8 @@ package struct ClaimCorrection: Sendable {
     package var visits: [ExplainedVisit] = []
     /// A fact against the amount, for which no handler has given a reason.
     package var openFact: LedgerClientFault?
+    /// In a preview, the refusal that the real step would meet.
+    package var obstacle: (any Error)?
 
     private enum CodingKeys: CodingKey { case claim, correction, differenceFen, visits }
   }
@@ -29,9 +31,19 @@ package struct ClaimCorrection: Sendable {
   package var assessing: AssessClaim = AssessClaim("")
   /// An invoice that replaces a reversed one of the claim, or a further one of its visit.
   package var invoice: String?
+  /// The difference that the handler saw in a preview. No claim is made for another one.
+  package var confirmedFen: Int64?
 
-  private let session: Session
-  private let root: PersonYear.Claim
+  /// The next thing that a correction does.
+  private enum Move {
+    /// Nothing is due, or an assessed claim moves it already.
+    case nothing(Outcome)
+    case assess(PersonYear.Claim)
+    case submit(ClaimFacts, [ExplainedVisit])
+  }
+
+  let session: Session
+  let root: PersonYear.Claim
   private let subjects: RecordSubjects
   private let year: PersonYear
 
@@ -62,11 +74,49 @@ package struct ClaimCorrection: Sendable {
 
   /// Makes, accepts and assesses the correction. Repeating it resumes it.
   package func make() async throws -> Outcome {
+    switch try await nextMove(fitsPostings: true) {
+    case .nothing(let outcome): return outcome
+    case .assess(let open): return try await assess(open.name, open.state.facts)
+    case .submit(let facts, _):
+      try Self.check(facts.askedFen, isConfirmed: confirmedFen)
+      return try await submit(facts)
+    }
+  }
+
+  /// The outcome of `make`, without a new claim. Where `make` would refuse, it has the calculated
+  /// difference and that refusal.
+  func preview() async throws -> Outcome {
+    do {
+      switch try await nextMove(fitsPostings: false) {
+      case .nothing(let outcome): return outcome
+      case .submit(let facts, let visits):
+        return Outcome(claim: root.name, differenceFen: facts.askedFen, visits: visits)
+      case .assess(let open):
+        let facts = open.state.facts
+        let result = try await work(assessing: open.name, facts).calculate(facts, in: session)
+        return Outcome(
+          claim: root.name, differenceFen: result.assessment.grantedFen, visits: result.visits)
+      }
+    } catch  where error.stopsCalculation {
+      var outcome = try await difference()
+      outcome.obstacle = error
+      return outcome
+    }
+  }
+
+  static func check(_ fen: Int64, isConfirmed confirmedFen: Int64?) throws {
+    guard let confirmedFen, confirmedFen != fen else { return }
+    throw Objection(
+      "the difference is \(Fen(rawValue: fen)) yuan now, not \(Fen(rawValue: confirmedFen)): "
+        + "calculate it again")
+  }
+
+  private func nextMove(fitsPostings: Bool) async throws -> Move {
     let owing = invoice == nil ? year.family(of: root.name).first { $0.lapsedFen > 0 } : nil
     if root.state.status == .recovered, owing == nil,
       !year.claims.contains(where: \.isOpenCorrection)
     {
-      guard invoice != nil else { return Outcome(claim: root.name) }
+      guard invoice != nil else { return .nothing(Outcome(claim: root.name)) }
       throw Objection("\(root.name) is paid back: make a new claim for the invoice")
     }
     guard [.paid, .recovered].contains(root.state.status) else {
@@ -79,10 +129,10 @@ package struct ClaimCorrection: Sendable {
         throw LedgerClientFault(BenefitCause.correctsFirst, "claim", open.name)
       }
       guard !open.state.facts.hasAssessment || open.state.status == .submitted else {
-        return Outcome(
-          claim: root.name, correction: open.name, differenceFen: open.state.grantedFen)
+        return .nothing(
+          Outcome(claim: root.name, correction: open.name, differenceFen: open.state.grantedFen))
       }
-      return try await assess(open.name, open.state.facts)
+      return .assess(open)
     }
     if let owing {
       // A MAKE_UP's excess ends with the repayment that it has counted on.
@@ -92,11 +142,12 @@ package struct ClaimCorrection: Sendable {
             && [.approved, .paying].contains($0.state.status)
         }), try await session.ledger.invoices(of: owing.state).allSatisfy(\.counts)
       {
-        return Outcome(claim: root.name, correction: due.name, differenceFen: due.state.grantedFen)
+        return .nothing(
+          Outcome(claim: root.name, correction: due.name, differenceFen: due.state.grantedFen))
       }
-      return try await submit(facts(.recovery, of: owing.name, -owing.lapsedFen))
+      return .submit(facts(.recovery, of: owing.name, -owing.lapsedFen), [])
     }
-    for claim in year.family(of: root.name) {
+    for claim in year.family(of: root.name) where fitsPostings {
       try await session.fitPostings(of: claim.state, named: claim.name)
     }
     let result = try await calculate()
@@ -108,12 +159,12 @@ package struct ClaimCorrection: Sendable {
       throw LedgerClientFault(BenefitCause.correctsFirst, "claim", next.claim)
     }
     guard result.calculatedFen != 0 || invoice != nil else {
-      return Outcome(claim: root.name, visits: result.visits)
+      return .nothing(Outcome(claim: root.name, visits: result.visits))
     }
-    return try await submit(facts(moving: result))
+    return try await .submit(facts(moving: result), result.visits)
   }
 
-  /// The difference, without a claim for it.
+  /// The calculated difference. It leaves out debts, and the order in which claims are corrected.
   package func difference() async throws -> Outcome {
     let result = try await calculate()
     if assessing.opens { session.show(result.openFacts.map(\.fault)) }
@@ -144,6 +195,17 @@ package struct ClaimCorrection: Sendable {
           + "calculations: name one with --policy")
     }
     work.policies = Set(lines.map(\.policy)).sorted()
+    return work
+  }
+
+  private func work(assessing name: String, _ facts: ClaimFacts) throws -> AssessClaim {
+    let corrected = year.claims.first { $0.name == facts.corrects }
+    // The debt of an ended invoice is on the ledger, and needs no policy.
+    guard facts.business == .recovery, corrected?.lapsedFen ?? 0 != 0 else {
+      return try work(for: name)
+    }
+    var work = AssessClaim(name)
+    work.decision = assessing.decision
     return work
   }
 
@@ -213,14 +275,8 @@ package struct ClaimCorrection: Sendable {
       try await session.submit(
         session.step("accept", with: asset, claim.head, Decision(by: person)))
     }
-    let corrected = year.claims.first { $0.name == facts.corrects }
-    var work = AssessClaim(name)
-    work.decision = assessing.decision
-    // The debt of an ended invoice is on the ledger, and needs no policy.
-    if facts.business != .recovery || corrected?.lapsedFen ?? 0 == 0 {
-      work = try self.work(for: name)
-    }
-    let (plan, result) = try await work.prepare(in: session)
+    let (plan, result) = try await work(assessing: name, facts).prepare(in: session)
+    try Self.check(result.assessment.grantedFen, isConfirmed: confirmedFen)
     try await session.submit(plan)
     return Outcome(
       claim: root.name, correction: name, differenceFen: result.assessment.grantedFen,
@@ -229,130 +285,11 @@ package struct ClaimCorrection: Sendable {
 }
 
 extension PersonYear.Claim {
-  fileprivate var isOpenCorrection: Bool {
+  var isOpenCorrection: Bool {
     !state.facts.corrects.isEmpty
       && [.submitted, .accepted, .assessed, .reviewed].contains(state.status)
   }
 
   /// Its debt for ended invoices that no approved RECOVERY collects yet.
-  fileprivate var lapsedFen: Int64 { max(0, state.openToSetOffFen - state.debt.writtenOffFen) }
-}
-
-extension Session {
-  /// The patient's calculated claim that is corrected next: the newest that is due another amount.
-  /// If its rows may measure what the patient bore in older visits, those go first, except for one
-  /// that only the newer claim's money pushes over a cap.
-  /// - Parameter known: One claim's difference. If that is 0, older claims are left out. Without
-  ///   it, a claim with an open fact comes after all differences.
-  func nextDifference(in year: PersonYear, knowing known: ClaimCorrection.Outcome? = nil)
-    async throws -> ClaimCorrection.Outcome?
-  {
-    var next: ClaimCorrection.Outcome?
-    var doubted: ClaimCorrection.Outcome?
-    for claim in year.claims.reversed()
-    where claim.state.isGranted && claim.state.facts.corrects.isEmpty {
-      var correction = ClaimCorrection(claim, subjects: RecordSubjects(), year, in: self)
-      correction.assessing.opens = false
-      let isKnown = claim.name == known?.claim
-      if isKnown, next == nil, known?.differenceFen == 0 { return nil }
-      guard isKnown || correction.isCalculated,
-        let outcome = isKnown ? known : try await correction.knownDifference()
-      else { continue }
-      if known == nil, doubted == nil, outcome.openFact != nil { doubted = outcome }
-      guard outcome.differenceFen != 0 else { continue }
-      let steps = outcome.visits.flatMap(\.steps)
-      let follows = steps.contains { $0.fund != "pooled" && $0.beforeFen > 0 || !$0.terms.isEmpty }
-      if next == nil, !follows { return outcome }
-      let isOverCap = outcome.differenceFen < 0 && steps.contains { $0.dueFen < $0.bandedFen }
-      if next == nil || !isOverCap { next = outcome }
-    }
-    return next ?? doubted
-  }
-
-  /// The same for the patients of some records, if they have granted claims.
-  /// - Parameter values: Settlements, claims, invoices or accounts.
-  package func differences(after values: [ProvenValue]) async throws -> [ClaimCorrection.Outcome] {
-    let tags = values.compactMap { value in
-      value.asset.namespace == Accounts.name
-        ? [UInt8](hex: value.asset.key).flatMap { Digest($0) } : value.patient
-    }
-    let last = today.number / 10_000
-    let patients = Set(tags).sorted { $0.hex < $1.hex }
-    let years = last - Self.yearsCorrected...last
-    let lists = patients.flatMap { tag in
-      years.map { Records.list(of: Claims.name, tag: tag.bytes, year: $0) }
-    }
-    let granted = Set(
-      try await ledger.read(RecordTotals.self, lists).filter { $1.records > 0 }.map(\.name))
-    var found: [ClaimCorrection.Outcome] = []
-    for tag in patients where years.contains(where: { granted.contains("\(tag.hex):\($0)") }) {
-      var books = try await PatientBooks(of: [tag], on: ledger)
-      try await books.readYears(from: years.lowerBound, in: self)
-      guard !books.year.claims.contains(where: \.isOpenCorrection) else { continue }
-      // A debt has its own to-do, and is collected first.
-      guard let next = try await nextDifference(in: books.year),
-        !books.year.family(of: next.claim).contains(where: { $0.lapsedFen > 0 })
-      else { continue }
-      found.append(next)
-    }
-    return found
-  }
-
-  /// The claims whose amounts an invoice's room has limited.
-  package func limitedClaims(among names: [String]) async throws -> [ProvenValue] {
-    try await visible(names.map(Claims.asset)).values
-      .filter { $0.calculation.bills.contains(where: \.limited) }
-  }
-
-  /// The years before this one whose claims a later record is compared with.
-  private static let yearsCorrected: UInt32 = 2
-
-  /// The calculated claims of a year of care that are due another amount, the newest first.
-  package func differences(
-    in year: Int, _ assessing: AssessClaim, progress: @Sendable (Words) -> Void
-  ) async throws -> [ClaimCorrection.Outcome] {
-    let agency = try await keeper().organisation
-    guard 2_000...today.year ~= year, let first = CalendarDate(year: year, month: 1, day: 1) else {
-      throw Objection.usage("the year is \(year): give one from 2000 to \(today.year)")
-    }
-    var (names, seen) = ([String](), Set<String>())
-    try await ledger.scan(
-      [Claims.list(of: "agency").namespace], sinceMs: UInt64(first.daysSince1970) * 86_400_000,
-      progress: { progress("\($0) of \($1) entries of the log") },
-      each: { event in
-        guard event.asset.key.hasPrefix("\(agency):"),
-          ClaimStep.approvals.contains(event.operation),
-          let name = RecordListed(stored: event.details)?.record, seen.insert(name).inserted
-        else { return }
-        names.append(name)
-      })
-    var found: [ClaimCorrection.Outcome] = []
-    for (number, part) in names.reversed().chunks(of: WholeMonth.claimsAtOnce).enumerated() {
-      for case let value? in try await ledger.allValues(of: part.map(Claims.asset)) {
-        guard let claim = ClaimState(own: value.value), claim.isGranted,
-          claim.facts.corrects.isEmpty,
-          value.calculation.bills.contains(where: { $0.careDate / 10_000 == year })
-        else { continue }
-        var correction = try await ClaimCorrection(of: value.asset.key, in: self)
-        correction.assessing = assessing
-        guard correction.isCalculated, let outcome = try await correction.knownDifference() else {
-          continue
-        }
-        if outcome.differenceFen != 0 { found.append(outcome) }
-      }
-      progress(
-        "\(min(names.count, (number + 1) * WholeMonth.claimsAtOnce)) of \(names.count) claims")
-    }
-    return found
-  }
-}
-
-extension ClaimCorrection {
-  /// `nil`, with a warning, for a claim whose calculation lacks a fact or its policy now.
-  fileprivate func knownDifference() async throws -> Outcome? {
-    do { return try await difference() } catch  where error.stopsCalculation {
-      session.notify("warning: \(root.name) is not compared: \("\(error)")")
-      return nil
-    }
-  }
+  var lapsedFen: Int64 { max(0, state.openToSetOffFen - state.debt.writtenOffFen) }
 }

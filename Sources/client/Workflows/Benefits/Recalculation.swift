@@ -98,11 +98,32 @@ extension Session {
       if let today, today.calculation.policies == stored.policies { today } else {
         try await work.calculate(claim.facts, in: self)
       }
-    if let today, today.coveredFen != claim.coveredFen {
-      let yuan = "\(Fen(rawValue: today.coveredFen - claim.coveredFen))"
-      result.notes.append(LedgerClientFault(BenefitCause.differs, "difference", yuan))
+    let fen = try await difference(of: claim, named: name, calculatedFen: today?.coveredFen)
+    if fen != 0 {
+      result.notes.append(
+        LedgerClientFault(BenefitCause.differs, "difference", "\(Fen(rawValue: fen))"))
     }
     return result
+  }
+
+  /// What a correction would move. A calculation alone knows neither debts nor earlier corrections.
+  private func difference(of claim: ClaimState, named name: String, calculatedFen: Int64?)
+    async throws -> Int64
+  {
+    let fen = calculatedFen.map { $0 - claim.coveredFen } ?? 0
+    guard fen != 0 || claim.debt.lapsedFen > 0 else { return 0 }
+    guard claim.status == .paid, claim.facts.corrects.isEmpty else {
+      return claim.debt.causes.isEmpty ? fen : 0
+    }
+    do {
+      var correction = try await ClaimCorrection(of: name, in: self)
+      correction.assessing.opens = false
+      let outcome = try await correction.preview()
+      return outcome.correction == nil ? outcome.differenceFen : 0
+    } catch  where error.stopsCalculation {
+      notify("warning: \(name) is not compared: \("\(error)")")
+      return 0
+    }
   }
 
   /// The approved claims that their patients' years now give less. Only those are calculated again

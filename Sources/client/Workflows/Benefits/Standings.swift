@@ -52,6 +52,7 @@ struct Standings: Sendable {
   }
 
   var isEmpty: Bool { entries.isEmpty }
+  var hasEntryOfOneAuthor: Bool { entries.contains { $0.status == .proposed } }
   var knowsEnrolment: Bool { entries.contains { $0.kind == .enrolment } }
 
   /// The enrolment that lets the agency of a region pay from an insurance.

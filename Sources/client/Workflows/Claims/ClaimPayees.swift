@@ -72,6 +72,7 @@ package enum PayeeOutcome: Sendable {
 extension Session {
   /// Calls under one signature.
   private static let payeesAtOnce: Int = 512
+  private static let fundAsPayee: String = "医保基金"
 
   /// Enters each claim's payee, or confirms it if another member entered the same (收款账户).
   /// - Parameter replaces: Enters it also where the claim has another payee.
@@ -154,9 +155,10 @@ extension Session {
   }
 
   /// Gives each row the payee of its claims: their blindings, and name and account if it has none.
+  /// - Parameter payer: The fund's account, for rows that lack a payee and pay nothing out.
   /// - Throws: If a row names another payee than its claim.
-  func complete(_ payees: [Payee], of batch: String, claims: [String: ClaimState]) async throws
-    -> [Payee]
+  func complete(_ payees: [Payee], of batch: String, claims: [String: ClaimState], payer: String?)
+    async throws -> [Payee]
   {
     let indexes =
       try await member().wrappedIndexKey.isEmpty ? [] : ledger.blindIndexes(for: identity)
@@ -185,6 +187,9 @@ extension Session {
         if payee.bank == nil, !first.bank.isEmpty {
           (payee.bank, payee.city) = (first.bank, first.city.isEmpty ? nil : first.city)
         }
+      }
+      if payee.account.isEmpty, payee.amount <= .zero, let payer {
+        (payee.name, payee.account) = (Self.fundAsPayee, payer)
       }
       guard !payee.account.isEmpty else {
         throw Objection(

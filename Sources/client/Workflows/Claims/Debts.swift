@@ -21,6 +21,8 @@ package struct Debt: Encodable, Sendable {
   package let fen: Int64
   /// A write-off that waits for a reviewer; 0 if there is none.
   package let proposedFen: Int64
+  /// The part that approved RECOVERY claims of the claim are collecting.
+  package var recoveringFen: Int64 = 0
   /// The records that made it, as `KIND/NAME`.
   package let causes: [String]
 }
@@ -56,6 +58,7 @@ extension RemoteLedger {
         claim: name, institution: claim.facts.institution, insurance: claim.facts.insurance,
         fund: claim.facts.fund.furtherName, period: claim.facts.period, fen: claim.owedFen,
         proposedFen: claim.waitingWriteOffFen,
+        recoveringFen: max(0, claim.recovery.approvedFen - claim.recovery.paidFen),
         causes: claim.debt.causes + claim.overpaid.map { "\(Payments.asset($0))" })
     }
       + months.map { month, _ in

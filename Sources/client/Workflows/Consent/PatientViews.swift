@@ -61,6 +61,9 @@ package struct PatientClaim: Encodable, Sendable {
   let steps: [Step]
   /// The calculation of an approved claim for the patient's own treatment.
   var visits: [ExplainedVisit]?
+  /// The claim of which this one moves a difference.
+  var corrects: String?
+  var repayment: PatientRepayment?
 }
 
 /// The names of organisations, by their ids and by those of their members.
@@ -172,6 +175,8 @@ extension Session {
           steps: try await events(of: value.asset).filter { $0.operation != "use" }.map {
             .init(operation: $0.operation, timeMs: $0.timeMs)
           }))
+      claims[claims.count - 1].corrects = state.facts.corrects.isEmpty ? nil : state.facts.corrects
+      claims[claims.count - 1].repayment = try await repayment(of: state, names)
       // A payee is shown the money, and nothing of the patient's visits.
       guard isApproved, own.contains(where: { $0 == value.patient }),
         claims.count <= Self.explainedMax,

@@ -2,7 +2,7 @@ internal import BuiltinContracts
 internal import Clocks
 internal import Cryptography
 internal import Documents
-internal import LedgerClient
+package import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
@@ -26,6 +26,10 @@ package struct PaperResult: Encodable, Sendable {
   package let invoice: String
   package var entry: PaperEntry?
   package var refusal: Words?
+  /// The same refusal with its code, field and value.
+  package var fault: LedgerClientFault?
+
+  private enum CodingKeys: CodingKey { case invoice, entry, refusal }
 }
 
 extension Session {
@@ -49,7 +53,7 @@ extension Session {
           PaperResult(
             invoice: paper.name, entry: try await enter(paper, scan: scan(paper), by: person)))
       } catch let fault as LedgerClientFault where fault.refusalCode != nil {
-        results.append(PaperResult(invoice: paper.name, refusal: "\("\(fault)")"))
+        results.append(PaperResult(invoice: paper.name, refusal: "\("\(fault)")", fault: fault))
       }
     }
     return results
@@ -101,6 +105,7 @@ extension Session {
       InvoicePaperState.self, of: InvoiceContract.paper(paper.name)
     ).message
     guard let first, !first.member.isEmpty, first.member != identity.member else {
+      if first?.member == identity.member { try await checkIsNoSecond(person, of: paper.name) }
       try await submit(
         InvoiceMethods.enterPaper {
           ($0.name, $0.digest, $0.operator) = (
@@ -130,6 +135,26 @@ extension Session {
       attachments: sealed.map(\.attachmentDigest))
     try await submit(Plan(PreparedCall(call: call, attachments: sealed.map(\.attachment))))
     return .recorded
+  }
+
+  /// Refuses a colleague at the position that made the first entry, who would only replace it. On a
+  /// later day the colleague may, since a mistyped entry would otherwise wait for its author.
+  private func checkIsNoSecond(_ person: String?, of name: String) async throws {
+    let events = try await ledger.trail(of: InvoiceContract.paper(name)).fact?.events ?? []
+    guard let person, let event = events.last(where: { $0.operation == "enterPaper" }),
+      let first = InvoiceEnterPaper(stored: event.details)?.operator, !first.isEmpty,
+      first.lowercased() != person.lowercased(), CalendarDate(atMs: event.timeMs) == today
+    else { return }
+    let organisation = try await member().organisation
+    let others = try await ledger.members().filter {
+      $0.organisation == organisation && $0.id != identity.member && !$0.wrappedIndexKey.isEmpty
+        && $0.roles.contains(AccountContract.handler)
+    }
+    throw LedgerClientFault.refused(
+      code: "record.same_member", field: "member",
+      value: others.map(\.id).sorted().joined(separator: " "),
+      remedy: "a colleague made the first entry as this member: the second entry needs another "
+        + "member with the role handler, such as the named ones")
   }
 
   /// Refuses a file that is not the one which both people typed.

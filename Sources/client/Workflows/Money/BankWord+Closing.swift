@@ -8,35 +8,63 @@ internal import Wire
 internal import Wording
 
 extension Session {
-  /// Makes the claim that moves a claim's difference: first that of the bank's latest word, else
-  /// that of a new calculation.
-  /// - Parameter rehearses: Only says how much it would move.
+  /// Makes the claim that moves a claim's difference: first that of the bank's latest word, then a
+  /// second payment that the payee keeps, else the difference of a new calculation.
+  /// - Parameters:
+  ///   - confirmedFen: The difference that the handler saw. No claim is made for another one.
+  ///   - rehearses: Only says how much it would move.
   package func correct(
-    claim name: String, _ assessing: AssessClaim, invoice: String?, rehearses: Bool = false
+    claim name: String, _ assessing: AssessClaim, invoice: String?, confirmedFen: Int64? = nil,
+    rehearses: Bool = false
   ) async throws -> ClaimCorrection.Outcome {
     try await keeper()
-    if let word = try await BankWord.stopping(name, in: self) {
-      guard invoice == nil, word.fen != 0 else { throw word.refusal }
-      if let refusal = word.debtRefusal { throw refusal }
-      let made = try await rehearses ? nil : word.evenOut(assessing.decision, in: self)
-      return ClaimCorrection.Outcome(
-        claim: name, correction: made?.name, differenceFen: made?.fen ?? word.fen)
+    guard let balance = try await paymentBalance(of: name, isForInvoice: invoice != nil) else {
+      var correction = try await ClaimCorrection(of: name, in: self)
+      (correction.assessing, correction.invoice) = (assessing, invoice)
+      correction.confirmedFen = confirmedFen
+      return try await rehearses ? correction.preview() : correction.make()
     }
-    var correction = try await ClaimCorrection(of: name, in: self)
-    (correction.assessing, correction.invoice) = (assessing, invoice)
-    return try await rehearses ? correction.difference() : correction.make()
+    if let waiting = balance.claims.first(where: { $1.status != .paid && $1.grantedFen != 0 }) {
+      return .init(claim: name, correction: waiting.name, differenceFen: waiting.value.grantedFen)
+    }
+    guard !rehearses else { return .init(claim: name, differenceFen: balance.fen) }
+    try ClaimCorrection.check(balance.fen, isConfirmed: confirmedFen)
+    let made = try await balance.evenOut(assessing.decision, in: self)
+    return .init(claim: name, correction: made.name, differenceFen: made.fen)
+  }
+
+  private func paymentBalance(of name: String, isForInvoice: Bool) async throws -> PaymentBalance? {
+    if let word = try await BankWord.stopping(name, in: self) {
+      guard !isForInvoice, word.fen != 0 else { throw word.refusal }
+      if let refusal = word.debtRefusal { throw refusal }
+      return PaymentBalance(
+        payment: word.payment, claim: word.claim, fen: word.fen, claims: word.corrections)
+    }
+    let asset = Claims.asset(name)
+    guard !isForInvoice, try await values(ClaimState.self, of: [asset])[asset]?.paidTwiceFen ?? 0 > 0,
+      let claim = try await ledger.checked(claim: name), let payment = claim.overpaid.last,
+      case let fen = min(claim.paidTwiceFen, claim.owedFen), fen > 0
+    else { return nil }
+    return PaymentBalance(
+      payment: Payments.asset(payment), claim: (name, claim), fen: -fen,
+      claims: try await ledger.claims(basedOn: payment))
   }
 }
 
-extension BankWord {
+/// Money that is open on a payment. Claims with that payment as their basis move it.
+private struct PaymentBalance {
+  let payment: AssetID
+  /// A claim of the payment.
+  let claim: (name: String, value: ClaimState)
+  /// Below 0 the payee owes.
+  let fen: Int64
+  /// The approved claims that move it, paid or not.
+  let claims: Named<ClaimState>
+
   /// Makes, accepts and assesses the MANUAL or RECOVERY claim for the open amount. Repeating it
   /// resumes it.
-  fileprivate func evenOut(_ decision: Decision, in session: Session) async throws
-    -> (name: String, fen: Int64)
+  func evenOut(_ decision: Decision, in session: Session) async throws -> (name: String, fen: Int64)
   {
-    if let waiting = corrections.first(where: { $1.status != .paid && $1.grantedFen != 0 }) {
-      return (waiting.name, waiting.value.grantedFen)
-    }
     let bases = ClaimContract.repayments(of: payment.key)
     let held = try await session.values(ClaimBasis.self, of: bases)
     let assets = bases.indices.map { Claims.asset("\(payment.key)-W\($0 + 1)") }

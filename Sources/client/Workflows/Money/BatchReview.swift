@@ -97,27 +97,29 @@ extension Session {
           + "its payee: have its payment stopped, use 'claim annulReview', and make the claim again"
       )
     }
+    // The fund itself is the payee of incoming money, unless the claim names who repays it.
+    let outward = live.filter { row, _ in row.amount > .zero || row.account != batch.state.account }
     let (others, compared) = try await checkNames(
-      of: live.map(\.0), in: name, values, claims, for: purpose, by: person)
+      of: outward.map(\.0), in: name, values, claims, for: purpose, by: person)
 
     // A member without the index key tells persons apart by their names.
     var holders: [String: Set<String>] = [:]
-    for (row, payment) in live {
+    for (row, payment) in outward {
       let tag = payment.value.subjects?.subjects.first?.tag.octets.hex ?? ""
       holders[row.account, default: []].insert(tag + payment.state.facts.institution + row.name)
     }
     let overclaimed = try await ledger.overclaimed(among: claims)
     let dueLess = try await dueLess(among: values)
     let changed = try await ledger.withChangedPayee(among: claims)
-      .union(withChangedAccount(live.map { ($0, $1.value) }, claims))
+      .union(withChangedAccount(outward.map { ($0, $1.value) }, claims))
     // An invoice's owner can shut the reviewers out, so the safeguard shows what they missed.
     let isStrict = try await ledger.standing().settings.safeguards.contains(.staff)
     let uncompared = Set(claims.filter { isStrict && !$1.facts.invoices.isEmpty }.keys)
       .subtracting(others).subtracting(compared)
     let lines = live.map { row, payment in
-      let state = payment.state
+      let (state, isOutward) = (payment.state, holders[row.account] != nil)
       let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
-        .unconfirmed: state.facts.claims.contains { claims[$0]?.payee.confirmedBy.isEmpty ?? true },
+        .unconfirmed: isOutward && state.facts.claims.contains { claims[$0]?.payee.confirmedBy.isEmpty ?? true },
         .confirmedByMaker: state.facts.claims.contains { claims[$0]?.isConfirmedByMaker == true },
         .sharedAccount: holders[row.account, default: []].count > 1,
         .overridden: !state.overrideBy.isEmpty || !state.overrideReviewer.isEmpty,
@@ -126,7 +128,7 @@ extension Session {
         .dueLess: state.facts.claims.contains(where: dueLess.contains),
         .changedPayee: state.facts.claims.contains(where: changed.contains),
         .otherHolder: state.facts.claims.contains(where: others.contains),
-        .uncomparedHolder: state.facts.claims.contains(where: uncompared.contains),
+        .uncomparedHolder: isOutward && state.facts.claims.contains(where: uncompared.contains),
       ]
       return BatchReview.Line(payee: row, marks: marks.filter(\.value).map(\.key))
     }

@@ -70,7 +70,8 @@ extension Session {
     }
     var content = file
     if known?.custody.tied ?? isTied {
-      content = try await PayeeTable.file(of: complete(table.payees, of: name, claims: claims))
+      content = try await PayeeTable.file(
+        of: complete(table.payees, of: name, claims: claims, payer: payer))
     } else if table.isWorkbook || (try? PayeeTable(file))?.payees != table.payees {
       content = try PayeeTable.file(of: table.payees)
     }

@@ -44,7 +44,7 @@ extension Session {
       throw Objection.usage(
         "\(picked.count) claims are picked: pick 1 to \(FundContract.Limit.payments)")
     }
-    let names = picked.map { $0.inPlace(of: name) }
+    let names = picked.map { Claims.key(printedAs: $0).inPlace(of: name) }
     var seen: Set<String> = []
     if let twice = names.first(where: { !seen.insert($0).inserted }) {
       throw Objection.usage("\(twice) is picked twice: name each claim once")

@@ -27,12 +27,18 @@ package struct MonthRow: Sendable {
     package let reason: Words
   }
 
+  enum PayeeNeed: String, Encodable { case entry, confirmation }
+
   /// The most settlements of each list that a row names.
   static let listedMax: Int = 1_000
   /// The most findings of each verdict that a row names. It counts all.
   static let findingsMax: Int = 20
 
   var month: InstitutionMonth
+  /// As its settlements name it; empty for a province.
+  var institutionName: String = ""
+  /// Whether the chain has the safeguard `payees`.
+  var confirmsPayees: Bool = false
   /// The monthly claims, the oldest first.
   var claims: Named<ClaimState> = []
   /// The ledger's entry of the months for which the institution owes.
@@ -239,12 +245,13 @@ extension MonthRow: Encodable {
     case institution, insurance, settlements, pooledFen, heldFen, unclaimedFen, claim, status
     case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
     case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed, warnings
-    case period, leftOut, leftOutCount
+    case period, leftOut, leftOutCount, institutionName, payeeLacks, readyFen, obstacle
   }
 
   package func encode(to encoder: any Encoder) throws {
     var fields = encoder.container(keyedBy: Key.self)
     try fields.encode(institution, forKey: .institution)
+    try fields.encode(institutionName, forKey: .institutionName)
     try fields.encode(insurance, forKey: .insurance)
     try fields.encode(period, forKey: .period)
     // A sum over all rows counts each settlement once, and only in its institution's month.
@@ -268,7 +275,15 @@ extension MonthRow: Encodable {
       try fields.encode(claim.facts.askedFen, forKey: .askedFen)
       try fields.encode(claim.grantedFen, forKey: .grantedFen)
     }
-    try fields.encode(claims.filter { $1.status == .approved }.map(\.name), forKey: .approved)
+    let approved = claims.filter { $1.status == .approved }
+    try fields.encode(approved.map(\.name), forKey: .approved)
+    let needs = (approved.map(\.value) + [open?.value].compactMap(\.self)).compactMap(payeeNeed)
+    try fields.encodeIfPresent(needs.first, forKey: .payeeLacks)
+    if let obstacleToPayment {
+      try fields.encode(obstacleToPayment, forKey: .obstacle)
+    } else if !approved.isEmpty {
+      try fields.encode(approved.map(\.value.grantedFen).sum, forKey: .readyFen)
+    }
     try fields.encode(isStale, forKey: .stale)
     try fields.encode(countsPairs ? pairs : ComparisonCounts(), forKey: .pairs)
     try fields.encode(countsPairs ? unknownAtOrigin : 0, forKey: .unknownAtOrigin)

@@ -8,8 +8,10 @@ extension WholeMonth {
   private static let code: TableColumn = TableColumn("医疗机构", "定点医药机构编号", "institution")
   private static let holder: TableColumn = TableColumn("收款人", "户名", "name")
   private static let account: TableColumn = TableColumn("收款账号", "账号", "account")
+  private static let bank: TableColumn = TableColumn("开户行", "收款银行", "开户银行", "收款开户行", "bank")
+  private static let city: TableColumn = TableColumn("开户地", "开户城市", "开户行所在地", "city")
   static let soughtPayees: SoughtTable = SoughtTable(
-    [code, holder, account], needing: [code, holder, account])
+    [code, holder, account, bank, city], needing: [code, holder, account])
 
   /// Enters or confirms the payee of each claim that is in no payment, from a table of
   /// institutions. The same table serves every month.
@@ -31,8 +33,10 @@ extension WholeMonth {
             guard let payee = payees[row.institution] else {
               throw Objection("the table has no row for this institution: add it")
             }
-            entries.append(
-              (place, try PayeeEntry(claim: name, name: payee.name, account: payee.account)))
+            let entry = try PayeeEntry(
+              claim: name, name: payee.name, account: payee.account, bank: payee.bank,
+              city: payee.city)
+            entries.append((place, entry))
           } catch {
             rows[place].refusal = "\(error)"
           }
@@ -52,20 +56,21 @@ extension WholeMonth {
   }
 
   /// Makes one batch of the month's approved claims, as `generate(batch:paying:_:)` does.
+  /// - Parameter totalFen: The balance that the treasurer saw ready. Another one refuses all.
   /// - Returns: The rows; those whose claims are left out say why.
   package func pay(
-    batch name: String, _ terms: BatchTerms,
+    batch name: String, _ terms: BatchTerms, totalFen: Int64? = nil,
     atMost paymentsMax: Int = Int(FundContract.Limit.payments)
   ) async throws -> MonthReport {
-    let needsPayee = try await ledger.standing().settings.safeguards.contains(.payees)
     var rows = try await report().rows
-    var picked: [String] = []
+    var (picked, readyFen) = ([String](), Int64(0))
     for place in rows.indices {
-      let obstacle = rows[place].obstacleToPayment(needsPayee: needsPayee)
+      let obstacle = rows[place].obstacleToPayment
       rows[place].refusal = obstacle
       // A batch that was interrupted has some of its claims already.
       let isIn = { (claim: ClaimState) in claim.payment.hasPrefix("\(name)-") && claim.isGranted }
       let own = rows[place].claims.filter { isIn($1) || $1.status == .approved && obstacle == nil }
+      readyFen += own.map(\.value.grantedFen).sum
       guard own.isEmpty || picked.count + own.count <= paymentsMax else {
         rows[place].refusal = "the batch is full: run 'month pay' again, with a further batch"
         continue
@@ -83,6 +88,11 @@ extension WholeMonth {
       let reason = rows.compactMap(\.refusal).first
       throw Objection(reason ?? "no approved claim of \(period) waits for a payment")
     }
+    if let totalFen, totalFen != readyFen {
+      throw Objection(
+        "claims for \(Fen(rawValue: readyFen)) yuan are ready for a batch, not for "
+          + "\(Fen(rawValue: totalFen)): look at the month again")
+    }
     try await session.generate(batch: name, paying: picked, terms)
     try await read(claims: picked, into: &rows)
     for place in rows.indices where rows[place].isChanged {
@@ -92,19 +102,27 @@ extension WholeMonth {
     return MonthReport(period, rows)
   }
 
-  static func payees(in source: ByteSource, noted: (Note) -> Void) throws -> [String: (
-    name: String, account: String
-  )] {
-    guard let table = try HeadedTable.one(in: source, with: code, beside: [holder, account]) else {
+  struct NamedPayee: Equatable {
+    let name: String
+    let account: String
+    let bank: String?
+    let city: String?
+  }
+
+  static func payees(in source: ByteSource, noted: (Note) -> Void) throws -> [String: NamedPayee] {
+    let others = [holder, account, bank, city]
+    guard let table = try HeadedTable.one(in: source, with: code, beside: others) else {
       if let fault = try soughtPayees.lack(in: source) { throw fault }
       throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号")
     }
     try table.need([holder, account])
-    var payees: [String: (name: String, account: String)] = [:]
+    var payees: [String: NamedPayee] = [:]
     var rows = try table.rows()
     while let row = try rows.next() {
       let institution = try row.need(code, row.code(code))
-      let payee = (try row.need(holder, row.text(holder)), try row.need(account, row.code(account)))
+      let payee = try NamedPayee(
+        name: row.need(holder, row.text(holder)), account: row.need(account, row.code(account)),
+        bank: row.text(bank), city: row.text(city))
       if let other = payees.updateValue(payee, forKey: institution), other != payee {
         throw row.unknown(institution, in: code, accepted: "one row for each institution")
       }
@@ -116,7 +134,7 @@ extension WholeMonth {
 
 extension MonthRow {
   /// Why the approved claims must wait. They go together, since one may take back another.
-  fileprivate func obstacleToPayment(needsPayee: Bool) -> Words? {
+  var obstacleToPayment: Words? {
     let approved = claims.filter { $1.status == .approved }
     if !approved.isEmpty, unclaimedFen < 0 {
       return "\(Fen(rawValue: -unclaimedFen)) yuan were revoked or held back after the approval: "
@@ -125,7 +143,14 @@ extension MonthRow {
     if isBetween, approved.contains(where: { $1.grantedFen > 0 }), let otherDebt {
       return otherDebt
     }
-    let unnamed = approved.first { needsPayee ? $1.payee.confirmedBy.isEmpty : !$1.hasPayee }
+    let unnamed = approved.first { payeeNeed(of: $1) != nil }
     return unnamed.map { "\($0.name) has no confirmed payee: two members run 'month payees'" }
+  }
+
+  /// What the payee of one of its claims lacks for a batch.
+  func payeeNeed(of claim: ClaimState) -> PayeeNeed? {
+    guard claim.payee.confirmedBy.isEmpty else { return nil }
+    guard claim.hasPayee else { return .entry }
+    return confirmsPayees || claim.payee.late ? .confirmation : nil
   }
 }

@@ -119,6 +119,9 @@ extension MonthRow {
   fileprivate mutating func count(_ settlement: KeptSettlement, dividing: Bool) {
     let counts = settlement.counts(in: month.facts)
     if counts || !isBetween { readCount += 1 }
+    if !isBetween, institutionName.isEmpty {
+      institutionName = settlement.state.facts.institutionName
+    }
     guard counts else {
       let held: Words =
         settlement.state.isHeld ? "it is held back" : "the province of care holds it back"

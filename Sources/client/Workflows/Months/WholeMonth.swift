@@ -188,6 +188,7 @@ package struct WholeMonth: Sendable {
       of: wanted.first?.count ?? 1
     ).map(Array.init)
     var rows = months.compactMap(\.first).map(MonthRow.init)
+    for place in rows.indices { rows[place].confirmsPayees = settings.safeguards.contains(.payees) }
     let moved = try await readSettlements(
       of: parties, into: &rows, settings, supplies: comparingAgain
     ) {

@@ -119,6 +119,11 @@ extension RecordDomain {
 
   package static var isNamedByTag: Bool { false }
 
+  /// A record's key, also from its printed name `KIND/KEY`.
+  package static func key(printedAs text: String) -> String {
+    String(text.trimmingPrefix("\(asset("").namespace)/"))
+  }
+
   package static var partyLists: [PartyLists] { [] }
 
   package static func list(ofRecord name: String, on ledger: RemoteLedger) async throws -> AssetID?

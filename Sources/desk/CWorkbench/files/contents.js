@@ -36,7 +36,7 @@ async function once(path, reason) {
   return answer;
 }
 
-async function contents({ kind, key }, reason) {
+export async function contents({ kind, key }, reason) {
   const answer = await once(`${pathOf(kind, key)}/open`, reason);
   const record = await proven(kind, key, answer.proof);
   const files = await Promise.all(answer.files.map(async ({ content, blinding, ...file }) => {
@@ -66,7 +66,7 @@ function foreignNote(grade) {
 }
 
 // As in contracts/records/Record.swift. What is public is sealed to nobody.
-const hasOwnRight = ({ owner, contents: [main], readers, copies }) => !main.ownerKey || [
+export const hasOwnRight = ({ owner, contents: [main], readers, copies }) => !main.ownerKey || [
   owner, ...readers.map(({ member }) => member),
   ...copies.map(({ content }) => content.ownerKey.recipient),
 ].includes(desk.member);

@@ -43,6 +43,6 @@ export function fourEyes(record) {
   return h('ol.eyes', { 'aria-label': t('经手', 'Who handled it') },
     taken.map((event) => cell('', happened(event.operation, kind), member(event.actor),
       h('small', joined([operatorOf(kind, event), time(event.timeMs)])),
-      badge(record.isReported ? 'reported' : 'proven'))),
+      record.isReported ? badge('reported', t('工作台记载', 'As the desk reports')) : badge('proven'))),
     due && turn(due, record));
 }

@@ -92,7 +92,7 @@ function navigation() {
     link('/votes', t('表决', 'Votes')), link('/rules', t('规则', 'Automation')),
     link('/network', t('健康', 'Health')),
     hasRole('manager') && link('/staff', t('人员与岗位', 'Staff')),
-    checkerLink(), link('/help/proof', t('证明说明', 'About proofs'))),
+    checkerLink(), link('/help', t('帮助', 'Help'))),
     h('div.operator', h('strong', personOf(desk.operator, desk.member) || h('bdi', desk.operator)),
       h('small', organisation(desk.organisation)), postChoice(),
       h('div.apart', button(t('深浅色', 'Theme'), switchTheme, plain),

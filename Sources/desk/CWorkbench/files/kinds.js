@@ -108,6 +108,7 @@ export function recordTable(kind, records) {
   const facts = factsOf(kind);
   const fields = kind.columns?.map((name) => facts.find((field) => field.name === name))
     ?? facts.slice(0, 3);
+  const figures = kind.figures?.() ?? [];
   const isMoney = (field) => unitOf(field) === 'fen';
   const head = (field) =>
     (isMoney(field) ? { right: labelOf(field) + t('（元）', ' (¥)') } : labelOf(field));
@@ -115,10 +116,12 @@ export function recordTable(kind, records) {
     (isMoney(field) && value !== null ? amount(value) : shown(field, value));
   return [
     ageWarning(records.map(({ proof }) => proof)),
-    table([word(kind.name), word('status'), ...fields.map(head)], records.map((record) => {
+    table([word(kind.name), word('status'), ...fields.map(head),
+      ...figures.map(([right]) => ({ right }))], records.map((record) => {
       const { tone = '', brief = statusOf(record) } = kind.verdict?.(record) ?? {};
       const cells = fields.map((field) => cell(field, record.value.facts?.[field.name]));
-      return [linkTo(record), h(`span.${tone}`, brief), ...cells];
+      return [linkTo(record), h(`span.${tone}`, brief), ...cells,
+        ...figures.map(([, figure]) => figure(record))];
     })),
   ];
 }

@@ -7,6 +7,7 @@ import { applyPreferences, drawFrame, watchFrame } from './frame.js';
 import { listenToKeys } from './keys.js';
 import { blockPage } from './Pages/block.js';
 import { findPage } from './Pages/find.js';
+import { handbookPage } from './Pages/handbook.js';
 import { healthPage, nextStep, readHealth } from './Pages/health.js';
 import { helpPage } from './Pages/help.js';
 import { importsPage } from './Pages/imports.js';
@@ -37,7 +38,8 @@ async function enter() {
   }));
   await trust(desk.genesis);
   pages.set('', todoPage).set('find', findPage).set('votes', votesPage)
-    .set('packets', packetsPage).set('network', healthPage).set('help', helpPage)
+    .set('packets', packetsPage).set('network', healthPage)
+    .set('help', ({ key }) => (key === 'proof' ? helpPage() : handbookPage(key || undefined)))
     .set('rules', rulesPage).set('todo', jobPage).set('readings', readingsPage)
     .set('reports', reportsPage).set('imports', importsPage).set('block', blockPage)
     .set('transaction', transactionPage).set('staff', staffPage).set('trial', trialPage);

@@ -2,7 +2,7 @@
 
 import { call, desk, pathOf, randomName } from './api.js';
 import { control, form, isTypable } from './forms.js';
-import { h } from './dom.js';
+import { $, h } from './dom.js';
 import { titleOf, unitOf } from './kinds.js';
 import { announce, badge, button, dialog, message, note, pairs, payWarnings } from './parts.js';
 import { confirm, read } from './Proofs/ledger.js';
@@ -20,9 +20,10 @@ const stepPath = ({ kind, key }, step) => `${pathOf(kind, key)}/${step}`;
 const rehearse = (record, step, body) =>
   call('POST', `${stepPath(record, step)}?rehearse=true`, body).catch(refused);
 
-// Often somebody else was first. The page behind the form then shows who.
+// Often somebody else was first. The page behind a dialog then shows who. A form in the page itself
+// would lose its entries and the refusal.
 function refused(error) {
-  if (error.status === 409) redraw();
+  if (error.status === 409 && !$('main form.sending')) redraw();
   throw error;
 }
 
@@ -83,6 +84,8 @@ const addedField = (name) => ({
   replace: { title: t('替换已录入的收款账户', 'Replace the payee that was entered'), type: 'bool' },
   despiteSuspensions: { title: t('待遇暂停仍然下达', 'Order despite suspensions'), type: 'bool' },
   despiteDifferences: { title: t('已知有差异，仍然通过', 'Approve despite differences'), type: 'bool' },
+  phone: { title: t('手机号', 'Mobile number'), required: true, attributes: { pattern: '1\\d{10}' } },
+  person: { title: t('身份证号', 'Identity number'), required: true, attributes: { class: 'masked' } },
   file: { type: 'bytes' },
 })[name];
 
@@ -96,12 +99,21 @@ function isOpen(step, record) {
   return askedFor(step).every(isTypable) && (record.kind.offers?.(step.name, record) ?? fits);
 }
 
+const isOwn = (step, record) =>
+  step.permitted && !(step.from.includes(record.value.status) && needsOthers(step, record));
+
+/** The steps for which a record's page has a button of their own name. */
+export const offeredSteps = (record) =>
+  record.kind.steps.filter((step) => isOpen(step, record) && isOwn(step, record));
+
 /** Buttons for the daily steps, and one for the rest, which says who may take them. */
 export function stepButtons(record) {
   const open = record.kind.steps.filter((step) => isOpen(step, record));
   const keys = { approve: 'A', ...record.kind.keys };
+  const offered = offeredSteps(record);
+  const isMine = (step) => offered.includes(step);
   const daily = open.filter((step) =>
-    step.permitted && (record.kind.keys ? keys[step.name] : step.to));
+    isMine(step) && (record.kind.keys ? keys[step.name] : step.to));
   const rest = open.filter((step) => !daily.includes(step));
   const offer = (step) =>
     button(stepWord(step, record.kind), () => stepDialog(record, step), { key: keys[step.name] });
@@ -109,17 +121,17 @@ export function stepButtons(record) {
     const posts = listed(step.roles.map((role) => word(role))) || '–';
     return [stepWord(step, record.kind), posts];
   }
-  const others = rest.filter((step) => !step.permitted).map(explain);
+  const others = rest.filter((step) => !isMine(step)).map(explain);
   const title = t('其他办理', 'Other steps');
   const more = () => dialog(title,
-    h('div.actions', rest.filter((step) => step.permitted).map(offer)),
+    h('div.actions', rest.filter(isMine).map(offer)),
     others.length > 0 && [note(t('由别的岗位办理：', 'Other positions take these:')), pairs(others)]);
   return [daily.map(offer), rest.length > 0 && button(title, more)];
 }
 
-export function stepDialog(record, step) {
+export function stepDialog(record, step, given) {
   const title = stepWord(step, record.kind);
-  const proposed = record.kind.proposes?.(step.name, record) ?? {};
+  const proposed = given ?? record.kind.proposes?.(step.name, record) ?? {};
   const fields = askedFor(step).filter(({ name }) => proposed[name] !== null);
   const money = fields.find((field) => unitOf(field) === 'fen');
   const controls = fields.map((field) =>

@@ -81,6 +81,25 @@ extension Desk {
   }
 }
 
+extension Step {
+  /// A step with an account's tag, which also takes the phone number that the tag stands for.
+  var takingPhone: Step {
+    guard ["addTag", "endTag"].contains(method.name) else { return self }
+    var step = self
+    step.fields.append(("phone", .string))
+    step.workflow = { [ends = method.name == "endTag"] desk, call, asset in
+      guard call.fields["phone"] != nil else { return nil }
+      try call.fields.allow(["phone", "reason"])
+      let phone = try call.text("phone")
+      guard phone.wholeMatch(of: #/1[0-9]{10}/#) != nil else {
+        throw Problem.invalid("phone", "", remedy: "give the 11 digits of a mobile number")
+      }
+      return try await desk.session.tag(account: asset.key, with: phone, .phone, ends: ends)
+    }
+    return step
+  }
+}
+
 extension AccountList {
   init(key: String) throws(Problem) {
     let parts = key.split(separator: ":").map(String.init)

@@ -98,7 +98,7 @@ extension Desk {
     },
   ]
 
-  private static let batchTerms: JSON = [
+  static let batchTerms: JSON = [
     "bank": .string, "account": .string, "date": .whole, "summary": .string,
   ]
   private static let batchFields: JSON = [
@@ -203,7 +203,7 @@ extension Desk {
 
 extension Desk {
   /// - Parameter given: The body's fields, or the query's parameters.
-  fileprivate func batchTerms(_ call: Call, in given: JSON) async throws -> BatchTerms {
+  func batchTerms(_ call: Call, in given: JSON) async throws -> BatchTerms {
     let facts = try FundFacts(
       serializedBytes: given.only(FundFacts.self).encoded(as: FundFacts.protoMessageName))
     try Problem.check(name: facts.bank, of: "bank")

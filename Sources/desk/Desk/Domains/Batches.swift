@@ -72,7 +72,6 @@ extension Step {
   private func running(_ kind: (some RecordDomain).Type) -> Step {
     guard method.arguments == RecordStep.self else { return self }
     var step = self
-    step.furtherAnswer = ["skipped": .array(.string)]
     step.workflow = { [name = method.name] desk, call, asset in
       guard let record = try await desk.ledger.record(asset).record else { return nil }
       let session = try call.flag("rehearse") ? desk.session.rehearsing() : desk.session(for: call)

@@ -43,9 +43,14 @@ extension Desk {
       method: "POST", path: "/v1/claim/{key}/correct", name: "claimCorrect",
       summary: "Calculates a paid claim again, and makes the claim that moves the difference.",
       roles: [[AccountContract.handler]] + .only(.opener), parameters: ["rehearse": .boolean],
-      body: .fields(termFields + ["invoice": .string, "reason": .string, "distinct": .string]),
+      body: .fields(
+        termFields + [
+          "invoice": .string, "reason": .string, "distinct": .string, "differenceFen": .whole,
+        ]),
       answer: .shape(
-        differenceFields + ["correction": .string, "receipts": .array(.shape(receiptFields))]),
+        differenceFields + [
+          "correction": .string, "problem": .problem, "receipts": .array(.shape(receiptFields)),
+        ]),
       once: .answer
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.correct(call) } },
   ]
@@ -80,16 +85,19 @@ extension Desk {
         "invoices": .array(
           .shape([
             "invoice": .string, "entry": .choice(["entered", "recorded", "known"]),
-            "refusal": .string,
+            "refusal": .string, "problem": .problem,
           ])), "receipts": .array(.shape(receiptFields)), "notes": .array(.string),
       ]), once: .answer, bodyBytes: evidenceBytes
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.enterPapers(call) }
     },
     Route(
       method: "POST", path: "/v1/years", name: "personYear",
-      summary: "A person's visits of a year, and the deductibles and caps that are left.",
+      summary: "A person's visits of a year, and the deductibles and caps that are left. "
+        + "With `sealed` it opens no settlement.",
       roles: .only(.keeper),
-      body: .fields(["person": .string, "year": .whole, "policies": .array(.string)]),
+      body: .fields([
+        "person": .string, "year": .whole, "policies": .array(.string), "sealed": .boolean,
+      ]),
       answer: yearAnswer
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.personYear(call) }
     },
@@ -160,9 +168,12 @@ extension Desk {
       var session = session
       session.ledger = ledger
       return try await session.correct(
-        claim: call.key, assessing(call), invoice: invoice, rehearses: call.flag("rehearse"))
+        claim: call.key, assessing(call), invoice: invoice,
+        confirmedFen: call.fields.wholeNumber("differenceFen"), rehearses: call.flag("rehearse"))
     }
-    return WebResponse(try JSON(encoding: outcome) + ["receipts": .list(receipts)])
+    var answer = try JSON(encoding: outcome) + ["receipts": .list(receipts)]
+    answer["problem"] = outcome.obstacle.flatMap { Problem($0)?.json }
+    return WebResponse(answer)
   }
 
   private func enterPapers(_ call: Call) async throws -> WebResponse {
@@ -190,8 +201,13 @@ extension Desk {
       session.ledger = ledger
       return try await session.enter(papers, by: call.user.person) { _ in scan }
     }
+    let invoices = try results.map { result in
+      var json = try JSON(encoding: result)
+      json["problem"] = result.fault.map { Problem(fault: $0).json }
+      return json
+    }
     return WebResponse([
-      "invoices": try JSON(encoding: results), "receipts": .list(receipts),
+      "invoices": .list(invoices), "receipts": .list(receipts),
       "notes": .texts(notes.map { "\(Words(note: $0))" }),
     ])
   }
@@ -199,7 +215,7 @@ extension Desk {
   private func personYear(_ call: Call) async throws -> WebResponse {
     let report = try await session(for: call).year(
       Int(call.needed("year")), of: AccountOwner.person(call.text("person")),
-      policies: call.names("policies"))
+      policies: call.names("policies"), opens: !call.fields.truth("sealed"))
     let proofs = report.proofs.map { Data($0.encoded).base64EncodedString() }
     return WebResponse(try JSON(encoding: report) + ["proofs": .texts(proofs)])
   }

@@ -19,7 +19,7 @@ extension Desk {
   static let personRoute = Route(
     method: "POST", path: "/v1/persons", name: "findPerson",
     summary: "The key of a person's or unit's account, and their lists of the last 30 years.",
-    roles: .only(.keeper), body: .fields(["person": .string, "unit": .string]),
+    roles: .only(.keeper), body: .fields(["person": .string, "unit": .string, "account": .string]),
     answer: .shape([
       "account": .string,
       "lists": .array(
@@ -45,9 +45,9 @@ extension Desk {
   }
 
   private func find(_ call: Call) async throws -> WebResponse {
-    let owner = try call.owner()
     logger.info("looks a person up", metadata: ["operator": "\(call.user.name)"])
-    let tags = try await session.tags(of: owner)
+    let known = try call.accountTag()
+    let tags = if let known { [known] } else { try await session.tags(of: call.owner()) }
     let now = today.number / 10_000
     var lists: [(kind: String, year: UInt32, asset: AssetID)] = []
     for kind in Kind.all
@@ -68,7 +68,7 @@ extension Desk {
         "namespace": .text(list.asset.namespace), "key": .text(list.asset.key),
       ]
     }
-    let account = try await session.account(of: owner)
+    let account = if let known { known.hex } else { try await session.account(of: call.owner()) }
     return WebResponse(["account": .text(account), "lists": .list(described)])
   }
 
@@ -178,6 +178,15 @@ extension AuthorisationFacts {
 }
 
 extension Call {
+  fileprivate func accountTag() throws(Problem) -> Digest? {
+    guard fields["account"] != nil else { return nil }
+    try fields.allow(["account"])
+    guard let tag = [UInt8](hex: try text("account")).flatMap({ Digest($0) }) else {
+      throw .invalid("account", "", remedy: "use a key that POST /v1/persons gave")
+    }
+    return tag
+  }
+
   fileprivate func owner() throws(Problem) -> AccountOwner {
     guard fields["unit"] != nil else { return .person(try text("person")) }
     try fields.allow(["unit", "records"])

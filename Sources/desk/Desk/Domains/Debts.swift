@@ -14,6 +14,6 @@ extension Desk {
   private static let debt: JSON = .shape([
     "claim": .string, "institution": .string, "insurance": .string, "fund": .string,
     "period": .whole, "fen": .whole,
-    "proposedFen": .whole, "causes": .array(.string),
+    "proposedFen": .whole, "recoveringFen": .whole, "causes": .array(.string),
   ])
 }

@@ -16,6 +16,7 @@ extension Kind {
     switch name {
     case Accounts.name:
       (kind.importer, kind.roles) = (Importer(withTables: Accounts.self), .only(.keeper))
+      kind.steps = steps.map(\.takingPhone)
       kind.furtherRoutes += Desk.accountRoutes
     case Archives.name: (kind.importer, kind.hasLayout) = (.archives, true)
     case Publications.name:
@@ -51,7 +52,7 @@ extension Kind {
         "ask", "reply", "confirmEvidence", "supply", "stateFunds", "enterPaper", "putPaper",
       ]
       kind.steps = steps.filter { !withoutRoute.contains($0.method.name) }.map(\.crossing)
-        .map(\.tellingGrants)
+        .map(\.tellingGrants).map(\.comparingPayer)
       kind.furtherRoutes = [Desk.invoiceClaimsRoute]
     case AuthorisationContract.name:
       kind.steps = steps.compactMap(\.ofConsent)
@@ -66,7 +67,7 @@ extension Kind {
 extension Desk {
   static let domainRoutes =
     identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute, previewRoute]
-    + monthRoutes
+    + [waitingRoute] + monthRoutes
     + applicationRoutes + benefitRoutes + bankProfileRoutes
 
   /// The values that forms offer, by the name of their field.

@@ -3,6 +3,7 @@ internal import Documents
 internal import HTTPServer
 internal import Logging
 internal import NetworkLayout
+internal import Synchronization
 internal import Wording
 internal import Workflows
 
@@ -50,6 +51,27 @@ extension Desk {
             choices: call.tableChoices())
         }
       },
+      Route(
+        method: "POST", path: "/v1/months/{key}/pay", name: "monthPay",
+        summary: "Makes one batch of a month's approved claims that lack nothing.",
+        roles: [[FundContract.treasurer]],
+        body: .fields(monthFields + batchTerms + ["batch": .string, "totalFen": .whole]),
+        answer: monthAnswer, once: .answer
+      ) { desk, call in
+        try Problem.check(name: call.text("batch"), of: "batch")
+        let terms = try await desk.batchTerms(call, in: call.fields)
+        return try await desk.month(call, in: call.fields) {
+          try await $0.pay(
+            batch: call.text("batch"), terms, totalFen: call.fields.wholeNumber("totalFen"))
+        }
+      },
+      Route(
+        method: "GET", path: "/v1/months/{key}/progress", name: "monthProgress",
+        summary: "How far this desk is with the caller's request about the month; empty if none.",
+        answer: .shape(["progress": .string])
+      ) { desk, call in
+        WebResponse(["progress": .text(desk.monthProgress.withLock { $0[call.monthWork] ?? "" })])
+      },
     ] + WholeMonth.Step.allCases.map(monthRoute)
 
   private static func monthRoute(_ step: WholeMonth.Step) -> Route {
@@ -96,6 +118,8 @@ extension Desk {
     "period": .whole, "leftOutCount": .whole,
     "leftOut": .array(.shape(["settlement": .string, "pooledFen": .whole, "reason": .string])),
     "undividedFen": .whole, "warnings": warningsField,
+    "institutionName": .string, "payeeLacks": .choice(["entry", "confirmation"]),
+    "readyFen": .whole, "obstacle": .string,
     "careRegion": .string, "homeRegion": .string, "otherSideFen": .whole, "listed": .array(.string),
   ])
   private static let monthAnswer: JSON = .shape([
@@ -116,9 +140,12 @@ extension Desk {
       try given.words("institutions") + [given.word("institution")].compactMap(\.self))
     month.insurance = try given.word("insurance")
     month.fund = try given.word("fund").map(RecordFund.init(typed:))
-    month.progress = { [logger] in
-      logger.info("works on a month", metadata: ["period": "\(call.key)", "at": "\($0)"])
+    month.progress = { [self, language = Language.current] words in
+      let text = Language.$current.withValue(language) { "\(words)" }
+      monthProgress.withLock { $0[call.monthWork] = text }
+      logger.info("works on a month", metadata: ["period": "\(call.key)", "at": "\(words)"])
     }
+    defer { monthProgress.withLock { $0[call.monthWork] = nil } }
     return try await readers.use(by: call.user) {
       WebResponse(try JSON(encoding: await offThePool { try await work(month) }))
     }
@@ -126,6 +153,8 @@ extension Desk {
 }
 
 extension Call {
+  fileprivate var monthWork: String { "\(key) \(user.name)" }
+
   /// The request's reason, with its user.
   func reasoned() throws(Problem) -> Decision {
     Decision(reason: try fields.word("reason"), by: user.person)

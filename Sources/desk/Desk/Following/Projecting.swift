@@ -37,6 +37,9 @@ extension Desk {
   static let projectedTables: [Projection.Table] =
     Kind.all.map(\.table) + Packets.both.map(\.table) + [Changes.table]
 
+  /// The namespaces whose events make rows of `Changes`, also where they have no table.
+  private static let watched: [String] = Array(WaitingStep.beginnings.keys)
+
   /// The name of the follower of the rows, or of a kind's texts.
   static func projector(ofTexts kind: String? = nil) -> String {
     kind.map { "index-\($0)" } ?? "projection"
@@ -44,7 +47,7 @@ extension Desk {
 
   /// Keeps the projection current. Its place is in the database, and goes with its rows.
   var projecting: Follower {
-    Follower(name: Self.projector(), namespaces: Set(Self.projected)) { [self] in
+    Follower(name: Self.projector(), namespaces: Set(Self.projected + Self.watched)) { [self] in
       try await storedPlace()
     } rewind: { [projection] _ in
       // A row has replaced its older versions, so there is no going back a part of the way.

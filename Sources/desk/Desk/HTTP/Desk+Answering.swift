@@ -121,8 +121,9 @@ extension Desk {
       throw Problem.invalid(
         "content-type", "", remedy: "send the file itself as the body, not a form")
     }
-    let call = try Call(request, to: route, by: user, key: key, body: body)
     let post = try route.isOfBureau ? self : post(of: user, for: request)
+    let key = try await post.wholeKey(key, in: route)
+    let call = try Call(request, to: route, by: user, key: key, body: body)
     func answer(_ call: Call) async throws -> WebResponse {
       try await post.checkNumbered(user, for: route)
       try await checkOnePost(call, of: route, at: post)

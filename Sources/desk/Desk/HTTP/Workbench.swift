@@ -19,8 +19,9 @@ enum Workbench {
   /// A file under `/static/`. Every other address is a page, which the scripts draw.
   static func file(at path: String) -> WebResponse? {
     let name = path.hasPrefix("/static/") ? path : "/index.html"
-    let type = types.first { name.hasSuffix(".\($0.key)") }?.value ?? "text/plain"
-    return embedded(name).map { WebResponse(contentType: "\(type);charset=utf-8", $0) }
+    let text = types.first { name.hasSuffix(".\($0.key)") }?.value ?? "text/plain"
+    let type = name.hasSuffix(".png") ? "image/png" : "\(text);charset=utf-8"
+    return embedded(name).map { WebResponse(contentType: type, $0) }
   }
 
   /// The bytes that `workbench.c` has under a name.

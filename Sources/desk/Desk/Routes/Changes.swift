@@ -34,15 +34,21 @@ enum Changes {
 
   /// - Returns: `nil` for a first event, whose record is a row already, and for what is no record.
   static func row(_ event: AssetEvent, at position: UInt64) -> Projection.Row? {
-    guard event.sequence > 0, let kind = Kind.of(event.asset),
-      kind.assets.hasContents || kind.assets.isPublic
-    else { return nil }
+    let (asset, kind) = (event.asset, Kind.of(event.asset))
+    let mayWait = WaitingStep.beginnings[asset.namespace]?.contains(event.operation) ?? false
+    let isShown = kind.map { $0.assets.hasContents || $0.assets.isPublic } ?? false
+    guard mayWait || isShown && event.sequence > 0 else { return nil }
     return .init(
-      table: table.name, key: "\(position)", position: position,
+      table: table.name, key: mayWait ? "\(position) \(asset)" : "\(position)", position: position,
       values: [
-        "kind": .text(kind.name), "operation": .text(event.operation), "actor": .text(event.actor),
-        "timeMs": .integer(Int64(clamping: event.timeMs)),
+        "kind": .text(kind?.name ?? asset.namespace), "operation": .text(event.operation),
+        "actor": .text(event.actor), "timeMs": .integer(Int64(clamping: event.timeMs)),
       ])
+  }
+
+  /// The asset of an event after which a second person may be due.
+  static func asset(ofRow key: String) -> AssetID? {
+    key.split(separator: " ").dropFirst().first.flatMap { AssetID(named: String($0)) }
   }
 
   private static func answer(_ desk: Desk, _ call: Call) async throws -> WebResponse {

@@ -33,6 +33,7 @@ extension Desk {
         "people": .shape([:]), "titles": .shape([:]), "memberRoles": .shape([:]),
         "posts": .array(.string), "allPosts": .array(.string), "hasProvider": .boolean,
         "kinds": .array(.shape([:])), "schemas": .shape([:]), "choices": .shape([:]),
+        "safeguards": .array(.string),
       ])
     ) { try await $0.describe(to: $1.user, at: $0.post(of: $1.user, for: $1.request)) }.ofBureau,
     Route(
@@ -103,6 +104,7 @@ extension Desk {
       "memberRoles": JSON(try await ledger.members().map { ($0.id, .texts($0.roles.sorted())) }),
       "posts": .texts(posts(of: user).map(\.identity.member)),
       "allPosts": .texts(allPosts.map(\.identity.member)),
+      "safeguards": .texts(settings.safeguards.enabled.map { "\($0)" }),
       "hasProvider": .flag(post.provider != nil), "choices": Self.choices,
       "kinds": .list(kinds.map { $0.declaration(for: user, of: member) }), "schemas": Self.schemas,
     ])

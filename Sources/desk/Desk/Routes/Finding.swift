@@ -21,6 +21,8 @@ extension Kind {
         parameters[column.name + ending] = .schema(of: column.field)
       }
     }
+    // One month has more claims than a search returns, and would hide all others.
+    if name == Claims.name { parameters["business.not"] = parameters["business"] }
     return parameters + JSON(nameColumns.map { ("\($0).part", .string) })
   }
 
@@ -30,14 +32,14 @@ extension Kind {
   }
 
   private var textPlaces: [String] {
-    ["number", "beginning"] + nameColumns + textColumns.filter { $0 == "application" }
+    ["number", "beginning", "end"] + nameColumns + textColumns.filter { $0 == "application" }
   }
 
   /// A typed text may name a person, so it comes as a header also when it is meant for facts.
   var textInParameter: JSON {
     .choice(textPlaces) + [
       "description":
-        "The text is a bare number, its beginning, an application's number, or a part of a name."
+        "The text is a bare number, its beginning or end, an application's, or a part of a name."
     ]
   }
 
@@ -48,12 +50,21 @@ extension Kind {
       filters.append(.init(column: name, comparison: .contains, value: .text(part)))
     }
     for (name, field, _) in columns {
-      if !field.isInteger, let text = call.query[name]?.text {
+      func value(_ text: String, of field: Schema.Field) throws(Problem) -> Projection.Value {
         let values = field.parts.map(\.name)
-        guard values.isEmpty || values.contains(text) else {
+        guard !values.isEmpty else { return .text(text) }
+        // Commands print them in small letters.
+        let spellings = [text.uppercased(), Schema.name(ofStatus: text)]
+        guard let known = values.first(where: spellings.contains) else {
           throw .invalid(name, .text(text), oneOf: values)
         }
-        filters.append(.init(column: name, comparison: .equal, value: .text(text)))
+        return .text(known)
+      }
+      if let text = call.query["\(name).not"]?.text {
+        filters.append(.init(column: name, comparison: .unequal, value: try value(text, of: field)))
+      }
+      if !field.isInteger, let text = call.query[name]?.text {
+        filters.append(.init(column: name, comparison: .equal, value: try value(text, of: field)))
         continue
       }
       for ending in ["", ".min", ".max"] {
@@ -88,6 +99,7 @@ extension Kind {
     case ("beginning", true):
       [filter("number", .atLeast, text), filter("number", .atMost, text + "\u{10FFFF}")]
     case ("beginning", false): [filter(key, .contains, ":\(text)")]
+    case ("end", _): [filter(key, .endsWith, text)]
     case ("application", _): [filter(place, .equal, text)]
     default: [filter(place, .contains, text)]
     }
@@ -109,6 +121,7 @@ extension Projection.Row {
       part.isEmpty || text.utf8.firstRange(of: part.utf8) != nil
     case (.endsWith, .text(let text), .text(let end)):
       text.utf8.reversed().starts(with: end.utf8.reversed())
+    case (.unequal, let value?, let unwanted): value != unwanted
     case (_, let value, let wanted): value == wanted
     }
   }

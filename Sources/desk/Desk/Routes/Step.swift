@@ -54,7 +54,8 @@ struct Step: Sendable {
       summary: "Calls `\(kind.name).\(method.name)`, and answers with the proven receipt.",
       roles: roles, parameters: ["rehearse": .boolean], body: .fields(JSON(fields)),
       answer: .shape(
-        Desk.receiptFields + ["already": .boolean, "accepted": .boolean] + furtherAnswer),
+        Desk.receiptFields + ["already": .boolean, "accepted": .boolean, "skipped": .array(.string)]
+          + furtherAnswer),
       once: .answer
     ) { desk, call in
       do {
@@ -67,8 +68,8 @@ struct Step: Sendable {
   }
 
   private func rehearse(_ call: Call, _ kind: Kind, _ desk: Desk) async throws -> WebResponse {
-    let plan = try await plan(call, kind, desk)
-    let refused = try await desk.session.rehearse(plan)
+    var plan = try await plan(call, kind, desk)
+    let refused = try await desk.session.rehearse(noting: &plan)
     if let refused, !refused.isDoneAlready { throw LedgerClientFault(refused) }
     return try WebResponse(["accepted": true, "already": .flag(refused != nil)] + plan.notes())
   }

@@ -243,8 +243,9 @@ extension Desk {
     }
     var roles: [String] = []
     for member in held { roles += try await ledger.member(member).roles }
+    let findsPersons = held.contains(identity.member) || DeskOperator.findsPersons(as: roles)
     let daily: [DeskOperator.Role] =
-      (held.isEmpty ? [] : [.clerk, .opener]) + (held.contains(identity.member) ? [.keeper] : [])
+      (held.isEmpty ? [] : [.clerk, .opener]) + (findsPersons ? [.keeper] : [])
     return roles + (daily + (isManager ? [.manager] : [])).map(\.rawValue)
   }
 

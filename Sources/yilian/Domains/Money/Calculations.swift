@@ -45,8 +45,8 @@ struct CorrectClaim: SessionCommand {
     discussion: """
       It makes and assesses one MAKE_UP or RECOVERY, which is reviewed as any claim. Without \
       options it uses the claim's own catalogues and policies, as they are today. Repeating it \
-      resumes it. If a word of the bank on the claim has no effect, it first makes the MANUAL or \
-      RECOVERY claim that evens this out.
+      resumes it. If the bank paid the claim twice, or its latest word has no effect, it first \
+      makes the MANUAL or RECOVERY claim that evens this out.
       """)
 
   @Argument(help: "The paid claim, as REGION:NUMBER.")
@@ -58,6 +58,8 @@ struct CorrectClaim: SessionCommand {
   @OptionGroup var terms: CalculationOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var why: ReasonOptions
+  @Flag(help: "Only show the difference: no claim is made (预演).")
+  var rehearse: Bool = false
   @Flag(help: .json) var json: Bool = false
 
   var defaultMember: String? { Claims.recorder }
@@ -71,12 +73,19 @@ struct CorrectClaim: SessionCommand {
   func run(in session: Session) async throws {
     var assessing = try terms.assessing("")
     assessing.decision = why.value
-    guard let name else { return try await list(by: assessing, in: session) }
-    let outcome = try await session.correct(claim: name, assessing, invoice: invoice)
-    guard !json else { return try Terminal.json(outcome) }
-    Terminal.explain(outcome.visits)
+    guard let name = name.map(Claims.key(printedAs:)) else {
+      return try await list(by: assessing, in: session)
+    }
+    let outcome = try await session.correct(
+      claim: name, assessing, invoice: invoice, rehearses: rehearse)
+    if json { try Terminal.json(outcome) } else { Terminal.explain(outcome.visits) }
+    if let obstacle = outcome.obstacle { throw obstacle }
+    guard !json else { return }
     guard let made = outcome.correction else {
-      return Terminal.print("\(name) has the right amount")
+      let fen = Fen(rawValue: outcome.differenceFen)
+      return Terminal.print(
+        fen == .zero
+          ? "\(name) has the right amount" : "a correction would move \(fen) yuan; none was made")
     }
     Terminal.print(
       "\(made) moves \(Fen(rawValue: outcome.differenceFen)) yuan: it waits for its reviewers")

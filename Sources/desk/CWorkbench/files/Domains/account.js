@@ -1,26 +1,30 @@
 // Is this person in order, and who read what?
 
 import { call, desk, hasRole, randomName } from '../api.js';
+import { contents, hasOwnRight } from '../contents.js';
 import { h, svg } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
-import { addressOf, kindNamed, pluralOf, recordTable, shown } from '../kinds.js';
-import { yearDialog } from '../Money/year.js';
+import { addressOf, insuranceOf, kindNamed, pluralOf, recordTable, shown, statusOf } from '../kinds.js';
+import { readDebts } from '../Money/owed.js';
+import { claimSection, debtSection, yearSection } from '../Money/person.js';
 import { tableActions } from '../Pages/imports.js';
 import { readerTable } from '../Pages/readings.js';
-import { factsSection, proofSection, recordHeading } from '../Pages/record.js';
+import { factsSection, proofSection } from '../Pages/record.js';
 import {
-  badge, button, closeDialogs, columns, dialog, heading, listBadge, message, note, pairs, recorded,
-  section,
+  ageWarning, badge, button, closeDialogs, columns, dialog, heading, listBadge, message, note, pairs,
+  printButton, recorded, section,
 } from '../parts.js';
 import { list, read } from '../Proofs/ledger.js';
-import { fieldOf } from '../Proofs/schemas.js';
+import { decode, fieldOf } from '../Proofs/schemas.js';
 import { go, redraw } from '../router.js';
-import { isPermitted } from '../steps.js';
+import { isPermitted, stepButtons, stepDialog } from '../steps.js';
 import { timeline } from '../timeline.js';
-import { day, dayAt, t, word, yuan } from '../words.js';
+import { counted, day, dayAt, t, word, yuan } from '../words.js';
 import { qrCode } from './qr.js';
 
 const STANDING = 'yilian.accounts.v1.Standing';
+/** These hold at once, and only the trail shows their confirmation. */
+const CONFIRMED_LATER = ['AID', 'FILING', 'LICENCE'];
 
 /** Who was looked up, by tag. In memory only: an address has a random handle and nothing else. */
 const holders = new Map();
@@ -34,10 +38,50 @@ const hasCheckDigit = (text) =>
 
 export const identityControl = () => textControl('person', word('person'), '', { class: 'masked' });
 
+/** The address of an account's page. `who` is what was typed, if anything was. */
+export function accountAddress({ key }, who = { account: key }) {
+  const known = holders.get(key);
+  const handle = known?.handle ?? `~${randomName().slice(0, 12)}`;
+  if (!known || !who.account) holders.set(key, { key, who, handle });
+  return addressOf({ kind: kindNamed('account'), key });
+}
+
 export async function lookUp(who) {
   const { account: key } = await call('POST', '/persons', who);
-  if (!holders.has(key)) holders.set(key, { key, who, handle: `~${randomName().slice(0, 12)}` });
-  return go(addressOf({ kind: kindNamed('account'), key }));
+  return go(accountAddress({ key }, who));
+}
+
+/** A number that leads to no account may be any other record's. */
+async function lookUpPhone(phone) {
+  const { account: key } = await call('POST', '/persons', { person: phone });
+  const { value } = await read(kindNamed('account'), key);
+  return value ? go(accountAddress({ key }, { person: phone })) : go('/find', { text: phone });
+}
+
+/** The way from a record to the page of its person. Only index-key holders' proofs name them. */
+export function personButton({ closed }) {
+  const subject = closed?.length > 0 && kindNamed('account')
+    && decode('yilian.records.v1.Subjects', closed).subjects.find(({ part }) => part === 'PERSON');
+  return subject?.tag && button(t('参保人', 'The person'), () => go(accountAddress({ key: subject.tag })));
+}
+
+const isPhone = (text = '') => /^1[3-9]\d{9}$/.test(text);
+
+/** The name is sealed in the account. It is opened once for each visit, and that is logged. */
+async function profileOf(record) {
+  const head = record.value?.head;
+  if (!hasRole('opener') || !(head?.contents.length > 0) || !hasOwnRight(head)) return {};
+  const { files } = await contents(record, { purpose: 'account show' }).catch(() => ({ files: [] }));
+  return Object.fromEntries(files.flatMap(({ fields }) => fields ?? []).map(({ key, value }) => [key, value]));
+}
+
+function nameDialog({ key }) {
+  dialog(t('登记姓名', 'Enter the name'), note(t('姓名加密保存，链上没有明文。', 'The name is sealed; the ledger has no plain text of it.')),
+    form([textControl('name', t('姓名', 'Name'))], t('登记', 'Enter'), async (values) => {
+      await call('POST', `/account/${key}/name`, values);
+      closeDialogs();
+      await redraw({});
+    }));
 }
 
 const listPage = () => [
@@ -61,7 +105,7 @@ function verdict({ value, proof }) {
   return { answer: t('账户正常，不在黑名单。', 'The account is open and not on the blacklist.') };
 }
 
-async function recordPage(kind, { key: handle }) {
+async function recordPage(kind, { key: handle, state }) {
   const holder = [...holders.values()].find((one) => one.handle === handle);
   if (!holder) return listPage();
   const [record, person] =
@@ -70,22 +114,45 @@ async function recordPage(kind, { key: handle }) {
     ({ year, kind: kindNamed(name), ...await list(kindNamed(name), namespace, key) })));
   lists.sort((a, b) => desk.kinds.indexOf(a.kind) - desk.kinds.indexOf(b.kind) || b.year - a.year);
   const records = lists.flatMap((one) => one.records);
-  const doubts = lists.map((one) => one.kind.doubts?.(one.records));
-  const wide = [doubts, await readings([record, ...records]), merged(lists).map(listSection)];
+  const ofClaims = lists.filter((one) => one.kind.name === 'claim');
+  const claims = ofClaims.flatMap((one) => one.records);
+  const [profile, debts] = await Promise.all([state.profile ??= profileOf(record),
+    claims.some(({ value }) => value.debt || value.overpaid.length > 0) ? readDebts() : []]);
+  const own = debts.filter(({ claim }) => claims.some(({ key }) => key === claim));
+  const number = profile.person ?? holder.who.person;
+  // A phone number is no owner's number, so nothing is recorded under it.
+  const who = holder.who.unit ? holder.who : number && !isPhone(number) && { person: number };
+  const wide = [
+    debtSection(own), lists.map((one) => one.kind.doubts?.(one.records)),
+    kindNamed('claim') && (claims.length > 0 || !holder.who.unit) && claimSection(ofClaims, own),
+    number && desk.rulesVersion > 2 && yearSection(number,
+      lists.filter((one) => ['invoice', 'settlement'].includes(one.kind.name)).map(({ year }) => year)),
+    merged(lists.filter((one) => !ofClaims.includes(one))).map(listSection),
+    await readings([record, ...records]),
+  ];
+  const owedFen = own.reduce((sum, { fen }) => sum + fen, 0);
+  const owing = owedFen > 0 && h('strong.bad', t(`欠款 ${yuan(owedFen)}。`, `Owes ${yuan(owedFen)}. `));
+  const ending = numberEnd(who || holder.who);
+  const named = { above: profile.name ? ending : word('account'), title: recorded(profile.name) || ending };
   if (!record.value) {
-    const answer = t('还没有开立账户。', 'No account was opened yet.');
-    const actions = isPermitted(kind, 'checkIdentity') && button(t('开户', 'Open an account'),
-      () => openDialog(holder.who), { key: 'O', look: 'main' });
-    return [heading({ above: word('account'), title: title(holder.key), answer, actions }), wide];
+    const answer = [owing, t('还没有开立账户。', 'No account was opened yet.')];
+    const actions = who && isPermitted(kind, 'checkIdentity') && button(t('开户', 'Open an account'),
+      () => openDialog(who), { key: 'O', look: 'main' });
+    return [heading({ ...named, answer, actions }), wide];
   }
-  const code = () => showCode(holder.who);
+  const { tone, answer = [statusOf(record), t('。', '.')] } = verdict(record);
+  const registers = isPermitted(kind, 'checkIdentity');
   return [
-    recordHeading(record, [
-      holder.who.person
-        && button(t('个人累计', "The person's year"), () => yearDialog(holder.who.person)),
-      hasRole('registrar') && button(t('出示授权码', 'One-time code'), code, { key: 'C' })]),
+    ageWarning([record.proof]),
+    heading({
+      ...named, tone, answer: [owing, answer],
+      actions: [
+        registers && !profile.name && hasRole('opener') && button(t('登记姓名', 'Enter the name'), () => nameDialog(record)),
+        who && hasRole('registrar') && button(t('出示授权码', 'One-time code'), () => showCode(who), { key: 'C' }),
+        stepButtons(record), printButton()],
+    }),
     columns([wide, timeline(record)],
-      [totals(lists), standings(record), latestCheck(record), proofSection(record), factsSection(record)]),
+      [standings(record), totals(lists), latestCheck(record), proofSection(record), factsSection(record)]),
   ];
 }
 
@@ -120,9 +187,11 @@ const listSection = ({ kind, year, records, ...found }) => section(
 
 // A list of authorisations counts the revoked ones too, so its total says nothing here.
 const totals = (lists) => section(t('名下有效记录', 'Records in force'), null,
-  pairs(lists.filter(({ kind }) => !kind.isPersonal).map(({ kind, year, inForce, fen }) =>
-    [`${pluralOf(kind)} ${year}`,
-      [inForce, t(' 件', ''), fen.length > 0 && ` · ${yuan(fen[0])}`]])));
+  pairs(lists.filter(({ kind }) => !kind.isPersonal && kind.name !== 'claim')
+    .map(({ kind, year, inForce, fen, records }) => [`${pluralOf(kind)} ${year}`, [
+      inForce, t(' 件', ''), fen.length > 0 && ` · ${yuan(fen[0])}`,
+      records.length > inForce
+        && h('small', t(`另有 ${records.length - inForce} 件不计入`, `${records.length - inForce} more do not count`))]])));
 
 async function readings(records) {
   // The proven value counts openings, so the trails of the others have nothing to tell.
@@ -133,7 +202,8 @@ async function readings(records) {
     .sort((a, b) => b.event.timeMs - a.event.timeMs);
   return section(t('谁调阅过', 'Who read what'), badge('proven'),
     uses.length === 0 ? note(t('没有人调阅过本页的记录。', 'Nobody read the records on this page.'))
-      : readerTable(uses, records[0].proof.timeMs),
+      : h('details.fold', h('summary', t(`${uses.length} 次调阅`, counted(uses.length, 'reading'))),
+        readerTable(uses, records[0].proof.timeMs)),
     trails.some(({ complete }) => !complete)
       && message('wait', t('更早的调阅不在证明里。', 'The proofs lack earlier readings.')));
 }
@@ -150,13 +220,21 @@ const latestCheck = ({ value: { check, signed } }) => check?.timeMs > 0 && secti
   pairs([[shown(fieldOf('yilian.accounts.v1.IdentityCheck', 'outcome'), check.outcome),
     checkOrigin(signed ?? undefined)]]));
 
-function standings({ value }) {
+function standings(record) {
+  const { value, kind } = record;
   const said = (one, name) => shown(fieldOf(STANDING, name), one[name]);
+  const offer = (name, title, one) => kind.steps.filter((step) => step.name === name && step.permitted)
+    .map((step) => button(title, () => stepDialog(record, step, { kind: one.kind, number: one.number }), { look: 'plain' }));
+  const waits = (one) => one.status === 'PROPOSED' || value.changes.includes(one)
+    || (one.status === 'IN_FORCE' && CONFIRMED_LATER.includes(one.kind));
   return section(t('身份与待遇', 'Status entries'), null,
     value.standings.length === 0 ? note(t('没有登记。', 'None is recorded.'))
       : pairs([...value.standings, ...value.changes].map((one) => [[said(one, 'kind'), ' ', one.number], [
         value.changes.includes(one) ? t('修改待复核', 'Change proposed') : said(one, 'status'),
         h('small', `${one.place} · ${day(one.fromDate)} – ${day(one.untilDate || '')}`),
+        one.scope && h('small', one.kind === 'ENROLMENT' ? insuranceOf(one.scope) : recorded(one.scope)),
+        h('div.remedies', waits(one) && one.by !== desk.member && offer('confirmStanding', t('复核', 'Confirm'), one),
+          one.status !== 'ENDED' && !value.changes.includes(one) && offer('endStanding', t('终止', 'End'), one)),
       ]])));
 }
 
@@ -177,20 +255,24 @@ async function showCode(who) {
   })();
 }
 
-function title(key) {
-  const end = Object.values(holders.get(key)?.who ?? {})[0]?.slice(-4);
+function numberEnd({ person, unit } = {}) {
+  const end = (person ?? unit)?.slice(-4);
+  if (isPhone(person)) return t(`手机尾号 ${end}`, `Phone ending in ${end}`);
   return end ? t(`证件尾号 ${end}`, `Number ending in ${end}`) : word('account');
 }
+
+const title = (key) => numberEnd(holders.get(key)?.who);
 
 export const account = {
   words: {
     account: ['账户'], 'account.open': ['开户', 'Opened'], close: ['注销', 'Close account'],
-    addTag: ['关联标识'], endTag: ['解除标识'], standing: ['身份与待遇', 'Status entry'],
+    addTag: ['登记手机号', 'Enter a phone number', 'Phone number or code entered'],
+    endTag: ['解除手机号', 'Remove a phone number', 'Phone number or code removed'], standing: ['身份与待遇', 'Status entry'],
     checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
     adoptFiling: ['接收异地备案', 'Enter a filing'], sendFiling: ['发送异地备案', 'Send a filing'],
     answerQuery: ['答复他链查询', 'Answer a query'], passDocument: ['转发文件', 'Pass a document on'],
     shareCodes: ['同步目录与政策', 'Share codes between chains'],
-    setStanding: ['黑白名单与待遇'], confirmStanding: ['复核名单或待遇'], endStanding: ['终止名单或待遇'],
+    setStanding: ['登记身份与待遇'], confirmStanding: ['复核身份与待遇'], endStanding: ['终止身份与待遇'],
     moveEnrolment: ['转移参保'], ID_CARD: ['身份证', 'Identity card'], SMS: ['短信', 'SMS'],
     BLACK: ['黑名单', 'Blacklist'], WHITE: ['白名单', 'Whitelist'],
   },
@@ -199,15 +281,18 @@ export const account = {
   further: [],
   keys: { setStanding: 'S', confirmStanding: 'A' },
   offers: (step, { value }) => ({
-    addTag: false, endTag: false, // Nobody can type a tag.
+    endTag: value.tags.length > 0,
     confirmStanding: [...value.standings, ...value.changes].some(({ kind, status }) =>
-      status === 'PROPOSED' || ['AID', 'FILING', 'LICENCE'].includes(kind)),
+      status === 'PROPOSED' || CONFIRMED_LATER.includes(kind)),
   })[step],
-  proposes: () => ({ standing: { status: null, by: null }, check: { timeMs: null } }),
+  proposes: () => ({ standing: { status: null, by: null }, check: { timeMs: null }, tag: null }),
+  details: { setStanding: 'yilian.accounts.v1.SetStanding' },
   recognise(text) {
     const person = text.replace(/^(\d{6})[\s-]+(\d{4}) ?(\d{4})[\s-]+/, '$1$2$3').toUpperCase();
+    const phone = text.replace(/^\+?86|[\s-]/g, '');
+    if (isPhone(phone)) return () => lookUpPhone(phone);
     return isIdentityNumber(person) && hasCheckDigit(person) && (() => lookUp({ person }));
   },
-  hint: () => t('身份证号（保管岗）', 'An identity number (index-key holders only)'),
+  hint: () => t('身份证号，或登记过的手机号（保管岗）', 'An identity number or an entered phone number (index-key holders only)'),
   title, verdict, recordPage, listPage,
 };

@@ -8,12 +8,14 @@
 //   actions(record)          more buttons on it
 //   doubts(records)          warnings about one person's records, on the account's page
 //   columns, further         the facts in lists; the fields beside the facts on a record's page
+//   figures()                further columns of amounts in lists, each as [head, cell(record)]
 //   details                  the message in the events of each operation
 //   differs(event, record)   whether the event is a comparison that found a difference
 //   keys                     the letter of each daily step
 //   offers(step, record)     whether a step makes sense now; undefined leaves it to the declaration
 //   proposes(step, record)   first values of a step's form; null hides a field
 //   waitingFor(), taskOf     the statuses that wait for this post, and a record's row in the queue
+//   queueFilter, furtherTasks  leaves records out of the queue; the tasks that stand for them
 //   whenAbsent(record)       buttons on the page of a record that the ledger lacks
 //   waiting                  the statuses in which a record waits for a second member
 //   waitsAs(record)          the status that says whose turn it is, if not the record's own
@@ -23,6 +25,7 @@
 //   isDue(step, record)      whether it belongs in the to-do list
 //   recognise(text), hint    what to do with a text from the search field, if it is this kind's
 //   query(text)              filters for other texts
+//   isFoundByEnd             the search field also takes the end of its number
 //   names                    the facts in which a part of a name is looked for
 //   importControls(options)  asks for what files leave out; `importOptions` are always sent
 //   dropsFiles               false if its list takes no files

@@ -1,14 +1,15 @@
 // May I pay on this invoice, and how much?
 
-import { call, desk, pathOf } from '../api.js';
+import { call, desk, hasRole, pathOf } from '../api.js';
 import { h, joined, svg } from '../dom.js';
 import { addressOf, kindNamed, linkTo, organisation } from '../kinds.js';
+import { readVisible } from '../Money/evidence.js';
 import { recordPage } from '../Pages/record.js';
 import { button, message, note, recorded, section, table } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { amount, DAY_MS, listed, t, time, word, yuan } from '../words.js';
-import { isIdentityNumber } from './account.js';
+import { isIdentityNumber, personButton } from './account.js';
 import { endingOf, shares } from './shares.js';
 
 const named = (code, number) => ({ kind: kindNamed('invoice'), key: `${code}:${number}` });
@@ -73,8 +74,9 @@ function verdict(record) {
 }
 
 const figure = ({ value }) => [
-  openClaims.length > 0 && message('wait', h('p', t('这张票据在报销单 ', 'This invoice is in the claim '),
-    joined(openClaims.map(linkTo)), t(' 里，入账随其终审办理。', ', whose approval posts on it.'))),
+  openClaims.map((claim) => message('wait', h('p', t('这张票据在报销单 ', 'This invoice is in the claim '),
+    linkTo(claim), t(' 里，入账随其终审办理。', ', whose approval posts on it. '),
+    claim.value && claim.kind.verdict(claim).answer))),
   bar(value), value.link?.settlement && h('div.linked', comparison(value.link)),
 ];
 
@@ -154,7 +156,9 @@ let openClaims = [];
 async function invoicePage(kind, visit) {
   const asks = kindNamed('claim') && ['handler', 'reviewer', 'reimburser'].some(worksAs);
   const answer = asks && await call('GET', `${pathOf(kind, visit.key)}/claims`);
-  openClaims = (answer.claims ?? []).map((key) => ({ kind: kindNamed('claim'), key }));
+  const keys = answer.claims ?? [];
+  const known = await readVisible(keys.map((key) => `claim/${key}`));
+  openClaims = keys.map((key) => known.find((one) => one.key === key) ?? { kind: kindNamed('claim'), key });
   return recordPage(kind, visit);
 }
 
@@ -208,10 +212,12 @@ export const invoice = {
     button(t('与结算不符', 'Differing'), () => go('/invoice?comparison=DIFFERS')),
     button(t('未核对', 'Not compared'), () => go('/invoice?comparison=NOT_COMPARED')),
   ],
-  keys: { lock: 'L', unlock: 'U', post: 'B' },
+  keys: { lock: 'L', unlock: 'U', post: 'B', confirmPayer: 'A' },
   offers: (step, record) => ({
     lock: !ending(record.value) && !holdOf(record), unlock: isOurs(holdOf(record) ?? {}),
     post: !ending(record.value) && shares(record.value).left > 0 && openClaims.length === 0,
+    confirmPayer: hasRole('keeper') && record.events.filter(({ operation }) => /^(match|confirm)Payer$/.test(operation))
+      .at(-1)?.operation === 'matchPayer',
     unpost: record.value.postings.some(isOurs), reportPayment: record.value.postings.some(isOurs),
   })[step],
   proposes: (step, { value }) => ({
@@ -229,7 +235,7 @@ export const invoice = {
   query: (text) => (/^\d{10}$/.test(text) ? { number: text } : null),
   hint: () => t('8 位代码加 10 位号码、号码，或二维码', 'Code and number, the number, or the QR code'),
   recordPage: invoicePage,
-  actions: claimAction,
+  actions: (record) => [personButton(record), claimAction(record)],
   whenAbsent: (record) => claimButton(record, t('向开票链调取，新建报销', 'Fetch it for a new claim')),
   verdict, figure, sections, doubts, recognise,
 };

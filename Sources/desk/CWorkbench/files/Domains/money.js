@@ -1,22 +1,35 @@
 // Claims, batches, payments, budgets and statements: their words, and the columns of their lists.
 
 import { desk } from '../api.js';
+import { h } from '../dom.js';
+import { addressOf, kindNamed } from '../kinds.js';
 import * as batch from '../Money/batch.js';
 import * as claims from '../Money/claim.js';
-import { evenOutButton } from '../Money/corrections.js';
-import { causesOf, debtsPage } from '../Money/debts.js';
+import { correctionButton } from '../Money/corrections.js';
+import { causesOf } from '../Money/debts.js';
 import { monthPage } from '../Money/month.js';
+import { guardsPayees, needsOf, needWords } from '../Money/needs.js';
+import { debtsPage, seesDebts } from '../Money/owed.js';
 import { paperPage } from '../Money/papers.js';
-import { payablePage } from '../Money/payable.js';
-import { button } from '../parts.js';
+import { groupOf, payablePage } from '../Money/payable.js';
+import { isUnordered, mayCorrect } from '../Money/payments.js';
+import { amountCell, reportedSums } from '../Money/sums.js';
+import { button, recorded } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
-import { t, word } from '../words.js';
+import { search } from '../typed.js';
+import { counted, t, word } from '../words.js';
+
+/** @typedef {import('../Money/work.js').Proven} Proven */
+
+/** The newest claims of a month by which the queue tells whose turn it is. */
+const SAMPLE = 20;
+const MONTHS_MAX = 12;
 
 /** The tab of the queue in which each step waits. */
 const STAGES = {
   accept: 'accept', assess: 'assess', grant: 'assess', post: 'trouble', pay: 'pay', order: 'pay',
-  report: 'answer', reconcile: 'answer',
+  report: 'answer', reconcile: 'answer', enterPayee: 'assess',
 };
 
 /** The statuses in which one of the operator's roles has the next step. */
@@ -29,54 +42,94 @@ function claimTask(record) {
   if (causesOf(record).length > 0) {
     return claims.dueStep(record) && { stage: 'trouble', act: word('annulReview'), fen };
   }
-  if (status === 'APPROVED' && payment && !payee?.late && head.owner === desk.member) {
+  if (status === 'APPROVED' && payment && fen > 0 && payee?.enteredBy && !payee.late && head.owner === desk.member) {
     const act = facts.business === 'MONTH'
       ? t('未付：核对当月结算和收款账户', 'Not paid: check its month and payee') : t('核对收款账户', 'Check the payee');
     return { stage: 'trouble', act, fen };
   }
   const step = claims.dueStep(record);
   const stage = step === 'grant' && status === 'SUBMITTED' ? 'accept' : STAGES[step] ?? 'review';
-  const address = step === 'pay' ? `/payable?insurance=${facts.insurance}` : undefined;
-  const act = word(step === 'grant' && claims.isReturned(record) ? 'claim.update' : `claim.${step}`);
-  return step && { stage, act, fen, address };
+  const address = step === 'pay' ? `/payable?${groupOf(record)}` : undefined;
+  const act = step === 'pay' && fen < 0 ? t('收款', 'Collect')
+    : word(step === 'grant' && claims.isReturned(record) ? 'claim.update' : `claim.${step}`);
+  // The first review confirms an entered payee.
+  const needs = needsOf(record).filter((need) => need !== 'confirmation' || status !== 'ASSESSED');
+  return step && { stage, act, fen, address, lacks: guardsPayees() && needWords(needs) };
+}
+
+/**
+ * One task for each month whose claims wait in a status, however many they are.
+ * @type {(kind: any, status: string) => Promise<object[]>}
+ */
+async function monthTasks(kind, status) {
+  const [tasks, ranges] = [[], [[100_001, 999_912]]];
+  for (let count = 0; count < 2 * MONTHS_MAX && ranges.length > 0; count += 1) {
+    const [least, most] = ranges.pop() ?? [];
+    const query = { status, business: 'MONTH' };
+    const { records, cursor } = await search(kind, { ...query, 'period.min': least, 'period.max': most, limit: SAMPLE });
+    const periods = [...new Set(records.map(({ value }) => value.facts.period))].sort();
+    if (cursor) ranges.push(...[least - 1, ...periods].map((from, at) => [from + 1, (periods[at] ?? most + 1) - 1]));
+    for (const period of periods) {
+      const own = records.filter(({ value }) => value.facts.period === period && value.status === status);
+      const [task] = own.map(claimTask).filter(Boolean);
+      if (!task) continue;
+      const sums = await reportedSums(kind.name, 'assessmentGrantedFen', { ...query, period });
+      const claimCount = sums.out.count + sums.back.count;
+      tasks.push({
+        stage: task.stage, act: task.act, sums, address: `/month/${period}`, grade: 'reported', day: period * 100,
+        about: [word('month'), ' ', recorded(String(period)),
+          claimCount > 0 && h('small', t(`${claimCount} 张`, counted(claimCount, 'claim')))],
+      });
+    }
+  }
+  return tasks;
 }
 
 function batchTask(record) {
   const step = batch.dueStep(record);
-  const { fen } = batch.dueOf(record);
-  return step && { stage: STAGES[step] ?? 'review', act: word(`fund.${step}`), fen };
+  return step && { stage: STAGES[step] ?? 'review', act: word(`fund.${step}`), readSums: () => batch.queuedSums(record) };
 }
 
 export const claim = {
   columns: ['business', 'date', 'askedFen'],
+  figures: () => [[t('核定（元）', 'Granted (¥)'), (/** @type {Proven} */ record) =>
+    claims.grantedOf(record) !== undefined && amountCell(claims.grantedOf(record))]],
+  isFoundByEnd: true,
   further: ['recovery', 'overpaid'],
   dropsFiles: false,
   waitingFor: waitingFor({
-    handler: ['SUBMITTED', 'ACCEPTED', 'REVIEWED', 'APPROVED'],
+    handler: ['SUBMITTED', 'ACCEPTED', 'ASSESSED', 'REVIEWED', 'APPROVED'],
     reviewer: ['ASSESSED', 'REVIEWED', 'APPROVED'], treasurer: ['APPROVED'],
   }),
   taskOf: claimTask,
-  jobActions: evenOutButton,
+  queueFilter: { 'business.not': 'MONTH' },
+  furtherTasks: monthTasks,
+  jobActions: correctionButton,
   recordPage: claims.claimPage,
   verdict: claims.verdict,
   keys: { return: 'R', namePayee: 'S' },
   // The page's main button takes these, each with all that belongs to it.
   offers: (step, record) => ({
     review: false, approve: false, decide: false, complete: false, checkDebt: false,
-    writeOff: causesOf(record).length > 0 || claims.grantedOf(record) < 0,
+    writeOff: false, confirmBasis: false,
     namePayee: ['ASSESSED', 'APPROVED'].includes(record.value.status) && worksAs('handler')
       && !claims.dueStep(record),
   })[step],
   proposes: (step, record) => {
+    if (step === 'assess') {
+      const { askedFen } = record.value.facts;
+      return { setOffs: null, calculation: null, sharesFen: null, regions: null, yearly: null, distinct: null,
+        assessment: { grantedFen: askedFen, eligibleFen: null, overLimitFen: null, classBFen: null,
+          uncoveredFen: null, catalogue: null, version: null } };
+    }
     // A reviewer who confirms a payee must not replace it by a slip of the hand.
     const corrects = record.value.payee && !claims.dueStep(record);
     return step === 'namePayee' ? { replace: corrects ? true : null, relation: null } : {};
   },
   pages: { debts: debtsPage, month: monthPage, paper: paperPage },
   listActions: () => [
-    desk.rulesVersion > 2 && ['handler', 'reviewer', 'treasurer'].some((role) => worksAs(role))
-      && button(word('debts'), () => go('/debts')),
-    ['handler', 'reviewer'].some((role) => worksAs(role)) && button(word('month'), () => go('/month')),
+    seesDebts() && button(word('debts'), () => go('/debts')),
+    ['handler', 'reviewer', 'treasurer'].some((role) => worksAs(role)) && button(word('month'), () => go('/month')),
     desk.rulesVersion > 2 && worksAs('handler') && button(word('paper'), () => go('/paper')),
     worksAs('handler')
       && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
@@ -101,6 +154,7 @@ export const claim = {
     'claim.assess': ['核定', 'Assess', 'Assessed'], 'claim.grant': ['核定', 'Assess'],
     'claim.review': ['初审', 'Review', 'Reviewed'], 'claim.post': ['入账', 'Post'],
     'claim.namePayee': ['收款账户', 'Enter payee', 'Payee entered'], 'claim.pay': ['拨付', 'Pay'],
+    'claim.enterPayee': ['录入收款账户', 'Enter the payee'], 'claim.confirmBasis': ['确认依据', 'Confirm basis', 'Basis confirmed'],
     'claim.update': ['补正', 'Correct', 'Corrected'],
     complete: ['完成终审', 'Complete the approval', 'Approval completed'],
     'claim.annulReview': ['撤销审核', 'Annul review'],
@@ -120,8 +174,13 @@ export const fund = {
   recordPage: batch.batchPage,
   verdict: batch.verdict,
   keys: { return: 'R' },
-  offers: (step) => (['accept', 'review', 'recheck', 'approve', 'order', 'report', 'reconcile']
-    .includes(step) ? false : undefined),
+  // The main button takes the batch's own steps, and each row those of its payment.
+  offers: (step, record) => ({
+    accept: false, review: false, recheck: false, approve: false, order: false, report: false,
+    reconcile: false, stop: false, override: false, correct: mayCorrect(record),
+    release: ['RETURNED', 'REVOKED'].includes(record.value.status) && record.value.waiting?.count > 0,
+    setTerms: isUnordered(record) && !record.value.account && record.value.head.owner === desk.member,
+  })[step],
   pages: { payable: payablePage },
   listActions: () => worksAs('treasurer')
     && button(t('生成批次', 'Make a batch'), () => go('/payable'), { key: 'C', look: 'main' }),
@@ -141,7 +200,12 @@ export const fund = {
   },
 };
 
-export const payment = { columns: ['batch', 'date', 'amountFen'], words: { payment: ['进账单'] } };
+export const payment = {
+  columns: ['batch', 'date', 'amountFen'],
+  words: { payment: ['进账单'], 'payment.propose': ['提出更正', 'Propose', 'Correction proposed'] },
+  actions: (/** @type {Proven} */ { key, value }) => button(t('在批次中办理', 'Open in its batch'), () =>
+    go(`${addressOf({ kind: kindNamed('fund'), key: value.facts.batch })}?${new URLSearchParams({ payment: key })}`)),
+};
 
 export const budget = {
   columns: ['totalFen'], words: { budget: ['预算'], setBudget: ['编制预算'], move: ['占用与拨付'] },

@@ -6,11 +6,13 @@ import {
   factsOf, insuranceOf, kindNamed, labelOf, linkTo, member, recordTable, statusOf,
 } from '../kinds.js';
 import {
-  ageWarning, columns, failure, heading, link, listBadge, note, pairs, printButton, recorded,
+  ageWarning, button, columns, failure, heading, link, listBadge, note, pairs, printButton, recorded,
   section,
 } from '../parts.js';
 import { list } from '../Proofs/ledger.js';
 import { go } from '../router.js';
+import { stepDialog } from '../steps.js';
+import { us } from '../typed.js';
 import { counted, day, listed, t, word, yuan } from '../words.js';
 
 /** As in Documents/Settlements/CodeList.swift. */
@@ -128,6 +130,9 @@ export const settlement = {
         && joined([word(pair.proposal.verdict), pair.proposal.invoice, member(pair.proposer)])],
       [word('reconciliation'), link(address({ institution, insurance, date }), day(date))],
     ])),
+  actions: (record) => record.value.pair?.proposer && record.value.pair.proposer !== us.member
+    && record.kind.steps.filter(({ name, permitted }) => permitted && name === 'confirmDecision')
+      .map((step) => button(word(step.name), () => stepDialog(record, step), { look: 'main' })),
   offers: (step, { value: { pair } }) => ({
     reserve: pair?.differing.length > 0, decide: Boolean(pair),
     confirmDecision: Boolean(pair?.proposer),

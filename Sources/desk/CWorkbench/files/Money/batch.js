@@ -1,57 +1,50 @@
 // A batch of payments, from its reviews to the bank's answer.
 
 import { call, fromBase64, pathOf } from '../api.js';
+import { hasOwnRight } from '../contents.js';
 import { download, fill, h, joined } from '../dom.js';
 import { control, form } from '../forms.js';
-import { addressOf, insuranceOf, kindNamed, linkTo, organisation, statusOf } from '../kinds.js';
+import { insuranceOf, kindNamed, organisation, statusOf } from '../kinds.js';
 import { absence, factsSection, proofSection } from '../Pages/record.js';
 import { isTable, tableControl } from '../Pages/tables.js';
 import {
-  ageWarning, attempt, chooseFiles, columns, dialog, failure, link, listBadge, message, note,
-  payNothing, printButton, recorded, section, table,
+  ageWarning, attempt, chooseFiles, closeDialogs, columns, dialog, failure, message, note,
+  payNothing, printButton, recorded,
 } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { list, read } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
-import { isPermitted, stepButtons, stepDialog, take } from '../steps.js';
+import { stepButtons, stepDialog, take } from '../steps.js';
 import { timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
-import { amount, counted, day, listed, t, word, yuan } from '../words.js';
+import { counted, day, t, word, yuan } from '../words.js';
+import { base64 } from './papers.js';
+import { isItsBank, paymentSection } from './payments.js';
 import { formatControl, readProfiles } from './profiles.js';
 import { stageStrip } from './stages.js';
+import { reportedSums, sumsOf, sumWords } from './sums.js';
 import { ask, goOn, hasHandled, mainButton, run } from './work.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/**
+ * @typedef {import('./work.js').Proven} Proven
+ * @typedef {import('./sums.js').Sums} Sums
+ * @typedef {{ waiting: Sums, paid: Sums, unpaid: Sums }} Totals Of its payments, by their results.
+ */
 
 const REFRESH_MS = 1000;
 const ROWS_MAX = 200;
 /** @type {Record<string, string>} */
 const REVIEWS = { ACCEPTED: 'review', REVIEWED: 'recheck', RECHECKED: 'approve' };
 
-/** @type {Record<string, [string, string]>} */
-const MARKS = {
-  unconfirmed: ['收款账户未确认', 'Payee not confirmed'], suspended: ['待遇暂停', 'Payee suspended'],
-  sharedAccount: ['多人共用账户', 'Account of several persons'],
-  overridden: ['已特批', 'Suspension overridden'], outOfRange: ['金额超限', 'Amount out of range'],
-  confirmedByMaker: ['收款账户由经办人确认', 'Payee confirmed by a maker of the claim'],
-  changedPayee: ['收款账户改过', 'Payee changed'],
-  otherHolder: ['户名不是本人', 'Holder is not the patient'],
-  uncomparedHolder: ['户名未与票据核对', 'Holder not compared with the invoice'],
-  overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
-  dueLess: ['按年度累计应少付', "Due less by the patient's year"],
-};
-
 /**
  * The step that this operator takes next, if any.
  * @param {Proven} record
  */
 export function dueStep(record) {
-  const { status, head, facts, makers } = record.value;
+  const { status, head, makers } = record.value;
   if (head.origin) return null;
   if (REVIEWS[status]) return worksAs('reviewer') && !hasHandled(record) ? REVIEWS[status] : null;
-  if (status === 'ORDERED') {
-    return worksAs('bank') && facts.bank === us.organisation ? 'report' : null;
-  }
+  if (status === 'ORDERED') return isItsBank(record) ? 'report' : null;
   if (!worksAs('treasurer')) return null;
   if (status === 'ANSWERED') return makers.at(-1) === us.member ? null : 'reconcile';
   /** @type {Record<string, string>} */
@@ -60,18 +53,27 @@ export function dueStep(record) {
 }
 
 /**
- * The payments that the bank is to make, or was.
- * @param {Proven} record
+ * The batch's own figures are a balance, so these come from its payments.
+ * @param {Proven[]} payments
+ * @returns {Totals}
  */
-export function dueOf({ value: { facts, stopped } }) {
-  return { count: facts.count - (stopped?.count ?? 0), fen: facts.totalFen - (stopped?.fen ?? 0) };
+function totalsOf(payments) {
+  const of = (/** @type {string[]} */ ...statuses) => sumsOf(payments
+    .filter(({ value }) => statuses.includes(value.status)).map(({ value }) => value.facts.amountFen));
+  return { waiting: of('WAITING'), paid: of('PAID'), unpaid: of('FAILED', 'BOUNCED') };
 }
 
 /** @param {Proven} record */
-export function verdict(record) {
-  const { status, paid, failed, bounced } = record.value;
-  const { count, fen } = dueOf(record);
-  const sum = h('strong', t(`${count} 笔，${yuan(fen)}`, `${counted(count, 'payment')}, ${yuan(fen)}`));
+export const queuedSums = ({ key, value }) => reportedSums('payment', 'amountFen',
+  { batch: key, status: value.status === 'ANSWERED' ? 'PAID' : 'WAITING' });
+
+/** @type {(record: Proven, totals?: Totals) => object} */
+export function verdict(record, totals) {
+  const { status, failed, bounced } = record.value;
+  const tone = (failed?.count ?? 0) + (bounced?.count ?? 0) > 0 ? 'wait' : '';
+  if (!totals) return { tone, answer: [statusOf(record), t('。', '.')] };
+  const { waiting, paid, unpaid } = totals;
+  const sum = h('strong', sumWords(waiting));
   /** @type {Record<string, [string, string]>} */
   const next = {
     GENERATED: ['受理', 'acceptance'], ACCEPTED: ['初审', 'first review'],
@@ -87,12 +89,17 @@ export function verdict(record) {
   if (!['ANSWERED', 'RECONCILED'].includes(status)) {
     return { tone: 'wait', answer: [statusOf(record), t('。', '.')] };
   }
-  const [good, bad] = [paid?.count ?? 0, (failed?.count ?? 0) + (bounced?.count ?? 0)];
-  const paidSum = yuan(paid?.fen ?? 0);
+  const [good, bad] = [paid.out, unpaid.out.count];
+  const hasBack = paid.back.count + unpaid.back.count > 0;
   return {
-    tone: bad > 0 ? 'wait' : '',
-    answer: t(`银行已回盘：成功 ${good} 笔，${paidSum}；失败 ${bad} 笔。`,
-      `The bank has answered: ${good} paid, ${paidSum}; ${bad} failed.`),
+    tone,
+    answer: [t('银行已回盘：', 'The bank has answered: '),
+      (good.count + bad > 0 || !hasBack) && t(`成功 ${good.count} 笔，${yuan(good.fen)}；失败 ${bad} 笔。`,
+        `${good.count} paid, ${yuan(good.fen)}; ${bad} failed. `),
+      hasBack && t(`收回 ${paid.back.count} 笔，${yuan(paid.back.fen)}；未到账 ${unpaid.back.count} 笔。`,
+        `${paid.back.count} repaid, ${yuan(paid.back.fen)}; ${unpaid.back.count} not arrived. `),
+      status === 'RECONCILED' ? t('已对账。', 'It is reconciled.')
+        : dueStep(record) && t('等您对账。', 'It waits for you to reconcile it.')],
   };
 }
 
@@ -108,9 +115,8 @@ function strip(record) {
   current, Boolean(dueStep(record)));
 }
 
-/** @param {Proven} record */
-async function orderDialog(record) {
-  const { count, fen } = dueOf(record);
+/** @type {(record: Proven, sums: Sums) => Promise<void>} */
+async function orderDialog(record, { out: { count, fen }, back }) {
   const { account, head, facts, status } = record.value;
   const { formats, profiles } = await readProfiles();
   const stored = profiles[facts.bank]?.format;
@@ -123,27 +129,71 @@ async function orderDialog(record) {
   const controls = [
     !account && control({ name: 'account', type: 'string', required: true,
       title: t('付款账号', 'Paying account') }, ''),
-    format, { name: 'warning', element: warning, read: () => undefined },
+    count > 0 && format, { name: 'warning', element: warning, read: () => undefined },
   ].flatMap((one) => (one ? [one] : []));
-  const question = [organisation(facts.bank),
-    t(`付出 ${count} 笔，${yuan(fen)}？`, ` is to pay ${counted(count, 'payment')}, ${yuan(fen)}?`)];
+  const question = [organisation(facts.bank), count > 0 || back.count === 0
+    ? t(`付出 ${count} 笔，${yuan(fen)}？`, ` is to pay ${counted(count, 'payment')}, ${yuan(fen)}?`)
+    : t(`收回 ${back.count} 笔，${yuan(back.fen)}？`, ` is to receive ${counted(back.count, 'repayment')}, ${yuan(back.fen)}?`)];
   const isAgain = status === 'ORDERED';
-  ask(orderTitle(record), question, async (values, say) => {
+  ask(orderTitle(record, count), question, async (values, say) => {
     const body = { account, ...values, version: isAgain ? undefined : head.version };
     const { file } = await run(record, 'orderFile', body, isAgain ? 'write' : 'order', say);
-    download(`${record.key}.${values.format === 'text' ? 'txt' : 'xml'}`, fromBase64(file));
+    if (file) download(`${record.key}.${values.format === 'text' ? 'txt' : 'xml'}`, fromBase64(file));
     document.querySelector('dialog')?.close();
     await redraw();
   }, {
     controls,
-    above: [account && note(t('付款账号 ', 'Paying account '), account), isAgain
+    above: [account && note(t('付款账号 ', 'Paying account '), account),
+      count > 0 && back.count > 0 && note(t(`另有 ${back.count} 笔收回，共 ${yuan(back.fen)}，不在银行文件里。`,
+        `The file lacks the money that comes in: ${counted(back.count, 'repayment')}, ${yuan(back.fen)}.`)), isAgain
       && message('bad', t('这个批次已经下达。文件只能交给银行一次。', 'It is ordered. Give the bank one file only.'))],
   });
 }
 
+/** @type {(record: Proven, outgoing: number) => string} */
+function orderTitle({ value }, outgoing) {
+  if (outgoing === 0) return word('fund.order');
+  return value.status === 'ORDERED'
+    ? t('再次下载银行文件', "Save the bank's file again") : t('下达并下载银行文件', "Order, and save the bank's file");
+}
+
 /** @param {Proven} record */
-const orderTitle = ({ value }) => (value.status === 'ORDERED'
-  ? t('再次下载银行文件', "Save the bank's file again") : t('下达并下载银行文件', "Order, and save the bank's file"));
+function receiveButton(record) {
+  const title = t('核对并签收指令文件', 'Check and receive the order');
+  /** @param {File[]} files */
+  const open = ([file]) => ask(title, recorded(file.name), async (_, say) => {
+    await take(record, 'receive', { file: await base64(file) }, say);
+    closeDialogs();
+    await redraw();
+  }, { above: note(t('文件与审核过的批次逐字节相同，才能签收。每个批次只签收一次；签收之后再付款。',
+    'Only the very file that was reviewed is taken, and each batch once. Pay after that.')) });
+  return button(title, () => chooseFiles(open));
+}
+
+/**
+ * The treasurer types the bank's statement, which has money going out and coming in apart.
+ * @type {(record: Proven, totals: Totals) => unknown}
+ */
+function reconcileDialog(record, { paid, unpaid }) {
+  /** @type {(name: string, count: string, sum: string) => object[]} */
+  const pair = (name, count, sum) => [
+    control({ name: `${name}Count`, type: 'uint32', title: count, required: true }, undefined),
+    control({ name: `${name}Fen`, type: 'sint64', title: sum, required: true }, undefined)];
+  const hasOut = paid.out.count + unpaid.out.count > 0;
+  return ask(word('fund.reconcile'), t('请照银行对账单填写。', "Type the figures of the bank's statement."), async (typed, say) => {
+    const { outCount = 0, outFen = 0, backCount = 0, backFen = 0, failedCount = 0, failedFen = 0 } = typed;
+    await take(record, 'reconcile', {
+      version: record.value.head.version, paid: { count: outCount + backCount, fen: outFen - backFen },
+      unpaid: { count: failedCount + unpaid.back.count, fen: failedFen - unpaid.back.fen },
+    }, say);
+    closeDialogs();
+    await redraw();
+  }, { controls: [
+    ...hasOut ? [...pair('out', t('付出笔数', 'Payments made'), t('付出金额', 'Sum paid')),
+      ...pair('failed', t('失败或退票笔数', 'Payments failed or bounced'), t('失败或退票金额', 'Their sum'))] : [],
+    ...paid.back.count > 0 ? pair('back', t('到账笔数', 'Repayments received'), t('到账金额', 'Sum received')) : [],
+  ] });
+}
 
 /** @typedef {{ reason: string, mayBeFinal: boolean, count: number, amountFen: number }} Waiting */
 
@@ -167,7 +217,7 @@ async function answerDialog(record, [file], choices = {}) {
         (/** @type {any} */ values) => answerDialog(record, [file], values.table)));
     return;
   }
-  const left = (record.value.waiting?.count ?? 0) - found.paid - found.failed;
+  const left = (await queuedSums(record)).out.count - found.paid - found.failed;
   const counts = t(`成功 ${found.paid} · 失败 ${found.failed} · 没有结果 ${left}`,
     `${found.paid} paid · ${found.failed} failed · ${left} without a result`);
   /** @type {Waiting[]} */
@@ -194,10 +244,12 @@ async function answerDialog(record, [file], choices = {}) {
   });
 }
 
-/** @type {(record: Proven, hasTable: boolean) => unknown} */
-function dueButton(record, hasTable) {
+/** @type {(record: Proven, totals: Totals, hasTable: boolean) => unknown} */
+function dueButton(record, totals, hasTable) {
   const step = dueStep(record);
-  const { status, head } = record.value;
+  const { status, head, receivedBy, custody } = record.value;
+  const outgoing = totals.waiting.out.count;
+  const order = () => orderDialog(record, totals.waiting);
   if (step && REVIEWS[status]) {
     // Nobody reviews blind. The page says why the table is missing.
     return hasTable && mainButton(t(`${word(`fund.${step}`)}通过`, word(`fund.${step}`)), async (say) => {
@@ -205,84 +257,22 @@ function dueButton(record, hasTable) {
       await goOn(record);
     });
   }
-  if (step === 'order') return mainButton(orderTitle(record), () => orderDialog(record));
+  if (step === 'order') return mainButton(orderTitle(record, outgoing), order);
   if (step === 'report') {
-    return mainButton(t('导入回盘文件', "Read the bank's answer"),
-      () => chooseFiles((/** @type {File[]} */ files) => answerDialog(record, files)));
+    return outgoing > 0 && [custody?.tied && !receivedBy && !custody.packetKey && receiveButton(record),
+      mainButton(t('导入回盘文件', "Read the bank's answer"),
+        () => chooseFiles((/** @type {File[]} */ files) => answerDialog(record, files)))];
   }
+  if (step === 'reconcile') return mainButton(word('fund.reconcile'), () => reconcileDialog(record, totals));
   if (status === 'ORDERED' && worksAs('treasurer') && head.owner === us.member) {
-    return button(orderTitle(record), () => orderDialog(record));
+    return outgoing > 0 && button(orderTitle(record, outgoing), order);
   }
   const plain = record.kind.steps.find((/** @type {any} */ { name }) => name === step);
   return plain && mainButton(word(`fund.${step}`), () => stepDialog(record, plain));
 }
 
-/** @param {Proven} payment */
-const isRecalled = ({ value }) => value.status === 'WAITING' && Boolean(value.recalled);
-
-/** @param {Proven} payment */
-function resultOf(payment) {
-  const { status, result, facts } = payment.value;
-  if (isRecalled(payment)) return h('span.bad', t('请银行止付 ', 'Recalled: '), recorded(payment.key));
-  if (!['FAILED', 'BOUNCED'].includes(status)) return statusOf(payment);
-  return [h('span.bad', statusOf(payment)), ' ', recorded(result?.code),
-    !worksAs('bank') && h('small', link(addressOf({ kind: kindNamed('claim'), key: facts.claims[0] }),
-      t('更正账号并重付', 'Correct the account, and pay again')))];
-}
-
-/** @type {(batch: Proven, payment: Proven) => unknown} */
-function stopButton(batch, { key, value }) {
-  const isOpen = ['GENERATED', 'APPROVED', ...Object.keys(REVIEWS)].includes(batch.value.status);
-  if (!isOpen || value.status !== 'WAITING' || !isPermitted(batch.kind, 'stop')) return null;
-  const reason = () => control({ name: 'reason', type: 'string', title: word('reason') }, '');
-  const question = [recorded(key), t(`：不付这 ${yuan(value.facts.amountFen)}？`,
-    `: do not pay these ${yuan(value.facts.amountFen)}?`)];
-  return button(word('stop'), () => ask(word('stop'), question, async (values, say) => {
-    await take(batch, 'stop', { ...values, payments: [key] }, say);
-    document.querySelector('dialog')?.close();
-    await redraw();
-  }, { controls: [reason()] }), { look: 'plain' });
-}
-
-/** @type {(batch: Proven, payments: { records: Proven[], proof: any, unseen: number }, opened: any) => unknown} */
-function paymentSection(batch, payments, opened) {
-  /** @type {Map<string, any>} */
-  const payees = new Map((opened?.payees ?? [])
-    .map((/** @type {any} */ one) => [one.payment.replace(/^\d+:/, ''), one]));
-  const rows = payments.records.map((payment) => {
-    const payee = payees.get(payment.key.replace(/^\d+:/, ''));
-    const isOdd = payee?.marks.length > 0 || isRecalled(payment)
-      || ['FAILED', 'BOUNCED'].includes(payment.value.status);
-    return { payment, payee, isOdd };
-  }).sort((a, b) => Number(b.isOdd) - Number(a.isOdd)
-    || a.payment.value.facts.line - b.payment.value.facts.line);
-  const marked = rows.filter(({ payee }) => payee?.marks.length > 0).length;
-  const shown = rows.slice(0, Math.max(ROWS_MAX, rows.filter(({ isOdd }) => isOdd).length));
-  const claimsOf = (/** @type {string[]} */ keys) => joined(keys.map((key) =>
-    (worksAs('bank') ? recorded(key) : linkTo({ kind: kindNamed('claim'), key }))));
-  return section(t('付给谁', 'Who is paid'), listBadge(payments),
-    marked > 0 && payNothing('wait', t(`${marked} 笔有提示，排在最前。`, `${marked} have a warning, and stand first.`)),
-    opened?.unnumbered > 0 && note(t(`${opened.unnumbered} 件报销的审核没有工号。`,
-      `${opened.unnumbered} claims were reviewed without a staff number.`)),
-    opened instanceof Error && failure(opened),
-    table([word('claim'), ...payees.size > 0 ? [t('收款人', 'Payee')] : [], word('status'),
-      { right: t('金额（元）', 'Amount (¥)') }],
-    shown.map(({ payment, payee }) => [
-      [claimsOf(payment.value.facts.claims), h('small', word('payment'), ' ', recorded(payment.key))],
-      ...payees.size > 0 ? [payee && [recorded(payee.name),
-        h('small', t('尾号 ', 'ending in '), payee.account.slice(-4), ' ',
-          recorded(`${payee.bank} ${payee.city}`.trim())), h('small.wait',
-          listed(payee.marks.map((/** @type {string} */ mark) => t(...MARKS[mark]))))]] : [],
-      [resultOf(payment), ' ', stopButton(batch, payment)], amount(payment.value.facts.amountFen),
-    ])),
-    payees.size > 0 && note(t('金额已证明；户名和账号由工作台解密，并与报销单核对。',
-      'Amounts are proven. The desk opened names and accounts, and compared them with the claims.')),
-    shown.length < rows.length && note(t(`另有 ${rows.length - shown.length} 笔没有提示。`,
-      `${rows.length - shown.length} more have no warning.`)));
-}
-
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
-export async function batchPage(kind, { key, state, every }) {
+export async function batchPage(kind, { key, query, state, every }) {
   /** @type {Proven} */
   const record = await read(kind, key);
   if (!record.value) return absence(record);
@@ -294,6 +284,7 @@ export async function batchPage(kind, { key, state, every }) {
     list(kindNamed('payment'), 'payment.batch', `${facts.bank}:${key}`).catch((error) => error),
     opens && call('POST', `${pathOf(kind, key)}/payees`, {}).catch((error) => error),
   ]);
+  const totals = payments instanceof Error ? undefined : totalsOf(payments.records);
   if (status === 'GENERATED') {
     every(REFRESH_MS, async () => {
       if ((await read(kind, key)).value?.status !== status) await redraw();
@@ -309,20 +300,21 @@ export async function batchPage(kind, { key, state, every }) {
     ageWarning([record.proof]),
     heading({
       above: joined([word('fund'), insuranceOf(facts.insurance), day(facts.date)]),
-      title: recorded(key), ...verdict(record),
-      below: step === 'report' && t('把回盘文件拖到这里。确认之前不会上链。',
-        'Drop the answer here. Nothing is recorded before you confirm.'),
+      title: recorded(key), ...verdict(record, totals),
+      below: step === 'report' && (totals?.waiting.out.count
+        ? t('把回盘文件拖到这里。确认之前不会上链。', 'Drop the answer here. Nothing is recorded before you confirm.')
+        : t('款项到账后，请在那一行按“已到账”。', 'Once money has arrived, press "Arrived" in its row.')),
       actions: [
-        mayOpen && !opens
+        mayOpen && !opens && hasOwnRight(head)
           && button(t('查看收款人', 'Show the payees'), () => redraw({ opens: true }), { key: 'O' }),
-        stepButtons(record), printButton(), dueButton(record, !(opened instanceof Error)),
+        stepButtons(record), printButton(), totals && dueButton(record, totals, !(opened instanceof Error)),
       ],
     }),
     record.value.warnings?.recalled > 0 && payNothing('bad',
-      t('有进账单不应支付。银行未签收的，请抽单止付，再由基金财务岗重新下载文件；已签收的，请回盘为失败。',
+      t('有进账单不应支付。银行未签收的，请在那一行止付，再由基金财务岗重新下载文件；已签收的，请回盘为失败。',
         'Some payments must not be made. The bank stops them, and the treasurer saves a new file; '
         + 'a bank that has taken the file reports them as failed.')),
     strip(record),
-    columns([payments instanceof Error ? failure(payments) : paymentSection(record, payments, opened || null),
+    columns([payments instanceof Error ? failure(payments) : paymentSection(record, payments, opened || null, query.payment),
       timeline(record)], [proofSection(record), factsSection(record)]));
 }

@@ -3,6 +3,7 @@
 import { call, hasRole, pathOf } from '../api.js';
 import { layoutPreview, openButton } from '../contents.js';
 import { fill, h, joined } from '../dom.js';
+import { personButton } from '../Domains/account.js';
 import { qrCode } from '../Domains/qr.js';
 import { control, form } from '../forms.js';
 import { addressOf, factsOf, insuranceOf, kindNamed, linkTo, shown, statusOf } from '../kinds.js';
@@ -19,13 +20,17 @@ import { detailsOf, timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
 import { day, t, word, yuan } from '../words.js';
 import { calculationList } from './calculation.js';
-import { correctButton } from './corrections.js';
+import { correctButton, proposeCorrection } from './corrections.js';
 import { counterPage } from './counter.js';
-import { askForPayee, checkedPayee, payeeSection } from './payee.js';
+import { askForPayee, checkedPayee, payeeControls, payeeOf, payeeSection } from './payee.js';
 import { causesOf, lateNote, setOffOf } from './debts.js';
 import { statedControls } from './entries.js';
+import { evidenceOf, readVisible } from './evidence.js';
 import { gateMessages, gateVerdict, overrideControls } from './gate.js';
 import { BY_HAND, OPEN_FACTS, doubtControl, fundControls } from './grant.js';
+import { guardsPayees, isMonthly, needsOf, needWords } from './needs.js';
+import { debtButtons, readDebts } from './owed.js';
+import { groupOf } from './payable.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
 import { noteMessages, visitTables } from './visits.js';
@@ -62,26 +67,35 @@ export function dueStep(record) {
   if (['SUBMITTED', 'ACCEPTED'].includes(status) && handles) {
     return facts.invoices.length > 0 ? 'grant' : (status === 'SUBMITTED' ? 'accept' : 'assess');
   }
-  if (status === 'ASSESSED') return reviews ? 'review' : null;
+  if (status === 'ASSESSED' && reviews) return 'review';
   if (isDecided(record)) {
     return handles && !us.rules.flows.includes('postings') ? 'post' : null;
   }
-  if (status === 'REVIEWED') return reviews ? (us.rulesVersion > 1 ? 'decide' : 'approve') : null;
-  if (status !== 'APPROVED') return null;
-  if (causesOf(record).length > 0) return reviews ? 'annulReview' : null;
-  if (!lacksSecondPayee(record)) return worksAs('treasurer') ? 'pay' : null;
+  if (status === 'REVIEWED' && reviews) return us.rulesVersion > 1 ? 'decide' : 'approve';
+  if (status === 'APPROVED' && causesOf(record).length > 0) return reviews ? 'annulReview' : null;
+  const needs = needsOf(record);
+  // Without the safeguard, the treasurer's table may name the payee.
+  const isWanted = needs.includes('entry') && (guardsPayees() || Boolean(facts.corrects));
+  if (isWanted && handles && status !== 'REVIEWED') return 'enterPayee';
   // A reviewer of the claim may confirm a later payee, but nobody who made the claim.
   const isMaker = record.value.workers.some((/** @type {any} */ one) =>
     !one.reviews && (one.member === us.member || one.staff === us.person));
-  return worksAs('reviewer') && !isMaker && payee.enteredBy !== us.member ? 'namePayee' : null;
+  if (needs.includes('basis') && worksAs('handler') && !isMaker) return 'confirmBasis';
+  if (status !== 'APPROVED') return null;
+  if (needs.includes('confirmation')) {
+    return worksAs('reviewer') && !isMaker && payee.enteredBy !== us.member ? 'namePayee' : null;
+  }
+  return worksAs('treasurer') && !isWanted && !needs.includes('basis') ? 'pay' : null;
 }
 
 /** @param {Proven} record */
 export function verdict(record) {
   const { status, facts, payment } = record.value;
   const [fen, isMine] = [grantedOf(record), Boolean(dueStep(record))];
-  const sum = fen === undefined ? [t('申请 ', 'Asks for '), h('strong', yuan(facts.askedFen))]
-    : [t('核定支付 ', 'Grants '), h('strong', yuan(fen))];
+  const isBack = (fen ?? facts.askedFen) < 0;
+  const [asks, grants] = isBack ? [t('申请追回 ', 'Asks back '), t('核定追回 ', 'Recovers ')]
+    : [t('申请 ', 'Asks for '), t('核定支付 ', 'Grants ')];
+  const sum = [fen === undefined ? asks : grants, h('strong', yuan(Math.abs(fen ?? facts.askedFen)))];
   /** @type {(chinese: string, english: string) => string} */
   const waits = (chinese, english) => (isMine ? t(`，等您${chinese}。`, `; waits for your ${english}.`)
     : t(`，等${chinese}。`, `; waits for ${english}.`));
@@ -102,9 +116,21 @@ export function verdict(record) {
   if (status === 'APPROVED' && causesOf(record).length > 0) {
     return { tone: 'bad', answer: [sum, t('，已止付。', '; it is stopped.')], brief: t('已止付', 'Stopped') };
   }
-  if (status === 'APPROVED' && lacksSecondPayee(record)) {
-    return { tone: 'wait', answer: [sum, waits('确认收款账户', 'confirmation of the payee')] };
+  const [need] = status === 'APPROVED' ? needsOf(record) : [];
+  if (need && (need !== 'entry' || guardsPayees())) {
+    const awaited = {
+      entry: waits('录入收款账户', 'entry of the payee'), basis: waits('确认依据', 'confirmation of the basis'),
+      confirmation: waits('确认收款账户', 'confirmation of the payee'),
+    };
+    return { tone: 'wait', answer: [sum, awaited[need]], brief: needWords(needsOf(record)) };
   }
+  /** @type {Record<string, [string, string]>} */
+  const incoming = {
+    APPROVED: [waits('列入收款批次', 'batch'), t('待收款', 'To be repaid')],
+    PAYING: [t('，已列入批次，等银行报告到账。', '; the bank is to report its arrival.'), t('待到账', 'Awaits the money')],
+    PAID: [t('，已到账。', '; the money has arrived.'), t('已收回', 'Repaid')],
+  };
+  if (isBack && incoming[status]) return { answer: [sum, incoming[status][0]], brief: incoming[status][1] };
   if (status === 'APPROVED' && payment) {
     const answer = [sum, t('，上次没有付出，等再次拨付。', '; the last payment had no effect.')];
     return { tone: 'wait', answer, brief: t('待重付', 'To be paid again') };
@@ -120,6 +146,17 @@ function returnNote({ kind, value, events }) {
     && message('wait', t('这一件被退回。', 'It was returned. '), detailsOf(kind, returned));
 }
 
+/**
+ * Says who must supply what a batch needs. The first review confirms an entered payee by itself.
+ * @param {Proven} record
+ */
+function needNote(record) {
+  const needs = needsOf(record).filter((need) => need !== 'confirmation' || record.value.status !== 'ASSESSED');
+  return guardsPayees() && needs.length > 0 && causesOf(record).length === 0 && !record.value.head.origin && message('wait',
+    t(`还不能列入批次：${needWords(needs)}。该岗位的待办里有这一件。`,
+      `No batch takes it yet: ${needWords(needs)}. It is in the queue of the position concerned.`));
+}
+
 /** @param {Proven} record */
 function strip(record) {
   const [handler, reviewer] = [word('handler'), word('reviewer')];
@@ -132,7 +169,7 @@ function strip(record) {
     { title: t('受理、核定', 'Assessment'), post: handler, ends: ['assess'] },
     { title: t('初审', 'First review'), post: reviewer, ends: ['review'] },
     { title: t('终审', 'Final review'), post: reviewer, ends: ['decide', 'approve'] },
-    { title: t('拨付', 'Payment'), post: word('treasurer'), ends: ['paid'] },
+    { title: grantedOf(record) < 0 ? t('收款', 'Repayment') : t('拨付', 'Payment'), post: word('treasurer'), ends: ['paid'] },
   ], isDecided(record) || isStopped ? -1 : current, Boolean(dueStep(record)));
 }
 
@@ -140,7 +177,9 @@ function strip(record) {
 function dueButton(record, papers, gate, stated) {
   const { version } = record.value.head;
   const step = dueStep(record);
-  const sum = yuan(grantedOf(record) ?? 0);
+  const { facts } = record.value;
+  const fen = grantedOf(record) ?? 0;
+  const question = fen < 0 ? t(`追回 ${yuan(-fen)}？`, `Recover ${yuan(-fen)}?`) : t(`支付 ${yuan(fen)}？`, `Pay ${yuan(fen)}?`);
   const named = (/** @type {string | null} */ wanted) =>
     record.kind.steps.find((/** @type {any} */ one) => one.name === wanted);
   // Under older rules no approval takes a claim that leaves an invoice without a fen.
@@ -168,10 +207,19 @@ function dueButton(record, papers, gate, stated) {
       await redraw();
     }));
   }
+  if (step === 'enterPayee') {
+    const title = word('claim.enterPayee');
+    return mainButton(title, () => ask(title, t('请照收款人的银行卡或协议原件录入。审核岗会再录一次。',
+      "Type it from the payee's bank card or original agreement. A reviewer types it again."), async (typed, say) => {
+      await take(record, 'namePayee', { version, ...payeeOf(typed) }, say);
+      document.querySelector('dialog')?.close();
+      await redraw();
+    }, { controls: payeeControls(true) }));
+  }
   if (step === 'decide' || step === 'approve') {
     const title = t('终审通过', 'Approve');
     /** @type {(notes?: { code: string }[], above?: any) => unknown} */
-    const confirm = (notes, above) => ask(title, t(`支付 ${sum}？`, `Pay ${sum}?`), async (values, say) => {
+    const confirm = (notes, above) => ask(title, question, async (values, say) => {
       // A page without a calculation learns of another payer only from the step itself.
       const problem = await take(record, step, { version, ...values }, say).then(() => null, (error) => {
         if (error.code !== 'claim.other_payer') throw error;
@@ -199,10 +247,17 @@ function dueButton(record, papers, gate, stated) {
       isDue && mainButton(word('claim.update'), correct),
     ];
   }
+  if (['grant', 'accept', 'assess'].includes(step ?? '') && facts.corrects.length > 0 && /-C\d+$/.test(record.key)) {
+    const title = t('重新核定', 'Assess again');
+    return mainButton(title, () => proposeCorrection(facts.corrects, title));
+  }
+  if (['accept', 'assess'].includes(step ?? '') && isMonthly(record)) {
+    return h('a.button', { href: `/month/${facts.period}` }, t('去重新月结', 'Claim the month again'));
+  }
   const name = step === 'grant' ? (record.value.status === 'SUBMITTED' ? 'accept' : 'assess') : step;
   const plain = named(name);
   if (plain) return mainButton(word(`claim.${name}`), () => stepDialog(record, plain));
-  return step === 'pay' && h('a.button', { href: '/payable' }, t('去生成批次', 'Make a batch'));
+  return step === 'pay' && h('a.button', { href: `/payable?${groupOf(record)}` }, t('去生成批次', 'Make a batch'));
 }
 
 /** The page is calculated again with the handler's statements. */
@@ -316,16 +371,11 @@ export async function claimPage(kind, visit) {
   const mayOpen = hasRole('opener') && (worksAs('handler') || worksAs('reviewer'));
   const opens = mayOpen && facts.invoices.length > 0
     && (state.opens || ['grant', 'review', 'decide', 'approve', 'namePayee'].includes(step ?? ''));
-  /** @type {(name: string, keys: string[]) => Promise<any[]>} */
-  const readAll = async (name, keys) => (await Promise.all(keys.map((one) =>
-    read(kindNamed(name), one).catch((error) => {
-      if (error.status !== 403) throw error;
-      return { value: null };
-    })))).filter(({ value }) => value);
   const isCalculated = us.rulesVersion > 2 && !head.origin && !facts.institution && facts.assessment
     && (worksAs('handler') || worksAs('reviewer'));
-  const [gate, invoices, papers, stored] = await Promise.all([gateVerdict(record, step),
-    readAll('invoice', facts.invoices),
+  const [gate, invoices, evidence, debts, papers, stored] = await Promise.all([gateVerdict(record, step),
+    readVisible(facts.invoices.map((/** @type {string} */ one) => `invoice/${one}`)), evidenceOf(record),
+    causesOf(record).length > 0 || grantedOf(record) < 0 ? readDebts().catch(() => []) : [],
     opens ? call('POST', `${pathOf(kind, key)}/papers`, state.stated ?? {}).catch((problem) => ({ problem })) : {},
     isCalculated ? call('GET', `${pathOf(kind, key)}/calculation`).catch(() => ({})) : /** @type {any} */ ({})]);
   if ('correct' in visit.query && 'applicant' in papers) return correctionPage(record, papers, visit);
@@ -334,6 +384,7 @@ export async function claimPage(kind, visit) {
       if ((await read(kind, key)).value?.status !== status) await redraw();
     });
   }
+  const debt = debts.find(({ claim }) => claim === key);
   const business = factsOf(kind).find((/** @type {any} */ { name }) => name === 'business');
   /** @type {(name: string, keys: string[]) => unknown[]} */
   const linked = (name, keys) => [word(name), keys.length > 0
@@ -349,18 +400,19 @@ export async function claimPage(kind, visit) {
         mayOpen && !opens && facts.invoices.length > 0
           && button(t('查看材料', 'Show the papers'), () => redraw({ opens: true }), { key: 'O' }),
         facts.invoices.length === 0 && head.contents.length > 0 && openButton(record, null, 'O'),
-        stored.visits?.length > 0 && correctButton(record), stepButtons(record), dueButton(record, papers, gate, state.stated),
+        personButton(record), debt && debtButtons(debt), stored.visits?.length > 0 && correctButton(record),
+        stepButtons(record), dueButton(record, papers, gate, state.stated),
       ],
     }),
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
       'Accepted and sent for review. The receipt is for the person.')),
     ['review', 'decide', 'approve'].includes(step ?? '') && staffNote(record),
-    gateMessages(gate, stored.notes), returnNote(record), lateNote(record), strip(record),
-    h('div.halves.papers', h('div', calculationSection(record, papers, stored),
+    gateMessages(gate, stored.notes), needNote(record), returnNote(record), lateNote(record, debt), strip(record),
+    evidence, h('div.halves.papers', h('div', calculationSection(record, papers, stored),
       payeeSection(record, papers)),
       h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),
     columns(timeline(record), [
-      section(t('相关', 'Related'), null, pairs([linked('invoice', facts.invoices),
+      facts.invoices.length + facts.settlements.length + payment.length > 0 && section(t('相关', 'Related'), null, pairs([linked('invoice', facts.invoices),
         linked('settlement', facts.settlements), linked('payment', payment ? [payment] : [])])),
       proofSection(record), factsSection(record)]),
   ];

@@ -1,48 +1,90 @@
 // A paid claim is calculated again, and only the difference moves.
 
 import { call, pathOf } from '../api.js';
-import { control } from '../forms.js';
+import { fill } from '../dom.js';
+import { control, valuesOf } from '../forms.js';
 import { addressOf, kindNamed } from '../kinds.js';
-import { announce, badge, closeDialogs } from '../parts.js';
+import { announce, badge, closeDialogs, note } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
+import { take } from '../steps.js';
 import { button } from '../typed.js';
 import { t, yuan } from '../words.js';
 import { doubtControl } from './grant.js';
+import { guardsPayees } from './needs.js';
+import { payeeControls, payeeOf } from './payee.js';
+import { refusal } from './refusals.js';
 import { visitTables } from './visits.js';
 import { ask, run } from './work.js';
 
-/** @param {import('./work.js').Proven} record */
-export function correctButton(record) {
-  const title = t('重算差额', 'Correct');
-  const { status, facts } = record.value;
-  async function propose() {
-    const { differenceFen, visits } =
-      await call('POST', `${pathOf(record.kind, record.key)}/correct?rehearse=true`, {});
-    const invoice = control({ name: 'invoice', type: 'string',
-      title: t('重开或补开的票据（代码:号码）', 'A reissued or further invoice (CODE:NUMBER)') }, undefined);
-    const reason = control({ name: 'reason', type: 'string', title: t('理由', 'Reason') }, undefined);
-    ask(title, t(`按现在的情况，差额是 ${yuan(differenceFen)}。`,
-      `Today the difference is ${yuan(differenceFen)}.`), async (values, say) => {
-      const { correction } = await run(record, 'correct', values, 'assess', say);
-      closeDialogs();
-      if (correction) await go(addressOf({ kind: record.kind, key: correction }));
-      else announce(badge('reported'), t('金额无误，不用补差或追回。', 'The amount is right.'));
-    }, { controls: [invoice, reason, doubtControl(false)], above: visitTables(visits) });
-  }
-  return status === 'PAID' && !facts.corrects && worksAs('handler') && button(title, propose);
+/** @param {number | undefined} fen */
+function differenceWords(fen) {
+  if (fen === undefined) return t('现在算不出差额。', 'No difference can be calculated now.');
+  if (fen === 0) return t('按现在的情况，没有差额。', 'Today there is no difference.');
+  return fen > 0 ? t(`按现在的情况，应补付 ${yuan(fen)}。`, `Today ${yuan(fen)} more are due.`)
+    : t(`按现在的情况，应追回 ${yuan(-fen)}。`, `Today ${yuan(-fen)} are to be repaid.`);
 }
 
 /**
- * Makes the claim that moves the difference which a word of the bank has left.
- * @type {(job: any, question: string) => unknown}
+ * Shows the claim that a correction would make, and then makes exactly that one.
+ * @param {string} key Of the paid claim.
+ * @param {string} title
+ * @param {Record<string, string>} [typed] The entries with which it is calculated.
  */
-export function evenOutButton({ problem }, question) {
-  const [title, kind] = [t('轧平差额', 'Even out'), kindNamed('claim')];
-  return problem?.code === 'claim.bank_word' && worksAs('handler')
-    && button(title, () => ask(title, question, async (_, say) => {
-      const key = problem.field.slice('claim/'.length);
-      const { correction } = await run({ kind, key }, 'correct', {}, 'assess', say);
-      await go(addressOf({ kind, key: correction ?? key }));
-    }));
+export async function proposeCorrection(key, title, typed = {}) {
+  const record = { kind: kindNamed('claim'), key };
+  const open = (/** @type {string} */ name) => go(addressOf({ ...record, key: name }));
+  const { correction, differenceFen, visits, problem } =
+    await call('POST', `${pathOf(record.kind, key)}/correct?rehearse=true`, typed)
+      .catch((error) => ({ problem: error }));
+  if (correction) {
+    announce(t('差额已有报销单在办。', 'A claim moves the difference already.'));
+    return open(correction);
+  }
+  const facts = [
+    control({ name: 'invoice', type: 'string',
+      title: t('重开或补开的票据（代码:号码）', 'A reissued or further invoice (CODE:NUMBER)') }, typed.invoice),
+    doubtControl(false, typed.distinct),
+    control({ name: 'reason', type: 'string', title: t('理由', 'Reason') }, typed.reason),
+  ];
+  const [invoice, distinct] = facts;
+  const isCalculated = () => !problem && invoice.read() === typed.invoice && distinct.read() === typed.distinct;
+  const payee = differenceFen > 0 && !problem ? payeeControls(guardsPayees()) : [];
+  const action = () => (isCalculated() ? t('确认', 'Confirm') : t('再试算', 'Calculate'));
+  const box = ask(title, differenceWords(differenceFen), async (values, say) => {
+    if (!isCalculated()) return proposeCorrection(key, title, valuesOf(facts));
+    const { correction: made } = await run(record, 'correct', { ...valuesOf(facts), differenceFen }, 'assess', say);
+    if (made && values.account) await take({ ...record, key: made }, 'namePayee', payeeOf(values), say);
+    closeDialogs();
+    return made ? open(made) : announce(badge('reported'), t('金额无误，不用补差或追回。', 'The amount is right.'));
+  }, {
+    controls: [...payee, ...facts], action: action(),
+    above: [problem && refusal(problem), visitTables(visits),
+      payee.length > 0 && note(t('请照本人的银行卡录入收款账户。初审岗会再录一次。',
+        "Type the payee from the patient's bank card. The first reviewer types it again."))],
+  });
+  box.addEventListener('input', () => {
+    fill(box.querySelector('.main'), action());
+    box.querySelector('form')?.toggleAttribute('novalidate', !isCalculated());
+  });
+  return box;
+}
+
+/** @type {(record: import('./work.js').Proven, look?: string) => unknown} */
+export function correctButton({ key, value: { status, facts, head } }, look) {
+  const title = t('重算差额', 'Correct');
+  return status === 'PAID' && !facts.corrects && !head.origin && worksAs('handler')
+    && button(title, () => proposeCorrection(key, title), { look });
+}
+
+/**
+ * The way from a to-do about money that is open to the claim that moves it.
+ * @param {any} job
+ */
+export function correctionButton({ problem, records }) {
+  const title = problem?.code === 'claim.bank_word' ? t('轧平差额', 'Even out') : t('追回', 'Recover');
+  const key = problem?.code === 'claim.bank_word' ? problem.field.slice('claim/'.length)
+    : ['claim.owed', 'claim.paid_twice'].includes(problem?.code)
+      && records.find((/** @type {any} */ { kind }) => kind === 'claim')?.key;
+  return key && worksAs('handler') && button(title, () => proposeCorrection(key, title));
 }

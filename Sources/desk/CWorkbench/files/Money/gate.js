@@ -2,7 +2,7 @@
 
 import { call, pathOf } from '../api.js';
 import { control } from '../forms.js';
-import { message } from '../parts.js';
+import { message, withCode } from '../parts.js';
 import { t } from '../words.js';
 import { refusal } from './refusals.js';
 
@@ -24,23 +24,14 @@ export async function gateVerdict({ kind, key, value }, step) {
 }
 
 /**
- * The desk's own sentences for these needs name commands.
- * @param {string} text
- */
-const needOfBatch = (text) => (text.includes('confirm-basis')
-  ? t('另一名经办人确认依据后，才能列入批次。见“其他办理”。',
-    'No batch takes the claim until a second handler confirms its basis. See "Other steps".')
-  : t('两人录入收款账户后，才能列入批次。见“其他办理”。',
-    'No batch takes the claim without a payee that two people entered. See "Other steps".'));
-
-/**
  * @param {Verdict} verdict
  * @param {{ code: string }[]} [notes] The notes that the calculation shows.
  */
 export const gateMessages = ({ warnings = [], problem }, notes = []) => [
-  warnings.filter(({ cause }) => !notes.some(({ code }) => code === cause))
-    .map(({ cause, text, overridden }) => message(overridden ? 'bad' : 'wait',
-      cause === 'fund.unconfirmed' ? needOfBatch(text) : text)),
+  // The page says in its own words what a batch needs, and lists a month's settlements.
+  warnings.filter(({ cause }) => !['fund.unconfirmed', 'claim.settlement_noted'].includes(cause)
+    && !notes.some(({ code }) => code === cause))
+    .map(({ text, overridden }) => message(overridden ? 'bad' : 'wait', withCode(text))),
   problem && refusal(problem),
 ];
 

@@ -28,9 +28,10 @@ export const fundControls = () => [
 /**
  * The handler's reason where another bill may be of the same visit.
  * @param {boolean} required
+ * @param {string} [value]
  */
-export const doubtControl = (required) => control({ name: 'distinct', type: 'string', required,
-  title: t('不是重复票据的理由', 'Why the bills are different') }, undefined);
+export const doubtControl = (required, value) => control({ name: 'distinct', type: 'string', required,
+  title: t('不是重复票据的理由', 'Why the bills are different') }, value);
 
 /**
  * Sends the calculated amount, or another one with a reason.

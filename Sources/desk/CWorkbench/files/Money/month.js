@@ -1,69 +1,224 @@
-// A month's claims of all institutions and funds, and those with other provinces.
+// A month of all institutions and funds on one page, from its claims to its batches.
 
 import { call } from '../api.js';
-import { h } from '../dom.js';
+import { download, fill, h } from '../dom.js';
 import { control, form } from '../forms.js';
-import { insuranceOf, kindNamed, linkTo } from '../kinds.js';
-import { badge, closeDialogs, recorded, section, table } from '../parts.js';
+import { addressOf, insuranceOf, kindNamed, shown } from '../kinds.js';
+import { tableControl } from '../Pages/tables.js';
+import { badge, chooseFiles, closeDialogs, message, note, pairs, recorded, section } from '../parts.js';
 import { worksAs } from '../posts.js';
+import { read } from '../Proofs/ledger.js';
+import { fieldOf } from '../Proofs/schemas.js';
 import { go, redraw } from '../router.js';
 import { button, heading, us } from '../typed.js';
-import { amount, t, word } from '../words.js';
-import { ask } from './work.js';
+import { counted, DAY_MS, dayAt, t, word, yuan } from '../words.js';
+import { dueStep } from './claim.js';
+import { fenOf, findingTable, isUnclaimed, rowTable } from './monthRows.js';
+import { termControls } from './payable.js';
+import { sumsOf, sumWords } from './sums.js';
+import { ask, mainButton, newName } from './work.js';
 
-/** @type {(kind: any, row: any) => unknown[]} */
-const cells = (kind, row) => [
-  row.claim ? linkTo({ kind, key: row.claim }) : t('未申报', 'Not claimed'),
-  [recorded(row.institution),
-    row.homeRegion && h('small', t('跨省清算', 'Between provinces'), ` ${row.period}`)],
-  [insuranceOf(row.insurance), h('small', word(`fund.${row.fund}`))],
-  [amount(row.askedFen ?? row.unclaimedFen), row.otherSideFen !== undefined
-    && h('small', t('对方 ', 'other side '), amount(row.otherSideFen))],
-  (row.refusal || row.stale) && h('small.wait', row.refusal ?? t('结算有变', 'Its settlements have changed')),
-];
+/** @typedef {import('./work.js').Say} Say */
 
-/** @type {(rows: any[]) => unknown} */
-function leftOut(rows) {
-  const count = rows.reduce((sum, row) => sum + row.leftOutCount, 0);
-  const title = t(`未计入的结算：${count} 笔`, `Settlements left out: ${count}`);
-  return count > 0 && section(title, badge('reported'), table(
-    [word('settlement'), t('机构或省份', 'Institution or province'), t('原因', 'Cause'),
-      { right: word('pooledFen') }],
-    rows.flatMap((row) => row.leftOut.map((/** @type {any} */ entry) => [
-      linkTo({ kind: kindNamed('settlement'), key: entry.settlement }), recorded(row.institution),
-      entry.reason, amount(entry.pooledFen)]))));
+const PROGRESS_MS = 1000;
+
+/**
+ * Waits for a request about a month, and tells how far the desk is with it.
+ * @type {(period: string, request: Promise<any>, say: Say) => Promise<any>}
+ */
+function withProgress(period, request, say) {
+  let isRunning = true;
+  (async () => {
+    while (isRunning) {
+      await new Promise((resume) => { setTimeout(resume, PROGRESS_MS); });
+      const { progress } = isRunning && await call('GET', `/months/${period}/progress`).catch(() => ({}));
+      if (isRunning && progress) say(t('正在办理：', 'Under way: '), recorded(progress));
+    }
+  })();
+  return request.finally(() => { isRunning = false; });
 }
 
-/** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
-export async function monthPage(kind, { key, state }) {
-  const period = control({ name: 'period', type: 'string', title: t('所属期（年月）', 'Month (yyyymm)'),
-    required: true, attributes: { pattern: '\\d{6}' } }, key || undefined);
-  const question = section(t('哪个月？', 'Which month?'), null,
-    form([period], t('查看', 'Show'), (/** @type {any} */ values) => go(`/month/${values.period}`)));
-  if (!/^\d{6}$/.test(key ?? '')) return [heading({ title: word('month') }), question];
-  const { rows } = state.report ?? await call('GET', `/months/${key}`);
+/** @type {(period: string, step: string, body: object, say: Say) => Promise<any>} */
+async function send(period, step, body, say) {
+  say(badge('sent'));
+  const report = await withProgress(period, call('POST', `/months/${period}/${step}`, body), say);
+  dispatchEvent(new Event('step'));
+  return report;
+}
+
+/**
+ * The step's own report has the reason of each refusal, which a later reading lacks.
+ * @type {(period: string, step: string, title: string) => (body: object, say: Say) => Promise<void>}
+ */
+const taking = (period, step, title) => async (body, say) => {
+  const report = await send(period, step, body, say);
+  const here = location.pathname === `/month/${period}`;
+  closeDialogs();
+  if (here) await redraw({ report: step === 'claim' && report.refused === 0 ? undefined : report, done: { ...report, title } });
+};
+
+/** @type {(period: string, step: string, title: string, isMain: boolean) => unknown} */
+function claimButton(period, step, title, isMain) {
   const place = () => control({ name: 'place', type: 'string', required: true,
     title: t('本省区划代码', "The province's region code"), attributes: { pattern: '\\d{6}' } },
   us.region ? `${us.region.slice(0, 2)}0000` : undefined);
-  /** @type {(step: string, title: string) => unknown} */
-  const act = (step, title) => button(title, () => ask(title, `${title} · ${key}`,
-    async (values, say) => {
-      say(badge('sent'));
-      const report = await call('POST', `/months/${key}/${step}`, values);
-      closeDialogs();
-      await redraw({ report: report.refused > 0 ? report : undefined });
-    }, { controls: [place()] }));
+  const act = () => ask(title, `${title} · ${period}`, taking(period, step, title), { controls: [place()] });
+  return (isMain ? mainButton : button)(title, act);
+}
+
+/** @type {(period: string, rows: any[], isMain: boolean) => unknown} */
+function payeeButton(period, rows, isMain) {
+  const title = t('导入收款账户表', "Import the payees' table");
+  /** @param {File[]} files */
+  function open([file]) {
+    const replace = control({ name: 'replace', type: 'bool',
+      title: t('替换已录入而不同的账户', 'Replace entered accounts that differ') }, false);
+    ask(title, t('请用本岗位照定点协议原件自己做的表，不要用别人给的。',
+      "Use a table that your position made from the institutions' original agreements."),
+    ({ table: choices, ...more }, say) =>
+      taking(period, `payees?${new URLSearchParams({ ...choices, ...more })}`, title)(file, say),
+    { controls: [tableControl('monthPayees', file, undefined), ...worksAs('reviewer') ? [] : [replace]] });
+  }
+  function saveTemplate() {
+    // A name that begins like a formula must stay text in a spreadsheet.
+    const cell = (/** @type {string} */ text) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
+    const lines = new Set(rows.map((row) => `${cell(row.institution)},,,,,${cell(row.institutionName)}`));
+    download(`payees-${period}.csv`, ['\ufeff医疗机构,收款人,收款账号,开户行,开户地,备注', ...lines, ''].join('\r\n'));
+  }
+  return [button(t('收款账户表模板', "Template of the payees' table"), saveTemplate),
+    (isMain ? mainButton : button)(title, () => chooseFiles(open))];
+}
+
+/** @type {(period: string, step: 'review' | 'approve', rows: any[], isMain: boolean) => unknown} */
+function reviewButton(period, step, rows, isMain) {
+  const verb = step === 'review' ? t('初审通过', 'Pass the first review') : t('终审通过', 'Approve');
+  const amounts = rows.map(fenOf);
+  const differing = rows.filter((row) => row.pairs.differ > 0).length;
+  const isLast = step === 'approve';
+  function open() {
+    const reason = control({ name: 'reason', type: 'string', title: word('reason') }, '');
+    const despite = control({ name: 'despiteDifferences', type: 'bool',
+      title: t('已知有差异，仍然通过', 'Approve despite differences') }, false);
+    despite.element.addEventListener('input', () =>
+      reason.element.querySelector('input')?.toggleAttribute('required', Boolean(despite.read())));
+    const totalFen = amounts.reduce((sum, fen) => sum + fen, 0);
+    ask(verb, `${sumWords(sumsOf(amounts))}${t('？', '?')}`,
+      (values, say) => taking(period, step, verb)({ ...values, totalFen }, say), {
+        controls: [reason, ...isLast && rows.some((row) => row.refusal || row.pairs.differ > 0) ? [despite] : []],
+        above: differing > 0 && message('wait',
+          t(`${differing} 家机构有结算与票据不符。`, `Institutions whose settlements differ from their invoices: ${differing}. `),
+          isLast && t('不勾选下面的方框，这些机构留待处理，其余照常通过。',
+            'Unless you tick the box below, these wait, and all others pass.')),
+      });
+  }
+  return (isMain ? mainButton : button)(t(`${verb} ${rows.length} 张`, `${verb}: ${counted(rows.length, 'claim')}`), open);
+}
+
+/** @type {(period: string, rows: any[]) => unknown} */
+function returnButton(period, rows) {
+  const count = rows.filter((row) => row.stale && row.status !== 'SUBMITTED').length;
+  const title = t(`退回结算有变的 ${count} 张`, `Return the ${count} with changed settlements`);
+  return count > 0 && button(title, () => ask(title,
+    t('退回后，由受理岗重新月结。', 'A handler then claims the month again.'), taking(period, 'return', title)));
+}
+
+/** @type {(period: string, rows: any[], state: any) => unknown[]} */
+function batchButtons(period, rows, state) {
+  const ready = rows.filter((row) => row.readyFen !== undefined);
+  const kind = kindNamed('fund');
+  return [...new Set(ready.map((row) => row.insurance))].map((insurance, place) => {
+    const amounts = ready.filter((row) => row.insurance === insurance).map((row) => row.readyFen);
+    const totalFen = amounts.reduce((sum, fen) => sum + fen, 0);
+    const title = t('生成批次', 'Make a batch');
+    const open = async () => ask(title, `${sumWords(sumsOf(amounts))}${t('？', '?')}`, async (terms, say) => {
+      const batch = state[insurance] ??= newName('PF');
+      await send(period, 'pay', { ...terms, insurance, batch, totalFen }, say);
+      await go(addressOf({ kind, key: batch }));
+    }, {
+      controls: await termControls(kind),
+      above: [note(insuranceOf(insurance)), amounts.length > 10_000
+        && note(t('一个批次最多 10,000 笔，其余请再生成一批。', 'A batch takes 10,000. Make another for the rest.'))],
+    });
+    return (place === 0 ? mainButton : button)([title, ' · ', insuranceOf(insurance)], open);
+  });
+}
+
+/** @type {(period: string, rows: any[], state: any) => Promise<unknown[]>} */
+async function actionsOf(period, rows, state) {
+  /** @param {string} status The same people have worked on all claims of a month. */
+  async function dueRows(status) {
+    const own = rows.filter((row) => row.status === status);
+    const isDue = own.length > 0 && worksAs('reviewer')
+      && ['review', 'decide', 'approve'].includes(dueStep(await read(kindNamed('claim'), own[0].claim)) ?? '');
+    return isDue ? own : [];
+  }
+  const [assessed, reviewed] = await Promise.all([dueRows('ASSESSED'), dueRows('REVIEWED')]);
+  const claims = worksAs('handler') && !worksAs('reviewer');
+  const needsClaims = rows.some((row) => !row.homeRegion && (isUnclaimed(row) || row.status === 'SUBMITTED'));
+  const lacking = (/** @type {string} */ need) => rows.some((row) => row.payeeLacks === need);
+  const namesPayees = (worksAs('handler') && (lacking('entry') || lacking('confirmation')))
+    || (worksAs('reviewer') && lacking('confirmation'));
+  const payeesFirst = claims ? !needsClaims && lacking('entry') : namesPayees && lacking('confirmation');
+  return [
+    worksAs('handler') && [us.rulesVersion > 2 && claimButton(period, 'clear', t('跨省清算', 'Clear with other provinces'), false),
+      claimButton(period, 'claim', t('一键月结', 'Claim the month'), claims && needsClaims)],
+    worksAs('reviewer') && returnButton(period, rows),
+    namesPayees && payeeButton(period, rows, payeesFirst),
+    assessed.length > 0 && reviewButton(period, 'review', assessed, !payeesFirst),
+    reviewed.length > 0 && reviewButton(period, 'approve', reviewed, !payeesFirst && assessed.length === 0),
+    worksAs('treasurer') && batchButtons(period, rows, state),
+  ];
+}
+
+/** @param {any[]} rows */
+function summary(rows) {
+  const field = fieldOf(kindNamed('claim').value, 'status');
+  const claimed = rows.filter((row) => row.claim);
+  const sum = (/** @type {(row: any) => number} */ of) => rows.reduce((all, row) => all + of(row), 0);
+  const count = (/** @type {string} */ need) => rows.filter((row) => row.payeeLacks === need).length;
+  const [held, differ] = [sum((row) => row.heldFen), sum((row) => row.pairs.differ)];
+  return section(t('合计', 'Sums'), badge('reported'), pairs([
+    [t('当月结算', 'Settlements'), t(`${sum((row) => row.settlements)} 笔：一致 ${sum((row) => row.pairs.agree)}，不符 ${differ}，未核对 ${sum((row) => row.pairs.notCompared)}`,
+      `${sum((row) => row.settlements)}: ${sum((row) => row.pairs.agree)} agree, ${differ} differ, ${sum((row) => row.pairs.notCompared)} not compared`)],
+    held > 0 && [t('暂不计入的统筹基金', 'Pooled money held back'), h('span.wait', yuan(held))],
+    rows.some(isUnclaimed) && [t('未申报', 'Not claimed'), sumWords(sumsOf(rows.filter(isUnclaimed).map((row) => row.unclaimedFen)))],
+    ...[...new Set(claimed.map((row) => row.status))].map((status) =>
+      [shown(field, status), sumWords(sumsOf(claimed.filter((row) => row.status === status).map(fenOf)))]),
+    count('entry') > 0 && [t('缺收款账户', 'Without a payee'), h('span.wait', count('entry'))],
+    count('confirmation') > 0 && [t('收款账户待核对', 'Payees to confirm'), h('span.wait', count('confirmation'))],
+  ]));
+}
+
+/** @param {{ title: string, changed: number, refused: number, notes?: string[] }} done */
+const outcome = ({ title, changed, refused }) => message(refused > 0 ? 'wait' : '',
+  t(`${title}：办成 ${changed} 张。`, `${title}: done for ${counted(changed, 'claim')}. `),
+  refused > 0 && t(`${refused} 张没有办成，排在最前，原因见“说明”。`, `${refused} were refused. They stand first, with the reason.`));
+
+/** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
+export async function monthPage(_, { key, state }) {
+  const last = String(dayAt(Date.now() - (dayAt(Date.now()) % 100) * DAY_MS)).slice(0, 6);
+  const period = control({ name: 'period', type: 'string', title: t('所属期（年月）', 'Month (yyyymm)'),
+    required: true, attributes: { pattern: '\\d{4}(0[1-9]|1[0-2])' } }, key || last);
+  const question = section(t('哪个月？', 'Which month?'), null,
+    form([period], t('查看', 'Show'), (/** @type {any} */ values) => go(`/month/${values.period}`)));
+  if (!/^\d{6}$/.test(key ?? '')) return [heading({ title: word('month') }), question];
+  /** @type {{ rows: any[] }} */
+  const { rows } = state.report ?? await withProgress(key, call('GET', `/months/${key}`), (...words) => {
+    const line = document.querySelector('main > .loading');
+    if (line) fill(line, words);
+  });
+  const parties = new Set(rows.map((row) => row.institution)).size;
+  const findings = findingTable(rows);
   return [
     heading({
-      title: `${word('month')} ${key}`,
-      actions: worksAs('handler') && [act('claim', t('一键月结', 'Claim the month')),
-        us.rulesVersion > 2 && act('clear', t('跨省清算', 'Clear with other provinces'))],
+      above: word('month'), title: key, actions: await actionsOf(key, rows, state),
+      answer: rows.length === 0 ? t('这个月没有结算。', 'The month has no settlements.')
+        : [t(`${parties} 家机构或省份：`, `Institutions and provinces: ${parties}. `), h('strong', sumWords(sumsOf(rows.map(fenOf))))],
     }),
-    section(word('claim'), badge('reported'), table(
-      [word('claim'), t('机构或省份', 'Institution or province'), t('险种和基金', 'Insurance and fund'),
-        { right: t('金额（元）', 'Amount (¥)') }, t('说明', 'Note')],
-      rows.map((/** @type {any} */ row) => cells(kind, row)))),
-    leftOut(rows),
+    state.done && outcome(state.done),
+    rows.length > 0 && [summary(rows),
+      findings && section(t('不符或未计入的结算', 'Settlements that differ or are left out'), badge('reported'), findings),
+      section(word('claim'), badge('reported'), rowTable(rows))],
     question,
   ];
 }

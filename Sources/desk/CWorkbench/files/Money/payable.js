@@ -5,13 +5,18 @@ import { control, form, valuesOf } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo, statusOf } from '../kinds.js';
 import { eachProven } from '../Pages/list.js';
 import { tableControl } from '../Pages/tables.js';
-import { ageWarning, chooseFiles, link, note, recorded, section, table } from '../parts.js';
+import { ageWarning, chooseFiles, link, message, note, recorded, section, table } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
+import { take } from '../steps.js';
 import { button, heading, search, us } from '../typed.js';
-import { amount, counted, day, t, word, yuan } from '../words.js';
-import { dueStep, grantedOf } from './claim.js';
+import { counted, day, t, word, yuan } from '../words.js';
+import { grantedOf } from './claim.js';
+import { causesOf } from './debts.js';
+import { readVisible } from './evidence.js';
+import { needsOf, needWords } from './needs.js';
 import { banks } from './profiles.js';
+import { amountCell, sumsOf, sumWords } from './sums.js';
 import { ask, newName, run } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
@@ -22,7 +27,7 @@ const CLAIMS_MAX = 1000;
  * The bank and the paying account, as the newest batch had them.
  * @param {any} kind
  */
-async function termControls(kind) {
+export async function termControls(kind) {
   const [last] = (await search(kind, { limit: 1 })).records;
   const choices = banks().map((name) => ({ name, title: us.organisations[name] }));
   return [
@@ -52,50 +57,86 @@ function askForBanks(claims, pick) {
     (values, say) => pick(Object.values(values), say), { controls: rows });
 }
 
+/**
+ * A batch is paid from one fund, and a payment must not wait for a debtor. Only the claims of a
+ * month go both ways in one batch, since the bank gets their balance.
+ * @param {Proven} record
+ */
+export function groupOf(record) {
+  const { insurance, business } = record.value.facts;
+  const way = business === 'MONTH' ? 'month' : business !== 'BETWEEN' && grantedOf(record) < 0 && 'back';
+  return new URLSearchParams({ insurance, ...way && { way } }).toString();
+}
+
+/** @param {string} group */
+function groupWords(group) {
+  const { insurance, way } = Object.fromEntries(new URLSearchParams(group));
+  return [insuranceOf(insurance), { back: t(' · 收回', ' · repayments'), month: t(' · 月结', ' · months') }[way]];
+}
+
+/**
+ * A batch that the ledger refused halfway would keep the claims that it has taken.
+ * @param {{ kind: any, key: string }} batch
+ */
+async function revokeUnfinished({ kind, key }) {
+  const [record] = await readVisible([`${kind.name}/${key}`]);
+  if (record?.value.status === 'GENERATED') await take(record, 'revoke', {}, () => {});
+}
+
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
 export async function payablePage(kind, { query, state }) {
   if (!worksAs('treasurer')) {
     return heading({ title: t('批次由基金财务岗生成。', "The treasurer's position makes batches.") });
   }
-  const [found, terms] = await Promise.all([
-    search(kindNamed('claim'), { status: 'APPROVED', limit: CLAIMS_MAX }), termControls(kind)]);
+  const approved = (/** @type {object} */ filter) =>
+    search(kindNamed('claim'), { status: 'APPROVED', limit: CLAIMS_MAX, ...filter });
+  const [single, months, terms] = await Promise.all([approved({ 'business.not': 'MONTH' }),
+    approved({ business: 'MONTH', ...query.way !== 'month' && { limit: 20 } }), termControls(kind)]);
   /** @type {Proven[]} */
-  const all = found.records.filter((/** @type {Proven} */ one) => dueStep(one) === 'pay').reverse();
-  // A batch is paid from one fund.
-  const insurances = [...new Set(all.map(({ value }) => value.facts.insurance))].sort();
-  const insurance = insurances.includes(query.insurance) ? query.insurance : insurances[0];
-  const claims = all.filter(({ value }) => value.facts.insurance === insurance);
-  const batch = { kind, key: state.key ??= newName('PF') };
+  const all = [...single.records, ...months.records].filter((one) =>
+    one.value.status === 'APPROVED' && !one.value.head.origin && causesOf(one).length === 0).reverse();
+  const groups = [...new Set(all.map(groupOf))].sort();
+  const wanted = new URLSearchParams({ insurance: query.insurance, ...query.way && { way: query.way } }).toString();
+  const group = groups.includes(wanted) ? wanted : groups.find((one) => !one.includes('month')) ?? groups[0];
+  const claims = all.filter((one) => groupOf(one) === group);
+  const isMonths = Boolean(group?.includes('month'));
+  const newBatch = () => ({ kind, key: state.key ??= newName('PF') });
   // The same account would fail again, so such a claim is paid only on purpose.
-  const failed = all.filter(({ value }) => value.payment && !value.payee?.late);
+  const failed = all.filter((one) => one.value.payment && !one.value.payee?.late && grantedOf(one) > 0);
   /** @type {Set<string>} */
   const unticked = state.unticked ??= new Set(failed.map(({ key }) => key));
-  const ticked = () => claims.filter(({ key }) => !unticked.has(key));
-  const sum = (/** @type {Proven[]} */ some) =>
-    some.reduce((fen, one) => fen + grantedOf(one), 0);
+  const isReady = (/** @type {Proven} */ one) => needsOf(one).length === 0;
+  const ready = claims.filter(isReady);
+  const ticked = () => ready.filter(({ key }) => !unticked.has(key));
 
   /** @param {File[]} files */
   const fromTable = ([file]) => ask(t('按收款明细表生成批次', 'Make a batch from a payee table'),
     recorded(file.name), async ({ table: choices, ...values }, say) => {
-      await run(batch, `table?${new URLSearchParams({ ...values, ...choices })}`, file, 'add', say);
-      await go(addressOf(batch));
+      await run(newBatch(), `table?${new URLSearchParams({ ...values, ...choices })}`, file, 'add', say);
+      await go(addressOf(newBatch()));
     }, { controls: [...terms.map(({ name, read }) => control({
       name, type: 'string', required: true,
       title: name === 'bank' ? word('bank') : t('付款账号', 'Paying account'),
     }, read())), tableControl('payees', file)] });
-  const top = heading({
-    title: all.length === 0 ? t('没有待拨付的报销单。', 'No claim waits for payment.')
-      : t(`${all.length} 张报销单待拨付，共 ${yuan(sum(all))}。`,
-        `${counted(all.length, 'claim')} to pay, ${yuan(sum(all))} in all.`),
-    below: all.length === 0 && t('终审通过的报销单会列在这里。', 'Approved claims appear here.'),
+  const singles = all.filter(({ value }) => value.facts.business !== 'MONTH');
+  const { out, back } = sumsOf(singles.map(grantedOf));
+  const periods = [...new Set(all.filter((one) => !singles.includes(one)).map(({ value }) => value.facts.period))];
+  const paying = singles.length - back.count;
+  const top = [heading({
+    title: paying === 0 ? t('没有待拨付的报销单。', 'No claim waits for payment.')
+      : t(`${paying} 张报销单待拨付，共 ${yuan(out.fen)}。`, `${counted(paying, 'claim')} to pay, ${yuan(out.fen)} in all.`),
+    below: back.count > 0
+      ? t(`另有 ${back.count} 张追回单待收款，共 ${yuan(back.fen)}。`, `To collect: ${back.count}, ${yuan(back.fen)} in all.`)
+      : all.length === 0 && t('终审通过的报销单会列在这里。', 'Approved claims appear here.'),
     actions: button(t('用收款明细表', 'From a payee table'), () => chooseFiles(fromTable), { key: 'I' }),
-  });
+  }), periods.map((period) => message('', h('p', link(`/month/${period}`,
+    t(`${period} 的月结可在月结页整月生成批次。`, `The page of ${period} makes a batch of that whole month.`)))))];
   if (all.length === 0) return top;
 
   /** @type {(some: Proven[], label: string) => HTMLInputElement} */
   function box(some, label) {
     const input = /** @type {HTMLInputElement} */ (h('input', {
-      type: 'checkbox', 'aria-label': label, onchange() {
+      type: 'checkbox', 'aria-label': label, disabled: !some.some(isReady), onchange() {
         for (const { key } of some) unticked[input.checked ? 'delete' : 'add'](key);
         count();
       },
@@ -107,8 +148,8 @@ export async function payablePage(kind, { query, state }) {
     const body = { ...valuesOf(terms), claims: ticked().map(({ key }) => key) };
     /** @type {(banks: object[], tell: import('./work.js').Say) => Promise<void>} */
     async function pick(banks, tell) {
-      await run(batch, 'pick', { ...body, banks }, 'add', tell);
-      await go(addressOf(batch));
+      await run({ ...newBatch(), isNew: true }, 'pick', { ...body, banks }, 'add', tell).catch(setAside);
+      await go(addressOf(newBatch()));
     }
     await pick([], say).catch((problem) => {
       if (problem.code !== 'payment.no_bank') throw problem;
@@ -116,29 +157,53 @@ export async function payablePage(kind, { query, state }) {
       askForBanks(problem.field === 'banks' ? problem.value.split(' ') : body.claims, pick);
     });
   });
+
+  /**
+   * A claim that the ledger refuses loses its tick, so that the next try takes the others.
+   * @param {any} problem
+   */
+  async function setAside(problem) {
+    const words = `${problem.field} ${problem.value}`.split(/[\s/,]+/);
+    const named = problem.code !== 'payment.no_bank' && ticked().find(({ key }) => words.includes(key));
+    if (!named || problem.isUndecided) throw problem;
+    await revokeUnfinished(newBatch());
+    delete state.key;
+    unticked.add(named.key);
+    count();
+    throw problem.saying(t(`${named.key} 现在不能拨付，已取消勾选。`, `${named.key} cannot be paid now, and has lost its tick.`),
+      [problem.what, problem.remedy, t('再按一次，即为其余的生成批次。', 'Press again for a batch of the others.')].filter(Boolean).join(' '));
+  }
+
   function count() {
     const some = ticked();
-    boxes.forEach((one, index) => { one.checked = !unticked.has(claims[index].key); });
-    everything.checked = some.length === claims.length;
-    fill(making.querySelector('.main'), t(`生成批次：${some.length} 笔，${yuan(sum(some))}`,
-      `Make a batch of ${some.length}: ${yuan(sum(some))}`));
+    boxes.forEach((one, index) => { one.checked = some.includes(claims[index]); });
+    everything.checked = some.length > 0 && some.length === ready.length;
+    const sums = sumsOf(some.map(grantedOf));
+    const main = /** @type {Element} */ (making.querySelector('.main'));
+    main.toggleAttribute('disabled', some.length === 0);
+    fill(main, sums.back.count > 0 ? t('生成批次：', 'Make a batch: ') + sumWords(sums)
+      : t(`生成批次：${some.length} 笔，${yuan(sums.out.fen)}`, `Make a batch of ${some.length}: ${yuan(sums.out.fen)}`));
   }
   count();
   making.classList.add('inline');
+
+  /** @param {Proven} one */
+  function stateOf(one) {
+    if (!isReady(one)) return h('span.wait', needWords(needsOf(one)));
+    return one.value.payment ? h('span.wait', t('上次没有付出', 'The last payment had no effect')) : statusOf(one);
+  }
   return [
     ageWarning(all.map(({ proof }) => proof)), top,
-    section(t('待拨付', 'To be paid'), h('div.tabs', insurances.map((code) => h('a', {
-      href: `/payable?insurance=${encodeURIComponent(code)}`,
-      'aria-current': code === insurance && 'true',
-    }, insuranceOf(code)))), making,
+    section(t('待拨付', 'To be paid'), h('div.tabs', groups.map((one) =>
+      h('a', { href: `/payable?${one}`, 'aria-current': one === group && 'true' }, groupWords(one)))), making,
+    ready.length < claims.length && note(t('缺材料的报销单不能勾选，不影响其余的。补齐后即可勾选。',
+      'A claim that lacks something cannot be ticked until it has that, and holds up no other.')),
     h('label.tick', everything, t('全选', 'All')),
     table([t('选择', 'Pick'), word('claim'), t('申请日期', 'Day'), word('status'),
       { right: t('核定支付（元）', 'Granted (¥)') }],
     claims.map((one, index) => [h('label.tick', boxes[index]), linkTo(one), day(one.value.facts.date),
-      one.value.payment ? h('span.wait', t('上次没有付出', 'The last payment had no effect'))
-        : statusOf(one),
-      amount(grantedOf(one))])),
+      stateOf(one), amountCell(grantedOf(one))])),
     h('div.foot', eachProven(), link('/fund', t('全部批次', 'All batches'))),
-    found.cursor && note(t('还有更多，生成这一批后会列出。', 'More appear after this batch.'))),
+    (isMonths ? months : single).cursor && note(t('还有更多，生成这一批后会列出。', 'More appear after this batch.'))),
   ];
 }

@@ -55,6 +55,20 @@ function inClerksWords(problem) {
 }
 
 /**
+ * The fields of a handler's entry.
+ * @param {boolean} required
+ */
+export const payeeControls = (required) => [
+  ['holder', t('户名', 'Holder'), { required }],
+  ['account', t('收款账号', 'Account'), { required, attributes: { inputmode: 'numeric', pattern: '[\\d ]{10,39}' } }],
+  ['bank', t('开户行', "Payee's bank")], ['city', t('开户地', "That bank's city")],
+].map(([name, title, more = {}]) => control({ name, title, type: 'string', ...Object(more) }, undefined));
+
+/** @param {Record<string, string>} typed */
+export const payeeOf = ({ holder, account, bank, city }) =>
+  ({ holder, account: account.replaceAll(' ', ''), bank, city });
+
+/**
  * Has the reviewer type the payee from the patient's papers.
  * @param {string} title
  * @param {{ payers?: string[], relation?: string }} papers

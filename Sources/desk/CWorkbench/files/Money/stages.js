@@ -44,7 +44,7 @@ export function stageStrip(record, stages, current, isMine) {
     if (!event || (current >= 0 && index > current)) return cell('later', post);
     const name = us.titles[event.actor] ? h('bdi', us.titles[event.actor]) : member(event.actor);
     return cell('', name, h('small', operatorOf(kind, event)), h('small', time(event.timeMs)),
-      badge(record.isReported ? 'reported' : 'proven'));
+      record.isReported ? badge('reported', t('工作台记载', 'As the desk reports')) : badge('proven'));
   });
   return h('ol.eyes.stages', { 'aria-label': t('经手', 'Who handled it') }, cells);
 }

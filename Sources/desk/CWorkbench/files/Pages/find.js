@@ -14,6 +14,7 @@ import { eachProven, namesOf } from './list.js';
 const ROWS = 20;
 /** Fewer signs begin too many numbers. */
 const BEGINNING_MIN = 3;
+const END_MIN = 4;
 
 export function find(typed) {
   // Chinese input methods give full-width digits and signs.
@@ -22,6 +23,8 @@ export function find(typed) {
   if (!dispatchEvent(new CustomEvent('scan', { detail: text, cancelable: true }))) return null;
   const sheet = readSheet(typed);
   if (sheet) return goToSheet(sheet);
+  const [, printed, key] = /^(?:public\.)?([a-z]+)\/(\d+:\S+)$/.exec(text) ?? [];
+  if (kindNamed(printed)) return go(addressOf({ kind: kindNamed(printed), key }));
   const known = desk.kinds.map((kind) => kind.recognise?.(text)).find(Boolean);
   if (known) return known();
   const hash = /^(?:0x)?([\da-f]{64})$/i.exec(text)?.[1];
@@ -76,9 +79,12 @@ function searchesOf(kind, text, typed) {
   // A record that was made from an application has another number than the applicant knows.
   const isAppliedFor = ({ value }) => value.facts.application === text;
   const applied = { query: { text, textIn: 'application' }, fits: isAppliedFor, opens: () => true };
+  const end = text.toUpperCase();
+  const ending = { query: { text: end, textIn: 'end' }, fits: ({ key }) => key.endsWith(end) };
   const isPlain = /^[\w.-]{1,50}$/.test(text);
   return [
     ...isPlain ? [...new Set([text, text.toUpperCase()])].map(ofNumber) : [],
+    kind.isFoundByEnd && isPlain && text.length >= END_MIN && ending,
     kind.filters.includes('application') && applied,
     // Any other number is on the ledger as its digest.
     !isPlain && /\d/.test(text) && { query: { text: typed, textIn: 'number' } },
@@ -172,6 +178,8 @@ function unsearched(found, text) {
   return section(t('没有查的地方', 'Where the desk did not look'), null, pairs([
     slow && [slow, t('没有查完。请写完整的编号，或到列表里按月份筛选。',
       'The search did not finish. Type the whole number, or filter the list by month.')],
+    /^1\d{10}$/.test(text) && [t('手机号', 'Phone numbers'), t('只有登记在账户上的手机号才查得到，而且需要保管岗。请改用身份证号。',
+      "Only an index-key holder finds them, and only if they are entered on the person's account. Try the identity number.")],
     text.length < BEGINNING_MIN && [t('编号的开头', 'Beginnings of numbers'),
       t(`至少要写 ${BEGINNING_MIN} 位。`, `They need at least ${BEGINNING_MIN} characters.`)],
     off && [t('姓名和原件内容', 'Names of persons, and contents'), h('p',
@@ -196,6 +204,7 @@ const guide = (title, limits) => [
   note(t('文件只交给本单位的工作台读取，不会上链。', 'Only your own desk reads it; it is not recorded.'))),
   section(t('可以输入什么', 'What the field takes'), null, pairs([
     ...desk.kinds.map((kind) => [pluralOf(kind), kind.hint?.()]),
+    kindNamed('claim') && [t('受理单号', "A claim's number"), t('回执上的号码，或它的最后四位以上', 'As on the receipt, or at least its last four characters')],
     [t('任何记录', 'Any record'), t('编号、档号或它的开头；也可以写 地区:编号',
       'Its number or the beginning of it, or REGION:NUMBER')],
     [t('机构', 'Institutions'), t('名称的一部分，如“人民医院”', 'A part of the name')],

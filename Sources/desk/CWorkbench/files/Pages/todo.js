@@ -1,10 +1,12 @@
 // Can I work, and what waits for me?
 
-import { desk, hasRole } from '../api.js';
+import { call, desk, hasRole } from '../api.js';
 import { h } from '../dom.js';
+import { accountAddress } from '../Domains/account.js';
 import { waitingIn } from '../eyes.js';
-import { addressOf, kindNamed, linkTo, recordTable, statusOf, titleOf } from '../kinds.js';
+import { addressOf, kindNamed, linkTo, member, recordTable, statusOf, titleOf } from '../kinds.js';
 import { waitingSince } from '../Money/stages.js';
+import { amountCell, sumCell, sumsOf } from '../Money/sums.js';
 import {
   badge, button, columns, failure, heading, link, note, pairs, recorded, section, table,
 } from '../parts.js';
@@ -13,7 +15,7 @@ import { packets, read, search } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { go, redraw } from '../router.js';
 import { done, needsOthers } from '../steps.js';
-import { amount, counted, duration, stepWord, t, word, yuan } from '../words.js';
+import { counted, duration, stepWord, t, word, yuan } from '../words.js';
 import { unlessForbidden } from './find.js';
 import { readHealth } from './health.js';
 import { readJobs, taskOf } from './job.js';
@@ -41,24 +43,55 @@ function plainTask(record) {
   return step && { stage: step.needsAnother ? 'review' : 'other', act: stepWord(step, kind) };
 }
 
+const unlessHidden = (error) => unlessForbidden(error).records;
+
 async function tasksOf(kind) {
   const statuses = kind.waitingFor?.() ?? waitingIn(kind).filter((status) =>
     fieldOf(fieldOf(kind.value, 'status').type, status)
     && kind.steps.some((step) => step.permitted && step.from.includes(status)));
-  return (await Promise.all([...new Set(statuses)].map((status) => tasksIn(kind, status)))).flat();
+  return (await Promise.all([...new Set(statuses)].flatMap((status) =>
+    [tasksIn(kind, status), kind.furtherTasks?.(kind, status).catch(unlessHidden) ?? []]))).flat();
 }
 
 async function tasksIn(kind, status) {
-  const { records } = await search(kind, { status, limit: RECORDS_MAX }).catch(unlessForbidden);
+  const { records } = await search(kind, { ...kind.queueFilter, status, limit: RECORDS_MAX })
+    .catch(unlessForbidden);
   return records.filter(({ value }) => value.status === status).reverse().flatMap((record) => {
     const task = (kind.taskOf ?? plainTask)(record);
     return task ? [{
       ...task, record, address: task.address ?? addressOf(record), grade: 'proven',
       day: record.value.facts?.date ?? 0,
       about: [word(kind.name), ' ', recorded(titleOf(record)),
-        h('small', kind.waitsAs && kind.verdict(record)?.brief || statusOf(record))],
+        h('small', kind.waitsAs && kind.verdict(record)?.brief || statusOf(record)),
+        task.lacks && h('small.wait', task.lacks)],
     }] : [];
   });
+}
+
+/** The second halves of steps for two people that no record's status shows. */
+async function secondSteps() {
+  const { steps } = await call('GET', '/waiting');
+  const acts = {
+    putPaper: t('再录一次纸质票据', 'Enter the paper a second time'),
+    writeOff: t('确认核销', 'Confirm the write-off'), correct: t('确认更正', 'Confirm the correction'),
+  };
+  return steps.filter(({ kind }) => kindNamed(kind)).map(({ step, kind: name, key, by }) => {
+    const record = { kind: kindNamed(name), key };
+    const address = step === 'putPaper' ? `/paper?${new URLSearchParams({ invoice: key })}`
+      : (name === 'account' ? accountAddress : addressOf)(record);
+    return {
+      stage: 'review', address, grade: 'reported', act: acts[step] ?? stepWord({ name: step }, record.kind),
+      about: [word(name), name !== 'account' && [' ', recorded(titleOf(record))], by && h('small', member(by))],
+    };
+  });
+}
+
+async function staffChanges() {
+  const { changes = [] } = hasRole('manager') ? await call('GET', '/staff') : {};
+  return changes.filter(({ by }) => by !== desk.operator).map(({ operator }) => ({
+    stage: 'review', address: '/staff', grade: 'reported', act: t('复核人员变更', 'Confirm a change of staff'),
+    about: recorded(operator),
+  }));
 }
 
 async function heldPackets() {
@@ -75,15 +108,16 @@ async function heldPackets() {
 
 /** The oldest first: jobs of rules, then records by their day and their last change. */
 export async function readTasks() {
-  const [{ proposals }, jobs, held, ...tasks] =
-    await Promise.all([readProposals(), readJobs(), heldPackets(), ...desk.kinds.map(tasksOf)]);
+  const [{ proposals }, jobs, held, second, staff, ...tasks] = await Promise.all([
+    readProposals(), readJobs(), heldPackets(), secondSteps(), staffChanges(), ...desk.kinds.map(tasksOf)]);
   const votes = proposals.filter(awaitsUs).map((proposal) => ({
     address: '/votes', act: t('表决', 'Vote'), grade: 'reported', stage: 'other',
     about: [changesOf(proposal), h('small', proposalName(proposal))],
   }));
   const ofRules = jobs.map((job) =>
     ({ ...taskOf(job), sinceMs: job.sinceMs, stage: job.problem ? 'trouble' : 'other' }));
-  const all = [...ofRules, ...held, ...tasks.flat().sort((a, b) => a.day - b.day), ...votes];
+  const all = [...ofRules, ...held, ...tasks.flat().sort((a, b) => a.day - b.day), ...second,
+    ...staff, ...votes];
   dispatchEvent(new CustomEvent('tasks', { detail: all.length }));
   return all;
 }
@@ -95,9 +129,14 @@ async function queue(tasks, { stage }) {
     `${text} ${inStage(name).length}`);
   const chosen = inStage(stage);
   const rows = await Promise.all(chosen.slice(0, ROWS).map(async (task) => (task.record
-    ? { ...task, sinceMs: waitingSince(await read(task.record.kind, task.record.key)) } : task)));
+    ? {
+      ...task, sums: await task.readSums?.(),
+      sinceMs: waitingSince(await read(task.record.kind, task.record.key)),
+    } : task)));
   rows.sort((a, b) => (a.sinceMs ?? Infinity) - (b.sinceMs ?? Infinity) || 0);
-  const fen = chosen.reduce((sum, task) => sum + (task.fen ?? 0), 0);
+  const amounts = [...rows, ...chosen.slice(ROWS)]
+    .flatMap(({ fen = 0, sums }) => (sums ? [sums.out.fen, -sums.back.fen] : [fen]));
+  const { out, back } = sumsOf(amounts);
   return section(t('等您处理', 'Waiting for you'),
     tasks.length > 0 && h('div.tabs', tab(undefined, t('全部', 'All')), Object.entries(stages())
       .filter(([name]) => name === stage || inStage(name).length > 0).map((one) => tab(...one))),
@@ -106,10 +145,11 @@ async function queue(tasks, { stage }) {
       table([t('要做什么', 'To do'), t('对象', 'About'), { right: t('金额（元）', 'Amount (¥)') },
         { right: t('已等', 'Waiting') }, t('证明', 'Proof')],
       rows.map((task) => [link(task.address, task.act), task.about,
-        task.fen !== undefined && amount(task.fen),
+        task.sums ? sumCell(task.sums) : task.fen !== undefined && amountCell(task.fen),
         task.sinceMs && duration(Date.now() - task.sinceMs), badge(task.grade)])),
       h('div.foot', t(`${chosen.length} 件`, counted(chosen.length, 'thing')),
-        fen > 0 && t(`，共 ${yuan(fen)}`, `, ${yuan(fen)}`),
+        out.fen > 0 && t(`，共 ${yuan(out.fen)}`, `, ${yuan(out.fen)}`),
+        back.fen > 0 && t(`，另收回 ${yuan(back.fen)}`, `, and ${yuan(back.fen)} to come in`),
         chosen.length > ROWS && t(`。这里是最早的 ${ROWS} 件`, `. These are the oldest ${ROWS}`),
         h('span', h('kbd', 'N'), t(' 打开下一件', ' opens the next')))]);
 }

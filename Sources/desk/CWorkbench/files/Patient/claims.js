@@ -4,12 +4,13 @@ import { h } from '../dom.js';
 import { amount, day, time } from '../words.js';
 import { call } from './api.js';
 import { t } from './language.js';
-import { note, recorded } from './parts.js';
+import { message, note, recorded } from './parts.js';
 
 /**
  * @typedef {{ number: string, agency: string, status: string, askedFen: number,
  *   grantedFen?: number, steps: { operation: string, timeMs: number }[],
- *   visits?: any[] }} Claim
+ *   visits?: any[], corrects?: string, repayment?: Repayment }} Claim
+ * @typedef {{ fen: number, cause: string, isApproved: boolean, bank?: string, account?: string }} Repayment
  */
 
 /**
@@ -41,6 +42,28 @@ const STATUSES = {
   paid: [['已付款', 'Paid']], recovered: [['已追回', 'Recovered']],
   refused: [['不予支付', 'Refused']], withdrawn: [['已撤回', 'Withdrawn']],
 };
+
+/**
+ * The same two for money that comes back.
+ * @type {typeof STEPS}
+ */
+const STEPS_BACK = {
+  ...STEPS, submit: ['经办机构提出追回', 'The agency asks money back'], paying: ['等待您的退款', 'Waiting for your repayment'],
+  paid: ['银行已收到退款', 'The bank has received it'], unpaid: ['银行没有收到退款', 'The bank has not received it'],
+};
+
+/** @type {typeof STATUSES} */
+const STATUSES_BACK = {
+  ...STATUSES, approved: [['请退回多付的款项', 'Please repay'], ['您退款', 'your repayment']],
+  paying: [['请退回多付的款项', 'Please repay'], ['您退款', 'your repayment']], paid: [['已退回', 'Repaid']],
+  refused: [['不再追回', 'Not asked back']], withdrawn: [['不再追回', 'Not asked back']],
+};
+
+/** @param {Claim} claim */
+const isBack = ({ askedFen, grantedFen }) => (grantedFen ?? askedFen) < 0;
+
+/** @param {string} key */
+const numberOf = (key) => recorded(key.replace(/^\d+:/, ''));
 
 /** @param {number} fen */
 const yuan = (fen) => t(`${amount(fen)}\u00a0元`, `¥${amount(fen)}`);
@@ -76,22 +99,44 @@ function yearSection({ year, visits, limits }) {
   ]));
 }
 
+/** @type {(repayment: Repayment, number: string) => unknown} */
+function repaymentNote({ fen, cause, isApproved, bank, account }, number) {
+  /** @type {Record<string, string>} */
+  const causes = {
+    invoice: t('报销之后，医院冲红或更正了票据。', 'After the payment, the hospital reversed or corrected the invoice.'),
+    settlement: t('报销之后，医院的结算有变。', "After the payment, the hospital's settlement changed."),
+    payment: t('银行对这笔报销多付了一次。', 'The bank paid this claim once too often.'),
+  };
+  return message('wait', pairs([
+    [t('应退回', 'To repay'), h('strong', yuan(fen))],
+    [t('原因', 'Why'), causes[cause] ?? t('重新核算后，应报销的比已付的少。', 'Calculated again, less is due than was paid.')],
+    account ? [t('退到', 'Where'), recorded(bank ?? ''), h('small', account),
+      h('small', t('附言请写 ', 'Reference: '), numberOf(number))]
+      : [t('退到', 'Where'), t('请向经办机构询问账号。', 'Ask the agency for its account.')],
+  ]), !isApproved && cause === 'invoice' && note(t('如果医院重开了票据，请先带新票据到窗口，可以抵扣。',
+    'If the hospital has issued a new invoice, bring it to the counter first: it is set off.')));
+}
+
 /** @param {Claim} claim */
-function claimSection({ number, agency, status, askedFen, grantedFen, steps, visits }) {
-  const [sentence, next] = STATUSES[status];
+function claimSection(claim) {
+  const { number, agency, status, askedFen, grantedFen, steps, visits, corrects, repayment } = claim;
+  const [statuses, names] = isBack(claim) ? [STATUSES_BACK, STEPS_BACK] : [STATUSES, STEPS];
+  const [sentence, next] = statuses[status];
+  const label = grantedFen === undefined ? t('申请 ', 'Asked ') : t('报销 ', 'Granted ');
   const way = steps.filter(({ operation }) => operation in STEPS).reverse();
   return h('section',
     h('div.head', h('h2', { class: { paid: 'ok', refused: 'bad' }[status] }, t(...sentence)),
-      h('strong.small', grantedFen === undefined ? t('申请 ', 'Asked ') : t('报销 ', 'Granted '),
-        yuan(grantedFen ?? askedFen))),
-    h('small', recorded(agency), t(' · 受理单号 ', ' · number '),
-      recorded(number.replace(/^\d+:/, ''))),
-    status === 'refused' && note(t('理由请向经办机构询问。', 'The agency tells you why.')),
+      h('strong.small', isBack(claim) ? t('追回 ', 'Asked back ') : label,
+        yuan(Math.abs(grantedFen ?? askedFen)))),
+    h('small', recorded(agency), t(' · 受理单号 ', ' · number '), numberOf(number),
+      corrects && [t(' · 更正 ', ' · corrects '), numberOf(corrects)]),
+    repayment && repaymentNote(repayment, number),
+    status === 'refused' && !isBack(claim) && note(t('理由请向经办机构询问。', 'The agency tells you why.')),
     visits && h('details', h('summary', t('钱是怎么算的', 'How it was calculated')),
       visits.map(calculation)),
     h('ol.way', next && h('li.next', t('下一步：', 'Next: '), t(...next)),
       way.map(({ operation, timeMs }, index) =>
-        h(index === 0 ? 'li.now' : 'li', t(...STEPS[operation]), h('small', time(timeMs))))));
+        h(index === 0 ? 'li.now' : 'li', t(...names[operation]), h('small', time(timeMs))))));
 }
 
 export async function claimsPage() {
@@ -102,6 +147,12 @@ export async function claimsPage() {
   if (claims.length === 0) {
     return [h('h1', t('没有您的报销单。', 'You have no claim.')), year,
       note(t('窗口受理后，这里会显示每一步。', 'Once a counter has your claim, each step appears here.'))];
+  }
+  const owing = claims.filter(({ repayment }) => repayment);
+  const owedFen = owing.reduce((fen, { repayment }) => fen + (repayment?.fen ?? 0), 0);
+  if (owedFen > 0) {
+    return [h('h1', t(`请退回多付的 ${yuan(owedFen)}。`, `Please repay ${yuan(owedFen)}.`)), owing.map(claimSection),
+      year, claims.filter(({ repayment }) => !repayment).map(claimSection)];
   }
   return [
     h('h1', count === 0 ? t('您的报销都已办结。', 'All your claims are settled.')

@@ -55,9 +55,9 @@ function about(facts, namespace, key) {
 }
 
 function recordIn(facts, kind, key) {
-  const { value, events = [], complete, proof } = about(facts, kind.namespace, key);
+  const { value, events = [], complete, proof, closed } = about(facts, kind.namespace, key);
   return {
-    kind, key, proof, complete, value: value ? decode(kind.value, value) : null,
+    kind, key, proof, complete, closed, value: value ? decode(kind.value, value) : null,
     events: events.map((event) => ({ ...event, timeMs: Number(event.timeMs) })),
   };
 }

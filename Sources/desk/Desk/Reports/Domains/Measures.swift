@@ -62,6 +62,8 @@ struct TalliedValues: Sendable {
   var claims: [String: ClaimState] = [:]
   /// The operators who made postings at this desk, by transaction.
   var clerks: [String: String] = [:]
+  /// The names of the institutions that make claims, by their codes.
+  var institutionNames: [String: String] = [:]
 
   /// The entries of a record after some of its events.
   func entries(of asset: AssetID, before: [Tally.Entry], events: LogEvents) -> [Tally.Entry] {
@@ -144,15 +146,19 @@ struct TalliedValues: Sendable {
     return entries
   }
 
-  /// A person's claim names no institution: its invoices do, or else their settlements.
+  /// A person's claim names no institution: its invoices do, or else their settlements. A
+  /// recovery has those of the claim that it corrects.
   private func groups(of claim: ClaimState) -> [String] {
     func common(_ values: [String]) -> String? {
       let known = Set(values).subtracting([""])
       return known.count > 1 ? Measure.several : known.first
     }
-    let stated = claim.facts.invoices.compactMap { invoices[$0] }.map(groups)
-    let settled = claim.facts.settlements.compactMap { settlements[$0] }
-    let institution = common(stated.map { $0[0] }) ?? common(settled.map(\.institutionName))
+    let treated = (claim.facts.records.isEmpty ? claims[claim.facts.corrects] : nil) ?? claim
+    let stated = treated.facts.invoices.compactMap { invoices[$0] }.map(groups)
+    let settled = treated.facts.settlements.compactMap { settlements[$0] }
+    let institution =
+      common(stated.map { $0[0] }) ?? common(settled.map(\.institutionName))
+      ?? institutionNames[claim.facts.institution]
     let insured = Set(claim.regions.map(\.code))
     let region =
       insured.count > 1

@@ -71,12 +71,36 @@ extension Desk {
     if !linked.isEmpty { try await read(Array(linked), into: &values) }
   }
 
+  /// An institution's claim has only its code, and its settlements have its name.
+  private func names(ofInstitutions all: [String], knownAt position: UInt64) async throws -> [String: String] {
+    let codes = Set(all).subtracting([""])
+    guard !codes.isEmpty else { return [:] }
+    // Else a new desk would count claims before it has the rows of their settlements.
+    await wait { followers[Self.projector()].position > position }
+    let keys = try await projection.reading { projection in
+      try codes.flatMap { code in
+        let filter = Projection.Filter(column: "institution", comparison: .equal, value: .text(code))
+        return try projection.search(
+          Settlements.name, filters: [filter], text: nil, before: nil, limit: 1)
+      }
+    }
+    let facts = try await followersSession.visible(keys.map { Settlements.asset($0.key) }).values
+      .compactMap { SettlementState(stored: $0.value)?.facts }
+      .filter { !$0.institutionName.isEmpty }
+    return Dictionary(facts.map { ($0.institution, $0.institutionName) }) { first, _ in first }
+  }
+
   private func talliedValues(for events: LogEvents) async throws -> TalliedValues {
     var values = TalliedValues()
     try await read(events.assets, into: &values)
-    let approved = events.filter { ClaimStep.approvals.contains($0.event.operation) }
-    let named = approved.flatMap { values.claims[$0.event.asset.key]?.facts.records ?? [] }
+    let approvals = events.filter { ClaimStep.approvals.contains($0.event.operation) }
+    let approved = approvals.compactMap { values.claims[$0.event.asset.key]?.facts }
+    let corrected = approved.filter { $0.records.isEmpty && !$0.corrects.isEmpty }.map(\.corrects)
+    try await read(Set(corrected).map(Claims.asset), into: &values)
+    let named = (approved + corrected.compactMap { values.claims[$0]?.facts }).flatMap(\.records)
     try await read(Array(Set(named).subtracting(events.assets)), into: &values)
+    values.institutionNames = try await names(
+      ofInstitutions: approved.map(\.institution), knownAt: approvals.last?.position ?? 0)
     let own = events.map(\.event).filter {
       values.invoices[$0.asset.key]?.postings.isEmpty == false
     }
