@@ -108,7 +108,8 @@ class Benefits(Office):
             clerk.sees("统筹 住院 本地", "42,395.00", "1,302.50")
             clerk.inspect("claim-steps")
             clerk.finds(PERSON)
-            clerk.presses("个人累计|The person's year")
+            clerk.sees("57,605.00 / 100,000.00")
+            clerk.presses("其他年度|Another year")
             clerk.fills(year="2025")
             clerk.presses("查询|Show")
             clerk.sees("57,605.00 / 100,000.00")
@@ -117,7 +118,8 @@ class Benefits(Office):
         handler.page.goto(f"/claim/{CLAIM}")
         handler.sees("按现在的情况应差 260.50 元")
         handler.presses("重算差额")
-        handler.sees("差额是 260.50")
+        handler.sees("应补付 260.50")
+        handler.fills(holder="周伟", account="9900000000000201")
         handler.inspect("correct")
         handler.presses("确认")
         handler.sees(f"{CLAIM}-C1", "等初审")
@@ -173,7 +175,7 @@ class Benefits(Office):
         handler.inspect("month")
         reviewer = self.person("review-1", "en", PHONE)
         reviewer.page.goto("/month/202509")
-        reviewer.sees("-60.00", "Accounts")
+        reviewer.sees("back 60.00", "Accounts")
         reviewer.inspect("month")
 
 

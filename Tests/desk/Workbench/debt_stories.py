@@ -2,6 +2,7 @@
 
 import json
 import re
+from urllib.error import HTTPError
 
 import network
 from clerk import PHONE, WIDE, Story
@@ -105,19 +106,18 @@ class Debts(Story):
         return clerk.logs_in("/claim", password=(home / "first-password").read_text().strip())
 
     def writes_off(self, clerk):
+        with self.assertRaises(HTTPError) as refused:
+            network.ask(
+                "insurance", f"/v1/claim/{CLAIM}/writeOff", {"amountFen": 10000}, home=HOME
+            )
+        self.assertEqual(json.load(refused.exception)["code"], "claim.other_debt")
         clerk.presses("欠款|Debts")
         clerk.sees("1 笔欠款未结，共 400.00 元。|1 open debt, ¥400.00 in all.", NUMBER)
         clerk.inspect("debts")
         clerk.front.get_by_role("link", name=CLAIM).click()
-        clerk.front.get_by_text(clerk.words("其他办理|Other steps")).click()
         clerk.presses("核销|Write off")
-        clerk.fills(amountFen="100")
-        clerk.presses("核销|Write off")
-        clerk.sees("claim.other_debt")
-        clerk.was_answered(409)
-        clerk.fills(amountFen="400")
-        clerk.presses("核销|Write off")
-        clerk.sees("核销 400.00 元？|Write off ¥400.00?")
+        clerk.sees("不再追回这 400.00 元？|Give up these ¥400.00?")
+        clerk.fills(reason="无法追回")
         with clerk.page.expect_response("**/writeOff") as answer:
             clerk.presses("确认|Confirm")
         self.assertEqual(answer.value.status, 200)

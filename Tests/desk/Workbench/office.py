@@ -164,10 +164,24 @@ def invoice(number, patient, yuan, day=20250910, reverses=None):
     return f"46060125:{number}"
 
 
-def record_samples():
-    """September 2025 of the samples, in which some settlements differ from their invoices."""
-    yilian("invoice import --as finance --owner insurance", FIXTURES / "invoices")
-    yilian("settlement import", FIXTURES / "settlements", by="insurance")
+def record_month(patient):
+    """September 2025 of two hospitals. One settlement differs from its invoice."""
+    first = {"institution": HOSPITAL, "institutionName": "海口示例第一医院", "insurance": "310"}
+    second = {"institution": "H46020090002", "institutionName": "三亚示例第二医院"}
+    differing = {"invoice": invoice(7000000010, patient, 500, 20250920)}
+    lines = []
+    for number, (facts, pooled) in enumerate(
+        [
+            (first | differing, 17_952),
+            (first, 95_962),
+            (second | {"insurance": "310"}, 41_000),
+            (second | {"insurance": "390"}, 23_000),
+        ]
+    ):
+        facts = facts | {"carePlace": "460100", "enrolmentPlace": "460100", "date": 20250920}
+        facts |= {"totalFen": pooled + 10_000, "pooledFen": pooled, "cashFen": 10_000}
+        lines.append(json.dumps({"name": f"460100:S{number}", "facts": facts}))
+    yilian("settlement import", written("month.jsonl", "\n".join(lines)), by="insurance")
 
 
 def claim(number, patient, key):

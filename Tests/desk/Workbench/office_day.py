@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 
 import network
 import office
-from clerk import PHONE, WIDE, Story
+from clerk import PHONE, SOURCES, WIDE, Story
 from office import PAYING, POLICY, Patient
 from waiting import eventually
 
@@ -96,6 +96,8 @@ class Office(Story):
         self.make_up(paid)
         self.collect_debt()
         self.record_bounce()
+        self.stop_recalled()
+        self.refund_on_a_basis()
         self.close_month()
         self.confirm_entry()
         self.try_offered_steps()
@@ -392,8 +394,42 @@ class Office(Story):
         self.bank.sees("失败 1 笔")
         self.assertEqual(office.value("payment/460000:PF-2-1")["status"], "BOUNCED")
 
+    def stop_recalled(self):
+        """The invoice of the ordered top-up is reversed before the bank has taken the file."""
+        office.invoice(7000000005, LIN, -550, TODAY, reverses=7000000001)
+        eventually(lambda: office.value(self.open_batch)["warnings"].get("recalled"))
+        self.bank.page.goto(f"/{self.open_batch}")
+        self.bank.sees("有进账单不应支付")
+        self.bank.presses("止付")
+        self.confirms(self.bank)
+        self.bank.sees("1 笔，200.00 元，等您回盘")
+
+    def refund_on_a_basis(self):
+        """A claim without invoices gets its payee and its basis from the queues."""
+        facts = {"business": "REFUND", "agency": "bureau", "insurance": "310", "date": TODAY}
+        facts |= {"askedFen": 30000, "basis": "task/460000:T1"}
+        line = json.dumps({"name": "460000:TF-1", "person": FU.number, "facts": facts})
+        office.yilian("claim import", office.written("refund.jsonl", line), by="insurance")
+        clerk = self.counter
+        for step in ("受理", "核定"):
+            self.opens(clerk, step, "TF-1")
+            clerk.front.locator(".actions .main").click()
+            self.confirms(clerk, step)
+        clerk.sees("核定支付 300.00 元", "缺收款账户、依据待第二名经办人确认")
+        clerk.presses("录入收款账户")
+        clerk.fills(holder=FU.name, account=FU.account)
+        self.confirms(clerk)
+        self.reviews(FU)
+        self.confirms(self.last)
+        self.opens(self.first, "确认依据")
+        self.first.sees("task/460000:T1")
+        self.first.presses("确认依据")
+        self.confirms(self.first, "确认依据")
+        self.opens(self.treasurer, "拨付", "TF-1")
+        expect(self.treasurer.front.get_by_label("460000:TF-1")).to_be_checked()
+
     def close_month(self):
-        office.record_samples()
+        office.record_month(FU)
         clerk = self.counter
         clerk.goes_to("报销单")
         clerk.presses("月结与清算")
@@ -470,7 +506,11 @@ class Office(Story):
         """Each button of each position on records of every kind, as a dry run without a click."""
         assessed = office.claim("LX-9", LIN, office.invoice(7000000009, LIN, 80, 20250601))
         records = [assessed, self.open_batch, self.month_batch, self.bounced, self.batch]
-        for kind in ("claim", "invoice", "settlement", "account", "publication", "payment"):
+        archive = network.FIXTURES / "files/archive-package.xml"
+        office.yilian(f"archive import --place 460000 --about {LIN.number}", archive, by="insurance")
+        terms = f"--sort paymentForm --to bank --period 202509 --insurance 310 --due {TODAY}"
+        office.yilian(f"statement issue 460000:DZ-1 {terms} --line total=1.00:1 --line paid=1.00:1", by="insurance")
+        for kind in (one["name"] for one in office.call("admin", "/desk")["kinds"]):
             found = office.call("admin", f"/{kind}?limit=200")["records"]
             each = {one["value"]["status"]: one["key"] for one in found}
             records += [f"{kind}/{key}" for key in each.values()]
@@ -499,13 +539,17 @@ class Office(Story):
     }
 
     def read_handbook(self):
-        """Every chapter is served with its pictures, and names only buttons that the pages have."""
+        """Every chapter is served with its pictures, and names only words that the pages have."""
         reader = self.counter
         reader.goes_to("帮助")
         reader.sees("用户使用手册")
         chapters = sorted(file.stem for file in HANDBOOK.glob("*.md") if file.stem != "README")
         for chapter in chapters:
             expect(reader.front.locator(f'a[href="/help/{chapter}"]').first).to_be_visible()
+        scripts = "".join(file.read_text() for file in SOURCES.rglob("*.js"))
+        texts = "".join(file.read_text() for file in HANDBOOK.glob("*.md"))
+        named = set(re.findall(r"\*\*(.+?)\*\*", texts))
+        self.assertEqual([words for words in sorted(named) if words not in scripts], [])
         phone = self.person("bank", "zh", PHONE)
         for chapter in chapters:
             phone.page.goto(f"/help/{chapter}")

@@ -99,8 +99,14 @@ function isOpen(step, record) {
   return askedFor(step).every(isTypable) && (record.kind.offers?.(step.name, record) ?? fits);
 }
 
-const isOwn = (step, record) =>
-  step.permitted && !(step.from.includes(record.value.status) && needsOthers(step, record));
+/** The declaration names roles, and these steps are the owner's, whatever its roles. */
+const OF_OWNER = ['addReader', 'removeReader', 'print'];
+
+function isOwn(step, record) {
+  const { head, status } = record.value;
+  if (OF_OWNER.includes(step.name) && head.owner !== desk.member) return false;
+  return step.permitted && !(step.from.includes(status) && needsOthers(step, record));
+}
 
 /** The steps for which a record's page has a button of their own name. */
 export const offeredSteps = (record) =>
@@ -118,7 +124,8 @@ export function stepButtons(record) {
   const offer = (step) =>
     button(stepWord(step, record.kind), () => stepDialog(record, step), { key: keys[step.name] });
   function explain(step) {
-    const posts = listed(step.roles.map((role) => word(role))) || '–';
+    const posts = OF_OWNER.includes(step.name) ? word('owner')
+      : listed(step.roles.map((role) => word(role))) || '–';
     return [stepWord(step, record.kind), posts];
   }
   const others = rest.filter((step) => !isMine(step)).map(explain);

@@ -281,7 +281,7 @@ export const account = {
   further: [],
   keys: { setStanding: 'S', confirmStanding: 'A' },
   offers: (step, { value }) => ({
-    endTag: value.tags.length > 0,
+    endTag: value.tags.length > 0, adoptFiling: false,
     confirmStanding: [...value.standings, ...value.changes].some(({ kind, status }) =>
       status === 'PROPOSED' || CONFIRMED_LATER.includes(kind)),
   })[step],

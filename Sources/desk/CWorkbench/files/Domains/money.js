@@ -17,7 +17,7 @@ import { amountCell, reportedSums } from '../Money/sums.js';
 import { button, recorded } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
-import { search } from '../typed.js';
+import { search, us } from '../typed.js';
 import { counted, t, word } from '../words.js';
 
 /** @typedef {import('../Money/work.js').Proven} Proven */
@@ -109,12 +109,12 @@ export const claim = {
   verdict: claims.verdict,
   keys: { return: 'R', namePayee: 'S' },
   // The page's main button takes these, each with all that belongs to it.
-  offers: (step, record) => ({
+  offers: (step, record) => (record.value.head.origin && !step.endsWith('Reader') ? false : {
     review: false, approve: false, decide: false, complete: false, checkDebt: false,
     writeOff: false, confirmBasis: false,
     namePayee: ['ASSESSED', 'APPROVED'].includes(record.value.status) && worksAs('handler')
       && !claims.dueStep(record),
-  })[step],
+  }[step]),
   proposes: (step, record) => {
     if (step === 'assess') {
       const { askedFen } = record.value.facts;
@@ -214,6 +214,13 @@ export const budget = {
 export const statement = {
   columns: ['sort', 'recipient', 'period'],
   waiting: ['DISPUTED'],
+  // Its recipient answers it, and its issuer takes the other steps.
+  offers(step, { value: { head, facts } }) {
+    const isIssuer = !head.origin && us.members[head.owner] === us.organisation;
+    const others = isIssuer && facts.recipient !== us.organisation ? ['confirm', 'dispute']
+      : !isIssuer && ['uphold', 'withdraw'];
+    return others && others.includes(step) ? false : undefined;
+  },
   words: {
     statement: ['对账单'], issue: ['下发', 'Issued'], dispute: ['提出异议', 'Dispute', 'Disputed'],
     uphold: ['维持', 'Uphold', 'Upheld'], handOver: ['档案移交'], transfer: ['移交'],

@@ -56,7 +56,7 @@ function cells(row) {
   const kind = kindNamed('claim');
   return [
     row.claim ? h('a', { href: linkTo({ kind, key: row.claim }).getAttribute('href') }, partyOf(row)) : partyOf(row),
-    [insuranceOf(row.insurance), h('small', word(`fund.${row.fund}`))],
+    [insuranceOf(row.insurance), h('small', joined([word(`fund.${row.fund}`), recorded(row.claim?.replace(/^\d+:/, ''))]))],
     [row.claim ? shown(fieldOf(kind.value, 'status'), row.status) : t('未申报', 'Not claimed'),
       row.payeeLacks && h('small.wait', needWords([row.payeeLacks]))],
     amountCell(fenOf(row)), rowNotes(row).map((text) => h('small.wait', text)),
