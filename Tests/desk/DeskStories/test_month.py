@@ -29,7 +29,8 @@ class Month(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         participants = ROOT / "genesis/systems.json"
-        cls.world = World("--participants", participants, "--desks", "insurance,review-1,review-2")
+        desks = "insurance,review-1,review-2,treasurer"
+        cls.world = World("--participants", participants, "--desks", desks)
         cls.addClassCleanup(cls.world.end)
         cls.world.start()
         cls.handler = cls.world.desk("insurance").program("counter", "clerk,handler,keeper")
@@ -113,6 +114,25 @@ class Month(unittest.TestCase):
         self.second.done(f"{month}/approve", {"despiteDifferences": True})
         shown = self.first.done(month)["rows"]
         self.assertEqual({(row["status"], row["unclaimedFen"]) for row in shown}, {("APPROVED", 0)})
+
+    def test_a_treasurer_makes_the_batch_whose_sum_the_month_showed(self):
+        self.record("settlement", *(settlement(f"P{n}", f"P{n}", 20210105) for n in (1, 2)))
+        month, treasurer = "/v1/months/202101", self.world.desk("treasurer")
+        treasurer = treasurer.program("cashier", "clerk")
+        self.approve(202101)
+        for desk in (self.handler, self.first):
+            table = "医疗机构,收款人,收款账号\nP1,示例医院,9900000000000302\n"
+            desk.done(f"{month}/payees", table.encode())
+        shown = [(row.get("readyFen"), row.get("payeeLacks")) for row in treasurer.done(month)["rows"]]
+        self.assertEqual(shown, [(6000, None), (None, "entry")])
+
+        terms = {"batch": "460000:PB", "bank": "bank", "account": "9900000000000009"}
+        self.assertEqual(treasurer.refusal(f"{month}/pay", terms | {"totalFen": 12000})[0], 422)
+        self.assertEqual(self.first.refusal(f"{month}/pay", terms | {"totalFen": 6000})[0], 403)
+        made = treasurer.done(f"{month}/pay", terms | {"totalFen": 6000})
+        self.assertEqual((made["changed"], made["changedFen"]), (1, 6000))
+        self.assertEqual(treasurer.done(f"{month}/progress"), {"progress": ""})
+        self.assertEqual(self.first.done("/v1/waiting")["steps"], [])
 
     def test_changed_settlements_renew_an_open_claim_and_follow_an_approved_one(self):
         self.record("settlement", *(settlement(f"B{n}", f"B{n}", 20230105) for n in (1, 2, 3)))

@@ -96,7 +96,7 @@ def answer(login, path, body=None, token=None):
     data = None if body is None else json.dumps(body).encode()
     try:
         response = build_opener(ProxyHandler({})).open(
-            Request(f"{address(login)}/v1{path}", data, headers), timeout=120
+            Request(f"{address(login)}/v1{path}", data, headers), timeout=600
         )
     except HTTPError as refusal:
         response = refusal

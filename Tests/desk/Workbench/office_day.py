@@ -18,7 +18,9 @@ from waiting import eventually
 
 HANDBOOK = network.FIXTURES.parents[1] / "docs/zh/handbook"
 LIN, FU, CHEN = Patient("林海", 19800312), Patient("符兰", 19750901), Patient("陈禾", 19900506)
-TODAY = int(time.strftime("%Y%m%d", time.gmtime(time.time() + 8 * 3600)))
+TODAY, DUE = (
+    int(time.strftime("%Y%m%d", time.gmtime(time.time() + hours * 3600))) for hours in (8, 248)
+)
 PICTURE_WIDTH = 1100
 OFFERED = """async ([name, key]) => {
   const [{ kindNamed }, { read }, { offeredSteps }] = await Promise.all(
@@ -508,8 +510,9 @@ class Office(Story):
         records = [assessed, self.open_batch, self.month_batch, self.bounced, self.batch]
         archive = network.FIXTURES / "files/archive-package.xml"
         office.yilian(f"archive import --place 460000 --about {LIN.number}", archive, by="insurance")
-        terms = f"--sort paymentForm --to bank --period 202509 --insurance 310 --due {TODAY}"
-        office.yilian(f"statement issue 460000:DZ-1 {terms} --line total=1.00:1 --line paid=1.00:1", by="insurance")
+        terms = f"--sort paymentForm --to bank --period 202509 --insurance 310 --due {DUE}"
+        lines = "--line total=1.00:1 --line paid=1.00:1"
+        office.yilian(f"statement issue 460000:DZ-1 {terms} {lines}", by="insurance")
         for kind in (one["name"] for one in office.call("admin", "/desk")["kinds"]):
             found = office.call("admin", f"/{kind}?limit=200")["records"]
             each = {one["value"]["status"]: one["key"] for one in found}

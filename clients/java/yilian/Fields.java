@@ -11,6 +11,7 @@ public final class Fields {
   public static final class AccountAddTag extends Body {
     public AccountAddTag() { super(Map.of()); }
     public AccountAddTag(Map<String, ?> copied) { super(copied); }
+    public AccountAddTag phone(String value) { fields.put("phone", value); return this; }
     public AccountAddTag tag(AccountsTag value) { fields.put("tag", value); return this; }
   }
 
@@ -64,6 +65,7 @@ public final class Fields {
   public static final class AccountEndTag extends Body {
     public AccountEndTag() { super(Map.of()); }
     public AccountEndTag(Map<String, ?> copied) { super(copied); }
+    public AccountEndTag phone(String value) { fields.put("phone", value); return this; }
     public AccountEndTag tag(AccountsTag value) { fields.put("tag", value); return this; }
   }
 
@@ -527,6 +529,7 @@ public final class Fields {
     public ClaimCorrect() { super(Map.of()); }
     public ClaimCorrect(Map<String, ?> copied) { super(copied); }
     public ClaimCorrect catalogues(List<String> value) { fields.put("catalogues", value); return this; }
+    public ClaimCorrect differenceFen(long value) { fields.put("differenceFen", value); return this; }
     public ClaimCorrect distinct(String value) { fields.put("distinct", value); return this; }
     public ClaimCorrect invoice(String value) { fields.put("invoice", value); return this; }
     public ClaimCorrect policies(List<String> value) { fields.put("policies", value); return this; }
@@ -856,6 +859,7 @@ public final class Fields {
   public static final class FindPerson extends Body {
     public FindPerson() { super(Map.of()); }
     public FindPerson(Map<String, ?> copied) { super(copied); }
+    public FindPerson account(String value) { fields.put("account", value); return this; }
     public FindPerson person(String value) { fields.put("person", value); return this; }
     public FindPerson unit(String value) { fields.put("unit", value); return this; }
   }
@@ -1081,6 +1085,12 @@ public final class Fields {
     public InvoiceCertificateOfOriginals use(String value) { fields.put("use", value); return this; }
   }
 
+  public static final class InvoiceConfirmPayer extends Body {
+    public InvoiceConfirmPayer() { super(Map.of()); }
+    public InvoiceConfirmPayer(Map<String, ?> copied) { super(copied); }
+    public InvoiceConfirmPayer person(String value) { fields.put("person", value); return this; }
+  }
+
   public static final class InvoiceExchangePaper extends Body {
     public InvoiceExchangePaper() { super(Map.of()); }
     public InvoiceExchangePaper(Map<String, ?> copied) { super(copied); }
@@ -1221,6 +1231,21 @@ public final class Fields {
     public MonthClear reason(String value) { fields.put("reason", value); return this; }
   }
 
+  public static final class MonthPay extends Body {
+    public MonthPay() { super(Map.of()); }
+    public MonthPay(Map<String, ?> copied) { super(copied); }
+    public MonthPay account(String value) { fields.put("account", value); return this; }
+    public MonthPay bank(String value) { fields.put("bank", value); return this; }
+    public MonthPay batch(String value) { fields.put("batch", value); return this; }
+    public MonthPay date(long value) { fields.put("date", value); return this; }
+    public MonthPay fund(String value) { fields.put("fund", value); return this; }
+    public MonthPay institutions(List<String> value) { fields.put("institutions", value); return this; }
+    public MonthPay insurance(String value) { fields.put("insurance", value); return this; }
+    public MonthPay reason(String value) { fields.put("reason", value); return this; }
+    public MonthPay summary(String value) { fields.put("summary", value); return this; }
+    public MonthPay totalFen(long value) { fields.put("totalFen", value); return this; }
+  }
+
   public static final class MonthRefuse extends Body {
     public MonthRefuse() { super(Map.of()); }
     public MonthRefuse(Map<String, ?> copied) { super(copied); }
@@ -1294,6 +1319,7 @@ public final class Fields {
     public PersonYear(Map<String, ?> copied) { super(copied); }
     public PersonYear person(String value) { fields.put("person", value); return this; }
     public PersonYear policies(List<String> value) { fields.put("policies", value); return this; }
+    public PersonYear sealed(boolean value) { fields.put("sealed", value); return this; }
     public PersonYear year(long value) { fields.put("year", value); return this; }
   }
 

@@ -2790,6 +2790,22 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/months/{key}/pay. Makes one batch of a month's approved claims that lack nothing.
+   */
+  public JsonObject monthPay(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return monthPay(key, fields, null);
+  }
+
+  /**
+   * POST /v1/months/{key}/pay. Makes one batch of a month's approved claims that lack nothing.
+   */
+  public JsonObject monthPay(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "months/{key}/pay", key, fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
    * table of institutions.
    */
@@ -2805,6 +2821,15 @@ public final class Routes {
   public JsonObject monthPayees(String key, byte[] file, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "months/{key}/payees", key, file, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * GET /v1/months/{key}/progress. How far this desk is with the caller's request about the
+   * month; empty if none.
+   */
+  public JsonObject monthProgress(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "months/{key}/progress", key, null, Map.of(), null);
   }
 
   /**
@@ -3122,6 +3147,7 @@ public final class Routes {
 
   /**
    * POST /v1/years. A person's visits of a year, and the deductibles and caps that are left.
+   * With `sealed` it opens no settlement.
    */
   public JsonObject personYear(Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
@@ -4325,5 +4351,14 @@ public final class Routes {
   public JsonObject votes()
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "votes", "", null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/waiting. The steps for two people that wait for this member, and that no status
+   * shows.
+   */
+  public JsonObject waitingSteps()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "waiting", "", null, Map.of(), null);
   }
 }

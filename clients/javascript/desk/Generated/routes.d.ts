@@ -5,16 +5,16 @@ export class Routes {
   /**
    * POST /v1/account/{key}/addTag. Calls `account.addTag`, and answers with the proven receipt.
    */
-  accountAddTag(key: string, fields: RouteFields['accountAddTag'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountAddTag(key: string, fields: RouteFields['accountAddTag'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/adoptFiling. Calls `account.adoptFiling`, and answers with the
    * proven receipt.
    */
-  accountAdoptFiling(key: string, fields: RouteFields['accountAdoptFiling'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountAdoptFiling(key: string, fields: RouteFields['accountAdoptFiling'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/annul. Calls `account.annul`, and answers with the proven receipt.
    */
-  accountAnnul(key: string, fields: RouteFields['accountAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountAnnul(key: string, fields: RouteFields['accountAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/account/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -29,30 +29,30 @@ export class Routes {
    * POST /v1/account/{key}/checkIdentity. Calls `account.checkIdentity`, and answers with the
    * proven receipt.
    */
-  accountCheckIdentity(key: string, fields: RouteFields['accountCheckIdentity'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountCheckIdentity(key: string, fields: RouteFields['accountCheckIdentity'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/close. Calls `account.close`, and answers with the proven receipt.
    */
-  accountClose(key: string, fields: RouteFields['accountClose'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountClose(key: string, fields: RouteFields['accountClose'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/confirmStanding. Calls `account.confirmStanding`, and answers with
    * the proven receipt.
    */
-  accountConfirmStanding(key: string, fields: RouteFields['accountConfirmStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountConfirmStanding(key: string, fields: RouteFields['accountConfirmStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/endStanding. Calls `account.endStanding`, and answers with the
    * proven receipt.
    */
-  accountEndStanding(key: string, fields: RouteFields['accountEndStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountEndStanding(key: string, fields: RouteFields['accountEndStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/endTag. Calls `account.endTag`, and answers with the proven receipt.
    */
-  accountEndTag(key: string, fields: RouteFields['accountEndTag'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountEndTag(key: string, fields: RouteFields['accountEndTag'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/exports/account. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  accountExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
+  accountExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
   /**
    * POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -71,7 +71,7 @@ export class Routes {
    * POST /v1/account/{key}/moveEnrolment. Calls `account.moveEnrolment`, and answers with the
    * proven receipt.
    */
-  accountMoveEnrolment(key: string, fields: RouteFields['accountMoveEnrolment'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountMoveEnrolment(key: string, fields: RouteFields['accountMoveEnrolment'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/account/{key}/name. Seals the name of the account's person or unit, or a new one.
    */
@@ -85,12 +85,12 @@ export class Routes {
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }> }>;
+  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }> }>;
   /**
    * POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
    * proven receipt.
    */
-  accountSetStanding(key: string, fields: RouteFields['accountSetStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  accountSetStanding(key: string, fields: RouteFields['accountSetStanding'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -103,7 +103,7 @@ export class Routes {
    * GET /v1/totals/account. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  accountTotals(parameters?: { 'insurance'?: string; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  accountTotals(parameters?: { 'insurance'?: string; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -128,11 +128,11 @@ export class Routes {
    * POST /v1/archive/{key}/addReader. Calls `archive.addReader`, and answers with the proven
    * receipt.
    */
-  archiveAddReader(key: string, fields: RouteFields['archiveAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveAddReader(key: string, fields: RouteFields['archiveAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/archive/{key}/annul. Calls `archive.annul`, and answers with the proven receipt.
    */
-  archiveAnnul(key: string, fields: RouteFields['archiveAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveAnnul(key: string, fields: RouteFields['archiveAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/archive/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -146,12 +146,12 @@ export class Routes {
   /**
    * POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven receipt.
    */
-  archiveCheck(key: string, fields: RouteFields['archiveCheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveCheck(key: string, fields: RouteFields['archiveCheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/exports/archive. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  archiveExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'category'?: ArchivesFactsCategory; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<Uint8Array>;
+  archiveExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'category'?: ArchivesFactsCategory; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/archive. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -180,16 +180,16 @@ export class Routes {
    * POST /v1/archive/{key}/removeReader. Calls `archive.removeReader`, and answers with the
    * proven receipt.
    */
-  archiveRemoveReader(key: string, fields: RouteFields['archiveRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveRemoveReader(key: string, fields: RouteFields['archiveRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/archive/{key}/revoke. Calls `archive.revoke`, and answers with the proven receipt.
    */
-  archiveRevoke(key: string, fields: RouteFields['archiveRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  archiveRevoke(key: string, fields: RouteFields['archiveRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/archive. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  archiveSearch(parameters?: { 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }> }>;
+  archiveSearch(parameters?: { 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }> }>;
   /**
    * GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -198,7 +198,7 @@ export class Routes {
    * GET /v1/totals/archive. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  archiveTotals(parameters?: { 'category'?: ArchivesFactsCategory; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  archiveTotals(parameters?: { 'category'?: ArchivesFactsCategory; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -212,12 +212,12 @@ export class Routes {
    * POST /v1/authorisation/{key}/accept. Calls `authorisation.accept`, and answers with the
    * proven receipt.
    */
-  authorisationAccept(key: string, fields: RouteFields['authorisationAccept'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationAccept(key: string, fields: RouteFields['authorisationAccept'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/authorisation/{key}/approve. Calls `authorisation.approve`, and answers with the
    * proven receipt.
    */
-  authorisationApprove(key: string, fields: RouteFields['authorisationApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationApprove(key: string, fields: RouteFields['authorisationApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/authorisation/{key}/certificate. The record's facts and trail as PDF, with their
    * proof attached.
@@ -227,12 +227,12 @@ export class Routes {
    * GET /v1/exports/authorisation. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
    */
-  authorisationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<Uint8Array>;
+  authorisationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/authorisation/{key}/grant. Calls `authorisation.grant`, and answers with the
    * proven receipt.
    */
-  authorisationGrant(key: string, fields: RouteFields['authorisationGrant'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationGrant(key: string, fields: RouteFields['authorisationGrant'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -242,22 +242,22 @@ export class Routes {
    * POST /v1/authorisation/{key}/refuse. Calls `authorisation.refuse`, and answers with the
    * proven receipt.
    */
-  authorisationRefuse(key: string, fields: RouteFields['authorisationRefuse'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationRefuse(key: string, fields: RouteFields['authorisationRefuse'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/authorisation/{key}/request. Calls `authorisation.request`, and answers with the
    * proven receipt.
    */
-  authorisationRequest(key: string, fields: RouteFields['authorisationRequest'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationRequest(key: string, fields: RouteFields['authorisationRequest'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/authorisation/{key}/revoke. Calls `authorisation.revoke`, and answers with the
    * proven receipt.
    */
-  authorisationRevoke(key: string, fields: RouteFields['authorisationRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  authorisationRevoke(key: string, fields: RouteFields['authorisationRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/authorisation. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  authorisationSearch(parameters?: { 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }> }>;
+  authorisationSearch(parameters?: { 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }> }>;
   /**
    * GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -267,7 +267,7 @@ export class Routes {
    * `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
    * counted.
    */
-  authorisationTotals(parameters?: { 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  authorisationTotals(parameters?: { 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
@@ -297,7 +297,7 @@ export class Routes {
    * GET /v1/exports/budget. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  budgetExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  budgetExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
@@ -307,7 +307,7 @@ export class Routes {
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  budgetSearch(parameters?: { 'cursor'?: string; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsBudgetState }> }>;
+  budgetSearch(parameters?: { 'cursor'?: string; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsBudgetState }> }>;
   /**
    * GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -316,7 +316,7 @@ export class Routes {
    * GET /v1/totals/budget. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  budgetTotals(parameters?: { 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'leastFen'?: number; 'mostFen'?: number; 'totalFen'?: number } }>;
+  budgetTotals(parameters?: { 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'leastFen'?: number; 'mostFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -350,11 +350,11 @@ export class Routes {
    * POST /v1/claim/{key}/addReader. Calls `claim.addReader`, and answers with the proven
    * receipt.
    */
-  claimAddReader(key: string, fields: RouteFields['claimAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAddReader(key: string, fields: RouteFields['claimAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/annul. Calls `claim.annul`, and answers with the proven receipt.
    */
-  claimAnnul(key: string, fields: RouteFields['claimAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAnnul(key: string, fields: RouteFields['claimAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/annulReview. Calls `claim.annulReview`, and answers with the proven
    * receipt.
@@ -367,7 +367,7 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/assess. Calls `claim.assess`, and answers with the proven receipt.
    */
-  claimAssess(key: string, fields: RouteFields['claimAssess'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimAssess(key: string, fields: RouteFields['claimAssess'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
@@ -392,7 +392,7 @@ export class Routes {
    * POST /v1/claim/{key}/checkDebt. Calls `claim.checkDebt`, and answers with the proven
    * receipt.
    */
-  claimCheckDebt(key: string, fields: RouteFields['claimCheckDebt'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimCheckDebt(key: string, fields: RouteFields['claimCheckDebt'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/complete. Calls `claim.complete`, and answers with the proven receipt.
    */
@@ -401,12 +401,12 @@ export class Routes {
    * POST /v1/claim/{key}/confirmBasis. Calls `claim.confirmBasis`, and answers with the proven
    * receipt.
    */
-  claimConfirmBasis(key: string, fields: RouteFields['claimConfirmBasis'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimConfirmBasis(key: string, fields: RouteFields['claimConfirmBasis'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/correct. Calculates a paid claim again, and makes the claim that moves
    * the difference.
    */
-  claimCorrect(key: string, fields: RouteFields['claimCorrect'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'claim'?: string; 'correction'?: string; 'differenceFen'?: number; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }>;
+  claimCorrect(key: string, fields: RouteFields['claimCorrect'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'claim'?: string; 'correction'?: string; 'differenceFen'?: number; 'problem'?: Problem; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }>;
   /**
    * POST /v1/claim/{key}/decide. Calls `claim.decide`, and answers with the proven receipt.
    */
@@ -420,7 +420,7 @@ export class Routes {
    * GET /v1/exports/claim. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  claimExport(parameters?: { 'agency'?: string; 'amounts'?: 'fen' | 'yuan'; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  claimExport(parameters?: { 'agency'?: string; 'amounts'?: 'fen' | 'yuan'; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'business.not'?: ClaimsFactsBusiness; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/claim/{key}/grant. Accepts a claim if that is due, and assesses it by catalogue
    * and policy.
@@ -454,7 +454,7 @@ export class Routes {
    * POST /v1/claim/{key}/namePayee. Calls `claim.namePayee`, and answers with the proven
    * receipt.
    */
-  claimNamePayee(key: string, fields: RouteFields['claimNamePayee'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimNamePayee(key: string, fields: RouteFields['claimNamePayee'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
@@ -488,7 +488,7 @@ export class Routes {
    * POST /v1/claim/{key}/removeReader. Calls `claim.removeReader`, and answers with the proven
    * receipt.
    */
-  claimRemoveReader(key: string, fields: RouteFields['claimRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimRemoveReader(key: string, fields: RouteFields['claimRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/claim/{key}/return. Calls `claim.return`, and answers with the proven receipt.
    */
@@ -501,7 +501,7 @@ export class Routes {
    * GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
+  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'business.not'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
   /**
    * GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -514,7 +514,7 @@ export class Routes {
    * GET /v1/totals/claim. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  claimTotals(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'askedFen'?: number; 'assessmentClassBFen'?: number; 'assessmentEligibleFen'?: number; 'assessmentGrantedFen'?: number; 'assessmentOverLimitFen'?: number; 'assessmentUncoveredFen'?: number; 'totalFen'?: number } }>;
+  claimTotals(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'business.not'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'askedFen'?: number; 'assessmentClassBFen'?: number; 'assessmentEligibleFen'?: number; 'assessmentGrantedFen'?: number; 'assessmentOverLimitFen'?: number; 'assessmentUncoveredFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -527,7 +527,7 @@ export class Routes {
   /**
    * POST /v1/claim/{key}/writeOff. Calls `claim.writeOff`, and answers with the proven receipt.
    */
-  claimWriteOff(key: string, fields: RouteFields['claimWriteOff'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  claimWriteOff(key: string, fields: RouteFields['claimWriteOff'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/staff/{key}/confirm. Confirms another manager's change and gives the password's
    * second half, or drops it.
@@ -541,7 +541,7 @@ export class Routes {
   /**
    * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
    */
-  debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'proposedFen'?: number }> }>;
+  debts(): Promise<{ 'debts'?: Array<{ 'causes'?: Array<string>; 'claim'?: string; 'fen'?: number; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'period'?: number; 'proposedFen'?: number; 'recoveringFen'?: number }> }>;
   /**
    * GET /v1/decisions. The newest proposals that are no longer open, and how each ended.
    */
@@ -553,7 +553,7 @@ export class Routes {
   /**
    * GET /v1/desk. The member, the operator, the rules, and the declarations of all kinds.
    */
-  describe(): Promise<{ 'allPosts'?: Array<string>; 'chain'?: string; 'choices'?: Record<string, any>; 'genesis'?: string; 'hasProvider'?: boolean; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'memberRoles'?: Record<string, any>; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'people'?: Record<string, any>; 'person'?: string; 'posts'?: Array<string>; 'region'?: string; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'rulesVersion'?: number; 'schemas'?: Record<string, any>; 'titles'?: Record<string, any>; 'votes'?: boolean }>;
+  describe(): Promise<{ 'allPosts'?: Array<string>; 'chain'?: string; 'choices'?: Record<string, any>; 'genesis'?: string; 'hasProvider'?: boolean; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'memberRoles'?: Record<string, any>; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'people'?: Record<string, any>; 'person'?: string; 'posts'?: Array<string>; 'region'?: string; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'rulesVersion'?: number; 'safeguards'?: Array<string>; 'schemas'?: Record<string, any>; 'titles'?: Record<string, any>; 'votes'?: boolean }>;
   /**
    * POST /v1/staff/{key}/dismiss. Ends a person's login and sessions. The name stays for the
    * trails.
@@ -585,15 +585,15 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/add. Calls `fund.add`, and answers with the proven receipt.
    */
-  fundAdd(key: string, fields: RouteFields['fundAdd'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundAdd(key: string, fields: RouteFields['fundAdd'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/addReader. Calls `fund.addReader`, and answers with the proven receipt.
    */
-  fundAddReader(key: string, fields: RouteFields['fundAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundAddReader(key: string, fields: RouteFields['fundAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/annul. Calls `fund.annul`, and answers with the proven receipt.
    */
-  fundAnnul(key: string, fields: RouteFields['fundAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundAnnul(key: string, fields: RouteFields['fundAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/answer. Records the bank's answer to an order, from its file.
    */
@@ -615,12 +615,12 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/correct. Calls `fund.correct`, and answers with the proven receipt.
    */
-  fundCorrect(key: string, fields: RouteFields['fundCorrect'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundCorrect(key: string, fields: RouteFields['fundCorrect'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/exports/fund. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  fundExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
+  fundExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/fund/{key}/forward. Sends a batch's trail with its proof to a member of another
    * chain.
@@ -655,7 +655,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/override. Calls `fund.override`, and answers with the proven receipt.
    */
-  fundOverride(key: string, fields: RouteFields['fundOverride'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundOverride(key: string, fields: RouteFields['fundOverride'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/payees. Opens a batch's payee table, checks it against the ledger, and
    * lists the payees.
@@ -674,7 +674,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/receive. Calls `fund.receive`, and answers with the proven receipt.
    */
-  fundReceive(key: string, fields: RouteFields['fundReceive'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReceive(key: string, fields: RouteFields['fundReceive'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/recheck. Calls `fund.recheck`, and answers with the proven receipt.
    */
@@ -682,20 +682,20 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/reconcile. Calls `fund.reconcile`, and answers with the proven receipt.
    */
-  fundReconcile(key: string, fields: RouteFields['fundReconcile'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReconcile(key: string, fields: RouteFields['fundReconcile'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/release. Calls `fund.release`, and answers with the proven receipt.
    */
-  fundRelease(key: string, fields: RouteFields['fundRelease'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundRelease(key: string, fields: RouteFields['fundRelease'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/removeReader. Calls `fund.removeReader`, and answers with the proven
    * receipt.
    */
-  fundRemoveReader(key: string, fields: RouteFields['fundRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundRemoveReader(key: string, fields: RouteFields['fundRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/report. Calls `fund.report`, and answers with the proven receipt.
    */
-  fundReport(key: string, fields: RouteFields['fundReport'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundReport(key: string, fields: RouteFields['fundReport'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/return. Calls `fund.return`, and answers with the proven receipt.
    */
@@ -712,11 +712,11 @@ export class Routes {
    * GET /v1/fund. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  fundSearch(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }> }>;
+  fundSearch(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }> }>;
   /**
    * POST /v1/fund/{key}/setTerms. Calls `fund.setTerms`, and answers with the proven receipt.
    */
-  fundSetTerms(key: string, fields: RouteFields['fundSetTerms'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundSetTerms(key: string, fields: RouteFields['fundSetTerms'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -724,7 +724,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/stop. Calls `fund.stop`, and answers with the proven receipt.
    */
-  fundStop(key: string, fields: RouteFields['fundStop'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  fundStop(key: string, fields: RouteFields['fundStop'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/fund/{key}/table. Makes a batch from a payee table: a workbook or CSV.
    */
@@ -733,7 +733,7 @@ export class Routes {
    * GET /v1/totals/fund. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  fundTotals(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'totalFen'?: number } }>;
+  fundTotals(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'totalFen'?: number } }>;
   /**
    * GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events that
    * are left out.
@@ -751,11 +751,11 @@ export class Routes {
    * POST /v1/invoice/{key}/addReader. Calls `invoice.addReader`, and answers with the proven
    * receipt.
    */
-  invoiceAddReader(key: string, fields: RouteFields['invoiceAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceAddReader(key: string, fields: RouteFields['invoiceAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/annul. Calls `invoice.annul`, and answers with the proven receipt.
    */
-  invoiceAnnul(key: string, fields: RouteFields['invoiceAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceAnnul(key: string, fields: RouteFields['invoiceAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/invoice/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -775,17 +775,17 @@ export class Routes {
    * POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
    * proven receipt.
    */
-  invoiceConfirmPayer(key: string, fields: RouteFields['invoiceConfirmPayer'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceConfirmPayer(key: string, fields: RouteFields['invoiceConfirmPayer'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/exchangePaper. Calls `invoice.exchangePaper`, and answers with the
    * proven receipt.
    */
-  invoiceExchangePaper(key: string, fields: RouteFields['invoiceExchangePaper'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceExchangePaper(key: string, fields: RouteFields['invoiceExchangePaper'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/exports/invoice. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  invoiceExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'code'?: string; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName' }): Promise<Uint8Array>;
+  invoiceExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'code'?: string; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName' }): Promise<Uint8Array>;
   /**
    * POST /v1/invoice. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -808,7 +808,7 @@ export class Routes {
   /**
    * POST /v1/invoice/{key}/lock. Calls `invoice.lock`, and answers with the proven receipt.
    */
-  invoiceLock(key: string, fields: RouteFields['invoiceLock'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceLock(key: string, fields: RouteFields['invoiceLock'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
@@ -817,7 +817,7 @@ export class Routes {
   /**
    * POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt.
    */
-  invoicePost(key: string, fields: RouteFields['invoicePost'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoicePost(key: string, fields: RouteFields['invoicePost'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/preview. Opens the record, and answers with the pages of its layout,
    * in micrometres.
@@ -826,22 +826,22 @@ export class Routes {
   /**
    * POST /v1/invoice/{key}/print. Calls `invoice.print`, and answers with the proven receipt.
    */
-  invoicePrint(key: string, fields: RouteFields['invoicePrint'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoicePrint(key: string, fields: RouteFields['invoicePrint'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/removeReader. Calls `invoice.removeReader`, and answers with the
    * proven receipt.
    */
-  invoiceRemoveReader(key: string, fields: RouteFields['invoiceRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceRemoveReader(key: string, fields: RouteFields['invoiceRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/reportPayment. Calls `invoice.reportPayment`, and answers with the
    * proven receipt.
    */
-  invoiceReportPayment(key: string, fields: RouteFields['invoiceReportPayment'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceReportPayment(key: string, fields: RouteFields['invoiceReportPayment'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/invoice. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  invoiceSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }> }>;
+  invoiceSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }> }>;
   /**
    * GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -850,7 +850,7 @@ export class Routes {
    * GET /v1/totals/invoice. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  invoiceTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number; 'settledPooledFen'?: number; 'settledSelfPaidFen'?: number } }>;
+  invoiceTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number; 'settledPooledFen'?: number; 'settledSelfPaidFen'?: number } }>;
   /**
    * GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -859,11 +859,11 @@ export class Routes {
   /**
    * POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven receipt.
    */
-  invoiceUnlock(key: string, fields: RouteFields['invoiceUnlock'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceUnlock(key: string, fields: RouteFields['invoiceUnlock'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/invoice/{key}/unpost. Calls `invoice.unpost`, and answers with the proven receipt.
    */
-  invoiceUnpost(key: string, fields: RouteFields['invoiceUnpost'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  invoiceUnpost(key: string, fields: RouteFields['invoiceUnpost'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/codes. A one-time code that a person shows to a unit that wants to request
    * consent.
@@ -890,38 +890,47 @@ export class Routes {
    * POST /v1/months/{key}/approve. Approves each reviewed claim of a month, but for those with
    * differences.
    */
-  monthApprove(key: string, fields: RouteFields['monthApprove'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthApprove(key: string, fields: RouteFields['monthApprove'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions and
    * insurances.
    */
-  monthClaim(key: string, fields: RouteFields['monthClaim'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthClaim(key: string, fields: RouteFields['monthClaim'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces.
    */
-  monthClear(key: string, fields: RouteFields['monthClear'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthClear(key: string, fields: RouteFields['monthClear'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/pay. Makes one batch of a month's approved claims that lack nothing.
+   */
+  monthPay(key: string, fields: RouteFields['monthPay'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
    * table of institutions.
    */
-  monthPayees(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthPayees(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string; 'fund'?: string; 'institution'?: string; 'insurance'?: string; 'replace'?: boolean }, idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * GET /v1/months/{key}/progress. How far this desk is with the caller's request about the
+   * month; empty if none.
+   */
+  monthProgress(key: string): Promise<{ 'progress'?: string }>;
   /**
    * POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month.
    */
-  monthRefuse(key: string, fields: RouteFields['monthRefuse'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthRefuse(key: string, fields: RouteFields['monthRefuse'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
    * settlements changed.
    */
-  monthReturn(key: string, fields: RouteFields['monthReturn'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthReturn(key: string, fields: RouteFields['monthReturn'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * POST /v1/months/{key}/review. Reviews each assessed claim of a month.
    */
-  monthReview(key: string, fields: RouteFields['monthReview'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthReview(key: string, fields: RouteFields['monthReview'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ.
    */
-  monthShow(key: string, parameters?: { 'fund'?: string; 'institution'?: string; 'insurance'?: string }): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'pooledFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  monthShow(key: string, parameters?: { 'fund'?: string; 'institution'?: string; 'insurance'?: string }): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
   /**
    * GET /v1/network. The status that the nodes report, now and each minute of the last day. Not
    * proven.
@@ -954,7 +963,7 @@ export class Routes {
    * POST /v1/papers. Enters the paper invoices of a table. A second handler's equal entry
    * records them.
    */
-  papersEnter(fields: RouteFields['papersEnter'], parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string }, idempotencyKey?: string): Promise<{ 'invoices'?: Array<{ 'entry'?: 'entered' | 'recorded' | 'known'; 'invoice'?: string; 'refusal'?: string }>; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  papersEnter(fields: RouteFields['papersEnter'], parameters?: { 'cells'?: 'visible' | 'all'; 'column'?: string }, idempotencyKey?: string): Promise<{ 'invoices'?: Array<{ 'entry'?: 'entered' | 'recorded' | 'known'; 'invoice'?: string; 'problem'?: Problem; 'refusal'?: string }>; 'notes'?: Array<string>; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * GET /v1/patientPage. The address of the page for insured persons; empty if the desk knows
    * none.
@@ -974,7 +983,7 @@ export class Routes {
    * GET /v1/exports/payment. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  paymentExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'batch'?: string; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' }): Promise<Uint8Array>;
+  paymentExport(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'bank'?: string; 'batch'?: string; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' }): Promise<Uint8Array>;
   /**
    * GET /v1/lists/payment.batch/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -999,7 +1008,7 @@ export class Routes {
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  paymentSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }> }>;
+  paymentSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }> }>;
   /**
    * GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -1008,7 +1017,7 @@ export class Routes {
    * GET /v1/totals/payment. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  paymentTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number } }>;
+  paymentTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number } }>;
   /**
    * GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -1020,6 +1029,7 @@ export class Routes {
   performTodo(key: string): Promise<{ 'already'?: boolean }>;
   /**
    * POST /v1/years. A person's visits of a year, and the deductibles and caps that are left.
+   * With `sealed` it opens no settlement.
    */
   personYear(fields: RouteFields['personYear']): Promise<{ 'limits'?: Array<{ 'capFen'?: number; 'capLeftFen'?: number; 'conditions'?: string; 'deductibleFen'?: number; 'deductibleLeftFen'?: number; 'policy'?: string; 'usedFen'?: number }>; 'pending'?: Array<string>; 'proofs'?: Array<string>; 'visits'?: Array<{ 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'eligibleFen'?: number; 'institution'?: string; 'insurance'?: string; 'pooledFen'?: number; 'records'?: Array<string>; 'reversed'?: boolean; 'seriousFen'?: number }>; 'year'?: number }>;
   /**
@@ -1035,7 +1045,7 @@ export class Routes {
    * POST /v1/publication/{key}/approve. Calls `publication.approve`, and answers with the
    * proven receipt.
    */
-  publicationApprove(key: string, fields: RouteFields['publicationApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationApprove(key: string, fields: RouteFields['publicationApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/publication/{key}/assess. Classifies charges by this catalogue, and computes what
    * a policy pays. Records nothing.
@@ -1055,12 +1065,12 @@ export class Routes {
    * POST /v1/publication/{key}/discard. Calls `publication.discard`, and answers with the
    * proven receipt.
    */
-  publicationDiscard(key: string, fields: RouteFields['publicationDiscard'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationDiscard(key: string, fields: RouteFields['publicationDiscard'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/exports/publication. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
    */
-  publicationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'document'?: string; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<Uint8Array>;
+  publicationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'document'?: string; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<Uint8Array>;
   /**
    * POST /v1/publication. Records a file as it is, or those in a ZIP archive. Repeating is
    * safe.
@@ -1091,12 +1101,12 @@ export class Routes {
    * GET /v1/publication. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  publicationSearch(parameters?: { 'cursor'?: string; 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: PublicationsState }> }>;
+  publicationSearch(parameters?: { 'cursor'?: string; 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: PublicationsState }> }>;
   /**
    * POST /v1/publication/{key}/setItems. Calls `publication.setItems`, and answers with the
    * proven receipt.
    */
-  publicationSetItems(key: string, fields: RouteFields['publicationSetItems'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationSetItems(key: string, fields: RouteFields['publicationSetItems'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -1110,7 +1120,7 @@ export class Routes {
    * GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  publicationTotals(parameters?: { 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  publicationTotals(parameters?: { 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
@@ -1120,7 +1130,7 @@ export class Routes {
    * POST /v1/publication/{key}/withdraw. Calls `publication.withdraw`, and answers with the
    * proven receipt.
    */
-  publicationWithdraw(key: string, fields: RouteFields['publicationWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  publicationWithdraw(key: string, fields: RouteFields['publicationWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/files. Identifies which invoice or settlement a file or a picture of a QR code is
    * about.
@@ -1154,12 +1164,12 @@ export class Routes {
    * POST /v1/settlement/{key}/addReader. Calls `settlement.addReader`, and answers with the
    * proven receipt.
    */
-  settlementAddReader(key: string, fields: RouteFields['settlementAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementAddReader(key: string, fields: RouteFields['settlementAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/annul. Calls `settlement.annul`, and answers with the proven
    * receipt.
    */
-  settlementAnnul(key: string, fields: RouteFields['settlementAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementAnnul(key: string, fields: RouteFields['settlementAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/settlement/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -1174,27 +1184,27 @@ export class Routes {
    * POST /v1/settlement/{key}/compareCopy. Calls `settlement.compareCopy`, and answers with the
    * proven receipt.
    */
-  settlementCompareCopy(key: string, fields: RouteFields['settlementCompareCopy'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementCompareCopy(key: string, fields: RouteFields['settlementCompareCopy'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/confirm. Calls `settlement.confirm`, and answers with the proven
    * receipt.
    */
-  settlementConfirm(key: string, fields: RouteFields['settlementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementConfirm(key: string, fields: RouteFields['settlementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/confirmDecision. Calls `settlement.confirmDecision`, and answers
    * with the proven receipt.
    */
-  settlementConfirmDecision(key: string, fields: RouteFields['settlementConfirmDecision'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementConfirmDecision(key: string, fields: RouteFields['settlementConfirmDecision'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/decide. Calls `settlement.decide`, and answers with the proven
    * receipt.
    */
-  settlementDecide(key: string, fields: RouteFields['settlementDecide'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementDecide(key: string, fields: RouteFields['settlementDecide'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/exports/settlement. The same search as CSV or a workbook. The header `Yilian-
    * Cursor` names the next page.
    */
-  settlementExport(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<Uint8Array>;
+  settlementExport(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'amounts'?: 'fen' | 'yuan'; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'format'?: 'csv' | 'xlsx'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<Uint8Array>;
   /**
    * POST /v1/settlement. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -1208,7 +1218,7 @@ export class Routes {
    * POST /v1/settlement/{key}/link. Calls `settlement.link`, and answers with the proven
    * receipt.
    */
-  settlementLink(key: string, fields: RouteFields['settlementLink'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementLink(key: string, fields: RouteFields['settlementLink'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -1243,27 +1253,27 @@ export class Routes {
    * POST /v1/settlement/{key}/refund. Calls `settlement.refund`, and answers with the proven
    * receipt.
    */
-  settlementRefund(key: string, fields: RouteFields['settlementRefund'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementRefund(key: string, fields: RouteFields['settlementRefund'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/removeReader. Calls `settlement.removeReader`, and answers with
    * the proven receipt.
    */
-  settlementRemoveReader(key: string, fields: RouteFields['settlementRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementRemoveReader(key: string, fields: RouteFields['settlementRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/reserve. Calls `settlement.reserve`, and answers with the proven
    * receipt.
    */
-  settlementReserve(key: string, fields: RouteFields['settlementReserve'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementReserve(key: string, fields: RouteFields['settlementReserve'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/settlement/{key}/revoke. Calls `settlement.revoke`, and answers with the proven
    * receipt.
    */
-  settlementRevoke(key: string, fields: RouteFields['settlementRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementRevoke(key: string, fields: RouteFields['settlementRevoke'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/settlement. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  settlementSearch(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }> }>;
+  settlementSearch(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }> }>;
   /**
    * GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -1272,7 +1282,7 @@ export class Routes {
    * GET /v1/totals/settlement. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  settlementTotals(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  settlementTotals(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
@@ -1287,7 +1297,7 @@ export class Routes {
    * POST /v1/settlement/{key}/void. Calls `settlement.void`, and answers with the proven
    * receipt.
    */
-  settlementVoid(key: string, fields: RouteFields['settlementVoid'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  settlementVoid(key: string, fields: RouteFields['settlementVoid'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/staff. The operators with their posts, and the changes that wait for a second
    * manager.
@@ -1297,12 +1307,12 @@ export class Routes {
    * POST /v1/statement/{key}/addReader. Calls `statement.addReader`, and answers with the
    * proven receipt.
    */
-  statementAddReader(key: string, fields: RouteFields['statementAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementAddReader(key: string, fields: RouteFields['statementAddReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/statement/{key}/annul. Calls `statement.annul`, and answers with the proven
    * receipt.
    */
-  statementAnnul(key: string, fields: RouteFields['statementAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementAnnul(key: string, fields: RouteFields['statementAnnul'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/statement/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -1317,17 +1327,17 @@ export class Routes {
    * POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
    * receipt.
    */
-  statementConfirm(key: string, fields: RouteFields['statementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementConfirm(key: string, fields: RouteFields['statementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/statement/{key}/dispute. Calls `statement.dispute`, and answers with the proven
    * receipt.
    */
-  statementDispute(key: string, fields: RouteFields['statementDispute'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementDispute(key: string, fields: RouteFields['statementDispute'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/exports/statement. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  statementExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' }): Promise<Uint8Array>;
+  statementExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' }): Promise<Uint8Array>;
   /**
    * POST /v1/statement/{key}/gap. Computes a year's gap and its shares, and issues them as
    * statements.
@@ -1356,12 +1366,12 @@ export class Routes {
    * POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with the
    * proven receipt.
    */
-  statementRemoveReader(key: string, fields: RouteFields['statementRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementRemoveReader(key: string, fields: RouteFields['statementRemoveReader'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * GET /v1/statement. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  statementSearch(parameters?: { 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }> }>;
+  statementSearch(parameters?: { 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }> }>;
   /**
    * GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence.
    */
@@ -1370,7 +1380,7 @@ export class Routes {
    * GET /v1/totals/statement. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  statementTotals(parameters?: { 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  statementTotals(parameters?: { 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
@@ -1380,12 +1390,12 @@ export class Routes {
    * POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
    * receipt.
    */
-  statementUphold(key: string, fields: RouteFields['statementUphold'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementUphold(key: string, fields: RouteFields['statementUphold'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/statement/{key}/withdraw. Calls `statement.withdraw`, and answers with the proven
    * receipt.
    */
-  statementWithdraw(key: string, fields: RouteFields['statementWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
+  statementWithdraw(key: string, fields: RouteFields['statementWithdraw'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
   /**
    * POST /v1/bankProfiles/{key}. Stores the profile of a bank's organisation. Without `profile`
    * it removes that.
@@ -1415,11 +1425,16 @@ export class Routes {
    * GET /v1/votes. Open governance proposals, with their changes in the caller's language.
    */
   votes(): Promise<{ 'height'?: number; 'needed'?: number; 'proposals'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'deadlineMs'?: number; 'id'?: string; 'organisation'?: string; 'reason'?: string }> }>;
+  /**
+   * GET /v1/waiting. The steps for two people that wait for this member, and that no status
+   * shows.
+   */
+  waitingSteps(): Promise<{ 'steps'?: Array<{ 'by'?: string; 'key'?: string; 'kind'?: string; 'step'?: string }> }>;
 }
 
 /** The fields that routes take, named after the route. The desk says which it needs. */
 export interface RouteFields {
-  accountAddTag: { 'tag'?: AccountsTag };
+  accountAddTag: { 'phone'?: string; 'tag'?: AccountsTag };
   accountAdoptFiling: { 'key'?: string; 'standing'?: AccountsStanding; 'version'?: number };
   accountAnnul: Record<string, any>;
   accountCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
@@ -1427,7 +1442,7 @@ export interface RouteFields {
   accountClose: { 'reason'?: string; 'version'?: number };
   accountConfirmStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
   accountEndStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
-  accountEndTag: { 'tag'?: AccountsTag };
+  accountEndTag: { 'phone'?: string; 'tag'?: AccountsTag };
   accountListOpen: { 'name'?: string; 'purpose'?: string };
   accountMoveEnrolment: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
   accountName: { 'name'?: string };
@@ -1467,7 +1482,7 @@ export interface RouteFields {
   claimCheckDebt: { 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<ClaimsLeftOut>; 'period'?: number };
   claimComplete: { 'reason'?: string; 'version'?: number };
   claimConfirmBasis: { 'reason'?: string; 'version'?: number };
-  claimCorrect: { 'catalogues'?: Array<string>; 'distinct'?: string; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string };
+  claimCorrect: { 'catalogues'?: Array<string>; 'differenceFen'?: number; 'distinct'?: string; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string };
   claimDecide: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number };
   claimDifferences: { 'catalogues'?: Array<string>; 'policies'?: Array<string>; 'year'?: number };
   claimGrant: { 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'seriousFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
@@ -1489,7 +1504,7 @@ export interface RouteFields {
   dismiss: Record<string, any>;
   drawCode: { 'text'?: string };
   fileScans: { 'about'?: string; 'channel'?: string; 'code'?: string; 'date'?: number; 'files'?: Array<string>; 'institution'?: string; 'person'?: string; 'place'?: string; 'record'?: string; 'reference'?: string; 'remark'?: string; 'title'?: string; 'version'?: number; 'years'?: number };
-  findPerson: { 'person'?: string; 'unit'?: string };
+  findPerson: { 'account'?: string; 'person'?: string; 'unit'?: string };
   fundAccept: { 'reason'?: string; 'version'?: number };
   fundAdd: { 'payments'?: Array<FundsAddEntry> };
   fundAddReader: { 'member'?: string };
@@ -1518,7 +1533,7 @@ export interface RouteFields {
   invoiceAddReader: { 'channel'?: string; 'member'?: string; 'recipient'?: string };
   invoiceAnnul: Record<string, any>;
   invoiceCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
-  invoiceConfirmPayer: Record<string, any>;
+  invoiceConfirmPayer: { 'person'?: string };
   invoiceExchangePaper: { 'paperCode'?: string; 'paperNumber'?: string };
   invoiceLayout: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string };
   invoiceLock: { 'channel'?: string; 'expiresMs'?: number; 'purpose'?: string; 'recipient'?: string };
@@ -1536,6 +1551,7 @@ export interface RouteFields {
   monthApprove: { 'despiteDifferences'?: boolean; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
   monthClaim: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string };
   monthClear: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string };
+  monthPay: { 'account'?: string; 'bank'?: string; 'batch'?: string; 'date'?: number; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'summary'?: string; 'totalFen'?: number };
   monthRefuse: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
   monthReturn: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
   monthReview: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
@@ -1544,7 +1560,7 @@ export interface RouteFields {
   papersEnter: { 'scan'?: string; 'table'?: string };
   paymentCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   paymentOpen: { 'authorisation'?: string; 'purpose'?: string };
-  personYear: { 'person'?: string; 'policies'?: Array<string>; 'year'?: number };
+  personYear: { 'person'?: string; 'policies'?: Array<string>; 'sealed'?: boolean; 'year'?: number };
   propose: { 'changes'?: Array<Record<string, any>>; 'hours'?: number; 'reason'?: string };
   publicationApprove: { 'reason'?: string; 'version'?: number };
   publicationAssess: { 'care'?: string; 'charges'?: Array<{ 'amountFen'?: number; 'code'?: string; 'quantity'?: number | string }>; 'codes'?: string; 'date'?: number; 'earlierEligibleFen'?: number; 'earlierPaidFen'?: Array<number>; 'grade'?: string; 'groups'?: Array<string>; 'place'?: string; 'policy'?: string };

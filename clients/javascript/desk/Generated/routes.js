@@ -784,8 +784,16 @@ export class Routes {
     return this.#caller.json('POST', 'months/{key}/clear', { key, fields, idempotencyKey, once: true });
   }
 
+  monthPay(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/pay', { key, fields, idempotencyKey, once: true });
+  }
+
   monthPayees(key, file, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'months/{key}/payees', { key, file, parameters, idempotencyKey, once: true });
+  }
+
+  monthProgress(key) {
+    return this.#caller.json('GET', 'months/{key}/progress', { key });
   }
 
   monthRefuse(key, fields, idempotencyKey) {
@@ -1206,5 +1214,9 @@ export class Routes {
 
   votes() {
     return this.#caller.json('GET', 'votes', {  });
+  }
+
+  waitingSteps() {
+    return this.#caller.json('GET', 'waiting', {  });
   }
 }

@@ -4,6 +4,7 @@
 from typing import Any, Literal, TypedDict
 
 AccountAddTag = TypedDict("AccountAddTag", {
+    "phone": "str",
     "tag": "AccountsTag",
 }, total=False)
 
@@ -41,6 +42,7 @@ AccountEndStanding = TypedDict("AccountEndStanding", {
 }, total=False)
 
 AccountEndTag = TypedDict("AccountEndTag", {
+    "phone": "str",
     "tag": "AccountsTag",
 }, total=False)
 
@@ -385,6 +387,7 @@ ClaimConfirmBasis = TypedDict("ClaimConfirmBasis", {
 
 ClaimCorrect = TypedDict("ClaimCorrect", {
     "catalogues": "list[str]",
+    "differenceFen": "int",
     "distinct": "str",
     "invoice": "str",
     "policies": "list[str]",
@@ -643,6 +646,7 @@ FileScans = TypedDict("FileScans", {
 }, total=False)
 
 FindPerson = TypedDict("FindPerson", {
+    "account": "str",
     "person": "str",
     "unit": "str",
 }, total=False)
@@ -808,6 +812,10 @@ InvoiceCertificateOfOriginals = TypedDict("InvoiceCertificateOfOriginals", {
     "use": "str",
 }, total=False)
 
+InvoiceConfirmPayer = TypedDict("InvoiceConfirmPayer", {
+    "person": "str",
+}, total=False)
+
 InvoiceExchangePaper = TypedDict("InvoiceExchangePaper", {
     "paperCode": "str",
     "paperNumber": "str",
@@ -913,6 +921,19 @@ MonthClear = TypedDict("MonthClear", {
     "reason": "str",
 }, total=False)
 
+MonthPay = TypedDict("MonthPay", {
+    "account": "str",
+    "bank": "str",
+    "batch": "str",
+    "date": "int",
+    "fund": "str",
+    "institutions": "list[str]",
+    "insurance": "str",
+    "reason": "str",
+    "summary": "str",
+    "totalFen": "int",
+}, total=False)
+
 MonthRefuse = TypedDict("MonthRefuse", {
     "fund": "str",
     "institutions": "list[str]",
@@ -968,6 +989,7 @@ PaymentOpen = TypedDict("PaymentOpen", {
 PersonYear = TypedDict("PersonYear", {
     "person": "str",
     "policies": "list[str]",
+    "sealed": "bool",
     "year": "int",
 }, total=False)
 

@@ -800,7 +800,7 @@ class Routes:
         not ended. Not proven."""
         return self._caller.json("GET", "invoice/{key}/claims", key=key)
 
-    def invoice_confirm_payer(self, key: str, fields: dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+    def invoice_confirm_payer(self, key: str, fields: typed.InvoiceConfirmPayer | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/confirmPayer. Calls `invoice.confirmPayer`, and answers with the
         proven receipt."""
         return self._caller.json("POST", "invoice/{key}/confirmPayer", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
@@ -932,10 +932,20 @@ class Routes:
         """POST /v1/months/{key}/clear. Makes and assesses the month's claims with other provinces."""
         return self._caller.json("POST", "months/{key}/clear", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def month_pay(self, key: str, fields: typed.MonthPay | dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/pay. Makes one batch of a month's approved claims that lack
+        nothing."""
+        return self._caller.json("POST", "months/{key}/pay", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
+
     def month_payees(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
         table of institutions."""
         return self._caller.json("POST", "months/{key}/payees", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def month_progress(self, key: str) -> dict:
+        """GET /v1/months/{key}/progress. How far this desk is with the caller's request about the
+        month; empty if none."""
+        return self._caller.json("GET", "months/{key}/progress", key=key)
 
     def month_refuse(self, key: str, fields: typed.MonthRefuse | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month."""
@@ -1051,7 +1061,8 @@ class Routes:
         return self._caller.json("POST", "todos/{key}/perform", key=key)
 
     def person_year(self, fields: typed.PersonYear | dict) -> dict:
-        """POST /v1/years. A person's visits of a year, and the deductibles and caps that are left."""
+        """POST /v1/years. A person's visits of a year, and the deductibles and caps that are left.
+        With `sealed` it opens no settlement."""
         return self._caller.json("POST", "years", fields=fields)
 
     def policy_template(self) -> bytes:
@@ -1452,3 +1463,8 @@ class Routes:
     def votes(self) -> dict:
         """GET /v1/votes. Open governance proposals, with their changes in the caller's language."""
         return self._caller.json("GET", "votes")
+
+    def waiting_steps(self) -> dict:
+        """GET /v1/waiting. The steps for two people that wait for this member, and that no status
+        shows."""
+        return self._caller.json("GET", "waiting")
