@@ -102,6 +102,66 @@ static const unsigned char file_static_Handbook_counter_md[] = {
 static const unsigned char file_static_Handbook_manager_md[] = {
 #embed "../../../docs/zh/handbook/manager.md"
 };
+static const unsigned char file_static_Handbook_pictures_answer_png[] = {
+#embed "../../../docs/zh/handbook/pictures/answer.png"
+};
+static const unsigned char file_static_Handbook_pictures_arrival_png[] = {
+#embed "../../../docs/zh/handbook/pictures/arrival.png"
+};
+static const unsigned char file_static_Handbook_pictures_batch_review_png[] = {
+#embed "../../../docs/zh/handbook/pictures/batch-review.png"
+};
+static const unsigned char file_static_Handbook_pictures_bounce_png[] = {
+#embed "../../../docs/zh/handbook/pictures/bounce.png"
+};
+static const unsigned char file_static_Handbook_pictures_correct_png[] = {
+#embed "../../../docs/zh/handbook/pictures/correct.png"
+};
+static const unsigned char file_static_Handbook_pictures_counter_png[] = {
+#embed "../../../docs/zh/handbook/pictures/counter.png"
+};
+static const unsigned char file_static_Handbook_pictures_debts_png[] = {
+#embed "../../../docs/zh/handbook/pictures/debts.png"
+};
+static const unsigned char file_static_Handbook_pictures_month_approval_png[] = {
+#embed "../../../docs/zh/handbook/pictures/month-approval.png"
+};
+static const unsigned char file_static_Handbook_pictures_month_png[] = {
+#embed "../../../docs/zh/handbook/pictures/month.png"
+};
+static const unsigned char file_static_Handbook_pictures_order_png[] = {
+#embed "../../../docs/zh/handbook/pictures/order.png"
+};
+static const unsigned char file_static_Handbook_pictures_paper_png[] = {
+#embed "../../../docs/zh/handbook/pictures/paper.png"
+};
+static const unsigned char file_static_Handbook_pictures_patient_png[] = {
+#embed "../../../docs/zh/handbook/pictures/patient.png"
+};
+static const unsigned char file_static_Handbook_pictures_payable_png[] = {
+#embed "../../../docs/zh/handbook/pictures/payable.png"
+};
+static const unsigned char file_static_Handbook_pictures_person_png[] = {
+#embed "../../../docs/zh/handbook/pictures/person.png"
+};
+static const unsigned char file_static_Handbook_pictures_policy_approval_png[] = {
+#embed "../../../docs/zh/handbook/pictures/policy-approval.png"
+};
+static const unsigned char file_static_Handbook_pictures_publish_png[] = {
+#embed "../../../docs/zh/handbook/pictures/publish.png"
+};
+static const unsigned char file_static_Handbook_pictures_reconcile_png[] = {
+#embed "../../../docs/zh/handbook/pictures/reconcile.png"
+};
+static const unsigned char file_static_Handbook_pictures_recovery_png[] = {
+#embed "../../../docs/zh/handbook/pictures/recovery.png"
+};
+static const unsigned char file_static_Handbook_pictures_review_png[] = {
+#embed "../../../docs/zh/handbook/pictures/review.png"
+};
+static const unsigned char file_static_Handbook_pictures_staff_png[] = {
+#embed "../../../docs/zh/handbook/pictures/staff.png"
+};
 static const unsigned char file_static_Handbook_review_md[] = {
 #embed "../../../docs/zh/handbook/review.md"
 };
@@ -479,6 +539,26 @@ static const struct {
     {"/static/Handbook/checking.md", file_static_Handbook_checking_md, sizeof file_static_Handbook_checking_md},
     {"/static/Handbook/counter.md", file_static_Handbook_counter_md, sizeof file_static_Handbook_counter_md},
     {"/static/Handbook/manager.md", file_static_Handbook_manager_md, sizeof file_static_Handbook_manager_md},
+    {"/static/Handbook/pictures/answer.png", file_static_Handbook_pictures_answer_png, sizeof file_static_Handbook_pictures_answer_png},
+    {"/static/Handbook/pictures/arrival.png", file_static_Handbook_pictures_arrival_png, sizeof file_static_Handbook_pictures_arrival_png},
+    {"/static/Handbook/pictures/batch-review.png", file_static_Handbook_pictures_batch_review_png, sizeof file_static_Handbook_pictures_batch_review_png},
+    {"/static/Handbook/pictures/bounce.png", file_static_Handbook_pictures_bounce_png, sizeof file_static_Handbook_pictures_bounce_png},
+    {"/static/Handbook/pictures/correct.png", file_static_Handbook_pictures_correct_png, sizeof file_static_Handbook_pictures_correct_png},
+    {"/static/Handbook/pictures/counter.png", file_static_Handbook_pictures_counter_png, sizeof file_static_Handbook_pictures_counter_png},
+    {"/static/Handbook/pictures/debts.png", file_static_Handbook_pictures_debts_png, sizeof file_static_Handbook_pictures_debts_png},
+    {"/static/Handbook/pictures/month-approval.png", file_static_Handbook_pictures_month_approval_png, sizeof file_static_Handbook_pictures_month_approval_png},
+    {"/static/Handbook/pictures/month.png", file_static_Handbook_pictures_month_png, sizeof file_static_Handbook_pictures_month_png},
+    {"/static/Handbook/pictures/order.png", file_static_Handbook_pictures_order_png, sizeof file_static_Handbook_pictures_order_png},
+    {"/static/Handbook/pictures/paper.png", file_static_Handbook_pictures_paper_png, sizeof file_static_Handbook_pictures_paper_png},
+    {"/static/Handbook/pictures/patient.png", file_static_Handbook_pictures_patient_png, sizeof file_static_Handbook_pictures_patient_png},
+    {"/static/Handbook/pictures/payable.png", file_static_Handbook_pictures_payable_png, sizeof file_static_Handbook_pictures_payable_png},
+    {"/static/Handbook/pictures/person.png", file_static_Handbook_pictures_person_png, sizeof file_static_Handbook_pictures_person_png},
+    {"/static/Handbook/pictures/policy-approval.png", file_static_Handbook_pictures_policy_approval_png, sizeof file_static_Handbook_pictures_policy_approval_png},
+    {"/static/Handbook/pictures/publish.png", file_static_Handbook_pictures_publish_png, sizeof file_static_Handbook_pictures_publish_png},
+    {"/static/Handbook/pictures/reconcile.png", file_static_Handbook_pictures_reconcile_png, sizeof file_static_Handbook_pictures_reconcile_png},
+    {"/static/Handbook/pictures/recovery.png", file_static_Handbook_pictures_recovery_png, sizeof file_static_Handbook_pictures_recovery_png},
+    {"/static/Handbook/pictures/review.png", file_static_Handbook_pictures_review_png, sizeof file_static_Handbook_pictures_review_png},
+    {"/static/Handbook/pictures/staff.png", file_static_Handbook_pictures_staff_png, sizeof file_static_Handbook_pictures_staff_png},
     {"/static/Handbook/review.md", file_static_Handbook_review_md, sizeof file_static_Handbook_review_md},
     {"/static/Handbook/treasury.md", file_static_Handbook_treasury_md, sizeof file_static_Handbook_treasury_md},
     {"/static/Money/batch.js", file_static_Money_batch_js, sizeof file_static_Money_batch_js},

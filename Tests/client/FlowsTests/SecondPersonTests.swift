@@ -39,7 +39,8 @@ import Testing
     let story = try await PaperStory()
     let owner = AccountOwner.person(story.file.person)
     let number = try await story.hainan.enter(kind, "低保", for: owner, confirms: false)
-    #expect(try await queues(in: story) == ["review-1 confirmStanding", "review-2 confirmStanding"])
+    #expect(
+      try await queues(in: story) == ["review-1 confirmStanding", "review-2 confirmStanding"])
     let reviewer = story.hainan.chain["review-2"]
     let plan = try await reviewer.change(accountOf: owner, .confirm((kind, number), reason: ""))
     try await reviewer.submit(reviewer.naming(Bureau.staff("review-2"), in: plan))

@@ -123,7 +123,9 @@ class Month(unittest.TestCase):
         for desk in (self.handler, self.first):
             table = "医疗机构,收款人,收款账号\nP1,示例医院,9900000000000302\n"
             desk.done(f"{month}/payees", table.encode())
-        shown = [(row.get("readyFen"), row.get("payeeLacks")) for row in treasurer.done(month)["rows"]]
+        shown = [
+            (row.get("readyFen"), row.get("payeeLacks")) for row in treasurer.done(month)["rows"]
+        ]
         self.assertEqual(shown, [(6000, None), (None, "entry")])
 
         terms = {"batch": "460000:PB", "bank": "bank", "account": "9900000000000009"}

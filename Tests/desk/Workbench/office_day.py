@@ -295,7 +295,9 @@ class Office(Story):
         clerk.sees("核定支付 50.00 元，等初审")
         self.reviews(LIN)
         self.confirms(self.last)
-        bare = office.approve("claim/" + office.call("admin", f"/{other}/correct", {})["correction"])
+        bare = office.approve(
+            "claim/" + office.call("admin", f"/{other}/correct", {})["correction"]
+        )
 
         treasurer = self.treasurer
         self.opens(treasurer, "拨付", "-C1")
@@ -509,7 +511,9 @@ class Office(Story):
         assessed = office.claim("LX-9", LIN, office.invoice(7000000009, LIN, 80, 20250601))
         records = [assessed, self.open_batch, self.month_batch, self.bounced, self.batch]
         archive = network.FIXTURES / "files/archive-package.xml"
-        office.yilian(f"archive import --place 460000 --about {LIN.number}", archive, by="insurance")
+        office.yilian(
+            f"archive import --place 460000 --about {LIN.number}", archive, by="insurance"
+        )
         terms = f"--sort paymentForm --to bank --period 202509 --insurance 310 --due {DUE}"
         lines = "--line total=1.00:1 --line paid=1.00:1"
         office.yilian(f"statement issue 460000:DZ-1 {terms} {lines}", by="insurance")
@@ -521,7 +525,9 @@ class Office(Story):
         for login, clerk in self.staff.items():
             for record in records:
                 for step in clerk.page.evaluate(OFFERED, record.split("/")):
-                    body = {name: self.ENTRIES[name] for name in step["fields"] & self.ENTRIES.keys()}
+                    body = {
+                        name: self.ENTRIES[name] for name in step["fields"] & self.ENTRIES.keys()
+                    }
                     path = f"/{record}/{step['name']}?rehearse=true"
                     status, answer = office.answer(login, path, body, office.token(login))
                     tried.add(f"{record.split('/')[0]}.{step['name']}")

@@ -23,10 +23,12 @@ extension Session {
     guard isDue || claim.owedFen > 0 else { return nil }
     let fen = try await isDue ? -claim.grantedFen : claim.owedFen - collectedFen(of: claim)
     guard fen > 0 else { return nil }
-    let corrected = isDue ? try await state(ClaimState.self, Claims.asset, claim.facts.corrects) : nil
+    let corrected =
+      isDue ? try await state(ClaimState.self, Claims.asset, claim.facts.corrects) : nil
     let debtor = corrected ?? claim
     let cause =
-      claim.facts.basisPayment?.namespace ?? debtor.debt.causes.first?.prefix { $0 != "/" }.description
+      claim.facts.basisPayment?.namespace ?? debtor.debt.causes.first?.prefix { $0 != "/" }
+      .description
       ?? (debtor.overpaid.isEmpty ? "" : Payments.name)
     var repayment = PatientRepayment(fen: fen, cause: cause, isApproved: isDue)
     let paid = [claim.payment, debtor.payment, claim.facts.basisPayment?.key ?? ""]

@@ -41,7 +41,8 @@ extension Session {
         payment: word.payment, claim: word.claim, fen: word.fen, claims: word.corrections)
     }
     let asset = Claims.asset(name)
-    guard !isForInvoice, try await values(ClaimState.self, of: [asset])[asset]?.paidTwiceFen ?? 0 > 0,
+    guard !isForInvoice,
+      try await values(ClaimState.self, of: [asset])[asset]?.paidTwiceFen ?? 0 > 0,
       let claim = try await ledger.checked(claim: name), let payment = claim.overpaid.last,
       case let fen = min(claim.paidTwiceFen, claim.owedFen), fen > 0
     else { return nil }

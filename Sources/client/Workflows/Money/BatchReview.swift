@@ -119,7 +119,8 @@ extension Session {
     let lines = live.map { row, payment in
       let (state, isOutward) = (payment.state, holders[row.account] != nil)
       let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
-        .unconfirmed: isOutward && state.facts.claims.contains { claims[$0]?.payee.confirmedBy.isEmpty ?? true },
+        .unconfirmed: isOutward
+          && state.facts.claims.contains { claims[$0]?.payee.confirmedBy.isEmpty ?? true },
         .confirmedByMaker: state.facts.claims.contains { claims[$0]?.isConfirmedByMaker == true },
         .sharedAccount: holders[row.account, default: []].count > 1,
         .overridden: !state.overrideBy.isEmpty || !state.overrideReviewer.isEmpty,

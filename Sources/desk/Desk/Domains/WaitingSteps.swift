@@ -30,7 +30,8 @@ extension Desk {
       }
     }.compactMap { Changes.asset(ofRow: $0.key) }
     var (seen, steps) = (Set<AssetID>(), [WaitingStep]())
-    for step in try await desk.session.waitingSteps(with: assets.filter { seen.insert($0).inserted })
+    for step in try await desk.session.waitingSteps(
+      with: assets.filter { seen.insert($0).inserted })
     where !steps.contains(step) && call.user.has(step.roles) { steps.append(step) }
     return WebResponse(["steps": try JSON(encoding: steps)]).stating(progress)
   }

@@ -59,7 +59,7 @@ async function lookUpPhone(phone) {
 }
 
 /** The way from a record to the page of its person. Only index-key holders' proofs name them. */
-export function personButton({ closed }) {
+export function personButton({ closed = [] }) {
   const subject = closed?.length > 0 && kindNamed('account')
     && decode('yilian.records.v1.Subjects', closed).subjects.find(({ part }) => part === 'PERSON');
   return subject?.tag && button(t('参保人', 'The person'), () => go(accountAddress({ key: subject.tag })));

@@ -11,9 +11,9 @@ import { monthPage } from '../Money/month.js';
 import { guardsPayees, needsOf, needWords } from '../Money/needs.js';
 import { debtsPage, seesDebts } from '../Money/owed.js';
 import { paperPage } from '../Money/papers.js';
-import { groupOf, payablePage } from '../Money/payable.js';
+import { payablePage } from '../Money/payable.js';
 import { isUnordered, mayCorrect } from '../Money/payments.js';
-import { amountCell, reportedSums } from '../Money/sums.js';
+import { amountCell, grantedOf, groupOf, reportedSums } from '../Money/sums.js';
 import { button, recorded } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
@@ -38,7 +38,7 @@ const waitingFor = (statuses) => () =>
 
 function claimTask(record) {
   const { status, payment, payee, facts, head } = record.value;
-  const fen = claims.grantedOf(record) ?? facts.askedFen;
+  const fen = grantedOf(record) ?? facts.askedFen;
   if (causesOf(record).length > 0) {
     return claims.dueStep(record) && { stage: 'trouble', act: word('annulReview'), fen };
   }
@@ -93,7 +93,7 @@ function batchTask(record) {
 export const claim = {
   columns: ['business', 'date', 'askedFen'],
   figures: () => [[t('核定（元）', 'Granted (¥)'), (/** @type {Proven} */ record) =>
-    claims.grantedOf(record) !== undefined && amountCell(claims.grantedOf(record))]],
+    grantedOf(record) !== undefined && amountCell(grantedOf(record))]],
   isFoundByEnd: true,
   further: ['recovery', 'overpaid'],
   dropsFiles: false,

@@ -30,9 +30,9 @@ import { gateMessages, gateVerdict, overrideControls } from './gate.js';
 import { BY_HAND, OPEN_FACTS, doubtControl, fundControls } from './grant.js';
 import { guardsPayees, isMonthly, needsOf, needWords } from './needs.js';
 import { debtButtons, readDebts } from './owed.js';
-import { groupOf } from './payable.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
+import { grantedOf, groupOf } from './sums.js';
 import { noteMessages, visitTables } from './visits.js';
 import { ask, goOn, hasHandled, mainButton, run, staffNote } from './work.js';
 
@@ -40,8 +40,6 @@ import { ask, goOn, hasHandled, mainButton, run, staffNote } from './work.js';
 
 const REFRESH_MS = 1500;
 
-/** @param {Proven} record */
-export const grantedOf = ({ value }) => value.facts.assessment?.grantedFen;
 /** @param {Proven} record */
 const isDecided = ({ value }) =>
   value.status === 'REVIEWED' && value.decision?.version === value.head.version;
@@ -400,7 +398,8 @@ export async function claimPage(kind, visit) {
         mayOpen && !opens && facts.invoices.length > 0
           && button(t('查看材料', 'Show the papers'), () => redraw({ opens: true }), { key: 'O' }),
         facts.invoices.length === 0 && head.contents.length > 0 && openButton(record, null, 'O'),
-        personButton(record), debt && debtButtons(debt), stored.visits?.length > 0 && correctButton(record),
+        personButton(record), debt && debtButtons(debt),
+        stored.visits?.length > 0 && correctButton(record),
         stepButtons(record), dueButton(record, papers, gate, state.stated),
       ],
     }),

@@ -70,7 +70,10 @@ export async function proposeCorrection(key, title, typed = {}) {
   return box;
 }
 
-/** @type {(record: import('./work.js').Proven, look?: string) => unknown} */
+/**
+ * @param {import('./work.js').Proven} record
+ * @param {string} [look]
+ */
 export function correctButton({ key, value: { status, facts, head } }, look) {
   const title = t('重算差额', 'Correct');
   return status === 'PAID' && !facts.corrects && !head.origin && worksAs('handler')

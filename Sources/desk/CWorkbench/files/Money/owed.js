@@ -38,7 +38,10 @@ function writeOffDialog({ claim: key, fen, proposedFen }) {
   });
 }
 
-/** @type {(debt: Debt, look?: string) => unknown[]} */
+/**
+ * @param {Debt} debt
+ * @param {string} [look]
+ */
 export function debtButtons(debt, look) {
   const { claim, institution, fen, proposedFen, recoveringFen } = debt;
   if (!claim) return [];

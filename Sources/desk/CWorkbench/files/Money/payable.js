@@ -11,12 +11,11 @@ import { go } from '../router.js';
 import { take } from '../steps.js';
 import { button, heading, search, us } from '../typed.js';
 import { counted, day, t, word, yuan } from '../words.js';
-import { grantedOf } from './claim.js';
 import { causesOf } from './debts.js';
 import { readVisible } from './evidence.js';
 import { needsOf, needWords } from './needs.js';
 import { banks } from './profiles.js';
-import { amountCell, sumsOf, sumWords } from './sums.js';
+import { amountCell, grantedOf, groupOf, sumsOf, sumWords } from './sums.js';
 import { ask, newName, run } from './work.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
@@ -55,17 +54,6 @@ function askForBanks(claims, pick) {
     t('银行文件要写明每笔的开户行；跨行的还要开户地。批次的审核岗会看到。',
       "The bank's file names each payee's bank, and the city of another bank. The batch's reviewers see them."),
     (values, say) => pick(Object.values(values), say), { controls: rows });
-}
-
-/**
- * A batch is paid from one fund, and a payment must not wait for a debtor. Only the claims of a
- * month go both ways in one batch, since the bank gets their balance.
- * @param {Proven} record
- */
-export function groupOf(record) {
-  const { insurance, business } = record.value.facts;
-  const way = business === 'MONTH' ? 'month' : business !== 'BETWEEN' && grantedOf(record) < 0 && 'back';
-  return new URLSearchParams({ insurance, ...way && { way } }).toString();
 }
 
 /** @param {string} group */

@@ -6,10 +6,9 @@ import { addressOf, factsOf, linkTo, shown, statusOf } from '../kinds.js';
 import { badge, failure, link, listBadge, note, section, table } from '../parts.js';
 import { button } from '../typed.js';
 import { amount, day, dayAt, t, word } from '../words.js';
-import { grantedOf } from './claim.js';
 import { correctButton } from './corrections.js';
 import { debtTable } from './owed.js';
-import { amountCell } from './sums.js';
+import { amountCell, grantedOf } from './sums.js';
 import { yearDialog, yearReport } from './year.js';
 
 /**

@@ -4,9 +4,24 @@ import { call } from '../api.js';
 import { amount, counted, listed, t, yuan } from '../words.js';
 
 /**
+ * @typedef {import('./work.js').Proven} Proven
  * @typedef {{ count: number, fen: number }} Sum
  * @typedef {{ out: Sum, back: Sum }} Sums Both are at least 0.
  */
+
+/** @param {Proven} record */
+export const grantedOf = ({ value }) => value.facts.assessment?.grantedFen;
+
+/**
+ * A batch is paid from one fund, and a payment must not wait for a debtor. Only the claims of a
+ * month go both ways in one batch, since the bank gets their balance.
+ * @param {Proven} record
+ */
+export function groupOf(record) {
+  const { insurance, business } = record.value.facts;
+  const way = business === 'MONTH' ? 'month' : business !== 'BETWEEN' && grantedOf(record) < 0 && 'back';
+  return new URLSearchParams({ insurance, ...way && { way } }).toString();
+}
 
 /**
  * @param {number[]} amounts In fen; below 0 money comes in.

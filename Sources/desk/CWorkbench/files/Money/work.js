@@ -12,8 +12,8 @@ import { us } from '../typed.js';
 import { dayAt, happened, t } from '../words.js';
 
 /**
- * @typedef {{ kind: any, key: string }} Named
- * @typedef {Named & { value: any, events: any[], proof: any, isReported?: boolean }} Proven
+ * @typedef {{ kind: any, key: string, isNew?: boolean }} Named
+ * @typedef {Named & { value: any, events: any[], proof: any, closed?: any, isReported?: boolean }} Proven
  * @typedef {(...content: unknown[]) => void} Say
  * @typedef {{ key: string, query: Record<string, string>, state: any,
  *   every: (ms: number, look: () => Promise<void>) => void }} Visit
@@ -91,7 +91,7 @@ export async function goOn({ kind }) {
 
 /**
  * The page's main button. It takes no second click while its work is under way.
- * @param {string} text
+ * @param {unknown} text
  * @param {(say: Say) => unknown} act
  */
 export function mainButton(text, act) {

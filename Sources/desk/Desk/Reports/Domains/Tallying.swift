@@ -72,14 +72,17 @@ extension Desk {
   }
 
   /// An institution's claim has only its code, and its settlements have its name.
-  private func names(ofInstitutions all: [String], knownAt position: UInt64) async throws -> [String: String] {
+  private func names(ofInstitutions all: [String], knownAt position: UInt64) async throws
+    -> [String: String]
+  {
     let codes = Set(all).subtracting([""])
     guard !codes.isEmpty else { return [:] }
     // Else a new desk would count claims before it has the rows of their settlements.
     await wait { followers[Self.projector()].position > position }
     let keys = try await projection.reading { projection in
       try codes.flatMap { code in
-        let filter = Projection.Filter(column: "institution", comparison: .equal, value: .text(code))
+        let filter = Projection.Filter(
+          column: "institution", comparison: .equal, value: .text(code))
         return try projection.search(
           Settlements.name, filters: [filter], text: nil, before: nil, limit: 1)
       }
