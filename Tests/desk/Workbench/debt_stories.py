@@ -146,6 +146,8 @@ class Debts(Story):
         handler.page.goto("/")
         handler.front.get_by_text("银行最新的回盘未生效，差额 300.00 元。").click()
         handler.presses("轧平差额")
+        handler.sees("应补付 300.00 元")
+        handler.fills(holder="林海", account="9900000000000301")
         handler.presses("确认")
         handler.sees(f"{batch}-1-W1")
         repeated = yilian(f"claim correct {claim}", by="insurance")

@@ -95,7 +95,7 @@ class Gate(Story):
 
         reviewer = self.clerk(network.address("review-2", HOME), "en", WIDE)
         reviewer.logs_in(f"/claim/{CLAIM}", password=network.password("review-2", HOME))
-        reviewer.sees(DIFFERING, "1 settlements differ", "without a payee")
+        reviewer.sees(DIFFERING, "1 settlements differ", "lacks a payee")
         reviewer.inspect("claim-differences")
         reviewer.presses("终审通过|Approve")
         reviewer.front.get_by_label("Approve despite differences").check()

@@ -82,8 +82,9 @@ export async function debtsPage() {
     section(word('debts'), badge('reported'), debtTable(debts),
       note(t('个人的欠款由重开票据的报销自动抵扣；没有新票据的，请追回，或由两人核销。'
         + '机构的欠款由下一次月结自动抵扣，否则请重新申报该月。外省的欠款在下一次跨省清算时轧差。',
-      "A claim on the reissued invoice sets a person's debt off. Without one, recover it, or have "
-        + "two people write it off. An institution's next month sets its debt off. Else claim that "
-        + "month again. A province's debt is netted with its next clearing."))),
+      "A person's debt is deducted from the claim on the reissued invoice. If there is no such "
+        + "invoice, recover the debt, or have two people write it off. An institution's debt is "
+        + 'deducted from its next month; if it has none, claim the overpaid month again. '
+        + "A province's debt is netted in its next clearing."))),
   ];
 }

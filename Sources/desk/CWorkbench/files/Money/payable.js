@@ -185,7 +185,7 @@ export async function payablePage(kind, { query, state }) {
     section(t('待拨付', 'To be paid'), h('div.tabs', groups.map((one) =>
       h('a', { href: `/payable?${one}`, 'aria-current': one === group && 'true' }, groupWords(one)))), making,
     ready.length < claims.length && note(t('缺材料的报销单不能勾选，不影响其余的。补齐后即可勾选。',
-      'A claim that lacks something cannot be ticked until it has that, and holds up no other.')),
+      'An incomplete claim cannot be ticked yet. The other claims are paid without it.')),
     h('label.tick', everything, t('全选', 'All')),
     table([t('选择', 'Pick'), word('claim'), t('申请日期', 'Day'), word('status'),
       { right: t('核定支付（元）', 'Granted (¥)') }],
