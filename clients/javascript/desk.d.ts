@@ -32,7 +32,7 @@ export interface Options {
   ageMaxSeconds?: number;
   /** A trusted answer to `GET /v1/desk`; without it this desk is asked. */
   description?: object;
-  /** Its province completes a claim's number; by default the description's region. */
+  /** Its province completes a bare number; by default the description's region. */
   region?: string;
 }
 

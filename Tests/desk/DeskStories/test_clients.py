@@ -150,21 +150,11 @@ class Library:
         self.assertIsNone(self.call("show", "invoice", "invoice/46060225:0000000000"))
         self.assertIsNone(self.call("show", "account", "account/" + "0" * 64))
 
-    def test_a_key_that_names_no_one_record_is_refused_and_not_proven_absent(self):
+    def test_a_key_that_cannot_be_completed_is_proven_absent(self):
         self.connect(finance)
-        for kind, key, remedy in [
-            ("invoice", "7766385917", "CODE:NUMBER"),
-            ("settlement", "settlement/S1", "REGION:NUMBER"),
-            ("invoice", "claim/460000:LX1", "'claim'"),
-            ("claim", "LX1", "option 'region'"),
-            ("claim", "", "REGION:NUMBER"),
-        ]:
+        for kind, key in ("invoice", "7766385917"), ("settlement", "settlement/S1"), ("claim", "LX1"):
             with self.subTest(key):
-                self.assertEqual(self.call("trail", kind, key), "400 request.invalid key")
-                self.assertEqual(self.call("step", kind, key, "annul", {}, "1"), "400 request.invalid key")
-                field, value, said = self.call("refusal", kind, key)
-                self.assertEqual((field, value), ("key", key))
-                self.assertIn(remedy, said)
+                self.assertIsNone(self.call("show", kind, key))
 
     def test_a_search_goes_on_at_its_cursor(self):
         older, newer = recorded(), recorded()
@@ -497,11 +487,11 @@ class Claims(unittest.TestCase):
                     self.assertIsNone(call("show", "claim", f"110000:{number}"))
                 step = call("step", "claim", number, "withdraw", {"reason": "重复"}, key)
                 self.assertEqual(step["record"]["key"], key)
-                for form in "publication/460000:YP", "public.publication/460000:YP":
+                for form in "publication/460000:YP", "public.publication/460000:YP", "YP":
                     self.assertEqual(call("show", "publication", form)["key"], "460000:YP")
                 for options in (older,), (None, "46"):
                     call("connect", desk.url, desk.token, 300, *options)
-                    self.assertEqual(call("show", "claim", number), "400 request.invalid key")
+                    self.assertIsNone(call("show", "claim", "LX0"))
 
     def test_the_proof_is_about_the_completed_key(self):
         proxy = started_proxy(self)

@@ -79,7 +79,7 @@ public final class Desk {
     this(url, token, verifier, (String) null);
   }
 
-  /** The same, with a region whose province completes a claim's number. */
+  /** The same, with a region whose province completes a bare number. */
   public Desk(String url, String token, Verifier verifier, String region) {
     this(
         url, token, verifier,
@@ -91,7 +91,7 @@ public final class Desk {
     this(url, token, verifier, options, null);
   }
 
-  /** The region's province completes a claim's number; if null, that of the description does. */
+  /** The region's province completes a bare number; if null, that of the description does. */
   public Desk(String url, String token, Verifier verifier, Options options, String region) {
     this.region = region;
     connection = new Connection(url, token, options.http);

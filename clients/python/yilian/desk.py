@@ -87,7 +87,7 @@ class Desk:
             region: str | None = None):
         """`description` is a trusted answer to `GET /v1/desk`; without it this desk is asked.
 
-        A claim's number is completed with the province of `region`, or else of the description's.
+        A bare number is completed with the province of `region`, or else of the description's.
         """
         connection = Connection(url, token, tls)
         self.routes = Routes(_Caller(connection))

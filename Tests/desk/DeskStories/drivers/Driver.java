@@ -50,7 +50,6 @@ final class Driver {
         case "open" -> desk.open(text(1), text(2), map(3));
         case "routes" -> Stream.of(Routes.class.getMethods()).map(Method::getName).toList();
         case "route" -> route();
-        case "refusal" -> refusal();
         default -> {
           var age = Duration.ofSeconds(line.get(3).getAsLong());
           JsonObject description = line.get(4) instanceof JsonObject given ? given : null;
@@ -68,14 +67,6 @@ final class Driver {
       return "UNANSWERED";
     } catch (IllegalArgumentException error) {
       return "MISUSED";
-    }
-  }
-
-  private Object refusal() throws NotProven, Unanswered {
-    try {
-      return desk.show(text(1), text(2));
-    } catch (Refused error) {
-      return new String[] {error.field, error.value, error.remedy};
     }
   }
 

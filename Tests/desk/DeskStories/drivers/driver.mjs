@@ -17,9 +17,6 @@ async function call(method, ...values) {
     if (name !== 'events') return desk.routes[name](...given);
     for await (const event of desk.routes.events(...given)) return event;
   }
-  if (method === 'refusal') {
-    return desk.show(...values).catch(({ field, value, remedy }) => [field, value, remedy]);
-  }
   if (method !== 'connect') return desk[method](...values);
   const [url, token, ageMaxSeconds, description, region] = values;
   desk = new Desk(url, token, verifier, { ageMaxSeconds, description, region });

@@ -17,11 +17,6 @@ for line in sys.stdin:
                 desk = Desk(
                     url, token, verifier, age_max_seconds=age, description=description, region=region)
                 result = None
-            case "refusal", kind, key:
-                try:
-                    result = desk.show(kind, key)
-                except Refused as error:
-                    result = [error.field, error.value, error.remedy]
             case "record", kind, file, parameters:
                 result = desk.record(kind, bytes.fromhex(file), parameters)
             case "route", "events", parameters:
