@@ -219,6 +219,9 @@ class Office(Story):
         self.shows(clerk, "person")
         for key in (number, claim.replace("/", "%2F")):
             self.assertEqual(office.call("admin", f"/claim/{key}")["key"], claim.split("/")[1])
+        self.assertLess(
+            office.answer("admin", "/claim/claim%2F", token=office.token("admin"))[0], 500
+        )
         self.assertEqual(len(office.call("admin", "/claim?status=paid")["records"]), 1)
         self.assertIn(number, office.yilian("claim list --status paid"))
 
@@ -342,6 +345,12 @@ class Office(Story):
         clerk.sees("应追回 90.00 元")
         self.confirms(clerk)
         clerk.sees("核定追回 90.00 元，等初审")
+        clerk.presses("受理回执")
+        clerk.sees("应退回基金（以终审为准）90.00 元")
+        clerk.page.goto("/debts")
+        clerk.presses("追回")
+        clerk.sees("LX-3-C1 正在办理：收回 1 笔，90.00 元")
+        self.confirms(clerk, "打开它")
         self.also_on_a_phone("review-1", f"/{claim}-C1", "recovery", "7000000004")
         self.reviews(None, "recovery")
         self.last.sees("追回 90.00 元？")
@@ -471,7 +480,7 @@ class Office(Story):
         self.confirms(self.first)
         self.opens(self.last, "终审", "月结与清算")
         self.last.presses(f"终审通过 {count} 张")
-        self.last.sees("有结算与票据不符")
+        self.last.sees("有结算与票据不符", "2 笔，640.00 元？")
         self.shows(self.last, "month-approval")
         self.confirms(self.last)
         self.last.sees("张没有办成")
@@ -479,6 +488,7 @@ class Office(Story):
         self.assertGreaterEqual(int(re.search(r"\d+", waiting.inner_text())[0]), differing)
         waiting.click()
         self.last.front.get_by_label("已知有差异，仍然通过").check()
+        self.last.sees("1 笔，959.62 元？")
         self.last.fills(reason="不符的结算另行处理")
         self.confirms(self.last)
         self.last.does_not_see("没有办成")
@@ -502,6 +512,11 @@ class Office(Story):
         self.opens(self.first, "复核身份与待遇")
         self.first.sees("待复核")
         self.first.inspect("office-entry")
+        expect(self.first.front.get_by_role("button", name="复核")).to_have_count(0)
+        for patient, answer in ((LIN, "这个账户不是材料上的人"), (FU, f"尾号 {FU.number[-4:]}")):
+            self.first.fills(person=patient.number)
+            self.first.presses("核对")
+            self.first.sees(answer)
         self.first.presses("复核")
         self.confirms(self.first, "复核身份与待遇")
         self.first.sees("在黑名单上")

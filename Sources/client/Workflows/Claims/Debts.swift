@@ -53,12 +53,14 @@ extension RemoteLedger {
       + months(owedBy: debtors.filter(\.isProvince), before: period)).filter {
         $0.month.excessFen > 0
       }
+    var recovering: [String: Int64] = [:]
+    for (name, claim) in claims { recovering[name] = try await recoveringFen(of: claim) }
     return claims.map { name, claim in
       Debt(
         claim: name, institution: claim.facts.institution, insurance: claim.facts.insurance,
         fund: claim.facts.fund.furtherName, period: claim.facts.period, fen: claim.owedFen,
         proposedFen: claim.waitingWriteOffFen,
-        recoveringFen: max(0, claim.recovery.approvedFen - claim.recovery.paidFen),
+        recoveringFen: recovering[name] ?? 0,
         causes: claim.debt.causes + claim.overpaid.map { "\(Payments.asset($0))" })
     }
       + months.map { month, _ in
@@ -67,6 +69,16 @@ extension RemoteLedger {
           fund: month.facts.fund.furtherName, period: month.period, fen: month.excessFen,
           proposedFen: 0, causes: [])
       }
+  }
+
+  /// The part of a claim's debt that approved RECOVERY claims are collecting.
+  func recoveringFen(of claim: ClaimState) async throws -> Int64 {
+    var fen = max(0, claim.recovery.approvedFen - claim.recovery.paidFen)
+    for payment in claim.overpaid {
+      let waiting = try await claims(basedOn: payment).filter { $1.status != .paid }
+      fen -= waiting.map { min(0, $1.grantedFen) }.sum
+    }
+    return fen
   }
 
   /// This chain's claim with its debt as `checkDebt` would leave it, under any rules.
@@ -131,7 +143,7 @@ extension Session {
       throw Objection(
         "claim.other_debt: a province's debt is written off from protocol version 4 on")
     }
-    guard !state.awaitsRecovery else {
+    guard try await ledger.recoveringFen(of: state) == 0 else {
       throw Objection(
         "an approved RECOVERY still collects this debt: end that claim with 'claim annulReview'")
     }

@@ -17,12 +17,18 @@ struct PatientRepayment: Encodable, Sendable {
 
 extension Session {
   /// Each debt is told once: by the RECOVERY that collects it, or else by the claim that has it.
-  func repayment(of claim: ClaimState, _ names: OrganisationNames) async throws -> PatientRepayment?
+  func repayment(of claim: ClaimState, named name: String, _ names: OrganisationNames) async throws
+    -> PatientRepayment?
   {
     let isDue = claim.grantedFen < 0 && [.approved, .paying].contains(claim.status)
     guard isDue || claim.owedFen > 0 else { return nil }
-    let fen = try await isDue ? -claim.grantedFen : claim.owedFen - collectedFen(of: claim)
+    let fen = try await isDue ? -claim.grantedFen : claim.owedFen - ledger.recoveringFen(of: claim)
     guard fen > 0 else { return nil }
+    if isDue, claim.evensOutPayment,
+      try await BankWordCheck(in: self, by: nil).stop(of: claim, named: name, among: []) != nil
+    {
+      return nil
+    }
     let corrected =
       isDue ? try await state(ClaimState.self, Claims.asset, claim.facts.corrects) : nil
     let debtor = corrected ?? claim
@@ -40,16 +46,6 @@ extension Session {
       (repayment.bank, repayment.account) = (names[batch.facts.bank], batch.account)
     }
     return repayment
-  }
-
-  /// The part of a claim's debt that approved RECOVERY claims are collecting.
-  private func collectedFen(of claim: ClaimState) async throws -> Int64 {
-    var fen = claim.recovery.approvedFen - claim.recovery.paidFen
-    for payment in claim.overpaid {
-      let waiting = try await ledger.claims(basedOn: payment).filter { $1.status != .paid }
-      fen -= waiting.map { min(0, $1.grantedFen) }.sum
-    }
-    return fen
   }
 
   private func state<Value: WireMessage>(

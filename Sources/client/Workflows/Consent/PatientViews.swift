@@ -176,7 +176,8 @@ extension Session {
             .init(operation: $0.operation, timeMs: $0.timeMs)
           }))
       claims[claims.count - 1].corrects = state.facts.corrects.isEmpty ? nil : state.facts.corrects
-      claims[claims.count - 1].repayment = try await repayment(of: state, names)
+      claims[claims.count - 1].repayment = try await repayment(
+        of: state, named: value.asset.key, names)
       // A payee is shown the money, and nothing of the patient's visits.
       guard isApproved, own.contains(where: { $0 == value.patient }),
         claims.count <= Self.explainedMax,

@@ -70,14 +70,16 @@ private struct PaymentBalance {
     let held = try await session.values(ClaimBasis.self, of: bases)
     let assets = bases.indices.map { Claims.asset("\(payment.key)-W\($0 + 1)") }
     let known = try await session.values(ClaimState.self, of: assets)
-    let open: [ClaimState.Status] = [.submitted, .accepted, .assessed, .reviewed]
-    guard let asset = assets.first(where: { open.contains(known[$0]?.status ?? .submitted) }),
+    let subjects = try await subjects(in: session)
+    let begun = try await session.visible(assets.filter { known[$0].map(isMoved) ?? false }).values
+      .first { $0.subjects?.subjects.map(\.tag) ?? [] == subjects.subjects.map(\.tag) }
+    guard let asset = begun?.asset ?? assets.first(where: { known[$0] == nil }),
       let basis = bases.first(where: { held[$0]?.claim.isEmpty ?? true })
     else {
       throw Objection(
         "\(bases.count) claims were made for \(payment.key): hand in the next with 'claim import'")
     }
-    if known[asset] == nil { try await submit(asset.key, on: basis, decision, in: session) }
+    if begun == nil { try await submit(asset.key, on: basis, subjects, decision, in: session) }
     let state = try await session.ledger.existing(ClaimState.self, asset)
     if [.assessed, .reviewed].contains(state.status) { return (asset.key, state.grantedFen) }
     if state.status == .submitted {
@@ -90,20 +92,34 @@ private struct PaymentBalance {
     return (asset.key, state.facts.askedFen)
   }
 
-  private func submit(_ name: String, on basis: AssetID, _ decision: Decision, in session: Session)
-    async throws
-  {
-    let (ledger, facts) = (session.ledger, claim.value.facts)
-    var call = ClaimSubmit()
-    (call.draft.name, call.draft.operator) = (name, decision.person ?? "")
-    if facts.institution.isEmpty {
-      let subjects = try await ledger.value(of: Claims.asset(claim.name)).fact?.subjects
-      call.draft.subjects.subjects = subjects?.subjects ?? []
-    } else {
+  /// Whether an open claim asks exactly this money. Any handler may give a claim any name.
+  private func isMoved(by other: ClaimState) -> Bool {
+    let open: [ClaimState.Status] = [.submitted, .accepted, .assessed, .reviewed]
+    return open.contains(other.status) && other.evensOutPayment
+      && other.facts.basisPayment == payment && other.facts.askedFen == fen
+  }
+
+  private func subjects(in session: Session) async throws -> RecordSubjects {
+    let (ledger, institution) = (session.ledger, claim.value.facts.institution)
+    guard institution.isEmpty else {
       // The institution is named as a unit. Else its year's clearing would undo this claim (CL9).
       let index = try await ledger.blindIndex(for: session.identity)
-      call.draft.subjects = RecordSubjects(index.unit(facts.institution), part: .unit)
+      return RecordSubjects(index.unit(institution), part: .unit)
     }
+    var own = RecordSubjects()
+    own.subjects =
+      try await ledger.value(of: Claims.asset(claim.name)).fact?.subjects?.subjects ?? []
+    return own
+  }
+
+  private func submit(
+    _ name: String, on basis: AssetID, _ subjects: RecordSubjects, _ decision: Decision,
+    in session: Session
+  ) async throws {
+    let facts = claim.value.facts
+    var call = ClaimSubmit()
+    (call.draft.name, call.draft.operator) = (name, decision.person ?? "")
+    call.draft.subjects = subjects
     (call.facts.business, call.facts.askedFen) = (fen > 0 ? .manual : .recovery, fen)
     (call.facts.agency, call.facts.insurance) = (facts.agency, facts.insurance)
     call.facts.date = session.today.number

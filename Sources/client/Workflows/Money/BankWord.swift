@@ -143,6 +143,11 @@ extension Named<ClaimState> {
   var hasWaiver: Bool { contains { $1.grantedFen == 0 } }
 }
 
+extension ClaimState {
+  /// Whether it moves money that is open on a payment, and corrects no claim.
+  var evensOutPayment: Bool { facts.basisPayment != nil && facts.corrects.isEmpty }
+}
+
 extension ClaimFacts {
   /// The payment that its basis names, without the number of an instalment.
   var basisPayment: AssetID? {

@@ -26,7 +26,7 @@ extension Session {
     if batch.state.status == .approved {
       try await BackdatedClaims(of: batch, in: self).checkReview(of: batch.name)
     }
-    let named = batch.ordered.compactMap { value, payment in
+    let named = (batch.ordered + batch.collected).compactMap { value, payment in
       payment.facts.claims.compactMap { causes[$0] }.first.map { "\(value.asset.key) (\($0))" }
     }
     guard !named.isEmpty else { return }
@@ -97,8 +97,21 @@ extension Session {
       }
       try await causes.merge(lateSettlements(besidePapersOf: part)) { first, _ in first }
     }
+    if isOpen { try await causes.merge(endedDebts(in: batch)) { first, _ in first } }
     guard !indebted.isEmpty else { return causes }
     return try await self.claims(among: all, repeating: indebted).merging(causes) { $1 }
+  }
+
+  /// The payments for which a claim asks money back that the payee no longer keeps, by claim.
+  private func endedDebts(in batch: WholeBatch) async throws -> [String: String] {
+    let assets = batch.collected.flatMap(\.state.facts.claims).map(Claims.asset)
+    let check = BankWordCheck(in: self, by: nil)
+    var causes: [String: String] = [:]
+    for (name, claim) in try await ledger.read(ClaimState.self, assets) where claim.evensOutPayment
+    {
+      causes[name] = try await check.stop(of: claim, named: name, among: []).map { "\($0.record)" }
+    }
+    return causes
   }
 
   /// The position in the log from which corrections stop payments by themselves.

@@ -42,6 +42,11 @@ struct WholeBatch {
     payments.filter { $0.state.status != .stopped && $0.state.facts.amountFen > 0 }
   }
 
+  /// The payments with which money is to come in.
+  var collected: [(value: ProvenValue, state: FundPaymentState)] {
+    payments.filter { $0.state.status != .stopped && $0.state.facts.amountFen < 0 }
+  }
+
   /// Opens the sealed payee table.
   func table(for purpose: String, by person: String?, in session: Session) async throws -> Table {
     let asset = Funds.asset(name)

@@ -12,6 +12,7 @@ extension Desk {
       let kind = Kind.all.first(where: { route.path.hasPrefix("/v1/\($0.name)/") })
     else { return printed }
     let key = String(printed.trimmingPrefix("\(kind.assets.namespace)/"))
+    guard !key.isEmpty else { return printed }
     guard !key.contains(":"), kind.isNamedByRegion else { return key }
     let region = try await session.member().region.code
     let assets = Set([region, region.prefix(2) + "0000"]).filter { $0.utf8.count == 6 }

@@ -79,7 +79,58 @@ import Testing
   }
 
   @Test("A payment that the bank made twice is asked back by the claim's correction")
-  func paidTwice() async throws {
+  func secondPayment() async throws {
+    let (story, claim) = try await paidTwice()
+    #expect(try await told(in: story) == ["\(claim) 80000 payment false"])
+    #expect(try await correct(claim, in: story, rehearses: true).differenceFen == -80_000)
+    let recovery = try await approveCorrection(of: claim, in: story)
+    #expect(try await correct(claim, in: story).correction == recovery)
+    #expect(try await told(in: story) == ["\(recovery) 80000 payment true"])
+    let handler = story.hainan.chain["insurance"]
+    #expect(try await handler.debts().map(\.recoveringFen) == [80_000])
+    await #expect(throws: Objection.self) {
+      try await handler.writeOff(80_000, of: claim, .of("insurance"))
+    }
+    try await story.hainan.pay([recovery], in: story.nation)
+    #expect(try await story.hainan.chain["insurance"].debts().isEmpty)
+    #expect(try await correct(claim, in: story).correction == nil)
+  }
+
+  @Test("A second payment is not asked back once the other one has bounced")
+  func debtEnded() async throws {
+    let (story, claim) = try await paidTwice()
+    let recovery = try await approveCorrection(of: claim, in: story)
+    try await story.hainan.bouncePayment(of: claim)
+    try await story.nation.settle()
+
+    #expect(try await told(in: story) == [])
+    let fault = await #expect(throws: LedgerClientFault.self) {
+      try await story.hainan.pay([recovery], in: story.nation)
+    }
+    #expect(fault?.refusalCode == "fund.not_approved")
+  }
+
+  @Test(
+    "A correction does not take over another claim that has its name",
+    arguments: [("REFUND", 30_000), ("RECOVERY", -80_000)])
+  func takenName(business: String, fen: Int) async throws {
+    let (story, claim) = try await paidTwice()
+    let payment = try #require(try story.state(claim).overpaid.first)
+    let facts: [String: Any] = [
+      "business": business, "agency": "bureau", "insurance": "310", "askedFen": fen,
+      "date": story.hainan.chain["insurance"].today.number,
+      "basis": fen > 0 ? "task/460000:T1" : "payment/\(payment)",
+    ]
+    try await story.hainan.importClaim(
+      ["name": "\(payment)-W1", "person": "X7", "facts": facts], updates: false)
+
+    let made = try await correct(claim, in: story, confirmedFen: -80_000)
+    #expect(made.correction == "\(payment)-W2" && made.differenceFen == -80_000)
+    #expect(try story.state("\(payment)-W1").status == .submitted)
+    #expect(try await correct(claim, in: story).correction == made.correction)
+  }
+
+  private func paidTwice() async throws -> (PaperStory, String) {
     let story = try await PaperStory()
     try await story.issue(story.file.file)
     story.hainan.mistakenAccounts = [Bill.account]
@@ -88,15 +139,7 @@ import Testing
     let (name, first) = try #require(try story.hainan.mistakenPayment(to: Bill.account))
     try await story.hainan.correctToPaid(name, in: first.facts.batch)
     try await story.nation.settle()
-
-    #expect(try await told(in: story) == ["\(claim) 80000 payment false"])
-    #expect(try await correct(claim, in: story, rehearses: true).differenceFen == -80_000)
-    let recovery = try await approveCorrection(of: claim, in: story)
-    #expect(try await correct(claim, in: story).correction == recovery)
-    #expect(try await told(in: story) == ["\(recovery) 80000 payment true"])
-    try await story.hainan.pay([recovery], in: story.nation)
-    #expect(try await story.hainan.chain["insurance"].debts().isEmpty)
-    #expect(try await correct(claim, in: story).correction == nil)
+    return (story, claim)
   }
 
   private func paid() async throws -> (PaperStory, String) {

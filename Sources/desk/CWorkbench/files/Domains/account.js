@@ -1,6 +1,6 @@
 // Is this person in order, and who read what?
 
-import { call, desk, hasRole, randomName } from '../api.js';
+import { call, desk, hasRole, Problem, randomName } from '../api.js';
 import { contents, hasOwnRight } from '../contents.js';
 import { h, svg } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
@@ -84,6 +84,27 @@ function nameDialog({ key }) {
     }));
 }
 
+/** A reviewer who came from the queue has seen neither a name nor a number. */
+const isIdentified = (key) => Boolean(holders.get(key)?.isNamed) || !holders.get(key)?.who.account;
+
+function identification({ key, value }) {
+  const waits = value.changes.length > 0
+    || value.standings.some(({ kind, status }) => status === 'PROPOSED' || CONFIRMED_LATER.includes(kind));
+  if (!waits || isIdentified(key) || !hasRole('reviewer')) return null;
+  const label = t('材料上的身份证号或单位代码', "The identity number or unit's code on the papers");
+  return section(t('复核之前：是谁的材料？', 'Before you confirm: whose papers are these?'), null,
+    form([textControl('person', label, '', { class: 'masked' })], t('核对', 'Compare'), async ({ person }) => {
+      for (const who of [{ person }, { unit: person }]) {
+        if ((await call('POST', '/persons', who)).account !== key) continue;
+        accountAddress({ key }, who);
+        return redraw({});
+      }
+      throw new Problem({ code: 'request.invalid', field: 'person' }).saying(
+        t('这个账户不是材料上的人。', 'This account belongs to somebody else.'),
+        t('请核对号码。号码无误的，不要复核，请告知登记的同事。', 'Check the number. If it is right, do not confirm the entry, and tell its author.'));
+    }));
+}
+
 const listPage = () => [
   heading({
     title: t('要看谁的账户？', 'Whose account do you need?'),
@@ -118,6 +139,7 @@ async function recordPage(kind, { key: handle, state }) {
   const claims = ofClaims.flatMap((one) => one.records);
   const [profile, debts] = await Promise.all([state.profile ??= profileOf(record),
     claims.some(({ value }) => value.debt || value.overpaid.length > 0) ? readDebts() : []]);
+  holder.isNamed = Boolean(profile.name);
   const own = debts.filter(({ claim }) => claims.some(({ key }) => key === claim));
   const number = profile.person ?? holder.who.person;
   // A phone number is no owner's number, so nothing is recorded under it.
@@ -151,6 +173,7 @@ async function recordPage(kind, { key: handle, state }) {
         who && hasRole('registrar') && button(t('出示授权码', 'One-time code'), () => showCode(who), { key: 'C' }),
         stepButtons(record), printButton()],
     }),
+    identification(record),
     columns([wide, timeline(record)],
       [standings(record), totals(lists), latestCheck(record), proofSection(record), factsSection(record)]),
   ];
@@ -233,7 +256,8 @@ function standings(record) {
         value.changes.includes(one) ? t('修改待复核', 'Change proposed') : said(one, 'status'),
         h('small', `${one.place} · ${day(one.fromDate)} – ${day(one.untilDate || '')}`),
         one.scope && h('small', one.kind === 'ENROLMENT' ? insuranceOf(one.scope) : recorded(one.scope)),
-        h('div.remedies', waits(one) && one.by !== desk.member && offer('confirmStanding', t('复核', 'Confirm'), one),
+        h('div.remedies', waits(one) && one.by !== desk.member && isIdentified(record.key)
+          && offer('confirmStanding', t('复核', 'Confirm'), one),
           one.status !== 'ENDED' && !value.changes.includes(one) && offer('endStanding', t('终止', 'End'), one)),
       ]])));
 }
@@ -280,9 +304,9 @@ export const account = {
   handle: (key) => holders.get(key)?.handle ?? '',
   further: [],
   keys: { setStanding: 'S', confirmStanding: 'A' },
-  offers: (step, { value }) => ({
+  offers: (step, { key, value }) => ({
     endTag: value.tags.length > 0, adoptFiling: false,
-    confirmStanding: [...value.standings, ...value.changes].some(({ kind, status }) =>
+    confirmStanding: isIdentified(key) && [...value.standings, ...value.changes].some(({ kind, status }) =>
       status === 'PROPOSED' || CONFIRMED_LATER.includes(kind)),
   })[step],
   proposes: () => ({ standing: { status: null, by: null }, check: { timeMs: null }, tag: null }),

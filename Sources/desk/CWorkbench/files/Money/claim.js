@@ -346,12 +346,14 @@ function invoiceSection(invoice, claim, state, isShown) {
 async function receipt(record) {
   const { url } = await call('GET', '/patientPage');
   const { facts } = record.value;
+  const fen = grantedOf(record) ?? 0;
   dialog(t('受理回执', 'Receipt'), pairs([
     [t('受理单号', 'Number'), recorded(record.key)],
     [t('受理单位', 'Agency'), recorded(us.organisations[facts.agency])],
-    [t('受理日期', 'Day'), day(facts.date)], [word('invoice'), joined(facts.invoices)],
-    [t('费用总额', 'Total costs'), yuan(facts.totalFen)],
-    [t('核定支付（以终审为准）', 'Granted, unless a review changes it'), yuan(grantedOf(record) ?? 0)],
+    [t('受理日期', 'Day'), day(facts.date)],
+    ...fen < 0 ? [[t('应退回基金（以终审为准）', 'To repay, unless a review changes it'), yuan(-fen)]] : [
+      [word('invoice'), joined(facts.invoices)], [t('费用总额', 'Total costs'), yuan(facts.totalFen)],
+      [t('核定支付（以终审为准）', 'Granted, unless a review changes it'), yuan(fen)]],
   ]), url && h('div.code', await qrCode(`${url}/claims`),
     note(t('扫码查看报销进度，以及谁看过您的记录。', 'Scan to see the progress, and who read your records.'))),
   h('div.actions', printButton())).classList.add('receipt');

@@ -4,7 +4,7 @@ import { call, pathOf } from '../api.js';
 import { fill } from '../dom.js';
 import { control, valuesOf } from '../forms.js';
 import { addressOf, kindNamed } from '../kinds.js';
-import { announce, badge, closeDialogs, note } from '../parts.js';
+import { announce, badge, closeDialogs, note, recorded } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { take } from '../steps.js';
@@ -14,6 +14,7 @@ import { doubtControl } from './grant.js';
 import { guardsPayees } from './needs.js';
 import { payeeControls, payeeOf } from './payee.js';
 import { refusal } from './refusals.js';
+import { sumsOf, sumWords } from './sums.js';
 import { visitTables } from './visits.js';
 import { ask, run } from './work.js';
 
@@ -38,8 +39,12 @@ export async function proposeCorrection(key, title, typed = {}) {
     await call('POST', `${pathOf(record.kind, key)}/correct?rehearse=true`, typed)
       .catch((error) => ({ problem: error }));
   if (correction) {
-    announce(t('差额已有报销单在办。', 'A claim moves the difference already.'));
-    return open(correction);
+    return ask(title, [recorded(correction), t(` 正在办理：${sumWords(sumsOf([differenceFen]))}。`,
+      ` is under way: ${sumWords(sumsOf([differenceFen]))}.`)], async () => open(correction), {
+      action: t('打开它', 'Open it'),
+      above: note(t('一个人的差额一次只办一张。它终审之后，再来办其余的。',
+        "A person's differences are corrected one at a time. Come back for the rest after its approval.")),
+    });
   }
   const facts = [
     control({ name: 'invoice', type: 'string',

@@ -72,7 +72,8 @@ function payeeButton(period, rows, isMain) {
   /** @param {File[]} files */
   function open([file]) {
     const replace = control({ name: 'replace', type: 'bool',
-      title: t('替换已录入而不同的账户', 'Replace entered accounts that differ') }, false);
+      title: t('替换已录入而不同的户名或账号。只改开户行的，请告知基金财务岗',
+        'Replace entered names or accounts that differ. If only the bank differs, tell the treasurer') }, false);
     ask(title, t('请用本岗位照定点协议原件自己做的表，不要用别人给的。',
       "Use a table that your position made from the institutions' original agreements."),
     ({ table: choices, ...more }, say) =>
@@ -99,10 +100,17 @@ function reviewButton(period, step, rows, isMain) {
     const reason = control({ name: 'reason', type: 'string', title: word('reason') }, '');
     const despite = control({ name: 'despiteDifferences', type: 'bool',
       title: t('已知有差异，仍然通过', 'Approve despite differences') }, false);
-    despite.element.addEventListener('input', () =>
-      reason.element.querySelector('input')?.toggleAttribute('required', Boolean(despite.read())));
+    const question = h('span');
+    function follow() {
+      const isWhole = !isLast || Boolean(despite.read());
+      const passing = rows.filter((row) => isWhole || row.pairs.differ === 0);
+      fill(question, `${sumWords(sumsOf(passing.map(fenOf)))}${t('？', '?')}`);
+      reason.element.querySelector('input')?.toggleAttribute('required', Boolean(despite.read()));
+    }
+    despite.element.addEventListener('input', follow);
+    follow();
     const totalFen = amounts.reduce((sum, fen) => sum + fen, 0);
-    ask(verb, `${sumWords(sumsOf(amounts))}${t('？', '?')}`,
+    ask(verb, question,
       (values, say) => taking(period, step, verb)({ ...values, totalFen }, say), {
         controls: [reason, ...isLast && rows.some((row) => row.refusal || row.pairs.differ > 0) ? [despite] : []],
         above: differing > 0 && message('wait',
@@ -213,7 +221,7 @@ export async function monthPage(_, { key, state }) {
     heading({
       above: word('month'), title: key, actions: await actionsOf(key, rows, state),
       answer: rows.length === 0 ? t('这个月没有结算。', 'The month has no settlements.')
-        : [t(`${parties} 家机构或省份：`, `Institutions and provinces: ${parties}. `), h('strong', sumWords(sumsOf(rows.map(fenOf))))],
+        : [t(`${parties} 家机构或省份：`, `${parties} institutions or provinces: `), h('strong', sumWords(sumsOf(rows.map(fenOf))))],
     }),
     state.done && outcome(state.done),
     rows.length > 0 && [summary(rows),

@@ -110,11 +110,12 @@ export async function payablePage(kind, { query, state }) {
   const { out, back } = sumsOf(singles.map(grantedOf));
   const periods = [...new Set(all.filter((one) => !singles.includes(one)).map(({ value }) => value.facts.period))];
   const paying = singles.length - back.count;
+  const collecting = back.count > 0 && t(`${back.count} 张追回单待收款，共 ${yuan(back.fen)}。`,
+    `To collect: ${back.count}, ${yuan(back.fen)} in all.`);
   const top = [heading({
-    title: paying === 0 ? t('没有待拨付的报销单。', 'No claim waits for payment.')
+    title: paying === 0 ? collecting || t('没有待拨付的报销单。', 'No claim waits for payment.')
       : t(`${paying} 张报销单待拨付，共 ${yuan(out.fen)}。`, `${counted(paying, 'claim')} to pay, ${yuan(out.fen)} in all.`),
-    below: back.count > 0
-      ? t(`另有 ${back.count} 张追回单待收款，共 ${yuan(back.fen)}。`, `To collect: ${back.count}, ${yuan(back.fen)} in all.`)
+    below: paying > 0 ? collecting
       : all.length === 0 && t('终审通过的报销单会列在这里。', 'Approved claims appear here.'),
     actions: button(t('用收款明细表', 'From a payee table'), () => chooseFiles(fromTable), { key: 'I' }),
   }), periods.map((period) => message('', h('p', link(`/month/${period}`,

@@ -111,7 +111,9 @@ function repaymentNote({ fen, cause, isApproved, bank, account }, number) {
     [t('应退回', 'To repay'), h('strong', yuan(fen))],
     [t('原因', 'Why'), causes[cause] ?? t('重新核算后，应报销的比已付的少。', 'Calculated again, less is due than was paid.')],
     account ? [t('退到', 'Where'), recorded(bank ?? ''), h('small', account),
-      h('small', t('附言请写 ', 'Reference: '), numberOf(number))]
+      h('small', isApproved ? [t('附言请写 ', 'Reference: '), numberOf(number)]
+        : t('请先不要汇款。追回审核通过后，这里会给出附言。',
+          'Do not transfer it yet. The reference appears here once the recovery is approved.'))]
       : [t('退到', 'Where'), t('请向经办机构询问账号。', 'Ask the agency for its account.')],
   ]), !isApproved && cause === 'invoice' && note(t('如果医院重开了票据，请先带新票据到窗口，可以抵扣。',
     'If the hospital has issued a new invoice, bring it to the counter first: it is set off.')));
