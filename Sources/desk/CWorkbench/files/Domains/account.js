@@ -302,6 +302,7 @@ export const account = {
   },
   isPersonal: true,
   handle: (key) => holders.get(key)?.handle ?? '',
+  addressOf: accountAddress,
   further: [],
   keys: { setStanding: 'S', confirmStanding: 'A' },
   offers: (step, { key, value }) => ({

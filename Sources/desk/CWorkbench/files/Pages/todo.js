@@ -2,7 +2,6 @@
 
 import { call, desk, hasRole } from '../api.js';
 import { h } from '../dom.js';
-import { accountAddress } from '../Domains/account.js';
 import { waitingIn } from '../eyes.js';
 import { addressOf, kindNamed, linkTo, member, recordTable, statusOf, titleOf } from '../kinds.js';
 import { waitingSince } from '../Money/stages.js';
@@ -78,7 +77,7 @@ async function secondSteps() {
   return steps.filter(({ kind }) => kindNamed(kind)).map(({ step, kind: name, key, by }) => {
     const record = { kind: kindNamed(name), key };
     const address = step === 'putPaper' ? `/paper?${new URLSearchParams({ invoice: key })}`
-      : (name === 'account' ? accountAddress : addressOf)(record);
+      : (record.kind.addressOf ?? addressOf)(record);
     return {
       stage: 'review', address, grade: 'reported', act: acts[step] ?? stepWord({ name: step }, record.kind),
       about: [word(name), name !== 'account' && [' ', recorded(titleOf(record))], by && h('small', member(by))],
