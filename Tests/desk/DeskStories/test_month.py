@@ -118,7 +118,7 @@ class Month(unittest.TestCase):
     def test_a_treasurer_makes_the_batch_whose_sum_the_month_showed(self):
         self.record("settlement", *(settlement(f"P{n}", f"P{n}", 20210105) for n in (1, 2)))
         month, treasurer = "/v1/months/202101", self.world.desk("treasurer")
-        treasurer = treasurer.program("cashier", "clerk")
+        treasurer = treasurer.program("cashier", "clerk,treasurer")
         self.approve(202101)
         for desk in (self.handler, self.first):
             table = "医疗机构,收款人,收款账号\nP1,示例医院,9900000000000302\n"

@@ -106,20 +106,20 @@ extension Session {
     return result
   }
 
-  /// What a correction would move. A calculation alone knows neither debts nor earlier corrections.
+  /// If the calculation has changed, what a correction moves. A calculation alone knows neither
+  /// debts nor earlier corrections.
   private func difference(of claim: ClaimState, named name: String, calculatedFen: Int64?)
     async throws -> Int64
   {
     let fen = calculatedFen.map { $0 - claim.coveredFen } ?? 0
-    guard fen != 0 || claim.debt.lapsedFen > 0 else { return 0 }
+    guard fen != 0 else { return 0 }
     guard claim.status == .paid, claim.facts.corrects.isEmpty else {
       return claim.debt.causes.isEmpty ? fen : 0
     }
     do {
       var correction = try await ClaimCorrection(of: name, in: self)
       correction.assessing.opens = false
-      let outcome = try await correction.preview()
-      return outcome.correction == nil ? outcome.differenceFen : 0
+      return try await correction.preview().differenceFen
     } catch  where error.stopsCalculation {
       notify("warning: \(name) is not compared: \("\(error)")")
       return 0

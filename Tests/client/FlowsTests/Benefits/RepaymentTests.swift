@@ -25,7 +25,9 @@ import Testing
 
     let shown = try await correct(claim, in: story, rehearses: true)
     #expect(shown.differenceFen == fen && shown.correction == nil && shown.obstacle == nil)
-    #expect(try await differences(notedFor: claim, by: handler) == ["\(Fen(rawValue: fen))"])
+    // A reversal alone is a debt, and leaves the calculation as it was.
+    let noted = change == .reversal ? [] : ["\(Fen(rawValue: fen))"]
+    #expect(try await differences(notedFor: claim, by: handler) == noted)
     await #expect(throws: Objection.self) {
       try await correct(claim, in: story, confirmedFen: fen + 1)
     }
@@ -34,7 +36,7 @@ import Testing
     let made = try #require(try await correct(claim, in: story, confirmedFen: fen).correction)
     #expect(try story.state(made).grantedFen == fen)
     #expect(try await correct(claim, in: story, rehearses: true).correction == made)
-    #expect(try await differences(notedFor: claim, by: handler) == [])
+    #expect(try await differences(notedFor: claim, by: handler) == noted)
   }
 
   @Test("The preview of an unpaid claim names the refusal that would follow")
