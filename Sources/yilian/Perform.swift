@@ -83,8 +83,8 @@ struct CallOptions: ParsableArguments {
     guard !json else { return }
     guard !plan.skipped.contains(Plan.unreadCause) else {
       return Terminal.print(
-        "the member may take this step, but may not read all that it changes, so only the real step "
-          + "checks the rest; nothing was submitted")
+        "the member may take this step, but may not read all that it changes, so only the real "
+          + "step checks the rest; nothing was submitted")
     }
     if session.dryRun == .recordsReadings {
       Terminal.print("the contract would accept it; nothing was submitted but any reading of files")
