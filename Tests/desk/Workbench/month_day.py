@@ -1,7 +1,7 @@
 """Counts each position's clicks, entries and chosen files for a month with all six funds.
 
 usage: INSTITUTIONS=2000 WORKBENCH_PATIENCE_MS=1800000 scripts/test-workbench FOLDER \
-         --pattern month_actions.py
+         --pattern month_day.py
 """
 
 import json
