@@ -147,7 +147,7 @@ extension MonthRow {
     return unnamed.map { "\($0.name) has no confirmed payee: two members run 'month payees'" }
   }
 
-  /// What the payee of one of its claims lacks for a batch.
+  /// The step that the payee of one of its claims still needs for a batch.
   func payeeNeed(of claim: ClaimState) -> PayeeNeed? {
     guard claim.payee.confirmedBy.isEmpty else { return nil }
     guard claim.hasPayee else { return .entry }

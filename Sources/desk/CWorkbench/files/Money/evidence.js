@@ -1,4 +1,4 @@
-// What a claim without invoices rests on: its month's settlements, the claim that it corrects, or
+// The evidence of a claim without invoices: its month's settlements, the claim that it corrects, or
 // the record that it names.
 
 import { call } from '../api.js';

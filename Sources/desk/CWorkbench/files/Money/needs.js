@@ -1,4 +1,4 @@
-// What a claim lacks for a batch. Queues, claims' pages and the treasurer's list all ask here.
+// A claim's unmet needs for a batch. Queues, claims' pages and the treasurer's list all ask here.
 
 import { us } from '../typed.js';
 import { listed, t } from '../words.js';
