@@ -6,6 +6,7 @@ Its outside world is played here: finance records invoices, and hospitals report
 import base64
 import functools
 import json
+import tempfile
 from urllib.error import HTTPError
 from urllib.request import ProxyHandler, Request, build_opener
 
@@ -72,7 +73,10 @@ def start():
 
 
 def stop():
+    """Keeps the logs under another name, so that the next story can start an office of its own."""
     network.yilian("network", "stop", home=NETWORK)
+    NETWORK.rename(tempfile.mkdtemp(prefix="office-", dir=network.FOLDER))
+    token.cache_clear()
 
 
 def settings(login="admin"):
