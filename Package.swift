@@ -700,7 +700,7 @@ let clientTests = area(
       dependencies: [
         "Workflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "BuiltinContracts",
         "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
-        "MemoryNation", "Execution", "Connector", "GatewayKit", "YilianGateway",
+        "MemoryNation", "NodeAssembly", "Execution", "Connector", "GatewayKit", "YilianGateway",
         "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(

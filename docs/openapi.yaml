@@ -113,6 +113,7 @@ paths:
       summary: Receipts of an executed transaction, each with its log proof.
       parameters:
         - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/known_epoch"}
       responses:
         "200":
           description: The answer.
@@ -132,6 +133,8 @@ paths:
       summary: Values of several assets, or proof that they do not exist, under one header.
       description: >-
         1 to 1,024 names. The answer covers the first names, up to 8 MiB of proofs, and at least one.
+      parameters:
+        - {$ref: "#/components/parameters/known_epoch"}
       requestBody:
         required: true
         content:
@@ -154,6 +157,36 @@ paths:
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
         "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/trails:
+    post:
+      operationId: trails
+      summary: The newest events of several assets, or proof that they do not exist, under one header.
+      description: >-
+        1 to 1,024 names. The answer covers the first names, up to 8 MiB of proofs, and at least one.
+      parameters:
+        - {$ref: "#/components/parameters/known_epoch"}
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/AssetsRequest"}}
+          application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+      responses:
+        "200":
+          description: One trail or absence for each name, in the order asked.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/ProofBundle"}}
+            application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
   /v1/assets/{namespace}/{key}:
     get:
       operationId: asset
@@ -162,6 +195,7 @@ paths:
         - {$ref: "#/components/parameters/namespace"}
         - {$ref: "#/components/parameters/key"}
         - {$ref: "#/components/parameters/at_least"}
+        - {$ref: "#/components/parameters/known_epoch"}
       responses:
         "200":
           description: The value or the absence, proven.
@@ -185,6 +219,7 @@ paths:
         - {$ref: "#/components/parameters/namespace"}
         - {$ref: "#/components/parameters/key"}
         - {$ref: "#/components/parameters/at_least"}
+        - {$ref: "#/components/parameters/known_epoch"}
       responses:
         "200":
           description: The history or the absence, proven.
@@ -208,6 +243,7 @@ paths:
         - {$ref: "#/components/parameters/namespace"}
         - {$ref: "#/components/parameters/key"}
         - {$ref: "#/components/parameters/at_least"}
+        - {$ref: "#/components/parameters/known_epoch"}
       responses:
         "200":
           description: The history, then up to 8 MiB of values that the caller may see; or the absence.
@@ -329,6 +365,7 @@ paths:
       summary: One record of the operation log.
       parameters:
         - {$ref: "#/components/parameters/position"}
+        - {$ref: "#/components/parameters/known_epoch"}
       responses:
         "200":
           description: The record, proven.
@@ -350,6 +387,7 @@ paths:
       summary: Proof that an older log is a prefix of the newest proven one.
       parameters:
         - {$ref: "#/components/parameters/consistency_from"}
+        - {$ref: "#/components/parameters/known_epoch"}
       responses:
         "200":
           description: The consistency, proven.
@@ -407,6 +445,8 @@ paths:
       description: >-
         The member signs the query, a QueryBody of at most 4,096 bytes. It names an access (`use`): an asset
         which declares on the ledger that the member decrypts this record.
+      parameters:
+        - {$ref: "#/components/parameters/known_epoch"}
       requestBody:
         required: true
         content:
@@ -437,6 +477,8 @@ paths:
       description: >-
         The member signs the query, a QueryBody of at most 32 KiB with `use` and 1 to 64 `contents`. Each is
         judged as by /v1/sealed. The answer covers the first of them, up to 8 MiB, and at least one.
+      parameters:
+        - {$ref: "#/components/parameters/known_epoch"}
       requestBody:
         required: true
         content:
@@ -563,6 +605,38 @@ paths:
         "431": {$ref: "#/components/responses/HeadTooLarge"}
         "500": {$ref: "#/components/responses/Failed"}
         "503": {$ref: "#/components/responses/Overloaded"}
+  /v1/log/search:
+    post:
+      operationId: logSearch
+      summary: Events of some namespaces with their details, from a stretch of the log of any length.
+      description: >-
+        A namespace may be followed by a slash and a text that the asset's key must contain. The answer ends after
+        `limit` events, 8 MiB of events or two seconds, or where the header's log ends. A search takes the place of
+        an event stream.
+      parameters:
+        - {$ref: "#/components/parameters/before"}
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/LogPageRequest"}}
+          application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+      responses:
+        "200":
+          description: The page. That it lacks no event is not proven.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/LogPage"}}
+            application/x-protobuf: {schema: {$ref: "#/components/schemas/Binary"}}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "405": {$ref: "#/components/responses/WrongMethod"}
+        "409": {$ref: "#/components/responses/OtherChain"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/UnsupportedMediaType"}
+        "429": {$ref: "#/components/responses/Overloaded"}
+        "431": {$ref: "#/components/responses/HeadTooLarge"}
+        "500": {$ref: "#/components/responses/Failed"}
+        "503": {$ref: "#/components/responses/Overloaded"}
   /v1/events:
     get:
       operationId: events
@@ -635,6 +709,18 @@ paths:
             text/plain: {schema: {type: string}}
 components:
   parameters:
+    known_epoch:
+      name: Yilian-Known-Epoch
+      in: header
+      description: >-
+        The hash of the header in the newest link that the caller has proven. The proof then has only the later
+        links. If the node has no such link, the proof is whole.
+      schema: {type: string, pattern: "^[0-9a-fA-F]{64}$"}
+    before:
+      name: before
+      in: query
+      description: The position before which the search ends; by default the end of the log.
+      schema: {type: integer, minimum: 0}
     id:
       name: id
       in: path

@@ -23,6 +23,12 @@ final class EpochGuide: Sendable {
     }
   }
 
+  /// The links from the first epoch to one that is proven, as they were checked.
+  func links(to epoch: UInt64) -> [WireEpochLink] {
+    let links = current.withLock { $0.epochs.links }
+    return links.count > epoch ? Array(links[..<Int(epoch)]) : links
+  }
+
   /// What this bundle's header proves need not be judged again.
   func remember(_ bundle: WireProofBundle, _ verified: VerifiedBundle) {
     current.withLock { $0.remember(bundle.header, verified) }

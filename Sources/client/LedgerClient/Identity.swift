@@ -1,5 +1,6 @@
 public import Cryptography
 internal import LedgerModel
+internal import Synchronization
 
 /// A member with the private keys to sign and to open sealed content.
 public struct Identity: Sendable {
@@ -34,6 +35,19 @@ public struct Identity: Sendable {
   package func sealing(named keyID: [UInt8], suite: any CryptoSuite) -> PrivateKey {
     sealingKeys.first { Member.keyID(of: $0.publicKey.encoded, suite: suite) == keyID }
       ?? sealing
+  }
+
+  /// Opens the chain's index key. A device is asked each time, since its owner may have withdrawn
+  /// it.
+  func unwrap(indexKey wrapped: [UInt8], suite: any CryptoSuite) throws(CryptographyFault)
+    -> SecretBytes
+  {
+    if let kept = keys.indexKey.withLock({ $0 }), kept.wrapped == wrapped { return kept.key }
+    let key = try unwrap(wrapped, suite: suite)
+    if sealingKeys.allSatisfy({ $0.device == nil }) {
+      keys.indexKey.withLock { $0 = (wrapped, key) }
+    }
+    return key
   }
 
   /// Opens a secret that does not say to which of the member's keys it is wrapped.

@@ -22,6 +22,8 @@ final class KeyRing: Sendable {
   /// The pair that signs comes first.
   private let ring: Mutex<(first: Pair, others: [Pair], absent: [PrivateKey])>
   private let findNew: @Sendable () async -> Found?
+  /// The index key that was last unwrapped, with its wrapped form.
+  let indexKey: Mutex<(wrapped: [UInt8], key: SecretBytes)?> = Mutex(nil)
 
   init(
     _ first: Pair, others: [Pair] = [], absent: [PrivateKey] = [],

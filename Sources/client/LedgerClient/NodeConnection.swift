@@ -26,6 +26,8 @@ public struct NodeConnection: Sendable {
   /// Who asks, on which chain; without it a stranger.
   private var asker: (asker: Asker, genesis: Genesis)?
   private var responder: Responder?
+  /// With it, proofs come without the links up to this epoch.
+  var knownEpoch: KnownEpoch?
   var health: NodeHealth = NodeHealth()
 
   /// The member who asks; `nil` for a stranger.
@@ -33,8 +35,8 @@ public struct NodeConnection: Sendable {
 
   /// Answers a request in the place of a node. The member is `nil` for a stranger.
   package typealias Responder =
-    @Sendable (_ path: String, _ body: [UInt8]?, _ member: String?) async throws(ClientFault)
-    -> [UInt8]
+    @Sendable (_ path: String, _ body: [UInt8]?, _ member: String?, _ known: KnownEpoch?)
+    async throws(ClientFault) -> [UInt8]
 
   /// Prepares a connection; nothing is sent before the first question.
   /// - Parameters:
@@ -134,7 +136,8 @@ public struct NodeConnection: Sendable {
     _ path: String, post body: [UInt8]? = nil, accepting: [UInt] = [200], isPublic: Bool = true
   ) async throws(ClientFault) -> [UInt8] {
     if let responder {
-      return try await responder(path, body, isPublic ? nil : asker?.asker.identity()?.member)
+      let member = isPublic ? nil : try asker?.asker.identity()?.member
+      return try await responder(path, body, member, knownEpoch)
     }
     let deadline = NIODeadline.now() + TimeAmount(timeout)
     let turn = asker?.asker.turn
@@ -179,6 +182,7 @@ public struct NodeConnection: Sendable {
   func request(_ path: String, post body: HTTPClientRequest.Body?) -> HTTPClientRequest {
     var request = HTTPClientRequest(url: url + path)
     request.headers = HTTPHeaders([("accept", Self.mediaType)])
+    if let knownEpoch { request.headers.add(name: KnownEpoch.field, value: knownEpoch.hex) }
     if let body {
       request.method = .POST
       request.headers.add(name: "content-type", value: Self.mediaType)

@@ -44,6 +44,7 @@ extension RemoteLedger {
 
   /// The values of any number of assets, in order; `nil`: proven not to exist.
   public func allValues(of assets: [AssetID]) async throws(LedgerClientFault) -> [ProvenValue?] {
+    if assets == [ChainSettings.asset] { return try await registered(assets).values }
     var all: [ProvenValue?] = []
     while all.count < assets.count {
       all += try await values(of: Array(assets[all.count...].prefix(Self.assetsAtOnce))).values
@@ -52,7 +53,7 @@ extension RemoteLedger {
   }
 
   /// Most assets that one question is about.
-  static let assetsAtOnce = 1_024
+  package static let assetsAtOnce = 1_024
 
   /// What this chain was decided to believe of another.
   public func trustedChain(
@@ -112,10 +113,10 @@ extension RemoteLedger {
   /// The receipt at a position of the operation log, proven.
   public func receipt(at position: UInt64) async throws(LedgerClientFault) -> Receipt {
     let seen = seenState
-    let bundle = try await asking { () async throws(ClientFault) in
-      try await connection.logRecord(at: position)
+    var bundle = try await asking { () async throws(ClientFault) in
+      try await prover.logRecord(at: position)
     }
-    let facts = try checked(bundle, since: seen).facts
+    let facts = try checked(&bundle, since: seen).facts
     guard case .receipt(let receipt, position)? = facts.first else {
       throw .notProven(
         .otherAnswer(expected: "receipt at \(position)", found: "something else"))

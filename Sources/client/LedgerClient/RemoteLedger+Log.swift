@@ -9,10 +9,10 @@ extension RemoteLedger {
     at position: UInt64
   ) async throws(LedgerClientFault) -> (event: AssetEvent, bundle: WireProofBundle) {
     let seen = seenState
-    let bundle = try await asking { () async throws(ClientFault) in
-      try await connection.logRecord(at: position)
+    var bundle = try await asking { () async throws(ClientFault) in
+      try await prover.logRecord(at: position)
     }
-    let facts = try checked(bundle, since: seen).facts
+    let facts = try checked(&bundle, since: seen).facts
     guard facts.count == 1, case .event(let event, position) = facts[0] else {
       throw .notProven(.otherAnswer(expected: "event \(position)", found: "something else"))
     }

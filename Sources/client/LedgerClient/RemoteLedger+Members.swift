@@ -9,7 +9,11 @@ public import Wire
 extension RemoteLedger {
   /// The member of this id, proven.
   public func member(_ id: String) async throws(LedgerClientFault) -> Member {
-    guard let value = try await registered(Member.asset(id)).fact else {
+    try member(id, in: await registered(Member.asset(id)).fact)
+  }
+
+  private func member(_ id: String, in value: ProvenValue?) throws(LedgerClientFault) -> Member {
+    guard let value else {
       throw .refused(.unknownMember, field: "member", value: id)
     }
     do { return try Member(decoding: value.value) } catch { throw .notProven(.malformed(error)) }
@@ -17,23 +21,28 @@ extension RemoteLedger {
 
   /// The chain's blind index under its newest key, which the member must have.
   public func blindIndex(for identity: Identity) async throws(LedgerClientFault) -> BlindIndex {
-    guard let index = try await newestIndex(for: identity) else {
+    try await blindIndex(of: member(identity.member), identity)
+  }
+
+  private func blindIndex(of member: Member, _ identity: Identity) async throws(LedgerClientFault)
+    -> BlindIndex
+  {
+    guard !member.wrappedIndexKey.isEmpty else {
       throw .refused(
         code: "registry.no_index_key", field: "member", value: identity.member,
         remedy: "act as an index-key holder, or have the key given to this member: 'yilian "
           + "governance propose --give-index-key'")
     }
-    return index
+    // Anybody may read the registry, so no node need have refused a replaced key yet.
+    _ = try await identity.hasSigningKey(member.signingKey)
+    return try index(
+      under: member.wrappedIndexKey, generation: member.indexGeneration, for: identity)
   }
 
   /// The same, or `nil` for a member who was not given the key.
   public func newestIndex(for identity: Identity) async throws(LedgerClientFault) -> BlindIndex? {
     let member = try await member(identity.member)
-    guard !member.wrappedIndexKey.isEmpty else { return nil }
-    // Anybody may read the registry, so no node need have refused a replaced key yet.
-    _ = try await identity.hasSigningKey(member.signingKey)
-    return try index(
-      under: member.wrappedIndexKey, generation: member.indexGeneration, for: identity)
+    return member.wrappedIndexKey.isEmpty ? nil : try await blindIndex(of: member, identity)
   }
 
   /// The blind index under a key that is wrapped to this member.
@@ -42,7 +51,7 @@ extension RemoteLedger {
   ) throws(LedgerClientFault) -> BlindIndex {
     do {
       return BlindIndex(
-        key: try identity.unwrap(wrapped, suite: suite),
+        key: try identity.unwrap(indexKey: wrapped, suite: suite),
         generation: UInt8(truncatingIfNeeded: generation), suite: suite)
     } catch {
       throw LedgerClientFault(ofKey: error)
@@ -52,9 +61,9 @@ extension RemoteLedger {
   /// The blind index under each key that the chain had, the newest first: what was recorded before
   /// a key was replaced is found under that one.
   public func blindIndexes(for identity: Identity) async throws(LedgerClientFault) -> [BlindIndex] {
-    let newest = try await blindIndex(for: identity)
-    let record = try await indexKey()
-    // Replaced between the two answers.
+    let values = try await registered([Member.asset(identity.member), BlindIndexKey.asset]).values
+    let newest = try await blindIndex(of: member(identity.member, in: values[0]), identity)
+    let record = try indexKey(in: values[1])
     guard record.generation == newest.generation else {
       throw .refused(
         code: "registry.index_key_replaced", field: "generation", value: "\(record.generation)",
@@ -83,7 +92,11 @@ extension RemoteLedger {
 
   /// Who has the key of the blind index, and which it is; nobody and 0 if there is none.
   public func indexKey() async throws(LedgerClientFault) -> WireIndexKey {
-    guard let value = try await registered(BlindIndexKey.asset).fact else { return WireIndexKey() }
+    try indexKey(in: await registered(BlindIndexKey.asset).fact)
+  }
+
+  private func indexKey(in value: ProvenValue?) throws(LedgerClientFault) -> WireIndexKey {
+    guard let value else { return WireIndexKey() }
     do {
       return try BlindIndexKey.record(decoding: value.value)
     } catch {

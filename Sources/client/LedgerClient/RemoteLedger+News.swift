@@ -22,13 +22,34 @@ extension RemoteLedger {
     events: [(position: UInt64, event: AssetEvent)], next: UInt64
   ) {
     // Where none of them is for long, the caller still learns how far it has come.
-    let size = min(try await status().logSize, min(position, .max / 2) + 16_384)
+    let end = max(position, min(position, .max / 2) + Self.streamedMax)
+    return try await events(in: position..<end, matching: namespaces, most: count)
+  }
+
+  /// Records that one stream is read for.
+  private static let streamedMax: UInt64 = 16_384
+  /// Terms that a node searches for at once.
+  private static let termsMax: Int = 64
+
+  /// The first events of a stretch of the log, and where to go on.
+  /// - Parameter terms: Those of an `EventFilter`.
+  package func events(in positions: Range<UInt64>, matching terms: Set<String>, most count: Int)
+    async throws(LedgerClientFault) -> (events: LogEvents, next: UInt64)
+  {
+    if 1...Self.termsMax ~= terms.count,
+      let page = try await search(positions, for: terms, most: count)
+    {
+      return (page.events, page.next)
+    }
+    // The stream waits for the next record, and nodes of all releases have it.
+    let (position, filter) = (positions.lowerBound, EventFilter(terms))
+    let size = min(try await status().logSize, min(position, .max / 2) + Self.streamedMax)
     let node = connection
     let events: LogEvents
     let next: UInt64?
     do throws(ClientFault) {
       (events, next) = try await node.unlessLeft {
-        try await node.events(from: position, before: size, in: namespaces, most: count)
+        try await node.events(from: position, before: size, filter, most: count)
       }
     } catch {
       throw .node(error)
@@ -77,12 +98,12 @@ extension RemoteLedger {
 extension NodeConnection {
   /// - Returns: No position if the node has ended its events.
   fileprivate func events(
-    from position: UInt64, before size: UInt64, in namespaces: Set<String>, most count: Int
+    from position: UInt64, before size: UInt64, _ filter: EventFilter, most count: Int
   ) async throws -> (events: LogEvents, next: UInt64?) {
     var found: LogEvents = []
     for try await item in try await events(from: position) {
       if item.kind == .event, let event = try? AssetEvent(decoding: item.record.octets),
-        namespaces.contains(event.asset.namespace)
+        filter.takes(event.asset)
       {
         found.append((item.position, event))
       }

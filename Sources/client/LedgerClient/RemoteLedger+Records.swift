@@ -195,8 +195,10 @@ extension RemoteLedger {
     var listed = ListedRecords()
     var names: [AssetID] = []
     var values: [AssetID: ProvenValue] = [:]
-    for list in lists {
-      let (answer, records) = try await self.listed(in: list)
+    let answers = try await each(of: lists) { (ledger, list) async throws(LedgerClientFault) in
+      try await ledger.listed(in: list)
+    }
+    for (answer, records) in answers {
       for record in records { values[record.asset] = record }
       listed.header = answer.header
       guard let trail = answer.fact else { continue }
@@ -253,7 +255,7 @@ extension RemoteLedger {
   ) async throws(LedgerClientFault) -> Answer {
     var failure: CryptographyFault?
     let answer: Answer? = try await asking { () async throws(ClientFault) in
-      let node = connection
+      let node = prover
       return try await node.signing(as: identity, atMs: timeMs) {
         (key, timeMs) async throws(ClientFault) -> Answer? in
         let bytes = body(timeMs).encoded

@@ -46,12 +46,13 @@ extension RemoteLedger {
     (body.namespace, body.key) = (name.record.namespace, name.record.key)
     body.attachment = (name.attachment ?? []).data
     let seen = seenState
-    let response: WireSealedResponse = try await ask("/v1/sealed", by: identity, timeMs: timeMs) {
+    var response: WireSealedResponse = try await ask("/v1/sealed", by: identity, timeMs: timeMs) {
       body.timeMs = $0
       return body
     }
+    let facts = try checked(&response.bundle, since: seen).facts
     return try ProvenSealed(
-      name.record, facts: checked(response.bundle, since: seen).facts[...], bundle: response.bundle,
+      name.record, facts: facts[...], bundle: response.bundle,
       ciphertext: response.ciphertext.octets)
   }
 
@@ -93,7 +94,7 @@ extension RemoteLedger {
       }
     }
     let seen = seenState
-    let response: WireContentsResponse
+    var response: WireContentsResponse
     do {
       response = try await ask("/v1/contents", by: identity, timeMs: timeMs) {
         body.timeMs = $0
@@ -104,7 +105,7 @@ extension RemoteLedger {
       return names.count
     }
     let items = response.bundle.items
-    let facts = items.isEmpty ? [] : try checked(response.bundle, since: seen).facts
+    let facts = items.isEmpty ? [] : try checked(&response.bundle, since: seen).facts
     guard 1...names.count ~= response.answers.count, facts.count == items.count,
       response.answers.reduce(0, { $0 + Int($1.items) }) == items.count
     else { throw .notProven(.otherAnswer(expected: "contents", found: "something else")) }

@@ -8,6 +8,12 @@ public import Wire
 public struct RemoteLedger: Sendable {
   /// The node that is asked now.
   public var connection: NodeConnection { nodes.current }
+  /// The same node for proofs that `checked` makes whole.
+  var prover: NodeConnection {
+    var node = nodes.current
+    node.knownEpoch = guide.verifier.epochs.known
+    return node
+  }
   /// Where the nodes answer that this client knows.
   public var urls: [String] { nodes.urls }
 
@@ -24,6 +30,8 @@ public struct RemoteLedger: Sendable {
   var memory: ValueMemory?
   /// The sealed contents that came in a batch.
   var fetched: [SealedName: ProvenSealed] = [:]
+  /// The tasks with whose queries this client's are sent.
+  var group: QueryGroup.Seat?
   var nodes: NodeRing
   private var guide: EpochGuide
   private var seen: SeenState
@@ -57,7 +65,7 @@ public struct RemoteLedger: Sendable {
   /// The same ledger for a member, who is answered more than a stranger.
   public func asked(by asker: Asker) -> RemoteLedger {
     var copy = self
-    copy.nodes = nodes.asked(by: asker, on: genesis)
+    (copy.nodes, copy.group) = (nodes.asked(by: asker, on: genesis), nil)
     return copy
   }
 
@@ -79,9 +87,9 @@ public struct RemoteLedger: Sendable {
   /// The asset's value now, or `nil` if it is proven not to exist.
   public func value(of asset: AssetID) async throws(LedgerClientFault) -> ProvenAnswer<ProvenValue>
   {
-    if memory != nil { return try await values(of: [asset]).first }
+    if memory != nil || group != nil { return try await values(of: [asset]).first }
     let (bundle, verified) = try await proven { (height) async throws(ClientFault) in
-      try await connection.asset(namespace: asset.namespace, key: asset.key, atLeast: height)
+      try await prover.asset(namespace: asset.namespace, key: asset.key, atLeast: height)
     }
     switch verified.facts.first {
     case .value(let value) where value.asset == asset && verified.facts.count == 1:
@@ -94,48 +102,32 @@ public struct RemoteLedger: Sendable {
   }
 
   /// Values of several assets under one header: of the first so many that fit an answer, and at
-  /// least of one.
+  /// least of the first 16.
   /// - Parameters:
   ///   - assets: 1 to 1,024.
   ///   - told: A height at which something was recorded, as a node tells.
   public func values(
     of assets: [AssetID], atLeast told: UInt64 = 0
   ) async throws(LedgerClientFault) -> ProvenAnswers {
-    guard let memory else { return try await ask(for: assets, atLeast: told) }
-    return try await memory.values(of: assets, atLeast: told) {
-      () async throws(LedgerClientFault) in try await ask(for: assets, atLeast: told)
+    func ask() async throws(LedgerClientFault) -> ProvenAnswers {
+      try await items(AssetQuery(assets: assets, height: told)).values
     }
+    // A task of a group waits for nothing but that group.
+    guard let memory, group == nil else { return try await ask() }
+    return try await memory.values(of: assets, atLeast: told, ask: ask)
   }
 
-  private func ask(
-    for assets: [AssetID], atLeast told: UInt64
-  ) async throws(LedgerClientFault) -> ProvenAnswers {
-    var request = WireAssetsRequest()
-    request.assets = assets.map { asset in
-      var name = WireAssetName()
-      name.namespace = asset.namespace
-      name.key = asset.key
-      return name
+  /// The answer to a query: about its first so many assets, and at least about one.
+  func items(_ query: AssetQuery) async throws(LedgerClientFault) -> ProvenItems {
+    if let group, !query.assets.isEmpty { return try await group.answer(query).get() }
+    let (bundle, verified) = try await proven(atLeast: query.height) {
+      (height) async throws(ClientFault) in
+      let request = query.request(atLeast: height)
+      return query.withTrails ? try await prover.trails(request) : try await prover.assets(request)
     }
-    let (bundle, verified) = try await proven(atLeast: told) {
-      [request] (height) async throws(ClientFault) in
-      var request = request
-      request.atLeast = height
-      return try await connection.assets(request)
-    }
-    guard verified.facts.count <= assets.count else {
-      throw .notProven(
-        .otherAnswer(expected: "\(assets.count) values", found: "\(verified.facts.count)"))
-    }
-    var values: [ProvenValue?] = []
-    for (fact, asset) in zip(verified.facts, assets) {
-      switch fact {
-      case .value(let value) where value.asset == asset: values.append(value)
-      case .absence(asset): values.append(nil)
-      default: throw .notProven(.otherAnswer(expected: "\(asset)", found: "something else"))
-      }
-    }
-    return ProvenAnswers(values: values, header: verified.header, bundle: bundle)
+    let items = ProvenItems(facts: verified.facts, header: verified.header, bundle: bundle)
+    try items.check(against: query)
+    return try await continued(items, toEvents: query.events)
   }
 
   /// The asset's history, or `nil` if it is proven not to exist. Long ones are asked for page by
@@ -144,51 +136,43 @@ public struct RemoteLedger: Sendable {
   public func trail(
     of asset: AssetID, most: Int = .max
   ) async throws(LedgerClientFault) -> ProvenAnswer<ProvenTrail> {
-    let (bundle, verified) = try await proven { (height) async throws(ClientFault) in
-      try await connection.trail(namespace: asset.namespace, key: asset.key, atLeast: height)
-    }
-    guard verified.facts.count == 1 else {
-      throw .notProven(.otherAnswer(expected: "trail of \(asset)", found: "something else"))
-    }
-    return try await trail(of: asset, most: most, beginning: bundle, verified)
+    try await items(AssetQuery(assets: [asset], withTrails: true, events: most)).trail
   }
 
   /// The history of a list, and those of its records that came in the same answer.
   func listed(
     in list: AssetID
   ) async throws(LedgerClientFault) -> (ProvenAnswer<ProvenTrail>, records: [ProvenValue]) {
-    var (bundle, verified) = try await proven { (height) async throws(ClientFault) in
-      try await connection.listed(namespace: list.namespace, key: list.key, atLeast: height)
+    if group != nil { return (try await trail(of: list), []) }
+    let (bundle, verified) = try await proven { (height) async throws(ClientFault) in
+      try await prover.listed(namespace: list.namespace, key: list.key, atLeast: height)
     }
-    bundle.items = Array(bundle.items.prefix(1))
+    let all = ProvenItems(facts: verified.facts, header: verified.header, bundle: bundle)
+    // Only a list that exists is followed by anything.
+    let first = all.trail.fact == nil ? all : all.only([0])
+    try first.check(against: AssetQuery(assets: [list], withTrails: true))
     return (
-      try await trail(of: list, most: .max, beginning: bundle, verified),
+      try await continued(first, toEvents: .max).trail,
       verified.facts.compactMap { if case .value(let value) = $0 { value } else { nil } }
     )
   }
 
-  /// Asks for the pages before the one with which an answer begins.
-  private func trail(
-    of asset: AssetID, most: Int, beginning: WireProofBundle, _ verified: VerifiedBundle
-  ) async throws(LedgerClientFault) -> ProvenAnswer<ProvenTrail> {
-    var bundle = beginning
-    switch verified.facts.first {
-    case .trail(var trail) where trail.current.asset == asset:
-      while trail.eventCount < most, let position = trail.earlierPosition {
-        let page = try await asking { () async throws(ClientFault) in
-          try await connection.trailPage(endingAt: position)
-        }
-        do { try trail.take(page) } catch { throw .notProven(error) }
-        var item = WireProofItem()
-        item.page = page
-        bundle.items.append(item)
+  /// Asks for the pages before the one with which a single trail begins.
+  func continued(_ items: ProvenItems, toEvents most: Int) async throws(LedgerClientFault)
+    -> ProvenItems
+  {
+    guard items.facts.count == 1, case .trail(var trail) = items.facts[0] else { return items }
+    var bundle = items.bundle
+    while trail.eventCount < most, let position = trail.earlierPosition {
+      let page = try await asking { () async throws(ClientFault) in
+        try await connection.trailPage(endingAt: position)
       }
-      return ProvenAnswer(fact: trail, header: verified.header, bundle: bundle)
-    case .absence(asset) where verified.facts.count == 1:
-      return ProvenAnswer(fact: nil, header: verified.header, bundle: bundle)
-    default:
-      throw .notProven(.otherAnswer(expected: "trail of \(asset)", found: "something else"))
+      do { try trail.take(page) } catch { throw .notProven(error) }
+      var item = WireProofItem()
+      item.page = page
+      bundle.items.append(item)
     }
+    return ProvenItems(facts: [.trail(trail)], header: items.header, bundle: bundle)
   }
 
   /// Proof that the log was only appended to since an older header, with that header.
@@ -196,7 +180,7 @@ public struct RemoteLedger: Sendable {
     from height: UInt64
   ) async throws(LedgerClientFault) -> ProvenAnswer<BlockHeader> {
     let (bundle, verified) = try await proven { (_) async throws(ClientFault) in
-      try await connection.consistency(from: height)
+      try await prover.consistency(from: height)
     }
     guard case .consistency(let older) = verified.facts.first, older.height == height else {
       throw .notProven(.otherAnswer(expected: "consistency from \(height)", found: "another"))
@@ -330,7 +314,7 @@ public struct RemoteLedger: Sendable {
     of id: Digest
   ) async throws(LedgerClientFault) -> (receipts: [Receipt], bundle: WireProofBundle) {
     let (bundle, verified) = try await proven { (_) async throws(ClientFault) in
-      try await connection.receipts(of: id).bundle
+      try await prover.receipts(of: id).bundle
     }
     var receipts: [Receipt] = []
     for fact in verified.facts {
@@ -352,13 +336,13 @@ public struct RemoteLedger: Sendable {
   ) async throws(LedgerClientFault) -> (bundle: WireProofBundle, verified: VerifiedBundle) {
     try await withNodes { () async throws(LedgerClientFault) in
       let seen = seen.mark
-      let bundle: WireProofBundle
+      var bundle: WireProofBundle
       do throws(ClientFault) {
         bundle = try await ask(max(seen.height, told))
       } catch {
         throw .node(error)
       }
-      let verified = try checked(bundle, since: seen)
+      let verified = try checked(&bundle, since: seen)
       let height = verified.header.executed.height
       guard height >= told || told <= seen.height else {
         throw .notProven(.tooOld(wanted: told, proven: height))
@@ -397,16 +381,17 @@ public struct RemoteLedger: Sendable {
     }
   }
 
-  /// Checks a bundle and takes note of its state.
+  /// Checks a bundle, gives it all its links, and takes note of its state.
   /// - Parameter seen: The state that had been seen when the question was asked; others may have
   ///   seen more since.
   func checked(
-    _ bundle: WireProofBundle, since seen: SeenState.Mark
+    _ bundle: inout WireProofBundle, since seen: SeenState.Mark
   ) throws(LedgerClientFault) -> VerifiedBundle {
     guide.follow(bundle.epochs)
     let verified: VerifiedBundle
     do { verified = try guide.verifier.verify(bundle) } catch { throw .notProven(error) }
     guide.remember(bundle, verified)
+    bundle.epochs = guide.links(to: verified.header.epoch)
     let state = verified.header.executed
     guard state.logSize >= seen.logSize else {
       throw .notProven(.tooOld(wanted: seen.height, proven: state.height))

@@ -31,6 +31,17 @@ package struct Session: Sendable {
   /// The member who acts, as the chain has it now.
   package func member() async throws -> Member { try await ledger.member(identity.member) }
 
+  /// Reads something for each item, as `RemoteLedger.each` does.
+  package func each<Item: Sendable, Value: Sendable>(
+    of items: [Item], _ read: @escaping @Sendable (Session, Item) async throws -> Value
+  ) async throws -> [Value] {
+    try await ledger.each(of: items) { ledger, item in
+      var session = self
+      session.ledger = ledger
+      return try await read(session, item)
+    }
+  }
+
   /// The proven values of those assets that exist, and that the member may still ask for.
   package func visible(
     _ assets: [AssetID]

@@ -378,6 +378,9 @@ static const unsigned char file_static_Proofs_ed25519_js[] = {
 static const unsigned char file_static_Proofs_ledger_js[] = {
 #embed "files/Proofs/ledger.js"
 };
+static const unsigned char file_static_Proofs_links_js[] = {
+#embed "files/Proofs/links.js"
+};
 static const unsigned char file_static_Proofs_schemas_js[] = {
 #embed "files/Proofs/schemas.js"
 };
@@ -631,6 +634,7 @@ static const struct {
     {"/static/Proofs/commitment.js", file_static_Proofs_commitment_js, sizeof file_static_Proofs_commitment_js},
     {"/static/Proofs/ed25519.js", file_static_Proofs_ed25519_js, sizeof file_static_Proofs_ed25519_js},
     {"/static/Proofs/ledger.js", file_static_Proofs_ledger_js, sizeof file_static_Proofs_ledger_js},
+    {"/static/Proofs/links.js", file_static_Proofs_links_js, sizeof file_static_Proofs_links_js},
     {"/static/Proofs/schemas.js", file_static_Proofs_schemas_js, sizeof file_static_Proofs_schemas_js},
     {"/static/Proofs/sm2.js", file_static_Proofs_sm2_js, sizeof file_static_Proofs_sm2_js},
     {"/static/Proofs/sm3.js", file_static_Proofs_sm3_js, sizeof file_static_Proofs_sm3_js},

@@ -41,11 +41,14 @@ extension Ledger {
     from first: UInt64, to last: UInt64, limit: Int
   ) throws(LedgerFault) -> [WireEpochLink] {
     guard first < last, limit > 0 else { return [] }
+    let kept = keptLinks
+    // Each proof asks for all links, and so shares one array with the others.
+    if first == 0, last == kept.count, kept.count <= limit { return kept }
     var links: [WireEpochLink] = []
     for number in first..<last {
       guard links.count < limit else { break }
-      if let known = keptLink(number) {
-        links.append(known)
+      if number < kept.count {
+        links.append(kept[Int(number)])
         continue
       }
       guard let next = try epoch(number + 1) else {

@@ -22,7 +22,7 @@ public final class Ledger: Sendable {
   /// The newest journal record, and where its number is kept apart from the store (L10).
   let votes = Mutex<(newest: UInt64, watermark: (any Watermark)?)>((0, nil))
   /// Links between epochs that were read, by the number of the epoch that ends: they never change.
-  private let links = Mutex<[UInt64: WireEpochLink]>([:])
+  private let links = Mutex<[WireEpochLink]>([])
   /// Values of public assets that were read, by index key. A value never changes at its address.
   let publicValues = Mutex<[Digest: (address: ValueAddress, value: LeafValue)]>([:])
 
@@ -138,9 +138,11 @@ public final class Ledger: Sendable {
   /// Writes a checkpoint of the index, so that the next start is quick. Call it before a stop.
   public func saveIndex() { index.save() }
 
-  func keptLink(_ epoch: UInt64) -> WireEpochLink? { links.withLock { $0[epoch] } }
+  var keptLinks: [WireEpochLink] { links.withLock { $0 } }
 
-  func keep(_ link: WireEpochLink, _ epoch: UInt64) { links.withLock { $0[epoch] = link } }
+  func keep(_ link: WireEpochLink, _ epoch: UInt64) {
+    links.withLock { if $0.count == epoch { $0.append(link) } }
+  }
 
   /// Writes a block and all that executing it changed, in one batch.
   /// - Parameters:

@@ -12,6 +12,8 @@ public struct TrustedEpochs: Sendable {
   private var epochs: [Epoch]
   /// In order of the epochs that ended: the hash of each one's last header.
   private var lastHeaders: [Digest] = []
+  /// The links that were followed, in the same order.
+  package private(set) var links: [WireEpochLink] = []
 
   /// Begins with the first epoch of the chain.
   public init(genesis: Genesis) {
@@ -29,6 +31,9 @@ public struct TrustedEpochs: Sendable {
   /// Number of the newest epoch.
   public var newest: UInt64 { first + UInt64(epochs.count) - 1 }
 
+  /// The newest epoch as a query names it; `nil` if no link has led to it.
+  package var known: KnownEpoch? { lastHeaders.last.map(KnownEpoch.init(after:)) }
+
   /// An epoch that was proven.
   public subscript(number: UInt64) -> Epoch? {
     first...newest ~= number ? epochs[Int(number - first)] : nil
@@ -39,6 +44,8 @@ public struct TrustedEpochs: Sendable {
   /// - Throws: `ProofFault.brokenLink`, naming the epoch that should end, and why it does not.
   @discardableResult
   public mutating func follow(_ wire: WireEpochLink) throws(ProofFault) -> UInt64 {
+    let number = wire.last.finalization.epoch
+    if first..<newest ~= number, links[Int(number - first)] == wire { return number }
     let link: EpochLink
     do {
       link = try EpochLink(wire, suite: suite)
@@ -73,6 +80,7 @@ public struct TrustedEpochs: Sendable {
     }
     epochs.append(next)
     lastHeaders.append(header.hash)
+    links.append(wire)
     return epoch.number
   }
 

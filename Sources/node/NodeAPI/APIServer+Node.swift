@@ -2,6 +2,7 @@ internal import Foundation
 public import HTTPServer
 internal import HTTPTypes
 internal import HummingbirdCore
+internal import LedgerModel
 public import Logging
 internal import Wire
 
@@ -38,6 +39,24 @@ extension APIServer {
 }
 
 extension Call {
+  private static let epochField: HTTPField.Name? = HTTPField.Name(KnownEpoch.field)
+
+  /// Answers with a message whose proof has only the links that the caller lacks.
+  func answer<Proven: WireMessage>(
+    _ message: Proven, _ proof: WritableKeyPath<Proven, WireProofBundle>
+  )
+    throws -> Response
+  {
+    var message = message
+    let known = try KnownEpoch(header: Self.epochField.flatMap { request.headers[$0] })
+    if !message[keyPath: proof].epochs.isEmpty {
+      message[keyPath: proof] = message[keyPath: proof].shortened(for: known)
+    }
+    return try Answer.message(message, as: form)
+  }
+
+  func answer(_ bundle: WireProofBundle) throws -> Response { try answer(bundle, \.self) }
+
   /// The request as a question, with who asks.
   func question(body: [UInt8]? = nil) throws(Problem) -> Question {
     let words = (request.headers[.authorization] ?? "").split(separator: " ")

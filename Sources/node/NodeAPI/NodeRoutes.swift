@@ -52,6 +52,8 @@ struct NodeRoutes: Sendable {
       },
       Route(.get, "/v1/contracts", handler: contracts),
       Route(.get, "/v1/trails/{position}", handler: trailPage),
+      Route(.post, "/v1/trails", handler: trails),
+      Route(.post, "/v1/log/search", parameters: ["before"], handler: search),
       Route(.post, "/v1/sealed", handler: sealed),
       Route(.post, "/v1/contents", handler: contents),
       Route(.post, "/v1/packets", handler: packets),
@@ -128,15 +130,15 @@ struct NodeRoutes: Sendable {
   }
 
   @Sendable private func receipts(_ call: Call) async throws -> Response {
-    try Answer.message(
-      try await service.receipts(of: call.digest(0, "id")), as: call.form)
+    try call.answer(
+      try await service.receipts(of: call.digest(0, "id")), \.bundle)
   }
 
   @Sendable private func asset(_ call: Call) async throws -> Response {
-    try Answer.message(
+    try call.answer(
       try await service.answering(call.question()).asset(
         namespace: call.text(0, "namespace"), key: call.text(1, "key"),
-        atLeast: call.query["at_least"] ?? 0), as: call.form)
+        atLeast: call.query["at_least"] ?? 0))
   }
 
   @Sendable private func assets(_ call: Call) async throws -> Response {
@@ -144,23 +146,29 @@ struct NodeRoutes: Sendable {
       WireAssetsRequest.self, limit: limits.assetNamesBytes, json: limits.jsonBytes,
       memory: memory
     ) { bytes in
-      try Answer.message(
-        try await service.answering(call.question(body: bytes)).assets(bytes), as: call.form)
+      try call.answer(
+        try await service.answering(call.question(body: bytes)).assets(bytes))
     }
   }
 
+  @Sendable private func trails(_ call: Call) async throws -> Response {
+    try await call.withBody(
+      WireAssetsRequest.self, limit: limits.assetNamesBytes, json: limits.jsonBytes, memory: memory
+    ) { try call.answer(try await service.answering(call.question(body: $0)).trails($0)) }
+  }
+
   @Sendable private func trail(_ call: Call) async throws -> Response {
-    try Answer.message(
+    try call.answer(
       try await service.answering(call.question()).trail(
         namespace: call.text(0, "namespace"), key: call.text(1, "key"),
-        atLeast: call.query["at_least"] ?? 0), as: call.form)
+        atLeast: call.query["at_least"] ?? 0))
   }
 
   @Sendable private func listed(_ call: Call) async throws -> Response {
-    try Answer.message(
+    try call.answer(
       try await service.answering(call.question()).listed(
         namespace: call.text(0, "namespace"), key: call.text(1, "key"),
-        atLeast: call.query["at_least"] ?? 0), as: call.form)
+        atLeast: call.query["at_least"] ?? 0))
   }
 
   private func decoded(_ call: Call, withTrail: Bool) async throws -> Response {
@@ -191,7 +199,7 @@ struct NodeRoutes: Sendable {
       WireSignedQuery.self, limit: limits.questionBytes, json: limits.jsonBytes,
       memory: memory
     ) { bytes in
-      try Answer.message(try await service.sealed(bytes), as: call.form)
+      try call.answer(try await service.sealed(bytes), \.bundle)
     }
   }
 
@@ -200,11 +208,25 @@ struct NodeRoutes: Sendable {
       WireSignedQuery.self, limit: limits.questionBytes, json: limits.jsonBytes,
       memory: memory
     ) { bytes in
-      try Answer.message(try await service.contents(bytes), as: call.form)
+      try call.answer(try await service.contents(bytes), \.bundle)
     }
   }
 
   @Sendable private func page(_ call: Call) async throws -> Response {
+    try await page(call) { try await $0.page($1) }
+  }
+
+  @Sendable private func search(_ call: Call) async throws -> Response {
+    try await page(call) { service, request in
+      let place = try events.places.place(for: call.connection)
+      defer { withExtendedLifetime(place) {} }
+      return try await service.search(request, before: call.query["before"] ?? .max)
+    }
+  }
+
+  private func page(
+    _ call: Call, read: (any NodeService, WireLogPageRequest) async throws -> WireLogPage
+  ) async throws -> Response {
     try await call.withBody(
       WireLogPageRequest.self, limit: limits.questionBytes, json: limits.jsonBytes,
       memory: memory
@@ -212,7 +234,7 @@ struct NodeRoutes: Sendable {
       let request = try WireLogPageRequest(checking: bytes)
       let answering = try await service.answering(call.question(body: bytes))
       try await request.wait(at: answering, in: events.places, on: call.connection)
-      return try Answer.message(try await answering.page(request), as: call.form)
+      return try Answer.message(try await read(answering, request), as: call.form)
     }
   }
 
@@ -226,9 +248,8 @@ struct NodeRoutes: Sendable {
   }
 
   @Sendable private func logRecord(_ call: Call) async throws -> Response {
-    try Answer.message(
-      try await service.answering(call.question()).logRecord(at: call.number(0, "position")),
-      as: call.form)
+    try call.answer(
+      try await service.answering(call.question()).logRecord(at: call.number(0, "position")))
   }
 
   @Sendable private func consistency(_ call: Call) async throws -> Response {
@@ -236,7 +257,7 @@ struct NodeRoutes: Sendable {
       throw Problem.invalidParameter(
         "from", "", remedy: "give the height of the header that you have")
     }
-    return try Answer.message(try await service.consistency(from: older), as: call.form)
+    return try call.answer(try await service.consistency(from: older))
   }
 
   @Sendable private func headers(_ call: Call) async throws -> Response {

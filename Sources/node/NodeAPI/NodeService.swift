@@ -90,6 +90,11 @@ public protocol NodeService: Sendable {
   func hasNews(for request: WireLogPageRequest, waitMs: Int) async -> Bool
   /// Events that the caller may see, under the newest header.
   func page(_ request: WireLogPageRequest) async throws(Problem) -> WireLogPage
+  /// The same with their details, from a stretch of any length that ends before a position.
+  func search(_ request: WireLogPageRequest, before end: UInt64) async throws(Problem)
+    -> WireLogPage
+  /// As `assets`, with the newest events of each.
+  func trails(_ request: [UInt8]) async throws(Problem) -> WireProofBundle
   /// Metrics in the Prometheus text format.
   func metrics() async -> String
 }
@@ -105,6 +110,18 @@ extension NodeService {
   /// Leaves the caller to read the event stream.
   public func page(_ request: WireLogPageRequest) async throws(Problem) -> WireLogPage {
     throw .unknownRoute("/v1/log/pages")
+  }
+
+  /// Leaves the caller to read the event stream.
+  public func search(_ request: WireLogPageRequest, before end: UInt64) async throws(Problem)
+    -> WireLogPage
+  {
+    throw .unknownRoute("/v1/log/search")
+  }
+
+  /// Leaves the caller to ask for each trail.
+  public func trails(_ request: [UInt8]) async throws(Problem) -> WireProofBundle {
+    throw .unknownRoute("/v1/trails")
   }
 
   /// Leaves the records to a further question.

@@ -43,14 +43,22 @@ extension WireLogPageRequest {
     async throws(Problem)
   {
     guard waitMs > 0 else { return }
-    guard let place = places.take(1, for: Caller(connection.remoteAddress)) else {
-      throw .overloaded("event streams", limit: places.limit)
-    }
+    let place = try places.place(for: connection)
     defer { withExtendedLifetime(place) {} }
     for restMs in stride(from: Int(waitMs), to: 0, by: -Self.sliceMs) {
       guard connection.isActive, !Task.isShuttingDownGracefully, !Task.isCancelled,
         await !service.hasNews(for: self, waitMs: min(restMs, Self.sliceMs))
       else { return }
     }
+  }
+}
+
+extension Quota {
+  /// The place of an event stream, for a request that lasts.
+  func place(for connection: any Channel) throws(Problem) -> Share {
+    guard let place = take(1, for: Caller(connection.remoteAddress)) else {
+      throw .overloaded("event streams", limit: limit)
+    }
+    return place
   }
 }

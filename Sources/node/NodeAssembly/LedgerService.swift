@@ -42,6 +42,7 @@ struct LedgerService: NodeService {
   let name: String
   let failure: Failure
   let clock: @Sendable () -> UInt64
+  let gaps: LogGaps = LogGaps()
   /// Who asks; a stranger unless a question says so.
   var reader: Reader
 
@@ -111,6 +112,16 @@ struct LedgerService: NodeService {
   }
 
   func assets(_ request: [UInt8]) async throws(Problem) -> WireProofBundle {
+    try await bundle(for: request, withTrails: false)
+  }
+
+  func trails(_ request: [UInt8]) async throws(Problem) -> WireProofBundle {
+    try await bundle(for: request, withTrails: true)
+  }
+
+  private func bundle(for request: [UInt8], withTrails: Bool) async throws(Problem)
+    -> WireProofBundle
+  {
     let question: WireAssetsRequest
     do {
       question = try WireAssetsRequest(
@@ -129,18 +140,21 @@ struct LedgerService: NodeService {
     try await check(assets)
     return try await read { [assets] () throws(LedgerFault) in
       let anchor = try anchor()
-      return anchor.bundle(try values(of: assets, at: anchor))
+      return anchor.bundle(try values(of: assets, withTrails: withTrails, at: anchor))
     }
   }
 
   /// Of the first so many that fit an answer, and at least of one.
-  private func values(of assets: [AssetID], at anchor: Ledger.Anchor) throws(LedgerFault)
-    -> [WireProofItem]
+  private func values(of assets: [AssetID], withTrails: Bool = false, at anchor: Ledger.Anchor)
+    throws(LedgerFault) -> [WireProofItem]
   {
     var items: [WireProofItem] = []
     var size = 0
     for asset in assets {
-      let item = try ledger.prove(asset, at: anchor, showsClosed: reader.seesClosedParts)
+      let item =
+        withTrails
+        ? try ledger.proveTrail(asset, at: anchor, showsClosed: reader.seesClosedParts)
+        : try ledger.prove(asset, at: anchor, showsClosed: reader.seesClosedParts)
       size += item.encoded.count
       guard items.isEmpty || size <= Self.batchBytes else { break }
       items.append(item)
@@ -249,57 +263,6 @@ struct LedgerService: NodeService {
     return try await read { () throws(LedgerFault) in try question.contents(of: ledger) }.get()
   }
 
-  func feed(
-    from position: UInt64, limit: Int, waitMs: Int
-  ) async throws(Problem) -> [WireFeedItem] {
-    let (size, overflow) = position.addingReportingOverflow(1)
-    guard !overflow else {
-      throw Problem(
-        "request.invalid", status: 400, field: "from", value: "\(position)",
-        remedy: "no log has this position: continue after the last record")
-    }
-    guard await logged.wait(for: size, milliseconds: waitMs) else { return [] }
-    // A feed may last for days: who asks is judged as of now.
-    let reader = try await work { () throws(Problem) in
-      try self.reader.renewed(admission)
-    }
-    return try await read { () throws(LedgerFault) in
-      let end = min(position + UInt64(limit), ledger.executed.logSize)
-      var items: [WireFeedItem] = []
-      for (position, record) in zip(position..., try ledger.records(position..<end)) {
-        var item = WireFeedItem()
-        item.position = position
-        if try maySee(record, reader) {
-          item.kind = WireLogRecordKind(rawValue: Int(record.kind)) ?? .unspecified
-          item.record = record.bytes.data
-        } else if position + 1 < end {
-          // Only the last one tells how far the asker has come.
-          continue
-        }
-        items.append(item)
-      }
-      return items
-    }
-  }
-
-  func hasNews(for request: WireLogPageRequest, waitMs: Int) async -> Bool {
-    guard await logged.wait(for: min(request.from, .max - 1) + 1, milliseconds: waitMs) else {
-      return ledger.tip?.header.executed.height != request.knownHeight
-    }
-    // A page ends where the newest header does, which follows a record within milliseconds.
-    if ledger.tip?.header.executed.logSize ?? 0 > request.from { return true }
-    return await proven.wait(for: ledger.executed.height, milliseconds: waitMs)
-  }
-
-  func page(_ request: WireLogPageRequest) async throws(Problem) -> WireLogPage {
-    try await waitUntilProven(0)
-    // The caller may have waited, and is judged as of now.
-    let reader = try await work { () throws(Problem) in try self.reader.renewed(admission) }
-    return try await read { () throws(LedgerFault) in
-      try ledger.page(request, for: reader, at: anchor())
-    }
-  }
-
   // MARK: Who may ask
 
   private func check(_ assets: [AssetID]) async throws(Problem) {
@@ -331,14 +294,6 @@ struct LedgerService: NodeService {
     }
   }
 
-  private func maySee(_ record: LogRecord, _ reader: Reader) throws(LedgerFault) -> Bool {
-    if reader.isAuditor { return true }
-    guard case .event(let bytes) = record, let event = try? AssetEvent(decoding: bytes) else {
-      return false
-    }
-    return try reader.maySee(event.asset, isUnnamed: true)
-  }
-
   // MARK: Steps
 
   private func checked(_ namespace: String, _ key: String) throws(Problem) -> AssetID {
@@ -354,7 +309,7 @@ struct LedgerService: NodeService {
   /// Waits until a finalised header commits to the state of `height`, and to some state at all.
   ///
   /// Only waits: who reads makes no blocks. What was recorded is committed to within milliseconds.
-  private func waitUntilProven(_ height: UInt64) async throws(Problem) {
+  func waitUntilProven(_ height: UInt64) async throws(Problem) {
     if ledger.tip != nil, proven.value >= height { return }
     let newest = ledger.tip?.header.height ?? 0
     guard height <= newest + 1 else {
@@ -372,14 +327,14 @@ struct LedgerService: NodeService {
     }
   }
 
-  private func anchor() throws(LedgerFault) -> Ledger.Anchor {
-    guard let anchor = try ledger.anchor() else {
+  func anchor(withLinks: Bool = true) throws(LedgerFault) -> Ledger.Anchor {
+    guard let anchor = try ledger.anchor(knownEpoch: withLinks ? 0 : .max) else {
       throw .notAvailable(what: "a finalized header")
     }
     return anchor
   }
 
-  private func read<Value: Sendable>(
+  func read<Value: Sendable>(
     _ body: @escaping @Sendable () throws(LedgerFault) -> Value
   ) async throws(Problem) -> Value {
     try await work { () throws(Problem) in

@@ -78,6 +78,12 @@ struct Reader: Sendable {
     isAuditor || !(member?.wrappedIndexKey.isEmpty ?? true)
   }
 
+  /// `false` if no asset of the namespace is shown, whatever its value.
+  func maySeeSome(in namespace: String) -> Bool {
+    isAuditor
+      || BuiltinContracts.assets(in: namespace).map { $0.isPublic || member != nil } ?? false
+  }
+
   /// Whether the asset's value and trail are shown, as it is in the newest executed state.
   /// - Parameter isUnnamed: Whether the asker would learn of it without having named it.
   func maySee(_ asset: AssetID, isUnnamed: Bool = false) throws(LedgerFault) -> Bool {

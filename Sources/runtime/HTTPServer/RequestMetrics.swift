@@ -9,6 +9,7 @@ public final class RequestMetrics: Sendable {
   private struct State {
     var durations: [String: Histogram] = [:]
     var statuses: [String: [Int: UInt64]] = [:]
+    var bytes: UInt64 = 0
   }
 
   private let state = Mutex(State())
@@ -18,10 +19,11 @@ public final class RequestMetrics: Sendable {
   public init() {}
 
   /// - Parameter duration: From the request's head until its answer is ready to be written.
-  func record(_ route: String, status: Int, duration: Duration) {
+  func record(_ route: String, status: Int, bytes: Int, duration: Duration) {
     state.withLock { state in
       state.durations[route, default: Histogram()].record(duration)
       state.statuses[route, default: [:]][status, default: 0] += 1
+      state.bytes += UInt64(bytes)
     }
   }
 
@@ -35,6 +37,10 @@ public final class RequestMetrics: Sendable {
       }
     }
     page.counter("yilian_api_requests_total", "Requests that the client API answered.", answered)
+    page.counter(
+      "yilian_api_answer_bytes_total",
+      "Bytes in the answers of the routes under /v1, without streams.",
+      [Exposition.Sample([:], state.bytes)])
     page.histogram(
       "yilian_api_request_duration_seconds", "Time from a request's head to its answer.",
       by: "route", state.durations)

@@ -34,7 +34,9 @@ struct RouteTable: HTTPResponder {
     }
     // Any other error is the connection's end while the body was read: there is nobody to answer.
     metrics?.record(
-      found?.route.name ?? "other", status: response.status.code, duration: .now - start)
+      found?.route.name ?? "other", status: response.status.code,
+      bytes: found?.route.path.hasPrefix("/v1/") == true ? response.body.contentLength ?? 0 : 0,
+      duration: .now - start)
     // An answer to HEAD ends with its head.
     if request.method == .head { response.body = ResponseBody() }
     return response

@@ -34,6 +34,7 @@ package final class WebClient: Sendable {
     settings.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit = max(1, connections)
     settings.connectionPool.retryConnectionEstablishment = false
     settings.httpVersion = .http1Only
+    settings.tracing.tracer = nil
     byName = HTTPClient(eventLoopGroupProvider: .singleton, configuration: settings)
     byPin = trust.pinned.isEmpty ? nil : Self.client(settings, accepting: trust.pinned)
     isOwner = true

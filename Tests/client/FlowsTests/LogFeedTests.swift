@@ -98,9 +98,9 @@ extension MemberFeed {
     let rig = try await Rig()
     let chain = rig.chain
     // A chain in memory does not check the standing of its callers.
-    let connection = NodeConnection { (path, body, member) throws(ClientFault) in
+    let connection = NodeConnection { (path, body, member, known) throws(ClientFault) in
       guard member != "bank" else { throw .refusing("registry.member_suspended", 403) }
-      return try chain.node.answer(path, body ?? [], for: member)
+      return try chain.node.answer(path, body ?? [], for: member, knowing: known)
     }
     let feed = LogFeed(RemoteLedger(connection: connection, genesis: chain.ledger.genesis))
     let members = ["bank", "finance"].map {

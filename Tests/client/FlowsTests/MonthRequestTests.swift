@@ -28,9 +28,9 @@ import Testing
     var counts: [Int] = []
     for (step, member) in [(WholeMonth.Step.review, "review-1"), (.approve, "review-2")] {
       let count = Mutex(0)
-      let connection = NodeConnection { (path, body, member) throws(ClientFault) in
+      let connection = NodeConnection { (path, body, member, known) throws(ClientFault) in
         count.withLock { $0 += 1 }
-        return try chain.node.answer(path, body ?? [], for: member)
+        return try chain.node.answer(path, body ?? [], for: member, knowing: known)
       }
       var session = chain[member]
       session.ledger = RemoteLedger(connection: connection, genesis: chain.ledger.genesis)

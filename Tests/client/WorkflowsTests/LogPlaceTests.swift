@@ -27,7 +27,7 @@ private final class HeaderNode: Sendable {
   }
 
   var client: RemoteLedger {
-    let connection = NodeConnection { (path, _, _) throws(ClientFault) in
+    let connection = NodeConnection { (path, _, _, _) throws(ClientFault) in
       guard let bytes = try? self.answer(path) else { throw .protocolViolation(reason: path) }
       return bytes
     }

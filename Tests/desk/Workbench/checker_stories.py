@@ -19,6 +19,12 @@ OTHER_FILE = next(network.FIXTURES.glob("invoices/0001-*"))
 OFFLINE_BYTES_MAX = 300_000
 GENUINE = "记录确在账本中|The record is on the ledger"
 REFUSED = "没有通过核验|It does not verify"
+SHORT_PROOF = """async (path) => {
+  const { call, fromBase64 } = await import('/static/api.js');
+  const { prove } = await import('/static/Proofs/ledger.js');
+  const { proof } = await call('GET', path);
+  return { short: [...fromBase64(proof)], whole: [...(await prove(proof))[0].proof.bytes] };
+}"""
 
 
 def setUpModule():
@@ -83,6 +89,30 @@ class Checker(Story):
         self.assertEqual(download.value.suggested_filename, name)
         download.value.save_as(network.FOLDER / name)
         return network.FOLDER / name
+
+    def test_a_page_gets_each_link_once_and_saves_whole_proofs(self):
+        def decide(name, *change):
+            governors = [f"{one}-governor" for one in ("finance", "insurance", "insurer")]
+            network.yilian("governance", "propose", name, *change, "--as", governors[0], home=HOME)
+            for governor in governors:
+                network.yilian("governance", "vote", name, "yes", "--as", governor, home=HOME)
+            show = "governance", "show", name, "--as", "finance"
+            eventually(lambda: "applied" in network.yilian(*show, home=HOME))
+
+        decide("pause", "--suspend-member", "auditor")
+        clerk = self.clerk(address(), "zh")
+        clerk.logs_in(f"/invoice/{INVOICE}", password=secret("first-password"))
+        clerk.sees("海南省人民医院")
+        decide("resume", "--reinstate-member", "auditor")
+        # The first answer has only the new link, and the second has none.
+        for _ in range(2):
+            proofs = clerk.page.evaluate(SHORT_PROOF, f"/invoice/{INVOICE}")
+            short, whole = (bytes(proofs[name]) for name in ("short", "whole"))
+            self.assertLess(len(short), len(whole))
+            files = kept("whole.bundle", whole), "--genesis", HOME / "genesis.json"
+            self.assertIn("PROVEN", network.run(network.PROGRAMS / "yilian", "verify", *files))
+        clerk.drops(short)
+        clerk.sees(REFUSED)
 
     def test_an_outsider_checks_a_proof_offline_and_an_altered_one_fails(self):
         clerk = self.clerk(address(), "zh")

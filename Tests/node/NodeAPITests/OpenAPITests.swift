@@ -63,7 +63,7 @@ struct OpenAPITests {
       .map { "\($0.method.rawValue) \($0.path)?\($0.parameters.sorted().joined(separator: "&"))" }
       .sorted()
     #expect(described() == registered)
-    #expect(registered.count == 28)
+    #expect(registered.count == 30)
   }
 
   @Test("Describes each message with exactly the fields of its schema")

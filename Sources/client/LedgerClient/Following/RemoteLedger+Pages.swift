@@ -28,10 +28,42 @@ extension RemoteLedger {
     (request.limit, request.waitMs) = (UInt32(EventPage.eventsMax), waitMs)
     request.knownSize = known?.executed.logSize ?? 0
     request.knownHeight = known?.executed.height ?? 0
+    return try await page(request, of: "/v1/log/pages", knowing: known, at: node) { event in
+      namespaces.contains(event.asset.namespace) ? event.withoutDetails : nil
+    }
+  }
+
+  /// Has a node search a stretch of the log for whole events. Later answers have them all.
+  /// - Parameter terms: Those of an `EventFilter`.
+  /// - Returns: `nil` if the node cannot search, or proves none of the stretch.
+  func search(_ positions: Range<UInt64>, for terms: Set<String>, most: Int)
+    async throws(LedgerClientFault) -> NodePage?
+  {
+    var request = WireLogPageRequest()
+    (request.from, request.namespaces) = (positions.lowerBound, terms.sorted())
+    request.limit = UInt32(1...EventPage.eventsMax ~= most ? most : EventPage.eventsMax)
+    let (filter, seen) = (EventFilter(terms), provenLogSize)
+    let path = "/v1/log/search?before=\(positions.upperBound)"
+    let found = try await withNodes { () async throws(LedgerClientFault) in
+      try await page(request, of: path, knowing: nil, at: connection) {
+        filter.takes($0.asset) ? $0 : nil
+      }
+    }
+    guard let found, found.next > request.from else { return nil }
+    if found.header.executed.logSize >= seen { note(found.header) }
+    return found
+  }
+
+  /// - Parameter taking: Gives `nil` for an event that was not asked for.
+  private func page(
+    _ request: WireLogPageRequest, of path: String, knowing known: BlockHeader?,
+    at node: NodeConnection, taking: (AssetEvent) -> AssetEvent?
+  ) async throws(LedgerClientFault) -> NodePage? {
+    let position = request.from
     let answer: WireLogPage
     do {
       answer = try await node.ask(
-        WireLogPage.self, "/v1/log/pages", post: request.encoded, isPublic: namespaces.isEmpty)
+        WireLogPage.self, path, post: request.encoded, isPublic: request.namespaces.isEmpty)
     } catch {
       guard error.lacksRoute else { throw .node(error) }
       return nil
@@ -44,9 +76,9 @@ extension RemoteLedger {
     for item in answer.events {
       guard item.position >= events.last.map({ $0.position + 1 }) ?? position,
         item.position < answer.next, let event = try? AssetEvent(decoding: item.record.octets),
-        namespaces.contains(event.asset.namespace)
+        let taken = taking(event)
       else { throw .node(.protocolViolation(reason: "its page has an event that is out of place")) }
-      events.append((item.position, event.withoutDetails))
+      events.append((item.position, taken))
     }
     return NodePage(
       events: events, next: answer.next, header: header,

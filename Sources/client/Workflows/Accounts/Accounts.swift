@@ -106,9 +106,9 @@ extension Session {
   /// The account's name: under the newest index key, or under a former one if it is there.
   package func account(of owner: AccountOwner) async throws -> String {
     let tags = try await tags(of: owner)
-    for tag in tags where try await ledger.record(AccountContract.asset(of: tag)).record != nil {
-      return tag.hex
+    let exist = try await each(of: tags) {
+      try await $0.ledger.record(AccountContract.asset(of: $1)).record != nil
     }
-    return tags.first?.hex ?? ""
+    return (zip(tags, exist).first { $1 }?.0 ?? tags.first)?.hex ?? ""
   }
 }

@@ -103,23 +103,28 @@ extension RemoteLedger {
       return barring
         ?? indexes.first { record.subjects($0).subjects.contains { tags.contains($0.tag) } }
     }
-    for index in indexes.dropFirst() {
-      let open = records.indices.compactMap { row -> Tagged? in
+    let formers = indexes.dropFirst()
+    let open = formers.map { index in
+      records.indices.compactMap { row -> Tagged? in
         guard chosen[row] == nil, let record = records[row],
           let person = record.subjects(index).subjects.first(where: { $0.part == .person })
         else { return nil }
         return (row, person.tag.octets, record)
       }
-      for row in try await invoicesWithKin(open) + settlementsWithKin(open) { chosen[row] = index }
+    }
+    let kin = try await each(of: open) {
+      try await $0.invoicesWithKin($1) + $0.settlementsWithKin($1)
+    }
+    for (index, rows) in zip(formers, kin) {
+      for row in rows where chosen[row] == nil { chosen[row] = index }
     }
     return chosen
   }
 
   /// The subjects of one record, under the key that is chosen for it.
   func subjects(of record: UnlinkedRecord, by identity: Identity) async throws -> RecordSubjects {
-    let newest = try await blindIndex(for: identity)
-    let indexes = newest.generation > 0 ? try await blindIndexes(for: identity) : []
-    return record.subjects(try await chooseIndexes(for: [record], among: indexes)[0] ?? newest)
+    let indexes = try await blindIndexes(for: identity)
+    return record.subjects(try await chooseIndexes(for: [record], among: indexes)[0] ?? indexes[0])
   }
 
   /// The subjects of one invoice's file.

@@ -143,16 +143,15 @@ package struct AidCheck: Sendable {
       if case .threshold(let threshold) = term?.what { lines[code] = threshold.most }
     }
     let known = try await ReadAhead(aided.flatMap { lists(of: $0.tags) }, on: ledger)
-    var compared: [Person] = []
-    for (name, tags, entries) in aided {
+    return try await session.each(of: aided) { [lines] session, person in
+      let (name, tags, entries) = person
       var books = PatientBooks(tags: tags)
       if try await known.bytes(of: lists(of: tags)).contains(where: { $0 != nil }) {
         try await books.readYears(from: UInt32(day.year), in: session)
       }
       let visits = books.year.visits.filter { !$0.isEnded && $0.careDate / 10_000 == day.year }
-      compared.append(verdict(name, entries, visits, lines: lines))
+      return verdict(name, entries, visits, lines: lines)
     }
-    return compared
   }
 
   /// The own share, and the money of which the settlements do not say whether it is 个人自付.

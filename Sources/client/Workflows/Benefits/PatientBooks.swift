@@ -148,8 +148,11 @@ struct PatientBooks: Sendable {
     proofs = present.bundles
     let existing = Set(present.values.map(\.asset))
     var found: [AssetID: AssetEvent] = [:]
-    for index in lists.indices where existing.contains(lists[index].asset) {
-      let answer = try await session.ledger.trail(of: lists[index].asset)
+    let places = lists.indices.filter { existing.contains(lists[$0].asset) }
+    let answers = try await session.each(of: places.map { lists[$0].asset }) {
+      try await $0.ledger.trail(of: $1)
+    }
+    for (index, answer) in zip(places, answers) {
       (header, proofs) = (answer.header, proofs + [answer.bundle])
       guard let trail = answer.fact else { continue }
       lists[index].totals = try RecordTotals(strict: trail.current.value, limit: Limits.valueBytes)

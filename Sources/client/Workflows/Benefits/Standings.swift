@@ -205,10 +205,10 @@ extension RemoteLedger {
 extension Session {
   /// The standings of institutions, by their codes.
   func standings(ofUnits codes: [String]) async throws -> [String: Standings] {
-    var found: [String: Standings] = [:]
-    for code in Set(codes) {
-      found[code] = try await ledger.standings(of: tags(of: .unit(code))).standings
+    let codes = Set(codes).sorted()
+    let found = try await each(of: codes) {
+      try await $0.ledger.standings(of: $0.tags(of: .unit($1))).standings
     }
-    return found
+    return Dictionary(uniqueKeysWithValues: zip(codes, found))
   }
 }

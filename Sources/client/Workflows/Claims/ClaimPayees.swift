@@ -14,7 +14,7 @@ extension ClaimConfirmBasis: StepArguments {}
 
 /// Where a claim's money goes, as a member read it in the claimant's papers.
 package struct PayeeEntry: Sendable {
-  package let claim: String
+  package internal(set) var claim: String
   let name: String
   let account: String
   /// The payee's bank and its city, which an order with a bank profile needs.
@@ -173,9 +173,8 @@ extension Session {
     }
     for names in sealed.chunks(of: AuthorisationContract.Limit.records) {
       let use = try await open(names.map(ClaimContract.payee), for: "fund generate", by: nil)
-      for name in names {
-        let file = try await content(of: ClaimContract.payee(of: name), under: use)
-        details[name] = try? ClaimPayeeDetails(strict: file, limit: Limits.valueBytes)
+      try await contents(of: names.map(ClaimContract.payee), under: use) { asset, file in
+        details[asset.key] = try? ClaimPayeeDetails(strict: file, limit: Limits.valueBytes)
       }
     }
     return try payees.map { row in

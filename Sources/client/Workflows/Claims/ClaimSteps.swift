@@ -109,18 +109,17 @@ extension Session {
     let keepsRegions = try await ledger.standing().settings.has(.benefits)
     let months = claims.map(\.value.facts).filter { $0.business == .month }
     let debts = try await checkDebts(of: months.map(\.debtor), before: months.map(\.period).max())
-    var plans: Named<Plan> = []
-    for (name, claim) in claims {
+    return try await each(of: claims) { session, named in
+      let (name, claim) = named
       var call = ClaimAssess()
       decision.fill(&call, name, claim.head, isTaken: claim.statusName == status)
-      let fen = try await ledger.dueFen(of: claim.facts, named: name)
+      let fen = try await session.ledger.dueFen(of: claim.facts, named: name)
       call.grant(fen, of: claim.facts, owing: debts[claim.facts.debtor])
       if claim.hasHead, keepsRegions {
-        call.regions = try await regions(of: claim.assessed(by: call), named: name) ?? []
+        call.regions = try await session.regions(of: claim.assessed(by: call), named: name) ?? []
       }
-      plans.append((name, ClaimMethods.assess { $0 = call }))
+      return (name, ClaimMethods.assess { $0 = call })
     }
-    return plans
   }
 
   /// Tells finance the postings and the payment of a claim (入账反馈).

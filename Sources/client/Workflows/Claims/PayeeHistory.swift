@@ -121,19 +121,18 @@ extension Session {
     }
     let totals = try await values(RecordTotals.self, of: lists.flatMap(\.self))
     let inBatch = Dictionary(lists.map { ($0[0], UInt64(1)) }, uniquingKeysWith: +)
-    var found: [AssetID?] = []
-    for (facts, lists) in zip(facts, lists) {
+    return try await each(of: Array(zip(facts, lists))) { session, payment in
+      let (facts, lists) = payment
       let evened = facts.claims.compactMap { claims[$0]?.facts.basisPayment }
-      var last = try await visible(evened).values.first
+      var last = try await session.visible(evened).values.first
       for list in lists where last == nil && totals[list]?.records ?? 0 > inBatch[list] ?? 0 {
-        last = try await ledger.records(of: Payments.name, in: [list]).records.last {
+        last = try await session.ledger.records(of: Payments.name, in: [list]).records.last {
           FundPaymentState(stored: $0.value).map { $0.status == .paid && $0.facts.amountFen > 0 }
             ?? false
         }
       }
-      found.append(FundPaymentState(stored: last?.value)?.facts.claims.first.map(Claims.asset))
+      return FundPaymentState(stored: last?.value)?.facts.claims.first.map(Claims.asset)
     }
-    return found
   }
 
   /// Those of some assets that exist, and that the member may see.

@@ -24,21 +24,28 @@ struct BankWordCheck {
       value in value.flatMap { value in ClaimState(own: value.value).map { (value, $0) } }
     }
     let sums = try await Dictionary(
-      session.visible(claims.flatMap { $1.facts.isMonthly ? [$1.facts.year] : lists(of: $0, $1) })
-        .values.map { ($0.asset, $0.value) }
+      session.visible(
+        claims.flatMap { $1.facts.isMonthly ? [$1.facts.year] : self.lists(of: $0, $1) }
+      )
+      .values.map { ($0.asset, $0.value) }
     ) { $1 }
-    var stops: [String: Stop] = [:]
-    for (value, claim) in claims {
+    let lists = claims.map { value, claim in
       let facts = claim.facts
-      let lists = lists(of: value, claim).filter { facts.isMonthly || sums[$0] != nil }
+      let lists = self.lists(of: value, claim).filter { facts.isMonthly || sums[$0] != nil }
       let count = lists.reduce(0) { $0 + (RecordTotals(stored: sums[$1])?.records ?? 0) }
       let claimedFen = ClaimYear(stored: sums[facts.year])?.claimed(in: facts.period)
       let isAlone =
         facts.isMonthly
         ? [nil, claim.isGranted ? facts.askedFen : 0].contains(claimedFen)
         : count <= (claim.isGranted ? 1 : 0)
-      let others = try await session.ledger.records(of: Claims.name, in: isAlone ? [] : lists)
+      return isAlone ? [] : lists
+    }
+    let others: [Named<ClaimState>] = try await session.ledger.each(of: lists) { ledger, lists in
+      try await ledger.records(of: Claims.name, in: lists)
         .records.compactMap { other in ClaimState(own: other.value).map { (other.asset.key, $0) } }
+    }
+    var stops: [String: Stop] = [:]
+    for ((value, claim), others) in zip(claims, others) {
       stops[value.asset.key] = try await stop(of: claim, named: value.asset.key, among: others)
     }
     return stops

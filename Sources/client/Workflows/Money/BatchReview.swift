@@ -165,16 +165,15 @@ extension Session {
     }.map(\.asset)
     for records in readable.chunks(of: AuthorisationContract.Limit.records) {
       let use = try await open(records, for: purpose, by: person)
-      for record in records {
-        let file = try await content(of: record, under: use)
+      try await contents(of: records, under: use) { record, file in
         guard let holder = (try? FileReader().read(ByteSource(file)))?.content.personName,
           let (row, name) = payees[record]
-        else { continue }
+        else { return }
         if !holder.contains(where: \.isMask) { compared.insert(name) }
         guard !holder.isSameName(as: row.name), others.insert(name).inserted, own.contains(name),
           let claim = claims[name],
           try await ledger.relation(ofPayee: claim, named: name) == nil
-        else { continue }
+        else { return }
         throw Objection(
           "fund.other_payee: \(row.payment) pays \(row.name), and \(record) is of \(holder): "
             + "return the batch, or have this payment stopped. To pay this holder, use 'claim "

@@ -13,9 +13,19 @@ package protocol Books: Sendable {
   func events(of asset: AssetID, since height: UInt64) async throws -> [AssetEvent]
   /// For each settlement the tag of its person, where invoices may exist that never met it.
   func persons(ofUnpaired settlements: [AssetID]) async throws -> [[UInt8]?]
+  /// Reads something for each item. A ledger sends their queries together.
+  func read<Item: Sendable, Value: Sendable>(
+    each items: [Item], _ read: @escaping @Sendable (any Books, Item) async throws -> Value
+  ) async throws -> [Value]
 }
 
 extension RemoteLedger: Books {
+  package func read<Item: Sendable, Value: Sendable>(
+    each items: [Item], _ read: @escaping @Sendable (any Books, Item) async throws -> Value
+  ) async throws -> [Value] {
+    try await each(of: items) { try await read($0, $1) }
+  }
+
   package func bytes(of assets: [AssetID]) async throws -> [[UInt8]?] {
     try await allValues(of: assets).map { $0?.value }
   }
@@ -44,6 +54,14 @@ extension RemoteLedger: Books {
 }
 
 extension Books {
+  package func read<Item: Sendable, Value: Sendable>(
+    each items: [Item], _ read: @escaping @Sendable (any Books, Item) async throws -> Value
+  ) async throws -> [Value] {
+    var values: [Value] = []
+    for item in items { values.append(try await read(self, item)) }
+    return values
+  }
+
   /// Books without tags find no invoice by its person.
   package func persons(ofUnpaired settlements: [AssetID]) async throws -> [[UInt8]?] { [] }
 
@@ -74,15 +92,14 @@ extension Books {
   func listed(in lists: [AssetID], since height: UInt64 = 0, fromMs: UInt64 = 0) async throws
     -> [String]
   {
-    var (names, seen) = ([String](), Set<String>())
-    for (list, value) in zip(lists, try await bytes(of: lists)) where value != nil {
-      for event in try await events(of: list, since: height)
-      where event.operation != "setBudget" && event.timeMs >= fromMs {
-        let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
-        if seen.insert(name).inserted { names.append(name) }
-      }
+    let present = try await zip(lists, bytes(of: lists)).filter { $1 != nil }.map(\.0)
+    let names = try await read(each: present) { books, list in
+      try await books.events(of: list, since: height)
+        .filter { $0.operation != "setBudget" && $0.timeMs >= fromMs }
+        .map { try RecordListed(strict: $0.details, limit: Limits.valueBytes).record }
     }
-    return names
+    var seen: Set<String> = []
+    return names.joined().filter { seen.insert($0).inserted }
   }
 }
 

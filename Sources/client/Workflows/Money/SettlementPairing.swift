@@ -74,9 +74,13 @@ extension Books {
     }
     let unpaired = pairs.indices.filter { pairs[$0].invoice == nil }
     let persons = try await persons(ofUnpaired: unpaired.map { Settlements.asset(pairs[$0].name) })
-    for case (let index, let person?) in zip(unpaired, persons) {
-      pairs[index].invoice = try await invoice(naming: pairs[index], of: person)
+    let sought = zip(unpaired, persons).compactMap { index, person in
+      person.map { (index: index, pair: pairs[index], person: $0) }
     }
+    let found = try await read(each: sought) {
+      try await $0.invoice(naming: $1.pair, of: $1.person)
+    }
+    for (one, invoice) in zip(sought, found) { pairs[one.index].invoice = invoice }
     try await findOrigins(of: &pairs)
     return pairs
   }

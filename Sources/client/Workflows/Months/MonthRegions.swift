@@ -110,7 +110,7 @@ extension RemoteLedger {
   /// The fund's share of a month's settlements that count.
   private func settled(in month: ClaimFacts, _ province: String) async throws -> RegionSums {
     var sums = RegionSums()
-    for names in try await listed(in: month.days).chunks(of: WholeMonth.settlementsAtOnce) {
+    for names in try await listed(in: month.days).chunks(of: Self.assetsAtOnce) {
       for settlement in try await settlements(named: Array(names))
       where settlement.counts(in: month) {
         sums.add(settlement, month.fund)
@@ -169,20 +169,22 @@ extension WholeMonth {
   /// year, and those whose money has moved from one region to another.
   func readDues(into rows: inout [MonthRow], in province: String) async throws {
     let hasFunds = try await ledger.hasFunds()
-    for (place, row) in rows.enumerated() {
+    rows = try await ledger.each(of: rows) { ledger, row in
+      var row = row
       let (facts, granted) = (row.month.facts, row.claims.map(\.value).filter(\.isGranted))
       if hasFunds, row.unclaimedFen == 0, !granted.isEmpty, !row.isBetween,
         let settled = row.settled[facts.fund]?.seen(from: province),
         !settled.less(granted, in: facts).isEmpty
       {
-        rows[place].hasMoved = try await !ledger.due(in: row.month, province).isEmpty
+        row.hasMoved = try await !ledger.due(in: row.month, province).isEmpty
       }
-      guard row.month.clearing != nil, rows[place].needsClaim else { continue }
+      guard row.month.clearing != nil, row.needsClaim else { return row }
       do {
-        rows[place].clearedFen = try await ledger.dueFen(in: row.month, province)
+        row.clearedFen = try await ledger.dueFen(in: row.month, province)
       } catch let fault as LedgerClientFault where fault.refusalCode != nil {
-        rows[place].refusal = "\(fault)"
+        row.refusal = "\(fault)"
       }
+      return row
     }
   }
 }

@@ -27,15 +27,20 @@ extension WholeMonth {
     for note in notes { session.notify("note: \(note)") }
     var named = try await report(comparingAgain: false) { rows in
       var entries: [(place: Int, entry: PayeeEntry)] = []
+      var checked: [String: PayeeEntry] = [:]
       for (place, row) in rows.enumerated() {
         for (name, claim) in row.claims where claim.status == .approved || name == row.open?.name {
           do {
             guard let payee = payees[row.institution] else {
               throw Objection("the table has no row for this institution: add it")
             }
-            let entry = try PayeeEntry(
-              claim: name, name: payee.name, account: payee.account, bank: payee.bank,
-              city: payee.city)
+            var entry =
+              try checked[row.institution]
+              ?? PayeeEntry(
+                claim: name, name: payee.name, account: payee.account, bank: payee.bank,
+                city: payee.city)
+            checked[row.institution] = entry
+            entry.claim = name
             entries.append((place, entry))
           } catch {
             rows[place].refusal = "\(error)"

@@ -88,7 +88,7 @@ package struct WholeMonth: Sendable {
       standing.settings.has(.benefits) && !isOfInstitutions ? [SettlementContract.betweenLists] : []
     var (found, claims) = ([ClaimFacts: Party](), [[String]: [String]]())
     try await scan(
-      Set([settled, claimed] + between),
+      Set(([settled] + between).map { "\($0)/:\(period)" } + ["\(claimed)/:\(period / 100)"]),
       each: { event in
         let parts = event.asset.key.split(separator: ":").map(String.init)
         let isClaim = event.asset.namespace == claimed
@@ -119,11 +119,11 @@ package struct WholeMonth: Sendable {
     }
   }
 
-  private func scan(_ namespaces: Set<String>, each: (AssetEvent) -> Void) async throws {
-    if let log { return try log(namespaces).forEach(each) }
+  private func scan(_ terms: Set<String>, each: (AssetEvent) -> Void) async throws {
+    if let log { return try log(EventFilter(terms).namespaces).forEach(each) }
     let beginMs = min(UInt64(max(0, first.daysSince1970)) * Self.dayMs, session.clock.nowMs())
     try await ledger.scan(
-      namespaces, sinceMs: beginMs - min(beginMs, Self.daysEarly * Self.dayMs),
+      terms, sinceMs: beginMs - min(beginMs, Self.daysEarly * Self.dayMs),
       progress: { progress("\($0) of \($1) entries of the log") }, each: each)
   }
 
@@ -212,8 +212,9 @@ package struct WholeMonth: Sendable {
   /// Gives each row the lines that its open claim is due, as it is or will be assessed.
   func readRegions(into rows: inout [MonthRow]) async throws {
     guard try await ledger.standing().settings.has(.benefits) else { return }
-    for (place, row) in rows.enumerated() {
-      guard case (let name, var claim)? = row.open, claim.status != .submitted else { continue }
+    rows = try await session.each(of: rows) { session, row in
+      var row = row
+      guard case (let name, var claim)? = row.open, claim.status != .submitted else { return row }
       if claim.status == .accepted {
         claim = claim.assessed(
           by: .with { $0.grant(row.dueFen(of: claim), of: claim.facts, owing: row.debts) })
@@ -224,10 +225,11 @@ package struct WholeMonth: Sendable {
         isFirst && claim.setOffs.isEmpty && claim.facts.paysMonth && row.month.clearing == nil
       let settled = row.settled[claim.facts.fund]?.seen(from: name.placeOfRecord.province)
       if isPlain, let lines = settled?.dividing(claim.grantedFen) {
-        rows[place].regions = lines.bounded
+        row.regions = lines.bounded
       } else {
-        rows[place].regions = try await session.regions(of: claim, named: name)
+        row.regions = try await session.regions(of: claim, named: name)
       }
+      return row
     }
   }
 
@@ -239,10 +241,13 @@ package struct WholeMonth: Sendable {
     let others = try await ledger.months(
       owedBy: Array(debtors.subtracting(settingOff)), before: period)
     let owed = Dictionary(grouping: others.map(\.month).filter { $0.excessFen > 0 }, by: \.debtor)
-    for (place, month) in rows.map(\.month).enumerated() where month.facts.paysMonth {
-      rows[place].debts = entries[month.debtor]
-      rows[place].owedMonth = owed[month.debtor]?.first { $0.period != month.period }
-      rows[place].recovery = try await ledger.recovery(repeatedBy: rows[place])
+    rows = try await ledger.each(of: rows) { ledger, row in
+      guard case let month = row.month, month.facts.paysMonth else { return row }
+      var row = row
+      row.debts = entries[month.debtor]
+      row.owedMonth = owed[month.debtor]?.first { $0.period != month.period }
+      row.recovery = try await ledger.recovery(repeatedBy: row)
+      return row
     }
     try await readClearings(into: &rows)
   }
@@ -253,15 +258,17 @@ package struct WholeMonth: Sendable {
       (row.open?.value.setOffs ?? []).map { row.month.debtor.month($0.period) }
     }
     let owed = try await setOff.isEmpty ? [] : ledger.months(setOff).filter { $0.clearing != nil }
-    for (place, row) in rows.enumerated() {
+    rows = try await ledger.each(of: rows) { ledger, row in
+      var row = row
       let keptBack = row.claims.contains { $1.facts.askedFen > $1.coveredFen }
       if keptBack || row.unclaimedFen != 0 || row.open != nil || !row.month.leftOut.isEmpty {
-        rows[place].take(try await ClearedMonth(row.month, on: ledger))
+        row.take(try await ClearedMonth(row.month, on: ledger))
       }
       for month in owed where month.debtor == row.month.debtor {
         let objection = try await ClearedMonth(month, on: ledger)?.objection(isSetOff: true)
-        if let objection { rows[place].neverPaid = objection }
+        if let objection { row.neverPaid = objection }
       }
+      return row
     }
   }
 

@@ -151,6 +151,22 @@ extension Session {
   func content(of record: AssetID, under use: AssetID) async throws -> [UInt8] {
     try await ledger.content(of: record, under: use, by: identity, timeMs: clock.nowMs()).content
   }
+
+  /// The same for several records, which are fetched in batches.
+  func contents(
+    of records: [AssetID], under use: AssetID, take: (AssetID, [UInt8]) async throws -> Void
+  ) async throws {
+    var (rest, session) = (records[...], self)
+    while !rest.isEmpty {
+      let count: Int
+      (session.ledger, count) = try await ledger.fetching(
+        Array(rest), under: use, by: identity, timeMs: clock.nowMs(), further: { _ in false })
+      for record in rest.prefix(count) {
+        try await take(record, session.content(of: record, under: use))
+      }
+      rest.removeFirst(count)
+    }
+  }
 }
 
 extension RecordSubjects {

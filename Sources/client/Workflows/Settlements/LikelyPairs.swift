@@ -71,11 +71,16 @@ extension RemoteLedger {
     }
     var found: [AssetID: Named<Value>] = [:]
     do {
-      for case let list? in try await allValues(of: lists.flatMap(\.self))
-      where found[list.asset] == nil {
-        let names = try await listed(in: [list.asset])
-        found[list.asset] = try await read(type, names.map { AssetID(namespace: kind, key: $0) })
+      var seen: Set<AssetID> = []
+      let present = try await allValues(of: lists.joined().filter { seen.insert($0).inserted })
+        .compactMap { $0?.asset }
+      let records = try await each(of: present) { ledger, list -> Named<Value> in
+        do {
+          let names = try await ledger.listed(in: [list])
+          return try await ledger.read(type, names.map { AssetID(namespace: kind, key: $0) })
+        } catch let fault as LedgerClientFault where fault.isNotPermitted { return [] }
       }
+      found = Dictionary(uniqueKeysWithValues: zip(present, records))
     } catch let fault as LedgerClientFault where fault.isNotPermitted {}
     return lists.map { $0.flatMap { found[$0] ?? [] } }
   }

@@ -50,8 +50,9 @@ extension Session {
       for places in readable.chunks(of: AuthorisationContract.Limit.records) {
         let use = try await open(
           places.map { settlements[$0].asset }, for: purpose, by: nil)
-        for place in places {
-          try await settlements[place].take(content(of: settlements[place].asset, under: use))
+        var rest = places[...]
+        try await contents(of: places.map { settlements[$0].asset }, under: use) { _, file in
+          settlements[rest.removeFirst()].take(file)
         }
       }
     } catch  where !error.isOutage {

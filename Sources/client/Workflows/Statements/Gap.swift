@@ -197,8 +197,9 @@ package struct Gap: Sendable {
       let values = try await ledger.allValues(of: names.map(Claims.asset)).compactMap(\.self)
       let claims = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
         .filter { $1.isGranted && $1.facts.insurance == insurance && $1.facts.fund.isOfInsurance }
-      for (value, claim) in try await ofYear(claims, on: ledger) {
-        let lines = try await session.insuranceLines(of: claim, value)
+      let own = try await ofYear(claims, on: ledger)
+      let lines = try await session.each(of: own) { try await $0.insuranceLines(of: $1.1, $1.0) }
+      for ((value, claim), lines) in zip(own, lines) {
         count(lines, of: claim, in: value.asset.key.placeOfRecord.province, into: &claimed)
       }
       claimed.lines = Self.merged(claimed.lines)

@@ -6,6 +6,12 @@ import { glossary, t, yuan } from './words.js';
 /** The desk's declaration (`GET /v1/desk`), filled at login. */
 export const desk = { schemas: {}, organisations: {} };
 
+/**
+ * Headers that each request has.
+ * @type {Record<string, string>}
+ */
+export const standingHeaders = {};
+
 /** A refusal, with `status`, `code`, `field`, `value` and `remedy`. */
 export class Problem extends Error {
   constructor(fields) {
@@ -241,7 +247,7 @@ function disconnected() {
 export async function request(method, path, body, more = {}) {
   const { token } = sessionStorage;
   const isFile = body instanceof Blob;
-  const headers = { 'Accept-Language': t('zh', 'en'), ...more };
+  const headers = { 'Accept-Language': t('zh', 'en'), ...standingHeaders, ...more };
   if (token) headers.Authorization = `Bearer ${token}`;
   if (sessionStorage.post) headers['Yilian-Post'] = sessionStorage.post;
   if (body) headers['Content-Type'] = isFile ? 'application/octet-stream' : 'application/json';

@@ -53,7 +53,7 @@ extension Desk {
     let mayWithhold = trail.events.contains(where: \.isAccess) && !call.user.provesWritesByTrails
     let withholds = mayWithhold ? try await !showsPurposes(to: call.user) : false
     let bundle = withholds ? answer.bundle.withoutTrails : answer.bundle
-    let bytes = proof(bundle, for: call).text.flatMap { Data(base64Encoded: $0) } ?? Data()
+    let bytes = shown(bundle, to: call.user).encoded
     let events = withholds ? [] : trail.events
     let (units, organisations) = (try await unitNames(), try await session.organisationNames().byID)
     let form = try ExportForm(query: ["format": "xlsx", "lang": "zh", "amounts": "yuan"])
@@ -88,7 +88,7 @@ extension Desk {
           of: (Glossary.chinese(kind.name), key), money: money, facts: facts,
           trail: (worded, events.first?.sequence == 0), in: block, issuer: issuer,
           code: code.joined(separator: ",")
-        ).pdf(proof: Array(bytes), blindings: blindings)
+        ).pdf(proof: bytes, blindings: blindings)
       }
       var response = WebResponse(contentType: "application/pdf", file)
       let name = [kind.name, key].filter { !$0.isEmpty }.joined(separator: "-")

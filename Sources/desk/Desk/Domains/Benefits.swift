@@ -4,6 +4,7 @@ internal import Foundation
 internal import HTTPServer
 internal import Layout
 internal import LedgerClient
+internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
@@ -216,8 +217,8 @@ extension Desk {
     let report = try await session(for: call).year(
       Int(call.needed("year")), of: AccountOwner.person(call.text("person")),
       policies: call.names("policies"), opens: !call.fields.truth("sealed"))
-    let proofs = report.proofs.map { Data($0.encoded).base64EncodedString() }
-    return WebResponse(try JSON(encoding: report) + ["proofs": .texts(proofs)])
+    let proofs = report.proofs.map { JSON.base64($0.shortened(for: call.knownEpoch).encoded) }
+    return WebResponse(try JSON(encoding: report) + ["proofs": .list(proofs)])
   }
 }
 

@@ -94,6 +94,8 @@ final class Attempts: Sendable {
       return response
     }
     var call = call
+    // A stored answer must serve a caller who has lost its links.
+    call.knownEpoch = nil
     let saved = Mutex(kept)
     call.attempt = Attempt(state: state, name: name, kept: kept) { kept in
       saved.withLock { $0 = kept }

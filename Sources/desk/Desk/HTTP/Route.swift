@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import Foundation
 internal import HTTPServer
+internal import LedgerModel
 internal import NetworkLayout
 internal import Workflows
 
@@ -81,11 +82,14 @@ struct Call: Sendable {
   private(set) var fields: JSON = [:]
   /// What is kept of it, if it has an idempotency key.
   var attempt: Attempts.Attempt?
+  /// The epoch up to which the caller adds the links to proofs itself.
+  var knownEpoch: KnownEpoch?
 
   init(
     _ request: WebRequest, to route: Route, by user: DeskOperator, key: String, body: [UInt8]
   ) throws(Problem) {
     (self.request, self.user, self.key, self.body) = (request, user, key, body)
+    knownEpoch = try KnownEpoch(header: request.header(KnownEpoch.field))
     for part in request.query.replacing("+", with: " ").split(separator: "&") {
       let name = String(part.prefix { $0 != "=" })
       guard let value = part.dropFirst(name.count + 1).removingPercentEncoding, query[name] == nil

@@ -31,12 +31,14 @@ extension MemoryChain {
     init(_ state: State) { self.state = Mutex(state) }
 
     /// - Parameter member: `nil` for the test itself, which is shown every value.
-    func answer(_ target: String, _ body: [UInt8], for member: String?) throws(ClientFault)
-      -> [UInt8]
+    func answer(
+      _ target: String, _ body: [UInt8], for member: String?, knowing known: KnownEpoch? = nil
+    )
+      throws(ClientFault) -> [UInt8]
     {
       guard !isAway.load(ordering: .relaxed) else { throw .away }
       do {
-        return try state.withLock { try $0.answer(target, body, for: member) }
+        return try state.withLock { try $0.answer(target, body, for: member, known) }
       } catch let problem as Problem {
         throw ClientFault(problem)
       } catch let fault as ClientFault {
@@ -51,6 +53,7 @@ extension MemoryChain {
     let target: String
     let body: Data
     let member: String?
+    let epoch: KnownEpoch?
   }
 
   struct State {
@@ -67,6 +70,7 @@ extension MemoryChain {
     var log: [AssetEvent?] = []
     /// It is made again for each epoch.
     var admission: Admission?
+    var gaps = LogGaps()
     /// The proofs that were asked for at one height, by query. Programs repeat theirs often.
     var proofs: (height: UInt64, answers: [Query: [UInt8]]) = (0, [:])
 
@@ -80,7 +84,7 @@ extension MemoryChain.State {
     var state = self
     state.store = store.copy()
     state.chain = try chain.reopened(on: state.store, bounds: IndexBounds(), rules: rules)
-    state.admission = nil
+    (state.admission, state.gaps) = (nil, LogGaps())
     return state
   }
 
@@ -133,13 +137,15 @@ extension MemoryChain.State {
     }
   }
 
-  fileprivate mutating func answer(_ target: String, _ body: [UInt8], for member: String?) throws
+  fileprivate mutating func answer(
+    _ target: String, _ body: [UInt8], for member: String?, _ epoch: KnownEpoch?
+  ) throws
     -> [UInt8]
   {
     // The heartbeat of an idle chain.
     if nowMs > chain.ledger.timeMs + 60_000 { try chain.run([]) }
     if proofs.height != chain.height { proofs = (chain.height, [:]) }
-    let query = MemoryChain.Query(target: target, body: Data(body), member: member)
+    let query = MemoryChain.Query(target: target, body: Data(body), member: member, epoch: epoch)
     if let known = proofs.answers[query] { return known }
     let url = URLComponents(string: target) ?? URLComponents()
     let path = url.percentEncodedPath.split(separator: "/").dropFirst()
@@ -149,9 +155,11 @@ extension MemoryChain.State {
     {
       return try chain.ledger.content(digest)
     }
-    let from = url.queryItems?.first { $0.name == "from" }?.value.flatMap { UInt64($0) } ?? 0
+    let from =
+      url.queryItems?.first { ["from", "before"].contains($0.name) }?.value.flatMap { UInt64($0) }
+      ?? 0
     let reader = try member.map { try self.reader($0) }
-    let bytes = try answer(path, from: from, body, for: reader).encoded
+    let bytes = try answer(path, from: from, body, for: reader).shortened(knowing: epoch).encoded
     if ["assets", "headers", "status", "log"].contains(path.first) {
       proofs.answers[query] = bytes
     }
@@ -204,6 +212,21 @@ extension MemoryChain.State {
     case ("assets", 4):
       let (asset, anchor) = (try asset(path[1], path[2]), try ledger.existingAnchor())
       return anchor.bundle([try ledger.proveTrail(asset, at: anchor, showsClosed: showsClosed)])
+    case ("trails", 1):
+      let anchor = try ledger.existingAnchor()
+      return anchor.bundle(
+        try WireAssetsRequest(serializedBytes: body).assets.map {
+          try ledger.proveTrail(asset($0.namespace, $0.key), at: anchor, showsClosed: showsClosed)
+        })
+    case ("trails", 2): return try ledger.trailPage(endingAt: UInt64(path[1]) ?? .max)
+    case ("log", 2) where path[1] == "search":
+      var search = try LogSearch(
+        WireLogPageRequest(serializedBytes: body), before: from, in: ledger,
+        at: ledger.existingAnchor())
+      while !search.isDone {
+        try search.step(in: ledger, for: reader ?? Reader(stranger: ledger), gaps)
+      }
+      return search.page
     case ("sealed", 1): return try sealed(body)
     case ("contents", 1): return try contents(body)
     case ("log", 2) where path[1] == "pages":
@@ -220,5 +243,21 @@ extension MemoryChain.State {
     let anchor = try chain.ledger.existingAnchor()
     return anchor.bundle(
       try assets.map { try chain.ledger.prove($0, at: anchor, showsClosed: showsClosed) })
+  }
+}
+
+extension Message {
+  fileprivate func shortened(knowing epoch: KnownEpoch?) -> any Message {
+    func short<Answer>(_ proof: WritableKeyPath<Answer, WireProofBundle>) -> Answer? {
+      guard var answer = self as? Answer else { return nil }
+      answer[keyPath: proof] = answer[keyPath: proof].shortened(for: epoch)
+      return answer
+    }
+    guard epoch != nil else { return self }
+    let answers: [(any Message)?] = [
+      short(\WireProofBundle.self), short(\WireReceiptsResponse.bundle),
+      short(\WireSealedResponse.bundle), short(\WireContentsResponse.bundle),
+    ]
+    return answers.compactMap(\.self).first ?? self
   }
 }

@@ -82,8 +82,8 @@ final class MemoryChain: Sendable {
     self.node = node
     self.identities = identities
     self.sealingKeys = sealingKeys
-    let connection = NodeConnection { (path, body, member) throws(ClientFault) in
-      try node.answer(path, body ?? [], for: member)
+    let connection = NodeConnection { (path, body, member, known) throws(ClientFault) in
+      try node.answer(path, body ?? [], for: member, knowing: known)
     }
     ledger = RemoteLedger(connection: connection, genesis: state.chain.world.genesis)
   }

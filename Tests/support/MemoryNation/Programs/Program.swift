@@ -51,10 +51,10 @@ final class Line: Sendable {
 
   /// A client that has seen nothing of the chain yet.
   func ledger() -> RemoteLedger {
-    let connection = NodeConnection { [self] (path, body, member) throws(ClientFault) in
+    let connection = NodeConnection { [self] (path, body, member, known) throws(ClientFault) in
       try check()
       requests.value.append(String(path.prefix { $0 != "?" }))
-      let answer = try chain.node.answer(path, body ?? [], for: member)
+      let answer = try chain.node.answer(path, body ?? [], for: member, knowing: known)
       if path == "/v1/transactions", let breach = state.withLock({ $0.breach.take() }) {
         state.withLock { $0.failing = breach.requests - 1 }
         breach.then()

@@ -2,7 +2,7 @@
 
 import { fill, h } from '../dom.js';
 import { attempt, chooseFiles, columns } from '../parts.js';
-import { prove } from '../Proofs/ledger.js';
+import { proveWhole } from '../Proofs/ledger.js';
 import { button } from '../typed.js';
 import { NotProven } from '../verifier/index.js';
 import { t } from '../words.js';
@@ -103,7 +103,7 @@ export class Panel {
     const { sheet } = this;
     [this.checked, this.sheet, this.verdict] = [null, null, verdicts.invitation];
     try {
-      const facts = await prove(toBase64(bundle));
+      const facts = await proveWhole(bundle);
       const checked = { facts, records: recordsIn(facts), blindings };
       this.checked = checked;
       this.verdict = () =>

@@ -7,6 +7,7 @@ import { hex } from '../verifier/src/bytes.js';
 import { readBundle, readLink } from '../verifier/src/messages.js';
 import { decode as decodeWire } from '../verifier/src/wire.js';
 import { t } from '../words.js';
+import { keep, whole } from './links.js';
 import { decode } from './schemas.js';
 import { suites } from './suites.js';
 
@@ -30,11 +31,22 @@ function demand(condition, reason) {
   if (!condition) throw new NotProven('otherAnswer', reason);
 }
 
+/** The proof being checked. Each waits for the one before, whose links it need not check again. */
+let checking = Promise.resolve();
+
+/** The facts of a proof in the desk's answer. */
 export async function prove(encoded) {
   demand(typeof encoded === 'string', 'the answer has no proof');
-  const bytes = fromBase64(encoded);
+  const proven = checking.then(() => proveWhole(whole(fromBase64(encoded)), keep));
+  checking = proven.catch(() => {});
+  return proven;
+}
+
+/** The facts of a proof that must be complete in itself, as a file is. */
+export async function proveWhole(bytes, takeLinks = (_) => {}) {
   const { header, facts, legacy } = await chain.verifier.verify(bytes);
   const { signed, links } = decodeWire(bytes, (reader) => readBundle(reader, Infinity));
+  takeLinks(links);
   const { validators } = links.length ? decodeWire(links.at(-1), readLink) : chain.genesis;
   const timeMs = Number(header.timeMs);
   const proof = {
