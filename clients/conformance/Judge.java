@@ -23,6 +23,7 @@ final class Judge {
     String bundle;
     Map<String, Integer> limits;
     String[] about;
+    String[] earlier;
     boolean legacy;
     boolean names;
   }
@@ -42,6 +43,13 @@ final class Judge {
         : new Limits(given.get("bytes"), given.get("items"), given.get("signatures"));
     try {
       var verifier = new Verifier(Base64.getDecoder().decode(question.genesis), limits);
+      for (String earlier : question.earlier == null ? new String[0] : question.earlier) {
+        try {
+          verifier.verify(Base64.getDecoder().decode(earlier));
+        } catch (NotProven error) {
+          // Only the last verdict is asked for.
+        }
+      }
       byte[] bundle = Base64.getDecoder().decode(question.bundle);
       var proven = question.legacy ? verifier.verifyLegacy(bundle) : verifier.verify(bundle);
       String[] about = question.about;

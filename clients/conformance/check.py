@@ -66,6 +66,15 @@ def client_cases(named):
             yield case | {"about": other, "verdict": {"refused": "otherAnswer"}}
 
 
+def repeated_cases(named):
+    """Yields cases for a verifier that has seen the true links, and then the case itself."""
+    for case in [*named.values(), *client_cases(named)]:
+        if "link" in case["name"] or "epoch" in case["name"] or "limits" in case:
+            true = named.get(f"{case['name'].split('/')[0]}/two-epochs-later", case)
+            earlier = [true["bundle"], case["bundle"]]
+            yield case | {"name": f"{case['name']}, again", "earlier": earlier}
+
+
 def other_chain_cases(named):
     """Yields true proofs with the genesis file of another chain. The refusal names their own."""
     for own, other in itertools.product(vectors.SUITES, repeat=2):
@@ -109,7 +118,7 @@ def check_vectors(yilian, cases):
     foreign = list(other_chain_cases(named))
     yield report("yilian verify, other chains", [
         (case["name"], oracle.judge(yilian, case), {"refused": "otherChain"}) for case in foreign])
-    cases = cases + list(client_cases(named)) + foreign
+    cases = cases + list(client_cases(named)) + list(repeated_cases(named)) + foreign
     for title, command in JUDGES.items():
         answers = zip(cases, ask(command, cases), strict=True)
         yield report(title, [(case["name"], found, case["verdict"]) for case, found in answers])

@@ -14,9 +14,10 @@ function plain(thing) {
 }
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const { genesis, bundle, limits, about, legacy, names } = JSON.parse(line);
+  const { genesis, bundle, limits, about, legacy, names, earlier = [] } = JSON.parse(line);
   try {
     const verifier = await Verifier.trust(Buffer.from(genesis, 'base64'), suites, limits);
+    for (const one of earlier) await verifier.verify(Buffer.from(one, 'base64')).catch(() => {});
     const proven = await verifier.verify(Buffer.from(bundle, 'base64'), { legacy });
     console.log(JSON.stringify({ proven: plain(about ? proven.about(...about) : proven) }));
   } catch (error) {

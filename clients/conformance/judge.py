@@ -1,5 +1,6 @@
 """Answers each line of JSON from check.py with the Python client's verdict."""
 
+import contextlib
 import dataclasses
 import json
 import sys
@@ -28,6 +29,9 @@ for question in map(json.loads, sys.stdin):
     try:
         limits = yilian.Limits(**question.get("limits", {}))
         verifier = yilian.Verifier(b64decode(question["genesis"]), limits)
+        for earlier in question.get("earlier", []):
+            with contextlib.suppress(yilian.NotProven):
+                verifier.verify(b64decode(earlier))
         proven = verifier.verify(b64decode(question["bundle"]), legacy=bool(question.get("legacy")))
         answer = proven.about(*question["about"]) if "about" in question else proven
         print(json.dumps({"proven": plain(answer)}))

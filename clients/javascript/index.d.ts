@@ -1,4 +1,4 @@
-/** Verifies the bundles of one chain. It keeps nothing from one bundle to the next. */
+/** Verifies the bundles of one chain. It checks each link between epochs only once. */
 export class Verifier {
   private constructor();
   /** Trusts a genesis file, given byte for byte. Rejects with `NotProven` for any other file. */

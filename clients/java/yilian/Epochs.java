@@ -14,6 +14,9 @@ final class Epochs {
   /** A header of this chain with its certificate, which may be null; not yet verified. */
   record Signed(Header header, Certificate certificate) {}
 
+  /** A link that was proven, with the epoch that it leads to. */
+  record Link(byte[] encoded, Header last, Epoch epoch, int signatures) {}
+
   private static final int EXECUTION_LAG_MAX = 8;
 
   private final Suite suite;
@@ -36,6 +39,24 @@ final class Epochs {
   Signed readSigned(Reader r) throws NotProven {
     Header header = r.message(1, h -> Header.read(h, suite, chainId));
     return new Signed(header, r.optional(2, Certificate::read));
+  }
+
+  /** Follows encoded links. As far as they repeat the known ones, they are only counted. */
+  List<Link> followAll(List<byte[]> links, List<Link> known) throws NotProven {
+    var followed = new ArrayList<Link>();
+    for (Link link : known) {
+      if (newest() == links.size() || !Arrays.equals(link.encoded, links.get(newest()))) break;
+      count(link.signatures);
+      epochs.add(link.epoch);
+      lastHeaders.add(link.last);
+      followed.add(link);
+    }
+    for (byte[] encoded : links.subList(newest(), links.size())) {
+      int left = signaturesLeft;
+      Epoch next = Reader.decode(encoded, this::follow);
+      followed.add(new Link(encoded, lastHeaders.get(newest() - 1), next, left - signaturesLeft));
+    }
+    return followed;
   }
 
   /** Reads an EpochLink, and trusts the epoch that it leads to (P10). */
@@ -113,8 +134,7 @@ final class Epochs {
     int count = votes.signers().length;
     int quorum = epoch.quorum();
     fault.unless(count >= quorum, name + " has " + count + " of " + quorum + " votes");
-    signaturesLeft -= count;
-    Fault.TOO_LARGE.unless(signaturesLeft >= 0, "the bundle has too many signatures");
+    count(count);
     byte[] statement = votes.statement(chainId);
     for (int index = 0; index < count; index++) {
       int signer = votes.signers()[index];
@@ -123,6 +143,11 @@ final class Epochs {
       boolean isSigned = suite.isSigned(key, statement, votes.signatures().get(index));
       fault.unless(isSigned, name + " has a wrong signature of signer " + signer);
     }
+  }
+
+  private void count(int signatures) throws NotProven {
+    signaturesLeft -= signatures;
+    Fault.TOO_LARGE.unless(signaturesLeft >= 0, "the bundle has too many signatures");
   }
 
   private static boolean isAbove(Header header, long height) {

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Verifies the bundles of one chain with nothing but its genesis file (docs/spec/05-proofs.md).
- * It keeps nothing from one bundle to the next, so threads may share it.
+ * It checks each link between epochs only once, and threads may share it.
  */
 public final class Verifier {
   private static final int GENESIS_BYTES_MAX = 4 << 20;
@@ -29,6 +29,7 @@ public final class Verifier {
   private final Epoch first;
   private final byte[] chainId;
   private final boolean mayBeLegacy;
+  private volatile List<Epochs.Link> links = List.of();
 
   /** Trusts a genesis file, with the standard limits. */
   public Verifier(byte[] genesis) throws NotProven {
@@ -93,7 +94,8 @@ public final class Verifier {
     Bundle bundle = Reader.decode(bytes, this::readBundle);
     MALFORMED.unless(!bundle.items.isEmpty(), "the bundle proves nothing");
     var epochs = new Epochs(suite, chainId, first, limits.signatures());
-    for (byte[] link : bundle.links) Reader.decode(link, epochs::follow);
+    List<Epochs.Link> followed = epochs.followAll(bundle.links, links);
+    if (followed.size() >= links.size()) links = followed;
     Header header = epochs.prove(List.of(Reader.decode(bundle.signed, epochs::readSigned)));
     MALFORMED.unless(header.epoch() == epochs.newest(), "the links lead beyond the header");
     return new Items(suite, epochs, header, legacy).proveInAnyFormat(bundle.items);

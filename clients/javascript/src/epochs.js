@@ -2,7 +2,7 @@
 
 import { bigEndian, equal, hex, join, utf8 } from './bytes.js';
 import { check } from './errors.js';
-import { readHeader, VALIDATORS_MAX } from './messages.js';
+import { readHeader, readLink, VALIDATORS_MAX } from './messages.js';
 import { Domain, hash } from './suites.js';
 import { decode } from './wire.js';
 
@@ -44,6 +44,26 @@ export class Epochs {
 
   get newest() {
     return BigInt(this.#lastHeaders.length);
+  }
+
+  /** Follows encoded links. As far as they repeat the known ones, they are only counted. */
+  async followAll(links, known) {
+    const followed = [];
+    for (const link of known) {
+      if (!equal(link.encoded, links[followed.length] ?? [])) break;
+      this.#count(link.signatures);
+      this.#epochs.push(link.epoch);
+      this.#lastHeaders.push(link.last);
+      followed.push(link);
+    }
+    for (const bytes of links.slice(followed.length)) {
+      // The caller gets facts that share the bundle's buffer.
+      const [encoded, left] = [bytes.slice(), this.#signaturesLeft];
+      await this.follow(decode(encoded, readLink));
+      const [epoch, last] = [this.#epochs.at(-1), this.#lastHeaders.at(-1)];
+      followed.push({ encoded, epoch, last, signatures: left - this.#signaturesLeft });
+    }
+    return followed;
   }
 
   /** Trusts the epoch that a link leads to (P10). */
@@ -104,6 +124,11 @@ export class Epochs {
     return epoch;
   }
 
+  #count(signatures) {
+    this.#signaturesLeft -= signatures;
+    check(this.#signaturesLeft >= 0, 'tooLarge', 'the bundle has too many signatures');
+  }
+
   async #checkVotes(header, certificate, { keys, quorum }, fault) {
     const name = `the certificate of header ${header.height}`;
     check(certificate, fault, `${name} is missing`);
@@ -113,8 +138,7 @@ export class Epochs {
     // A block may be proposed again, and become final in a later view.
     check(view >= header.view, fault, `${name} is of an earlier view`);
     check(votes.length >= quorum, fault, `${name} has ${votes.length} of ${quorum} votes`);
-    this.#signaturesLeft -= votes.length;
-    check(this.#signaturesLeft >= 0, 'tooLarge', 'the bundle has too many signatures');
+    this.#count(votes.length);
     const statement = join(
       utf8('SIMPLEX1'), this.#chain.id, bigEndian(epoch, 8), [FINALIZE], bigEndian(view, 8),
       bigEndian(parentView, 8), block);

@@ -3,7 +3,7 @@
 import { Epochs, makeEpoch } from './epochs.js';
 import { check, NotProven } from './errors.js';
 import { proveInAnyFormat } from './items.js';
-import { readBundle, readLink } from './messages.js';
+import { readBundle } from './messages.js';
 import { Domain, hash } from './suites.js';
 import { decode } from './wire.js';
 
@@ -15,6 +15,7 @@ const SUITE_NUMBERS = new Map([['sm', 1], ['intl', 2], ['nist', 3]]);
 export class Verifier {
   #chain;
   #limits;
+  #links = [];
 
   constructor(chain, { bytes = 32 << 20, items = ITEMS_MAX, signatures = 10_000 } = {}) {
     this.#chain = chain;
@@ -54,7 +55,8 @@ export class Verifier {
     const { signed, items, links } = decode(copy, (r) => readBundle(r, limits.items));
     check(items.length > 0, 'malformed', 'the bundle proves nothing');
     const epochs = new Epochs(this.#chain, limits.signatures);
-    for (const link of links) await epochs.follow(decode(link, readLink));
+    const followed = await epochs.followAll(links, this.#links);
+    if (followed.length >= this.#links.length) this.#links = followed;
     const header = await epochs.prove([signed]);
     check(header.epoch === epochs.newest, 'malformed', 'the links lead beyond the header');
     const trusted = { suite: this.#chain.suite, epochs, header };

@@ -53,6 +53,15 @@ class Certificate(NamedTuple):
         return cls(*subject, list(zip(signers, signatures)))
 
 
+class Link(NamedTuple):
+    """A link that was proven, with the epoch that it leads to."""
+
+    encoded: bytes
+    last: Header
+    epoch: Epoch
+    signatures: int
+
+
 class Epochs:
     """The epochs that the links of one bundle lead to."""
 
@@ -71,6 +80,23 @@ class Epochs:
         """Reads a `ProvenHeader` of this chain: the header, and its certificate or `None`."""
         header = r.message(1, lambda r: Header.read(r, self._suite, self._chain_id))
         return header, r.optional(2, Certificate.read)
+
+    def follow_all(self, links: list[bytes], known: tuple[Link, ...]) -> tuple[Link, ...]:
+        """Follows encoded links. As far as they repeat the known ones, they are only counted."""
+        followed = []
+        for index, encoded in enumerate(links):
+            if index < len(known) and known[index].encoded == encoded:
+                link = known[index]
+                self._count(link.signatures)
+                self._epochs.append(link.epoch)
+                self._last_headers.append(link.last)
+            else:
+                known, left = (), self._signatures_left
+                decode(encoded, self.follow)
+                signatures = left - self._signatures_left
+                link = Link(bytes(encoded), self._last_headers[-1], self._epochs[-1], signatures)
+            followed.append(link)
+        return tuple(followed)
 
     def follow(self, r):
         """Reads an `EpochLink`, and trusts the epoch that it leads to (P10)."""
@@ -119,6 +145,10 @@ class Epochs:
         wrong.unless(lag <= EXECUTION_LAG_MAX, f"{name} names a state {lag} blocks below it")
         return epoch
 
+    def _count(self, signatures: int) -> None:
+        self._signatures_left -= signatures
+        Fault.TOO_LARGE.unless(self._signatures_left >= 0, "the bundle has too many signatures")
+
     def _check_votes(self, header, certificate, epoch, fault):
         name = f"the certificate of header {header.height}"
         fault.unless(certificate is not None, f"{name} is missing")
@@ -128,8 +158,7 @@ class Epochs:
         # A block may be proposed again, and become final in a later view.
         fault.unless(view >= header.view, f"{name} is of an earlier view")
         fault.unless(len(votes) >= epoch.quorum, f"{name} has {len(votes)} of {epoch.quorum} votes")
-        self._signatures_left -= len(votes)
-        Fault.TOO_LARGE.unless(self._signatures_left >= 0, "the bundle has too many signatures")
+        self._count(len(votes))
         subject = pack(">QBQQ", number, FINALIZE, view, parent_view)
         statement = b"SIMPLEX1" + self._chain_id + subject + block
         for signer, signature in votes:

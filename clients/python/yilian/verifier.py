@@ -4,7 +4,7 @@ import base64
 import json
 from dataclasses import dataclass
 
-from .epochs import Epoch, Epochs
+from .epochs import Epoch, Epochs, Link
 from .errors import Fault, NotProven
 from .facts import Proven
 from .items import prove
@@ -27,13 +27,14 @@ class Limits:
 
 
 class Verifier:
-    """Verifies the bundles of one chain. It keeps nothing from one bundle to the next."""
+    """Verifies the bundles of one chain. It checks each link between epochs only once."""
 
     chain_id: bytes
 
     def __init__(self, genesis: bytes, limits: Limits = Limits()):
         """Trusts a genesis file, given byte for byte. Raises `NotProven` for any other file."""
         self._limits = limits
+        self._links: tuple[Link, ...] = ()
         try:
             Fault.BAD_GENESIS.unless(len(genesis) <= GENESIS_BYTES_MAX, "the file is too large")
             document = json.loads(genesis.decode())
@@ -67,8 +68,7 @@ class Verifier:
 
         signed, items, links = decode(bytes(bundle), read)
         Fault.MALFORMED.unless(items, "the bundle proves nothing")
-        for link in links:
-            decode(link, epochs.follow)
+        self._links = max(epochs.follow_all(links, self._links), self._links, key=len)
         header = epochs.prove([decode(signed, epochs.read_header)])
         Fault.MALFORMED.unless(header.epoch == epochs.newest, "the links lead beyond the header")
         return prove(self._suite, epochs, header, items, legacy)
