@@ -54,6 +54,11 @@ struct AddressBook {
     return due
   }
 
+  /// The end of the next wait after `now`.
+  func nextDeadline(after now: NIODeadline) -> NIODeadline? {
+    entries.map(\.notBefore).filter { $0 > now }.min()
+  }
+
   /// Remembers who proved its key at an address: while it has a link, be it one that it dialled
   /// itself, it is not called.
   mutating func learned(_ address: PeerAddress, key: PeerKey) {

@@ -5,8 +5,6 @@ internal import NIOPosix
 
 /// Listens and dials as long as the process has links.
 struct LinkRunner {
-  /// How often to look for someone to dial; not longer than the first wait.
-  private static let dialInterval: Duration = .milliseconds(50)
   /// Bytes written and not yet taken by the network at which sealing pauses and goes on: what an
   /// urgent message waits behind.
   private static let unsentBytes = 64 << 10...256 << 10
@@ -42,15 +40,22 @@ struct LinkRunner {
       .childChannelInitializer { [table] in Self.prepare($0, table, dialled: nil) }
       .bind(host: configuration.host, port: configuration.port).get()
     table.listens(at: listener.localAddress?.port)
+    listener.closeFuture.whenComplete { [table] _ in table.wakeRunner() }
+    table.wakeRunner()
     // The event loop goes only after every dialled connection, even one just being made.
     try await withThrowingDiscardingTaskGroup { connections in
       defer { table.stop() }
-      while !Task.isCancelled {
+      var timer: Scheduled<Void>?
+      for await _ in table.changes {
         guard listener.isActive else { throw ChannelError.ioOnClosedChannel }
-        for address in table.due(now: .now()) {
+        let now = NIODeadline.now()
+        for address in table.due(now: now) {
           connections.addTask { await dial(address, on: group) }
         }
-        try? await Task.sleep(for: Self.dialInterval)
+        timer?.cancel()
+        timer = table.nextDeadline(after: now).map { deadline in
+          listener.eventLoop.scheduleTask(deadline: deadline) { [table] in table.wakeRunner() }
+        }
       }
     }
   }

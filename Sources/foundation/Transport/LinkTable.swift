@@ -38,6 +38,9 @@ final class LinkTable: Sendable {
   let isAllowed: @Sendable (PeerKey) -> Bool
   let deliver: @Sendable (LinkEvent) -> Void
   let logger: Logger
+  /// Has an element whenever an address may have become due.
+  let changes: AsyncStream<Void>
+  private let change: AsyncStream<Void>.Continuation
   private let state: Mutex<State>
 
   init(
@@ -50,6 +53,7 @@ final class LinkTable: Sendable {
     self.isAllowed = isAllowed
     self.deliver = deliver
     self.logger = logger
+    (changes, change) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     let limits = configuration.limits
     let book = AddressBook(
       configuration.peers, waitMin: TimeAmount(limits.redialMin),
@@ -104,10 +108,12 @@ final class LinkTable: Sendable {
     state.withLock { state in
       for peer in removed where state.links[peer] == nil { state.records[peer] = nil }
     }
+    wakeRunner()
   }
 
   func setPeers(_ peers: [PeerAddress]) {
     state.withLock { $0.book.replace(with: peers) }
+    wakeRunner()
   }
 
   var metrics: LinkMetrics {
@@ -128,6 +134,12 @@ final class LinkTable: Sendable {
 
   func listens(at port: Int?) { state.withLock { $0.listeningPort = port } }
 
+  func wakeRunner() { change.yield() }
+
+  func nextDeadline(after now: NIODeadline) -> NIODeadline? {
+    state.withLock { $0.book.nextDeadline(after: now) }
+  }
+
   /// The addresses to dial now.
   func due(now: NIODeadline) -> [PeerAddress] {
     let allowed = Set(state.withLock { $0.book.namedKeys }.filter(isAllowed))
@@ -142,6 +154,7 @@ final class LinkTable: Sendable {
   func ended(dialling address: PeerAddress) {
     var generator = SystemRandomNumberGenerator()
     state.withLock { $0.book.ended(address, now: .now(), using: &generator) }
+    wakeRunner()
   }
 
   /// Ends every connection and lets no other begin.
@@ -292,6 +305,7 @@ final class LinkTable: Sendable {
     state.withLock { state in
       if state.links[link.peer] === link { state.links[link.peer] = nil }
     }
+    wakeRunner()
   }
 
   /// A peer proved its key at an address that was dialled; whether it wants the link is open.

@@ -57,11 +57,8 @@ struct Answering: Sendable {
     }
     var (answer, packets) = serving.answer(
       proven.bundle.items, header: proven.bundle.header,
-      links: proven.bundle.epochs.filter { link in
-        let last = try? WireBlockHeader(
-          strict: link.last.header.octets, limit: Limits.headerBytes)
-        return (last?.epoch ?? 0) >= serving.ask.knownEpoch
-      }, passed: passed)
+      links: Array(proven.bundle.epochs.dropFirst(Int(clamping: serving.ask.knownEpoch))),
+      passed: passed)
     try Task.checkCancellation()
     let contents = try await given
     // The node hands out as many as fit: what comes after is asked for again.

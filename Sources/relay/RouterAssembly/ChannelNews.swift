@@ -10,6 +10,7 @@ internal import Wire
 struct ChannelNews: Sendable {
   static let namespaces: Set<String> = [
     "relay.channel", "registry.channel", "relay.received", "relay.sent", "relay.client",
+    SharingDriver.requests,
   ]
 
   let chain: LocalChain
@@ -30,7 +31,7 @@ struct ChannelNews: Sendable {
         let log = chain.following.log
         var position = try await log.mark(covering: 0).logSize
         // Their changes while nobody followed are unknown.
-        for channel in channels { await changed(channel, at: 0) }
+        for channel in channels { await changed(channel, at: 0, mayBeAsked: true) }
         while !Task.isCancelled {
           await log.wait(for: position)
           let page = try await log.page(PageRequest(for: "channels", from: position) { _ in true })
@@ -59,12 +60,16 @@ struct ChannelNews: Sendable {
         }
       }
     }
-    for (channel, height) in heights { await changed(channel, at: height) }
+    let asked = events.map(\.asset).filter { $0.namespace == SharingDriver.requests }.map(\.key)
+    for (channel, height) in heights {
+      await changed(
+        channel, at: height, mayBeAsked: asked.contains(channel) || !carried.contains(channel))
+    }
   }
 
-  private func changed(_ channel: String, at height: UInt64) async {
+  private func changed(_ channel: String, at height: UInt64, mayBeAsked: Bool) async {
     if carried.contains(channel) { await driver.changed(channel) }
-    await sharing.changed(channel, height: height)
+    await sharing.changed(channel, height: height, mayBeAsked: mayBeAsked)
   }
 
   /// The channels that an event is about, each with the packet.

@@ -138,9 +138,9 @@ public final class Router: Service {
         try await withThrowingTaskGroup(of: Void.self) { group in
           group.addTask { try await self.links.run() }
           group.addTask { try await self.status.run() }
-          group.addTask { await self.driver.start() }
+          group.addTask { await self.driver.run() }
           group.addTask { for await event in self.inbox { await self.driver.take(event) } }
-          group.addTask { await self.tick() }
+          group.addTask { await self.sharing.run() }
           let carried = Set(parts.configuration.channels)
           // A place without a chain may ask for invoices too.
           let news = ChannelNews(
@@ -151,8 +151,8 @@ public final class Router: Service {
           group.addTask { await NodeWatch(self.parts.ledger).run() }
           for driver in forwarding { group.addTask { await driver.run() } }
           for bridge in bridges { group.addTask { await bridge.run() } }
-          group.addTask { await self.takeRetryRequests() }
-          // Ends with the first that fails; starting the driver ends at once.
+          if !bridges.isEmpty { group.addTask { await self.takeRetryRequests() } }
+          // Ends with the first that fails.
           while try await group.next() != nil {}
         }
       }
@@ -170,15 +170,6 @@ public final class Router: Service {
       }
       guard taken != nil else { continue }
       for bridge in bridges { bridge.system.settingAside?.retry() }
-    }
-  }
-
-  private static let tickInterval = Duration.milliseconds(100)
-
-  private func tick() async {
-    while (try? await Task.sleep(for: Self.tickInterval)) != nil {
-      await driver.tick()
-      await sharing.tick()
     }
   }
 }

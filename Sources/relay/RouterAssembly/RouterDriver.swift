@@ -22,6 +22,7 @@ actor RouterDriver {
   private let watch: RouterWatch
   private let logger: Logger
   private let clock: @Sendable () -> RouterMoment
+  private let alarm: Alarm = Alarm()
   /// Questions that are being answered: one for each channel and router.
   private var answers: [AnswerKey: Task<Void, Never>] = [:]
   /// The newest question of those that have one being answered.
@@ -36,6 +37,8 @@ actor RouterDriver {
 
   /// A node may withhold events, so a quiet channel is read again after this much chain time.
   private static let quietMs: UInt64 = 10_000
+  /// Packets that are settled within this time are read together.
+  private static let settlingMs: UInt64 = 100
 
   private struct AnswerKey: Hashable {
     let channel: String
@@ -61,19 +64,24 @@ actor RouterDriver {
       chain: chain, carrier: carrier, workers: workers, board: board, clock: clock)
   }
 
-  func start() { perform(core.start(now: clock())) }
+  /// Runs until the task is cancelled.
+  func run() async {
+    perform(core.start(now: clock()))
+    while await alarm.wait(on: clock) { tick() }
+  }
 
   private func handle(_ event: RouterCore.Event) {
     perform(core.handle(event, now: clock()))
+    watch.update(core.overview)
+    alarm.ring(by: core.nextWakeMs)
   }
 
-  func tick() {
+  private func tick() {
     for (channel, sequences) in settled.sorted(by: { $0.key < $1.key }) {
       handle(.settled(channel: channel, sequences.sorted().suffix(Serving.Limit.packets)))
     }
     settled = [:]
     handle(.tick)
-    watch.update(core.overview)
   }
 
   /// Something happened on a channel of the own chain.
@@ -82,6 +90,7 @@ actor RouterDriver {
   /// A packet sent from the own chain was settled, as the node says.
   func settled(_ channel: String, _ sequence: UInt64) {
     settled[channel, default: []].insert(sequence)
+    alarm.ring(by: clock().steadyMs + Self.settlingMs)
   }
 
   func take(_ event: LinkEvent) {

@@ -173,6 +173,18 @@ public struct RouterCore: Sendable {
     return take()
   }
 
+  /// When a `tick` next brings something about, on the steady clock; `nil` if none would.
+  public var nextWakeMs: UInt64? {
+    passages.values.compactMap { passage in
+      switch passage.phase {
+      case .looking(let untilMs), .recovering(let untilMs), .idle(let untilMs),
+        .asked(_, _, let untilMs), .yielding(_, _, let untilMs):
+        untilMs
+      case .judging, .submitting: nil
+      }
+    }.min()
+  }
+
   /// Whether a question to this router is open: nothing else of it needs to be read.
   public func isAsking(_ router: RouterID) -> Bool {
     passages.values.contains { passage in

@@ -21,7 +21,11 @@ actor SharingDriver {
     }
   }
 
+  /// The namespace of the channels' newest requests. Carriers see its events.
+  static let requests: String = InvoiceContract.request("").namespace
+
   private var core: SharingCore
+  private let alarm: Alarm = Alarm()
   /// By channel.
   private let sharers: [String: Sharer]
   private let watch: RouterWatch
@@ -39,16 +43,20 @@ actor SharingDriver {
     self.clock = clock
   }
 
-  func tick() { handle(.tick) }
+  /// Runs until the task is cancelled.
+  func run() async {
+    while await alarm.wait(on: clock) { handle(.tick) }
+  }
 
   /// Something happened on a channel of the own chain, at this height if it is known.
-  func changed(_ channel: String, height: UInt64 = 0) {
+  func changed(_ channel: String, height: UInt64, mayBeAsked: Bool) {
     sharers[channel]?.chain.want(height: height)
-    handle(.changed(channel: channel))
+    if mayBeAsked || !core.awaitsRequest(on: channel) { handle(.changed(channel: channel)) }
   }
 
   private func handle(_ event: SharingCore.Event) {
     for effect in core.handle(event, now: clock()) { perform(effect) }
+    alarm.ring(by: core.nextWakeMs)
   }
 
   private func perform(_ effect: SharingCore.Effect) {

@@ -28,6 +28,16 @@ extension SharingCore {
     private var restMs: UInt64 = 0
     private var stalled: String?
 
+    var nextWakeMs: UInt64? {
+      switch phase {
+      case .idle(let untilMs): untilMs
+      case .pausing(let untilMs): hasChanged ? 0 : untilMs
+      case .looking, .finding, .sharing: nil
+      }
+    }
+
+    var awaitsRequest: Bool { if case .pausing = phase { isEnded } else { false } }
+
     mutating func looked(
       _ new: View?, _ channel: String, _ settings: Settings, _ now: RouterMoment
     ) -> [Effect] {

@@ -142,6 +142,12 @@ public struct SharingCore: Sendable {
     return effects
   }
 
+  /// When a `tick` next brings something about, on the steady clock; `nil` if none would.
+  public var nextWakeMs: UInt64? { answers.values.compactMap(\.nextWakeMs).min() }
+
+  /// Whether only a new request would give a channel work.
+  public func awaitsRequest(on channel: String) -> Bool { answers[channel]?.awaitsRequest ?? true }
+
   private mutating func update(_ channel: String, _ body: (inout Answer) -> [Effect]) {
     guard var answer = answers[channel] else { return }
     effects += body(&answer)

@@ -166,7 +166,8 @@ extension RouterWorld {
       try block(index)
       happen(after: Self.blockMs, .block(chain: index))
     case .tick:
-      for id in routers.indices {
+      for id in routers.indices
+      where routers[id].core.nextWakeMs ?? .max <= moment(routers[id]).steadyMs {
         perform(routers[id].core.handle(.tick, now: moment(routers[id])), by: id)
       }
       happen(after: 20, .tick)

@@ -57,7 +57,7 @@ final class SharingWorld {
     for _ in 0..<seconds {
       for _ in 0..<10 {
         now += 100
-        events.append(.tick)
+        if core.nextWakeMs ?? .max <= now { events.append(.tick) }
         while !events.isEmpty { try handle(events.removeFirst()) }
       }
       if carrying, try story.finance.channel().unsettled > 0 {
