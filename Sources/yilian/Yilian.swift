@@ -27,6 +27,8 @@ struct Yilian: AsyncParsableCommand {
   }
 
   private static func run(_ arguments: [String]) async {
+    // The parser would first build the tree of all commands.
+    guard arguments != ["--version"] else { return Terminal.printLines(of: ProgramVersion.text) }
     let path = CommandPath(arguments)
     if let slip = path.slip {
       Terminal.error(usage: "\(slip)", of: arguments)

@@ -32,6 +32,8 @@ final class EllipticCurve: @unchecked Sendable {
   let signerIdentity: [UInt8]
   let group: OpaquePointer
   private let excludedSecrets: UInt
+  /// Each decoding of a link, a member or the settings names the same few signing keys again.
+  private let signingKeys: BoundedCache<EllipticKey> = BoundedCache(capacity: 1_024)
 
   private init(
     identifier: Int32, keyType: UnsafePointer<CChar>, groupName: String, digestName: String,
@@ -82,7 +84,10 @@ final class EllipticCurve: @unchecked Sendable {
     guard encoded.count == Self.pointByteCount, encoded[0] == Self.pointPrefix else {
       throw .malformedPublicKey
     }
-    let key = try EllipticKey(curve: self, point: encoded)
+    func check() throws(CryptographyFault) -> EllipticKey {
+      try EllipticKey(curve: self, point: encoded)
+    }
+    let key = use == .signing ? try signingKeys.value(for: encoded, make: check) : try check()
     return PublicKey(suite: suite, use: use, encoded: encoded, form: .elliptic(key))
   }
 

@@ -61,19 +61,15 @@ struct ListIdentities: LedgerCommand {
   private func names(
     on ledger: RemoteLedger
   ) async throws -> [(chain: [UInt8], member: String)] {
-    let end = try await ledger.connection.status().logSize
     var names: [(chain: [UInt8], member: String)] = []
-    guard end > 0 else { return names }
-    for try await item in try await ledger.connection.events(from: 0) {
-      if item.kind == .event {
-        let event = try AssetEvent(decoding: item.record.octets)
+    try await ledger.scan(
+      [RelayContract.identity([], "").namespace], sinceMs: 0, progress: { _, _ in },
+      each: { event in
         if event.sequence == 0, let name = RelayContract.identified(by: event.asset) {
           names.append(name)
         }
-      }
-      if item.position >= end - 1 { return names }
-    }
-    throw Failure.unreachable("the node ended its events before position \(end): ask again")
+      })
+    return names
   }
 }
 

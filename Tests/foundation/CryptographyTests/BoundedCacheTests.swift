@@ -6,6 +6,19 @@ import Testing
 struct BoundedCacheTests {
   private let cache = BoundedCache<UInt8>(capacity: 4)
 
+  @Test("A signing key is checked once, and a bad one each time", arguments: [SuiteID.sm, .nist])
+  func signingKeys(id: SuiteID) throws {
+    let curve: EllipticCurve = id == .sm ? .sm2 : .p256
+    let first = try curve.generateKey(id, .signing).publicKey
+    let again = try id.suite.publicKey(first.encoded, use: .signing)
+    #expect(try first.elliptic(id, .signing) === again.elliptic(id, .signing))
+    var bad = first.encoded
+    bad[9] ^= 1
+    for _ in 1...2 {
+      #expect(throws: CryptographyFault.self) { try id.suite.publicKey(bad, use: .signing) }
+    }
+  }
+
   @Test("A full cache grows no further, and never answers with the value of another key")
   func bounded() {
     var generator = SeededGenerator(seed: 3)

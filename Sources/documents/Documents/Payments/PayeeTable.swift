@@ -37,6 +37,8 @@ public struct PayeeTable: Sendable {
     static let region = TableColumn("统筹区", "region")
     static let blindings = TableColumn("blindings")
     static let single = [payment, claims, name, account, amount, replaces, currency, blindings]
+    static let ofBatch: ColumnNames = ColumnNames(single + [bank, city])
+    static let ofHolders: ColumnNames = ColumnNames(single + [bank, city, region])
   }
 
   /// The purpose for which a table is read.
@@ -81,16 +83,14 @@ public struct PayeeTable: Sendable {
     }
     isWorkbook = file.text == nil
     let first = use == .holders ? Column.claims : Column.payment
-    let further = [Column.bank, Column.city] + (use == .holders ? [Column.region] : [])
+    let names = use == .holders ? Column.ofHolders : Column.ofBatch
     // A table without its first column is told which headings that may have.
     let isLiteral = use == .sealed && !isWorkbook
-    let found = try HeadedTable.all(
-      in: file, columns: Column.single + further, isLiteral: isLiteral
-    ) {
+    let found = try HeadedTable.all(in: file, names, isLiteral: isLiteral) {
       $0.contains(first) || use != .sealed && $0.count > 3
     }
     guard var table = found.tables.first else {
-      let sought = SoughtTable(Column.single + further, needing: [first])
+      let sought = SoughtTable(names.columns, needing: [first])
       throw try sought.lack(in: source) ?? .missing(first.label, sought: first.names)
     }
     guard found.tables.count == 1 else { throw .severalSheets(found.tables.map(\.form)) }

@@ -1,3 +1,5 @@
+internal import Synchronization
+
 /// Bytes that come in pieces, from the beginning: a large file, or one inside an archive.
 ///
 /// They can be read more than once, because what a file is and which encoding it has is known only
@@ -6,9 +8,14 @@ public struct ByteSource: Sendable {
   /// Gives the next piece, empty at the end.
   public typealias Next = () throws(DocumentFault) -> [UInt8]
 
+  private final class Kept: Sendable {
+    let workbook: Mutex<Workbook?> = Mutex(nil)
+  }
+
   /// How a table in it is read.
   package var choices = TableChoices.showing
   private let open: @Sendable () throws(DocumentFault) -> Next
+  private let kept: Kept = Kept()
 
   /// - Parameter open: Begins at the first byte.
   public init(_ open: @escaping @Sendable () throws(DocumentFault) -> Next) {
@@ -39,6 +46,15 @@ public struct ByteSource: Sendable {
   /// All bytes of a file that is no larger than a document may be.
   package func document() throws(DocumentFault) -> [UInt8] {
     try bytes(most: FileLimits.document.bytes)
+  }
+
+  /// Its sheets, which are parsed once although several readers may try them.
+  /// - Returns: `nil` for a file of another form.
+  func workbook() throws(DocumentFault) -> Workbook? {
+    if let workbook = kept.workbook.withLock({ $0 }) { return workbook }
+    let workbook = try Workbook.read(document())
+    kept.workbook.withLock { $0 = workbook }
+    return workbook
   }
 
   /// The first bytes, which tell the file's form.

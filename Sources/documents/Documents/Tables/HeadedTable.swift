@@ -30,12 +30,20 @@ package struct HeadedTable: Sendable {
     in file: TableFile, columns: [TableColumn], namesMin: Int = 2, isLiteral: Bool = false,
     where isWanted: (Set<TableColumn>) -> Bool
   ) throws(DocumentFault) -> (tables: [HeadedTable], notes: [Note]) {
-    let names = ColumnNames(columns)
+    try all(
+      in: file, ColumnNames(columns), namesMin: namesMin, isLiteral: isLiteral, where: isWanted)
+  }
+
+  /// The same for a reader that has prepared its columns' names once.
+  static func all(
+    in file: TableFile, _ names: ColumnNames, namesMin: Int = 2, isLiteral: Bool,
+    where isWanted: (Set<TableColumn>) -> Bool
+  ) throws(DocumentFault) -> (tables: [HeadedTable], notes: [Note]) {
     var found = try file.read { form throws(DocumentFault) -> HeadedTable? in
       let head = try TableHead(form, namesMin: namesMin) { names.match($0) != nil }
       guard let header = head.header else { return nil }
       let headings = Headings(header, names, isLiteral: isLiteral)
-      guard isWanted(Set(columns.filter { !headings[$0].isEmpty })) else { return nil }
+      guard isWanted(Set(names.columns.filter { !headings[$0].isEmpty })) else { return nil }
       try headings.check(head.form, titles: head.titles)
       return HeadedTable(form: head.form, titles: head.titles, headings: headings)
     }

@@ -24,8 +24,7 @@ struct TableFile: Sendable {
   static func read(_ source: ByteSource, today: CalendarDate?) throws(DocumentFault) -> TableFile? {
     let head = try source.head()
     if Workbook.mayBegin(with: head) {
-      return try Workbook.read(source.bytes(most: FileLimits.document.bytes))
-        .map { TableFile($0, today: today, choices: source.choices) }
+      return try source.workbook().map { TableFile($0, today: today, choices: source.choices) }
     }
     guard case .unknown = FileForm(head) else { return nil }
     return try TableFile(TextSource(source), today: today)

@@ -1,3 +1,4 @@
+import Synchronization
 import Testing
 
 @testable import Documents
@@ -25,6 +26,25 @@ import Testing
     #expect(kept.count == 1)
     kept.removeAll()
     #expect(try sheet(2_000).rows.count == 1)
+  }
+
+  @Test("A workbook is read once, however many readers try it")
+  func readOnce() throws {
+    let page = "<table>" + String(repeating: "<tr><td>a<td>1", count: 1_000) + "</table>"
+    let ends = Mutex(0)
+    let source = ByteSource {
+      var pieces = [Array(page.utf8)]
+      return {
+        if pieces.isEmpty { ends.withLock { $0 += 1 } }
+        return pieces.popLast() ?? []
+      }
+    }
+    var copy = source
+    copy.choices.cells = .all
+    for one in [source, source, copy] {
+      #expect(try TableFile.read(one, today: nil)?.tables.first?.first?.sheet?.rows.count == 1_000)
+    }
+    #expect(ends.withLock { $0 } == 1)
   }
 
   @Test("A packed file costs what it holds, and a picture only its copies")
