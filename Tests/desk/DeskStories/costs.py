@@ -1,6 +1,7 @@
 """Counts what a nation spends on its flows: the requests that nodes answer, and CPU time."""
 
 import collections
+import contextlib
 import dataclasses
 import json
 import os
@@ -23,6 +24,8 @@ WITHOUT_POSTS = {"finance": ["finance"]} | dict.fromkeys(
 )
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 REQUESTS = re.compile(r'^yilian_api_requests_total\{.*?route="\w+ /v1/.*\} (\d+)$', re.M)
+BYTES = re.compile(r"^yilian_api_answer_bytes_total\S* (\d+)$", re.M)
+SWITCHES = re.compile(r"^voluntary_ctxt_switches:\s+(\d+)$", re.M)
 
 
 @dataclasses.dataclass
@@ -30,6 +33,8 @@ class Cost:
     seconds: float
     cpu_ms: float
     by_chain: dict
+    answer_bytes: float
+    switches: float
 
     @property
     def requests(self):
@@ -41,6 +46,8 @@ class Cost:
             (self.seconds - times * other.seconds) / per,
             (self.cpu_ms - times * other.cpu_ms) / per,
             {name: count / per for name, count in counts.items()},
+            (self.answer_bytes - times * other.answer_bytes) / per,
+            (self.switches - times * other.switches) / per,
         )
 
 
@@ -65,15 +72,22 @@ class Meter:
         return float(re.search(r"^yilian_log_records (\S+)$", self.metrics(chain), re.M)[1])
 
     def sample(self):
-        ticks = 0
+        ticks = answer_bytes = switches = 0
         for file in self.nation.folder.rglob("*.pid"):
-            stat = pathlib.Path(f"/proc/{int(file.read_text())}/stat").read_text()
+            process = pathlib.Path(f"/proc/{int(file.read_text())}")
+            for thread in process.glob("task/*/status"):
+                with contextlib.suppress(OSError):
+                    switches += int(SWITCHES.search(thread.read_text())[1])
+            stat = (process / "stat").read_text()
             ticks += sum(map(int, stat.rpartition(")")[2].split()[11:15]))
         commands = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
         counts = collections.Counter()
         for chain in self.chains:
-            counts[chain] = sum(map(int, REQUESTS.findall(self.metrics(chain))))
-        return Cost(time.monotonic(), 1000 * (ticks / os.sysconf("SC_CLK_TCK") + commands), counts)
+            page = self.metrics(chain)
+            counts[chain] = sum(map(int, REQUESTS.findall(page)))
+            answer_bytes += sum(map(int, BYTES.findall(page)))
+        cpu_ms = 1000 * (ticks / os.sysconf("SC_CLK_TCK") + commands)
+        return Cost(time.monotonic(), cpu_ms, counts, answer_bytes, switches)
 
     def rest(self, seconds=1.5):
         """Returns once no log has grown for so long. It asks nothing that is counted."""

@@ -135,7 +135,7 @@ DESK = {
     "desk-clients": ["test_clients."],
     "desk-stories": [""],
 }
-FLOWS = {"flow-costs": ["flow_costs."], "flows": [""]}
+FLOWS = {"flow-costs": ["flow_costs.", "flow_aged."], "flows": [""]}
 
 WALKTHROUGHS = "Tests/system/Manual/walkthroughs"
 PAGES = {

@@ -1,6 +1,6 @@
 """Sends a desk 32 costly files at once, and small ones beside them. Fails above 1.5 GiB.
 
-usage: uploads.py [NAME…]    of FILES; all without one
+usage: Benchmarks/story BUILD uploads [page] [workbook] [tree]      default: all three
 """
 
 import collections
@@ -10,22 +10,23 @@ import io
 import json
 import pathlib
 import random
-import sys
 import time
 import zipfile
 
-from users import ROOT, World, peak_mib
+from users import peak_mib
+from arguments import choices
+from world import ROOT, Desk, World
 
 UPLOADS, USERS, LIMIT_MIB, BODY_BYTES = 32, 8, 1536, 32 << 20
 PREVIEW = "/v1/tables/payees"
 SMALL = "进账单号,受理单号,收款人,收款账号,金额\nJZ-1,C-1,示例人,9900000000000201,100.00\n".encode()
 
 
-def page():
+def page() -> bytes:
     return b"<table>" + b"<tr><td colspan=998>a</td><td>1</td></tr>\n" * 250_000 + b"</table>"
 
 
-def workbook():
+def workbook() -> bytes:
     """Nearly the largest body. Its cells repeat one long text until the desk's limit."""
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as parts:
@@ -42,7 +43,7 @@ def workbook():
     return file.getvalue()
 
 
-def tree():
+def tree() -> bytes:
     return (b"[" + (b'"' + b"x" * 29 + b'",') * 1_040_000 + b"0]").ljust(BODY_BYTES)
 
 
@@ -53,7 +54,7 @@ FILES = {
 }
 
 
-def send(user, path, body):
+def send(user: Desk, path: str, body: bytes) -> int | str:
     """The status, or "closed" if the desk refused the request before it took the body."""
     port = json.loads(pathlib.Path(user.home, "desk.json").read_text())["port"]
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=600)
@@ -66,7 +67,7 @@ def send(user, path, body):
         connection.close()
 
 
-def measure(desk, users, name):
+def measure(desk: Desk, users: list[Desk], name: str) -> None:
     path, make = FILES[name]
     body, start, times = make(), time.monotonic(), []
     with concurrent.futures.ThreadPoolExecutor(UPLOADS) as pool:
@@ -86,7 +87,7 @@ def measure(desk, users, name):
     assert peak_mib(desk) < LIMIT_MIB
 
 
-def main(names):
+def main(names: list[str]) -> None:
     world = World("--participants", ROOT / "genesis/fund.json", "--desks", "insurance")
     try:
         world.start()
@@ -99,4 +100,4 @@ def main(names):
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    main(choices(*FILES))

@@ -1,16 +1,11 @@
 """Counts the requests and the CPU time of flows: with one desk for each chain, or with all posts.
 
-Usage: YILIAN_PROGRAMS=FOLDER spending.py [--posts]
+usage: Benchmarks/story BUILD spending [--posts]
 """
 
-import pathlib
-import sys
-
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE.parent / "DeskStories"), str(HERE.parents[2] / "clients/python")]
-
-from costs import WITHOUT_POSTS, Cost, Meter  # noqa: E402
-from nation import Nation, shipped  # noqa: E402
+from arguments import choices
+from costs import WITHOUT_POSTS, Cost, Meter
+from nation import Nation, shipped
 
 
 def show(work: str, cost: Cost) -> None:
@@ -21,9 +16,10 @@ def show(work: str, cost: Cost) -> None:
 
 
 if __name__ == "__main__":
-    with Nation(shipped()) if "--posts" in sys.argv else Nation(desks=WITHOUT_POSTS) as nation:
+    with Nation(shipped()) if choices("--posts") else Nation(desks=WITHOUT_POSTS) as nation:
         meter = Meter(nation)
         show("an idle heartbeat", meter.idle)
+        print(f"its threads fell asleep {meter.idle.switches:.0f} times")
         show("a packet to the hub", meter.packets(5))
         show("an invoice in bulk", meter.invoices(range(1, 1001)))
         show("an invoice at two a second", meter.invoices(range(1101, 1131), pause=0.5))

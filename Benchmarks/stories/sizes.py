@@ -1,33 +1,28 @@
 """Measures the bytes that a record takes on one validator, without an archive and with a bucket.
 
-Usage: YILIAN_PROGRAMS=FOLDER sizes.py      after scripts/setup-tools buckets
+usage: Benchmarks/story BUILD sizes      after scripts/setup-tools buckets
 """
 
-import os
 import pathlib
 import re
 import signal
-import sys
 import time
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE.with_name("Monitoring"))]
-os.environ["PATH"] += f":{HERE.parents[2]}/.build/seaweedfs/bin"
 
-from rig import Case, Program, attempt, yilian  # noqa: E402
-from store import Store  # noqa: E402
-from waiting import eventually  # noqa: E402
+from rig import Case, Program, attempt, yilian
+from store import Store
+from waiting import eventually
 
 RUNS, RECORDS = 4, 16_384
 KEPT_BLOCKS = 100
 
 
-def size(folder):
+def size(folder: pathlib.Path) -> int:
     """A running node's files may vanish while they are counted."""
     return int(attempt("du", "--summarize", "--bytes", folder).stdout.split()[0])
 
 
-def wait_for_merging(data, before):
+def wait_for_merging(data: pathlib.Path, before: int) -> None:
     """The node frees the archived blocks' space afterwards, and a stop would end that work."""
     eventually(lambda: size(data) < 0.9 * before)
     last = None
@@ -35,7 +30,7 @@ def wait_for_merging(data, before):
         time.sleep(5)
 
 
-def restart(node):
+def restart(node: Program) -> None:
     """A start writes out what RocksDB's log holds."""
     node.signal(signal.SIGTERM)
     node.process.wait()
@@ -43,12 +38,12 @@ def restart(node):
     node.wait_until_ready()
 
 
-def show(title, **sizes):
+def show(title: str, **sizes: int) -> None:
     figures = (f"{name} {count / (RUNS * RECORDS) / 1000:.1f} KB" for name, count in sizes.items())
     print(f"{title}: {', '.join(figures)}", flush=True)
 
 
-def measure(case):
+def measure(case: Case) -> None:
     store = Store(case.folder, case.addCleanup)
     create = f"network create --nodes 1 --desks none --base-port {case.base}"
     yilian(*create.split(), "--dir", case.net)

@@ -1,21 +1,20 @@
 """Measures how soon and how fast invoices of the finance chain are attributed and compared in the
-province, and the memory of the processes that carry them.
+province, and the CPU time and memory of the processes that carry them.
 
-Usage: YILIAN_PROGRAMS=FOLDER collect.py [COUNT]
+usage: Benchmarks/story BUILD collect [COUNT]      default: 10000
 """
 
+import os
 import pathlib
 import statistics
-import sys
 import time
 from collections.abc import Callable
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE.parent / "DeskStories"), str(HERE.parents[2] / "clients/python")]
-
-from applicants import person  # noqa: E402
-from nation import Nation  # noqa: E402
-from treatments import invoice, key, settlement  # noqa: E402
+from applicants import person
+from arguments import counts
+from costs import Meter
+from nation import Nation
+from treatments import invoice, key, settlement
 
 SINGLES = 11
 INVOICES_OF_PERSON = 4
@@ -46,10 +45,26 @@ def write(
     return folders
 
 
-def peak_mib(nation: Nation, home: str) -> int:
+def process(nation: Nation, home: str, fact: str) -> str:
     (file,) = (nation.folder / home).glob("*.pid")
-    status = pathlib.Path(f"/proc/{int(file.read_text())}/status").read_text()
-    return int(status.split("VmHWM:")[1].split()[0]) // 1024
+    return pathlib.Path(f"/proc/{int(file.read_text())}/{fact}").read_text()
+
+
+def peak_mib(nation: Nation, home: str) -> int:
+    return int(process(nation, home, "status").split("VmHWM:")[1].split()[0]) // 1024
+
+
+def cpu_ms(nation: Nation, home: str) -> float:
+    user, system = process(nation, home, "stat").rpartition(")")[2].split()[11:13]
+    return 1000 * (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
+
+
+def work(meter: Meter, homes: list[str]) -> dict[str, float]:
+    """What has been spent so far."""
+    return {
+        "requests": meter.sample().requests,
+        "log entries": sum(map(meter.log_size, meter.chains)),
+    } | {f"ms of CPU at {home}": cpu_ms(meter.nation, home) for home in homes}
 
 
 def measure(nation: Nation, count: int) -> None:
@@ -72,30 +87,42 @@ def measure(nation: Nation, count: int) -> None:
     for number in numbers[:SINGLES]:
         finance.done("/v1/invoice", file(number))
         start = time.monotonic()
-        wait(lambda n=number: is_done(n), 0.05)
+        wait(lambda: is_done(number), 0.05)
         delays.append(time.monotonic() - start)
-        wait(lambda n=number: is_uploaded(n), 0.05)
-    print(f"delay: median {statistics.median(delays):.2f} s, longest {max(delays):.2f} s")
+        wait(lambda: is_uploaded(number), 0.05)
+    median = statistics.median(delays)
+    print(f"delay: median {median:.2f} s, longest {max(delays):.2f} s", flush=True)
 
     many = numbers[SINGLES:]
     invoices = write(nation.files / "i", many, file)
+    homes = [home for home in nation.homes() if "finance" in home or "hainan" in home]
+    meter = Meter(nation)
+    before = work(meter, homes)
     start = time.monotonic()
     for folder in invoices:
         nation.yilian("finance", "invoice", "import", folder)
     print(f"imported in {time.monotonic() - start:.1f} s", flush=True)
-    wait(lambda: is_done(many[-1]), 0.25)
+    for done in range(FILES_AT_ONCE, count, FILES_AT_ONCE):
+        wait(lambda: is_done(many[done]), 0.25)
+        print(f"{done} after {time.monotonic() - start:.0f} s", flush=True)
+    # An import sends several batches at once, so the last invoice need not finish last.
+    sample = many[:: -max(1, count // 100)]
+    for number in sample:
+        wait(lambda: is_done(number), 0.25)
     seconds = time.monotonic() - start
     print(f"rate: {count} invoices in {seconds:.1f} s, {count / seconds:.0f} a second")
-    wait(lambda: is_uploaded(many[-1]), 0.25)
+    for number in sample:
+        wait(lambda: is_uploaded(number), 0.25)
     seconds = time.monotonic() - start
     print(f"with their uploads to finance: {seconds:.1f} s, {count / seconds:.0f} a second")
-    assert all(is_done(number) for number in many[:: max(1, count // 100)])
+    for name, spent in work(meter, homes).items():
+        print(f"for each invoice: {(spent - before[name]) / count:.2f} {name}")
     assert not insurance.done("/v1/todos")["todos"]
-    for home in nation.homes():
-        if "finance" in home or "hainan" in home:
-            print(f"peak memory of {home}: {peak_mib(nation, home)} MiB")
+    for home in homes:
+        print(f"peak memory of {home}: {peak_mib(nation, home)} MiB")
 
 
 if __name__ == "__main__":
+    (invoices,) = counts(1) or [10_000]
     with Nation(desks={"hainan": ["insurance"], "finance": ["finance"]}) as running:
-        measure(running, int(sys.argv[1]) if len(sys.argv) > 1 else 10_000)
+        measure(running, invoices)

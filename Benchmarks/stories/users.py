@@ -1,27 +1,21 @@
 """Has 5 to 50 users of one business system update a person's archive at once, through a desk.
 
-usage: users.py [ROUNDS]
+usage: Benchmarks/story BUILD users [ROUNDS]      default: 3
 """
 
 import concurrent.futures
 import pathlib
 import statistics
-import sys
 import time
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [
-    str(HERE.with_name("DeskStories")),
-    str(HERE.parents[2] / "clients/python"),
-]
-
-from applicants import person  # noqa: E402
-from world import ROOT, World  # noqa: E402
+from applicants import person
+from arguments import counts
+from world import ROOT, Desk, World
 
 USERS = (5, 10, 15, 20, 30, 40, 50)
 
 
-def archive(number, employer):
+def archive(number: int, employer: str) -> dict[str, object]:
     enrolment = {"insurance": "310", "region": "460100", "employer": employer}
     enrolment |= {"status": "正常参保", "enrolled": "2015-03-01"}
     fields = {
@@ -38,18 +32,18 @@ def archive(number, employer):
     return fields | {"enrolments": [enrolment]}
 
 
-def update(desk, body):
+def update(desk: Desk, body: object) -> tuple[int, float]:
     start = time.monotonic()
     return desk.ask("/v1/archive?update=true", body).status, time.monotonic() - start
 
 
-def peak_mib(desk):
+def peak_mib(desk: Desk) -> int:
     status = pathlib.Path("/proc", (desk.home / "desk.pid").read_text().strip(), "status")
     (line,) = (one for one in status.read_text().splitlines() if one.startswith("VmHWM"))
     return int(line.split()[1]) // 1024
 
 
-def main(rounds=3):
+def main(rounds: int = 3) -> None:
     world = World("--participants", ROOT / "genesis/systems.json", "--desks", "insurance")
     try:
         world.start()
@@ -57,7 +51,7 @@ def main(rounds=3):
         for number in range(max(USERS)):
             desk.done("/v1/archive", archive(number, "示例单位"))
         for users in USERS:
-            answers = []
+            answers: list[tuple[int, float]] = []
             for turn in range(rounds):
                 bodies = [archive(number, f"示例单位{users}-{turn}") for number in range(users)]
                 with concurrent.futures.ThreadPoolExecutor(users) as pool:
@@ -73,4 +67,4 @@ def main(rounds=3):
 
 
 if __name__ == "__main__":
-    main(*map(int, sys.argv[1:]))
+    main(*counts(1))

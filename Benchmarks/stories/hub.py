@@ -1,17 +1,12 @@
 """Counts a hub's requests for a packet, with real processes. Two of its provinces send packets.
 
-Usage: YILIAN_PROGRAMS=FOLDER hub.py [PROVINCES...]
+usage: Benchmarks/story BUILD hub [PROVINCES…]      default: 2 8 14
 """
 
-import pathlib
-import sys
-
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE.parent / "DeskStories"), str(HERE.parents[2] / "clients/python")]
-
-from costs import Meter  # noqa: E402
-from nation import Nation, shipped  # noqa: E402
-from shared_nation import add_province  # noqa: E402
+from arguments import counts
+from costs import Meter
+from nation import Nation, shipped
+from shared_nation import add_province
 
 # Region codes of further provinces. One machine runs at most 16 chains.
 OTHERS = [12, 13, 14, 15, 21, 22, 23, 31, 32, 33, 34, 35]
@@ -29,5 +24,5 @@ def measure(provinces: int) -> None:
 
 
 if __name__ == "__main__":
-    for count in sys.argv[1:] or (2, 8, 14):
-        measure(int(count))
+    for count in counts() or (2, 8, 14):
+        measure(count)

@@ -1,35 +1,30 @@
 """Times the way from an application at the national desk to its assessed claim in the province.
 
-usage: applications.py [ONE_BY_ONE [AT_ONCE]]
+usage: Benchmarks/story BUILD applications [ONE_BY_ONE [AT_ONCE]]      default: 20 100
 """
 
-import pathlib
 import statistics
-import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-sys.path[:0] = [
-    str(pathlib.Path(__file__).resolve().parents[1] / "DeskStories"),
-    str(pathlib.Path(__file__).resolve().parents[3] / "clients/python"),
-]
-
-import applicants  # noqa: E402
-from nation import Nation  # noqa: E402
-from waiting import tries  # noqa: E402
+import applicants
+from arguments import counts
+from nation import Nation
+from waiting import tries
+from world import Desk
 
 DESKS = {name: ["insurance"] for name in ("beijing", "hainan", "national")}
 DESKS["finance"] = ["finance"]
 
 
-def prepared(nation, chain, number):
+def prepared(nation: Nation, chain: str, number: int) -> dict[str, object]:
     person = applicants.person(number)
     invoice = applicants.record_invoice(nation, person)
     return applicants.application(f"YD-{number}", person, [invoice], applicants.PROVINCES[chain])
 
 
-def wait_until_assessed(desk, claim):
-    def is_assessed():
+def wait_until_assessed(desk: Desk, claim: str) -> None:
+    def is_assessed() -> bool:
         status, body, _ = desk.ask(f"/v1/claim/{claim}")
         return status == 200 and body["value"]["status"] == "ASSESSED"
 
@@ -37,7 +32,7 @@ def wait_until_assessed(desk, claim):
     assert any(is_assessed() for _ in tries(90, longest_pause=0.1)), f"{claim} is not assessed"
 
 
-def main(one_by_one=20, at_once=100):
+def main(one_by_one: int = 20, at_once: int = 100) -> None:
     numbers = iter(range(20_000))
     with Nation(desks=DESKS) as nation:
         for chain in applicants.PROVINCES:
@@ -58,4 +53,4 @@ def main(one_by_one=20, at_once=100):
 
 
 if __name__ == "__main__":
-    main(*map(int, sys.argv[1:]))
+    main(*counts(2))

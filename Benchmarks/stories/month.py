@@ -1,22 +1,16 @@
 """Times the commands that close a month of many institutions with all six funds, on one node.
 
-usage: month.py [INSTITUTIONS [SETTLEMENTS_OF_EACH [MONTHS]]]
+usage: Benchmarks/story BUILD month [INSTITUTIONS [SETTLEMENTS_OF_EACH [MONTHS]]]      default: 2000 10 3
 """
 
 import collections
 import json
-import pathlib
 import statistics
-import sys
 import time
 import zipfile
 
-sys.path[:0] = [
-    str(pathlib.Path(__file__).resolve().parents[1] / "DeskStories"),
-    str(pathlib.Path(__file__).resolve().parents[3] / "clients/python"),
-]
-
-from world import ROOT, World  # noqa: E402
+from arguments import counts
+from world import ROOT, World
 
 PAYER = ["--bank", "bank", "--account", "9900000000000009"]
 STEPS = {
@@ -33,16 +27,17 @@ AMOUNTS = {"medfee_sumamt": 100, "fund_pay_sumamt": 80, "acct_pay": 10, "psn_cas
 AMOUNTS |= {"hifp_pay": 60, "hifob_pay": 9, "cvlserv_pay": 6, "maf_pay": 4, "oth_pay": 1}
 
 
-def settlement(period, institution, number):
+def settlement(period: int, institution: int, number: int, person: str = "") -> str:
     """The reply to a hospital's settlement (2207)."""
     info = {"setl_id": f"{period}-{institution}-{number}", "insutype": "310", "med_type": "11"}
     info |= {"mdtrtarea_admvs": "460100", "insuplc_admdvs": f"460{1 + number % 3}00"}
     info |= {"fixmedins_code": f"H46{institution:09}", "fixmedins_name": "示例医院"}
     info |= {"setl_time": f"{period // 100}-{period % 100:02}-{1 + number % 28:02} 09:00:00"}
+    info |= {"certno": person} if person else {}
     return json.dumps({"infcode": 0, "output": {"setlinfo": info | AMOUNTS}})
 
 
-def main(institutions=2_000, each=10, months=3):
+def main(institutions: int = 2_000, each: int = 10, months: int = 3) -> None:
     world = World("--participants", ROOT / "genesis/fund.json", "--desks", "none")
     seconds = collections.defaultdict(list)
     try:
@@ -71,4 +66,4 @@ def main(institutions=2_000, each=10, months=3):
 
 
 if __name__ == "__main__":
-    main(*map(int, sys.argv[1:]))
+    main(*counts(3))

@@ -1,6 +1,6 @@
 """Measures a desk's reports over many records, which SQL writes straight into its database.
 
-usage: YILIAN_PROGRAMS=.build/release Tests/desk/FlowBenchmarks/reports.py [--records COUNT]
+usage: Benchmarks/story BUILD reports [--records COUNT]      default: 1000000
 """
 
 import argparse
@@ -10,14 +10,12 @@ import pathlib
 import sqlite3
 import statistics
 import subprocess
-import sys
 import time
+from collections.abc import Iterator
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE.with_name("DeskStories")), str(HERE.parents[2] / "clients/python")]
 
-from waiting import eventually  # noqa: E402
-from world import FIXTURES, World, postgresql  # noqa: E402
+from waiting import eventually
+from world import FIXTURES, Desk, World, postgresql
 
 MONTH = 202510
 START_MS = int(datetime.datetime.fromisoformat("2025-10-01T00:00+08:00").timestamp()) * 1000
@@ -37,10 +35,10 @@ PATHS = {
 }
 
 
-def statements(count, is_sqlite):
+def statements(count: int, is_sqlite: bool) -> Iterator[str]:
     """All records are reimbursed in one month, at 5,000 institutions and by 200 clerks."""
 
-    def text(expression):
+    def text(expression: str) -> str:
         return f"CAST({expression} AS BLOB)" if is_sqlite else f"convert_to({expression}, 'UTF8')"
 
     numbers = f"(SELECT generate_series(0, CAST({count - 1} AS BIGINT)) AS n) numbers"
@@ -67,7 +65,7 @@ def statements(count, is_sqlite):
         yield f"INSERT INTO invoice_segments VALUES ({start}, 0)"
 
 
-def fill_sqlite(desk, count):
+def fill_sqlite(desk: Desk, count: int) -> None:
     with contextlib.closing(sqlite3.connect(desk.home / "projection.sqlite")) as database:
         database.executescript("PRAGMA cache_size = -500000; PRAGMA synchronous = OFF")
         with database:
@@ -75,7 +73,7 @@ def fill_sqlite(desk, count):
                 database.execute(statement)
 
 
-def fill_postgresql(server, count):
+def fill_postgresql(server: str, count: int) -> None:
     psql = max(pathlib.Path("/usr/lib/postgresql").iterdir()) / "bin/psql"
     script = ";".join([*statements(count, is_sqlite=False), "ANALYZE"])
     subprocess.run(
@@ -83,13 +81,13 @@ def fill_postgresql(server, count):
     )
 
 
-def start(world, desk):
+def start(world: World, desk: Desk) -> None:
     world.start()
     eventually(lambda: desk.ask("/v1/totals/invoice").body.get("count"))
     eventually(lambda: desk.ask("/v1/reports").status == 200)
 
 
-def measure(desk, database, count):
+def measure(desk: Desk, database: str, count: int) -> None:
     assert desk.done(PATHS["the month"])["reimbursed"]["count"] == count
     for name, path in PATHS.items():
         times = []
@@ -101,7 +99,7 @@ def measure(desk, database, count):
         print(f"{database}, {name}: {statistics.median(times):.0f} ms{part}", flush=True)
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--records", type=int, default=1_000_000)
     count = parser.parse_args().records

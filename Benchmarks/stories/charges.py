@@ -1,31 +1,27 @@
 """Measures how long a desk takes to classify a hospital's codes and to compute the benefit.
 
-usage: YILIAN_PROGRAMS=.build/release Tests/desk/FlowBenchmarks/charges.py [--catalogue CODES]
+usage: Benchmarks/story BUILD charges [--catalogue CODES]      default: 200000
 """
 
 import argparse
 import json
-import pathlib
 import random
 import statistics
-import sys
 import time
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE.with_name("DeskStories")), str(HERE.parents[2] / "clients/python")]
 
-from world import ROOT, World  # noqa: E402
+from world import ROOT, Desk, World
 
 FROM = 20250101
 # Below the time that one command may take in a story.
 CODES_AT_ONCE = 20_000
 
 
-def code(number):
+def code(number: int) -> str:
     return f"XA01ABD{number:016}"
 
 
-def publish(world, name, sort, heading, lines):
+def publish(world: World, name: str, sort: str, heading: list[str], lines: list[str]) -> None:
     options = ["--sort", sort, "--title", name, "--from", FROM]
     world.yilian("publication", "publish", f"460000:{name}", *options)
     path = world.folder.with_name("items.csv" if heading else "items.jsonl")
@@ -34,7 +30,7 @@ def publish(world, name, sort, heading, lines):
         world.yilian("publication", "items", f"460000:{name}", path)
 
 
-def load(world, catalogue, own):
+def load(world: World, catalogue: int, own: list[int]) -> None:
     """Every second code is of class B. The hospital's own code H{n} means the code n."""
     rows = [f"{code(n)},药品{n}," + ("乙,10%,20" if n % 2 else "甲,,") for n in range(catalogue)]
     publish(world, "YP", "catalogue", ["目录编码,名称,甲乙类,自付比例,限价"], rows)
@@ -47,7 +43,7 @@ def load(world, catalogue, own):
         publish(world, name, sort, [], lines)
 
 
-def milliseconds(desk, numbers):
+def milliseconds(desk: Desk, numbers: list[int]) -> float:
     charges = [{"code": f"H{n}", "amountFen": 3000, "quantity": 1} for n in numbers]
     body = {"date": 20251010, "charges": charges, "codes": "460000:DZ", "policy": "460000:DY/310"}
     start = time.perf_counter()
@@ -57,7 +53,7 @@ def milliseconds(desk, numbers):
     return 1000 * taken
 
 
-def main(catalogue, charges, requests):
+def main(catalogue: int, charges: int, requests: int) -> None:
     dice = random.Random(1)
     own = dice.sample(range(catalogue), min(catalogue, 5_000))
     world = World("--participants", ROOT / "genesis/fund.json", "--desks", "insurance")

@@ -1,28 +1,22 @@
 """Times `claim assess` for persons with few and with many visits in the year, on one node.
 
-usage: year.py [VISITS…]
+usage: Benchmarks/story BUILD year [VISITS…]      default: 200 1000 2000
 """
 
 import json
-import pathlib
 import statistics
-import sys
 import time
+from collections.abc import Iterable
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [
-    str(HERE.with_name("DeskStories")),
-    str(HERE.parents[2] / "clients/python"),
-]
-
-from applicants import invoice_file, person  # noqa: E402
-from world import ROOT, World  # noqa: E402
+from applicants import invoice_file, person
+from arguments import counts
+from world import ROOT, World
 
 POLICY = "460000:DY"
 TABLE = "基金,险种,累计方式,起付线,年度限额,支付比例\n统筹,310,年度,1800,20000,70%\n"
 
 
-def settlement(patient, number):
+def settlement(patient: str, number: int) -> dict[str, object]:
     day = 20250101 + number % 6 * 100 + number % 28
     facts = {
         "carePlace": "460100",
@@ -36,20 +30,24 @@ def settlement(patient, number):
     return {"name": name, "person": patient, "facts": facts}
 
 
-def record(world, kind, lines):
+def record(world: World, kind: str, lines: Iterable[object]) -> None:
     file = world.folder.with_name("lines.jsonl")
     file.write_text("\n".join(map(json.dumps, lines)))
     world.yilian(kind, "import", file)
 
 
-def claim(world, index, visits):
+def claim(world: World, index: int, visits: int) -> str:
     """An accepted claim of a new person who has so many settlements."""
     patient, number, name = person(index), 7_000_000_000 + index, f"460000:C{index}"
     record(world, "settlement", (settlement(patient, one) for one in range(visits)))
     file = world.folder.with_name("invoice.xml")
     file.write_bytes(invoice_file(patient, number))
     world.yilian("invoice", "import", file, "--owner", "insurance")
-    facts = {"business": "SCATTERED", "agency": "insurance-bureau", "insurance": "310"}
+    facts: dict[str, object] = {
+        "business": "SCATTERED",
+        "agency": "insurance-bureau",
+        "insurance": "310",
+    }
     facts |= {"date": 20251009, "totalFen": 57780, "askedFen": 57780}
     facts |= {"invoices": [f"46060125:{number}"]}
     record(world, "claim", [{"name": name, "person": patient, "facts": facts}])
@@ -57,7 +55,7 @@ def claim(world, index, visits):
     return name
 
 
-def seconds(world, name):
+def seconds(world: World, name: str) -> float:
     times = []
     for _ in range(5):
         start = time.monotonic()
@@ -66,7 +64,7 @@ def seconds(world, name):
     return statistics.median(times)
 
 
-def main(counts):
+def main(counts: list[int]) -> None:
     world = World("--participants", ROOT / "genesis/fund.json", "--desks", "none")
     try:
         world.start()
@@ -86,4 +84,4 @@ def main(counts):
 
 
 if __name__ == "__main__":
-    main([int(one) for one in sys.argv[1:]] or [200, 1_000, 2_000])
+    main(counts() or [200, 1_000, 2_000])
