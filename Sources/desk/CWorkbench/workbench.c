@@ -234,6 +234,9 @@ static const unsigned char file_static_Money_refusals_js[] = {
 static const unsigned char file_static_Money_stages_js[] = {
 #embed "files/Money/stages.js"
 };
+static const unsigned char file_static_Money_stays_js[] = {
+#embed "files/Money/stays.js"
+};
 static const unsigned char file_static_Money_sums_js[] = {
 #embed "files/Money/sums.js"
 };
@@ -586,6 +589,7 @@ static const struct {
     {"/static/Money/profiles.js", file_static_Money_profiles_js, sizeof file_static_Money_profiles_js},
     {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},
     {"/static/Money/stages.js", file_static_Money_stages_js, sizeof file_static_Money_stages_js},
+    {"/static/Money/stays.js", file_static_Money_stays_js, sizeof file_static_Money_stays_js},
     {"/static/Money/sums.js", file_static_Money_sums_js, sizeof file_static_Money_sums_js},
     {"/static/Money/visits.js", file_static_Money_visits_js, sizeof file_static_Money_visits_js},
     {"/static/Money/work.js", file_static_Money_work_js, sizeof file_static_Money_work_js},

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Clocks
 internal import Wording
 internal import Workflows
 
@@ -57,7 +58,8 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
       if !json { records.show = { Terminal.print($0, $1) } }
       records.tableNoted = { Terminal.error("note: \($0): \($1)") }
       records.progress = { Terminal.progress("\($0)") }
-      records.readsNamedFiles = true
+      (records.readsNamedFiles, records.clock) = (true, .system)
+      records.checked = Terminal.report(progress:)
       var published: Set<String> = []
       if Kind.name == Publications.name, !options.rehearse {
         records.judged = { _, name, verdict in

@@ -38,11 +38,15 @@ extension ParsableCommand {
     _ title: String, _ columns: [FormColumn], rows: [[String]] = [], examples: [FormColumn] = [],
     to file: String, for command: String
   ) throws {
+    let workbook = try WorkbookWriter.template(
+      title, columns: columns, rows: rows, examples: examples)
+    try write(workbook, to: file, for: command)
+  }
+
+  static func write(_ workbook: [UInt8], to file: String, for command: String) throws {
     guard !FileManager.default.fileExists(atPath: file) else {
       throw Failure.usage("\(file) exists, and may be filled in: name a new file")
     }
-    let workbook = try WorkbookWriter.template(
-      title, columns: columns, rows: rows, examples: examples)
     try Files.write(workbook, to: URL(filePath: file))
     Terminal.print("wrote \(file): fill it in, and give it to 'yilian \(command)'")
   }

@@ -147,6 +147,22 @@ private struct GateStory {
       try await approve(recovery(of: payMonth()))
       try await trial(clearing(askedFen: 10_100), says: "gives back the 1.00 yuan")
         .expect(first: .warns, last: hasAuthors ? .overridable : .warns)
+    case "claim.due_changed":
+      let basis = "task/460000:TZ-2025-310-\(Visit(1).hospital)-1"
+      let name = try await claim(
+        "PREPAYMENT", ["askedFen": 100, "basis": basis, "period": 202_509])
+      try await trial(name, says: "an adjustment of 0.00")
+        .expect(first: .refuses, last: .refuses, completion: .refuses)
+    case "claim.typed_clearing":
+      _ = try await payMonth()
+      try await bureau.publishPlan(
+        PointStory.plan, PointStory.sheets)
+      try await trial(clearing(askedFen: 10_000), says: "the records give 500.00")
+        .expect(first: .warns, last: .overridable)
+    case "claim.due_noted":
+      _ = try await payMonth()
+      try await trial(clearing(askedFen: 10_000), says: "the records give 500.00")
+        .expect(first: .warns, last: .warns)
     case "claim.month_unread":
       try await settle(1)
       try await trial(claimMonth(), says: "lacks the chain's index key")

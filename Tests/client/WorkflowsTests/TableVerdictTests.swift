@@ -3,9 +3,11 @@ import Documents
 import Foundation
 import LedgerClient
 import LedgerModel
+import SwiftProtobuf
 import Synchronization
 import TestSupport
 import Testing
+import Wire
 import Wording
 
 @testable import MemoryNation
@@ -50,6 +52,13 @@ import Wording
     case .claimPayees: ("受理单号,收款人,收款账号", "460000:C1,N1,\(account)", "460000:C2,N2,1234567")
     case .monthPayees: ("医疗机构,收款人,收款账号", "H1,甲院,\(account)", "H1,乙院,\(account)")
     case .codes: ("代码类别,代码,含义", "医疗类别,9901,门诊", "医疗类别,9902,大病")
+    case .groups: ("结算ID,病组编码,床日", "460000:S1,按项目,3", "460000:S2,按项目,1.5")
+    case .findings: ("结算ID,规则,基金,扣款金额", "460000:S1,R7,统筹,5", "460000:S2,R7,统筹,-5")
+    case .plan:
+      (
+        "险种,点值,预付比例,低倍率,高倍率,追加比例,偏差乘系数,点数小数位", "310,100,95%,0.5,2,100%,是,4",
+        "390,100,95%,0.5,2,100%,是,4"
+      )
     case .claimList: ("受理单号,统筹区", "C1,460000", "110000:C2,460000")
     }
   }
@@ -64,11 +73,14 @@ import Wording
       try await chain.approve(batch: "B1")
       try await chain.order("B1")
     }
+    if [.groups, .findings].contains(kind) { try await settleUnderRule() }
     let (head, row, bad) = Self.sample(kind)
-    var faulty = [Self.workbook([head, row, bad])]
+    let others =
+      kind == .plan ? [["医疗机构,系数", "H1,1"], ["病组编码,基准点数,次均费用", "G1,100,10000"]] : []
+    var faulty = [Self.workbook(sheets: [[head, row, bad]] + others)]
     if kind != .claimList {
       let further = [head, row].map { String($0.drop { $0 != "," }.dropFirst()) }
-      faulty.append(Self.workbook([head, row], further))
+      faulty.append(Self.workbook(sheets: [[head, row], further] + others))
     }
     if [.claim, .payees, .answer, .paper].contains(kind) {
       faulty.append(Self.workbook([head, row, "合计" + head.filter { $0 == "," } + "1"]))
@@ -80,7 +92,8 @@ import Wording
       #expect(shown.map(Self.reason) == real.map(Self.reason), "\(text)")
       #expect(throws: DocumentFault.self, "\(text)") { try read(file) }
     }
-    let file = Self.workbook([head + ",备注", row + ",急件,另议", "注：,退休人员另行规定"], ["封面"])
+    let file = Self.workbook(
+      sheets: [[head + ",备注", row + ",急件,另议", "注：,退休人员另行规定"], ["封面"]] + others)
     let (shown, real) = (try preview(kind, file), try await run(kind, file))
     #expect(shown.allSatisfy { note in real.contains { $0.hasSuffix(note) } }, "\(shown) \(real)")
     for part in ["备注", "另议", "退休人员另行规定", "表2"] {
@@ -101,7 +114,7 @@ import Wording
     }
     let known: Set = [
       "CatalogueReader", "ClaimTable", "EnrolmentTable", "MeaningTable", "PaperTable", "PayeeTable",
-      "PaymentTable",
+      "PaymentTable", "CaseImport", "CasePlan+Reading",
       "PolicyTable", "RecordTable", "SettlementLine", "WholeMonth+Paying",
     ]
     let names = found.map { URL(filePath: $0).deletingPathExtension().lastPathComponent }
@@ -204,7 +217,9 @@ import Wording
     #expect(try preview(.policy, Array(file.utf8)).count { $0.contains("批注") } == 1)
   }
 
-  private static func workbook(_ sheets: [String]...) -> [UInt8] {
+  private static func workbook(_ sheets: [String]...) -> [UInt8] { workbook(sheets: sheets) }
+
+  private static func workbook(sheets: [[String]]) -> [UInt8] {
     let all = zip(1..., sheets).map { number, rows in
       let body = rows.map {
         "<Row><Cell><Data>\($0.replacing(",", with: "</Data></Cell><Cell><Data>"))</Data></Cell></Row>"
@@ -289,9 +304,33 @@ import Wording
       var month = WholeMonth(day, in: session)
       month.log = { _ in [] }
       _ = try await month.namePayees(from: file, Decision(), replaces: false)
+    case .groups, .findings: try await record(Statements.self, folder).forEach(said)
+    case .plan:
+      let facts = PublicationFacts(.plan, title: "示例", document: "", from: day.number, until: 0)
+      _ = try await session.publish("460000:DRG", facts, documents: [file])
     case .claimList: _ = try Claims.names(in: file, noted: noted)
     }
     return notes.withLock { $0 }
+  }
+
+  /// Records the settlement S1 of an institution that answers, and the rule R7.
+  private func settleUnderRule() async throws {
+    try chain.decide([
+      .with { ($0.setRegister.kind, $0.setRegister.organisation) = ("institution", "bank") },
+      .with { ($0.setMemberRoles.member, $0.setMemberRoles.roles) = ("review-1", ["publisher"]) },
+    ])
+    let session = chain["insurance"]
+    let put = MethodHandle<SettlementPut>(SettlementContract.contract, "put")
+    try await session.submit(
+      put {
+        ($0.draft.name, $0.facts.insurance, $0.facts.date) = ("460000:S1", "310", day.number)
+        ($0.facts.carePlace, $0.facts.enrolmentPlace) = ("460100", "460100")
+        ($0.facts.institution, $0.facts.institutionName) = ("H1", "甲院")
+        ($0.facts.totalFen, $0.facts.pooledFen) = (1_000, 1_000)
+      })
+    let rule = PublicationFacts(.rule, title: "示例", document: "", from: day.number, until: 0)
+    try await session.submit(session.publish("460000:R7", rule, documents: []))
+    try await chain.step("approve", Publications.asset("460000:R7"), as: "review-1")
   }
 
   /// - Throws: The first refusal that is not the ledger's.
@@ -301,6 +340,7 @@ import Wording
       try await RecordSubmitter<Kind>(
         chain.ledger, as: chain["insurance"].identity, owner: nil, person: "", updates: false))
     var faults: [FileFault] = []
+    records.clock = chain.clock
     records.judged = { _, name, verdict in
       if name == nil, case .refused(let fault) = verdict { faults.append(fault) }
     }

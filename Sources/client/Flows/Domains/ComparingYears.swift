@@ -37,9 +37,9 @@ extension FlowContext {
 
   /// Keeps one to-do for each patient's claim to correct next, and gives copies their funds.
   var comparingYears: Follower {
-    let published = [Publications.asset("").namespace, PublicationContract.received]
+    let others = [Publications.asset("").namespace, PublicationContract.received, Statements.name]
     let unused = UnusedCopies()
-    return follower("compare-years", of: Set(Self.changes.keys).union(published)) { events in
+    return follower("compare-years", of: Set(Self.changes.keys).union(others)) { events in
       guard try await ledger.standing().settings.has(.benefits) else { return }
       try await noteBackdatedChanges(among: events, except: unused)
       let returned = events.filter {
@@ -56,6 +56,7 @@ extension FlowContext {
       let values = try await session.visible(changed.assets).values
       try await session.supply(copiesAmong: values)
       try await noteDifferences(after: values)
+      try await noteReopenedYears(among: events, values)
       let corrected = values.filter { $0.asset.namespace == Claims.name }.flatMap {
         [$0.asset.key, ClaimState(own: $0.value)?.facts.corrects ?? ""]
       }

@@ -4,7 +4,10 @@ internal import NetworkLayout
 extension Flow {
   static let ofRecords: [Flow] = [
     Flow(name: "attribute", rules: [.attribute]) { [$0.attributing] },
-    Flow(name: "compare", rules: [.compare, .reserveShare, .correctClaim, .correctYear, .linkBar]) {
+    Flow(
+      name: "compare",
+      rules: [.compare, .reserveShare, .correctClaim, .correctYear, .clearYear, .linkBar]
+    ) {
       [$0.comparing, $0.awaitingOrigins, $0.comparingYears, $0.linkingBars]
     },
     Flow(name: "sync", rules: [.sync]) { $0.syncing },

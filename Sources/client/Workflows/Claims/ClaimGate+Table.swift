@@ -71,6 +71,20 @@ extension ClaimGate {
       guard $0.ownMonth?.hasOtherRegions ?? true else { return [] }
       return [try await $0.session.objection(toRegionsOf: $0.claim, named: $0.name)]
     },
+    Row("claim.due_changed", "CL27", at: ClaimStep.allCases, .refuses, files: .tables) {
+      if $0.due == nil {
+        $0.due = try await DueCheck.all(
+          of: [($0.name, $0.claim)], isLast: $0.step != .review, by: $0.person, in: $0.session
+        )[$0.name]
+      }
+      return [$0.due?.refusal]
+    },
+    Row("claim.typed_clearing", "CL27", at: ClaimStep.reviews, .overridable, files: .tables) {
+      [$0.due?.difference]
+    },
+    Row("claim.due_noted", "CL27", at: ClaimStep.reviews, .warns, files: .tables) {
+      $0.due?.notes ?? []
+    },
     Row(
       "claim.recovery_undone", "CL9", at: ClaimStep.reviews, .overridable,
       when: { $0.has(.authors) }, check: { try await $0.undoneRecoveries() }),
@@ -169,7 +183,9 @@ extension ClaimGate.Candidate {
   /// A clearing grants the year's sum less all other claims, and so gives recovered money back.
   fileprivate mutating func undoneRecoveries() async throws -> [Words] {
     let (facts, province) = (claim.facts, name.placeOfRecord.province)
-    guard facts.business == .clearing, try await terms().settings.has(.benefits) else { return [] }
+    guard facts.business == .clearing, due?.isCalculated != true,
+      try await terms().settings.has(.benefits)
+    else { return [] }
     if try await terms().has(.authors) { try await session.keeper() }
     guard try await !session.member().wrappedIndexKey.isEmpty else { return [] }
     let year = try await session.ledger.grantedClaims(
@@ -190,8 +206,10 @@ extension ClaimGate.Candidate {
 
   fileprivate mutating func needsOfBatch() async throws -> [Words?] {
     let lacksPayee = claim.grantedFen > 0 && claim.payee.confirmedBy.isEmpty
+    // A whole month's steps confirm the basis themselves.
     let lacksBasis =
-      claim.grantedFen > 0 && claim.facts.restsOnName && claim.basisConfirmedBy.isEmpty
+      !isWholeMonth && claim.grantedFen > 0 && claim.facts.restsOnName
+      && claim.basisConfirmedBy.isEmpty
     guard lacksPayee || lacksBasis, try await terms().has(.payees) else { return [] }
     let payee: Words =
       claim.hasPayee

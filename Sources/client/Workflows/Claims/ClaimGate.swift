@@ -14,8 +14,8 @@ struct ClaimGate {
     /// An overridable refusal is a warning in the first review, and despite differences.
     enum Effect { case refuses, overridable, warns }
     /// A dry run opens no file. It skips a check that needs files, and makes a check that uses
-    /// them on the ledger's values alone. It names both.
-    enum Files { case unused, used, needed }
+    /// them on the ledger's values alone. It names both. `tables` needs an institution's case tables.
+    enum Files { case unused, used, needed, tables }
     typealias Check = @Sendable (inout Candidate) async throws -> [(any GateFinding)?]
 
     let cause: String
@@ -66,6 +66,8 @@ struct ClaimGate {
     var compared: Replacements = Replacements()
     /// The result of the row `claim.year_changed`, for the rows after it.
     var recalculation: Recalculation = Recalculation()
+    /// The result of the row `claim.due_changed`. A whole month's gate calculates it in bulk.
+    var due: DueCheck?
     fileprivate var settings: ChainSettings?
 
     /// Reads the chain's settings once for all claims of the gate, and only if a row needs them.
@@ -88,6 +90,7 @@ struct ClaimGate {
   private let isWholeMonth: Bool
   private var months: [ClaimFacts: MonthRow] = [:]
   private var bankStops: [String: BankWordCheck.Stop] = [:]
+  private var dues: [String: DueCheck] = [:]
   private var settings: ChainSettings?
 
   /// A gate for the claims of a whole month, whose rows the caller has read.
@@ -95,9 +98,15 @@ struct ClaimGate {
     async throws
   {
     (self.session, self.step, self.decision, isWholeMonth) = (session, step, decision, true)
-    for row in rows { months[row.month.facts] = row }
+    for row in rows where row.calculated == nil { months[row.month.facts] = row }
     try await readBankStops(of: rows.compactMap(\.open))
+    dues = try await DueCheck.all(
+      of: rows.compactMap(\.open).filter { step.isDue(for: $1) }, isLast: step != .review,
+      by: decision.person, in: session)
   }
+
+  /// Whether the records give another amount than a whole month's calculated claim has.
+  func isStale(_ name: String) -> Bool { dues[name]?.isStale ?? false }
 
   /// A gate for named claims. It reads their months in bulk.
   init(_ step: ClaimStep, _ decision: Decision, claims: Named<ClaimState>, in session: Session)
@@ -154,14 +163,17 @@ struct ClaimGate {
     var candidate = Candidate(
       session: session, step: step, person: decision.person, name: name, claim: claim,
       isWholeMonth: isWholeMonth, month: month(of: claim.facts), bankStop: bankStops[name]?.refusal,
-      settings: settings)
+      due: dues[name], settings: settings)
     defer { settings = candidate.settings }
     var (warnings, skipped) = ([StepWarning](), [String]())
     do {
       for row in Self.table where row.steps.contains(step) && step.isDue(for: claim) {
-        if session.dryRun != nil, row.files != .unused, step != .complete, claim.hasVisits {
+        let opens =
+          row.files == .tables
+          ? claim.facts.needsDueCheck : row.files != .unused && step != .complete && claim.hasVisits
+        if session.dryRun != nil, opens {
           skipped.append(row.cause)
-          if row.files == .needed { continue }
+          if row.files != .used { continue }
         }
         for case let finding? in try await row.check(&candidate) {
           var binds = step != .review || row.effect != .overridable

@@ -74,8 +74,8 @@ extension Session {
       var gate = try await ClaimGate(gated, decision, claims: claims, in: self)
       var ready: Named<Plan> = []
       for (name, claim) in claims {
-        // A clearing's check must see the recoveries that stand before it in the file.
-        if claim.facts.business == .clearing {
+        // The check of an institution's year must see the claims that stand before it in the file.
+        if claim.facts.needsDueCheck {
           try await submit(ready)
           ready = []
         }

@@ -55,6 +55,10 @@ extension RemoteLedger {
         prepare(record.namespace, "addReader", $0).call
       }
     }
+    try await add(readers: calls, by: identity)
+  }
+
+  func add(readers calls: [Transaction.Call], by identity: Identity) async throws {
     for calls in calls.chunks(of: 1_024) {
       for case .refused(let refused) in try await submit(calls, by: identity).map(\.outcome)
       where !refused.isDoneAlready { throw LedgerClientFault(refused) }
@@ -84,7 +88,7 @@ extension RemoteLedger {
   }
 
   /// The owner's keys of a record, wrapped to each of the members.
-  private func readers(
+  func readers(
     _ members: [Member], of record: AssetID, _ head: RecordHead, by identity: Identity
   ) throws -> [RecordAddReader] {
     guard !members.isEmpty else { return [] }

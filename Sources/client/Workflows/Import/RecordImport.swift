@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+package import Clocks
 internal import Documents
 internal import Foundation
 internal import LedgerClient
@@ -54,6 +55,9 @@ package struct RecordImport<Kind: RecordDomain> {
   package var tableNoted: (_ file: String, Words) -> Void = { _, _ in }
   /// Most rows of all tables.
   package var rowsLeft = Int.max
+  /// Needed for tables that are checked against the ledger, which tell how far they are.
+  package var clock: ProgramClock?
+  package var checked: (Words) -> Void = { _ in }
 
   private var batch: Batch = []
   /// The batch that is on its way. There is one at a time, which keeps the order of the files.
@@ -152,6 +156,12 @@ package struct RecordImport<Kind: RecordDomain> {
       } catch let fault as FileFault {
         refuse(file, fault)
       }
+    case .whole(let table):
+      do { try await add(table, of: file) } catch let fault as DocumentFault {
+        refuse(file, FileFault(fault))
+      } catch let fault as FileFault {
+        refuse(file, fault)
+      }
     case .otherKind(let kind):
       outcome.others += 1
       judged(file, nil, .other)
@@ -205,6 +215,23 @@ package struct RecordImport<Kind: RecordDomain> {
           refuse(place, FileFault(bad))
         }
       }
+    }
+  }
+
+  private mutating func add(_ table: WholeTable, of file: String) async throws {
+    guard let clock else { throw FileFault(reason: "this import takes no such table") }
+    // The table's records depend on those of the files before it.
+    try await submit()
+    try await report()
+    var session = Session(submitter.ledger, as: submitter.identity, clock: clock)
+    if submitter.rehearsalMs != nil { session.dryRun = .writesNothing }
+    let (records, leftOut) = try await table.records(session, submitter.person, checked)
+    let notes = table.notes.map(Words.init(note:)) + leftOut
+    for note in notes { tableNoted(file, note) }
+    outcome.notes = (outcome.notes ?? []) + notes.map { "\(file): \($0)" }
+    for record in records {
+      show("record", "\(file): \(record.call.draft.name)")
+      try await add(record, from: file)
     }
   }
 

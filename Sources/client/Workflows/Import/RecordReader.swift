@@ -14,6 +14,7 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
     case line([UInt8])
     case addition(RecordAddition, file: [UInt8])
     case tables(RecordTable.File)
+    case whole(WholeTable)
     case otherKind(Words)
     /// A scan or print beside a package, which is read as its document.
     case enclosure
@@ -49,6 +50,7 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
       if case .addition(_, let file) = findings.last { bytes += file.count }
       // A workbook is held in memory until its rows are submitted.
       if case .tables = findings.last { break }
+      if case .whole = findings.last { break }
     }
     return findings
   }
@@ -66,6 +68,7 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
         return .records([record])
       }
       if let tables = try Kind.table?.file(source) { return .tables(tables) }
+      if json == nil, let table = try reading.wholeTable(in: source) { return .whole(table) }
       let folder = list.folder(of: file)
       let sought = source
       // No other table becomes a record.

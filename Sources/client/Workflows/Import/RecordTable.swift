@@ -92,6 +92,15 @@ package struct RecordTable: Sendable {
   }
 }
 
+/// A table that is checked against the ledger, and refused whole if a row is faulty.
+package struct WholeTable: Sendable {
+  let notes: [Note]
+  let records:
+    @Sendable (Session, _ person: String, _ progress: @escaping (Words) -> Void) async throws -> (
+      records: [NewRecord], notes: [Words]
+    )
+}
+
 extension HeadedRow {
   /// The value of an enumeration, by its name on forms or in the schema.
   func choice(_ column: TableColumn, in enumeration: String) throws(DocumentFault) -> Int? {

@@ -85,12 +85,12 @@ extension TableKind {
         kind = first(of: .paper, .codes) ?? .catalogue
       case .catalogue, .cataloguePage: kind = .catalogue
       case .settlements(let table) where !file.headings.isEmpty && !table.isResult:
-        kind = first(of: .paper) ?? .settlements
+        kind = first(of: .paper, .groups, .findings, .plan) ?? .settlements
       default: break
       }
     case .success: break
     case .failure(let fault):
-      kind = first(of: .policy, .paper, .codes)
+      kind = first(of: .policy, .paper, .codes, .groups, .findings, .plan)
       guard kind == nil, fault.isUnknownFile else { break }
       if try PayeeTable.recognised(in: source) != nil {
         kind = .payees
@@ -118,6 +118,9 @@ extension TableKind {
     case .monthPayees: (rawValue, "payees of institutions", "机构收款账户表")
     case .claimList: (rawValue, "list of claims", "受理单号清单")
     case .codes: (rawValue, "meanings of codes", "代码含义表")
+    case .plan: (rawValue, "plan for points", "按点数付费方案")
+    case .groups: (rawValue, "table of groups", "分组结果表")
+    case .findings: (rawValue, "table of findings", "稽核扣款表")
     case .answer, .catalogue, .settlements: nil
     }
   }

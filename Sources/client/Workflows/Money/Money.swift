@@ -11,6 +11,15 @@ package enum Statements: RecordDomain {
   package static let partyLists = [
     PartyLists(party: "recipient", isByInsurance: false, period: .day)
   ]
+  package typealias Reading = CaseReading
+
+  package static func share(_ names: [String], on ledger: RemoteLedger, by identity: Identity)
+    async throws
+  {
+    let tables = names.filter { CaseRecord(naming: $0)?.isTable == true }.map(asset)
+    guard !tables.isEmpty else { return }
+    try await ledger.share(tables: ledger.read(StatementState.self, tables), by: identity)
+  }
 }
 
 package enum Claims: RecordDomain {

@@ -70,17 +70,21 @@ extension Session {
   }
 
   /// The claims of each payment. A month's claims share one if one of them takes money back, so
-  /// that the bank gets only the balance. So do a province's months, if money goes both ways.
+  /// that the bank gets only the balance. So do a province's months, if money goes both ways, and
+  /// a month and its adjustment.
   private static func netted(_ names: [String], _ claims: [String: ClaimState]) -> [[String]] {
     let provinces = Dictionary(grouping: claims.values, by: \.facts.debtor).filter { debtor, own in
       debtor.isProvince && Set(own.map { $0.grantedFen < 0 }).count > 1
     }
     func month(_ name: String) -> ClaimFacts? {
-      guard let facts = claims[name]?.facts, facts.isMonthly else { return nil }
+      guard let facts = claims[name]?.facts, facts.isMonthly || facts.isAdjustment else {
+        return nil
+      }
       return facts.debtor.month(provinces[facts.debtor] == nil ? facts.period : 0)
     }
     let months = Dictionary(grouping: names, by: month).filter { month, own in
-      month != nil && own.contains { claims[$0]?.grantedFen ?? 0 < 0 }
+      month != nil
+        && own.compactMap { claims[$0] }.contains { $0.grantedFen < 0 || $0.facts.isAdjustment }
     }
     return names.flatMap { name -> [[String]] in
       guard let own = months[month(name)] else { return [[name]] }

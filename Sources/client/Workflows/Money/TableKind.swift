@@ -5,7 +5,7 @@ internal import Wording
 /// Every table that a command imports. A preview calls the import's own reader, and has no checks.
 package enum TableKind: String, CaseIterable, Sendable {
   case claim, account, payees, answer, catalogue, policy, paper, settlements
-  case claimPayees, monthPayees, claimList, codes
+  case claimPayees, monthPayees, claimList, codes, groups, findings, plan
 
   package var sought: SoughtTable {
     switch self {
@@ -20,6 +20,9 @@ package enum TableKind: String, CaseIterable, Sendable {
     case .settlements: .settlements
     case .claimPayees: PayeeTable.soughtHolders
     case .monthPayees: WholeMonth.soughtPayees
+    case .plan: SoughtTable(CaseColumn.terms)
+    case .groups: SoughtTable(CaseColumn.stays)
+    case .findings: SoughtTable(CaseColumn.findings)
     case .claimList:
       SoughtTable([ClaimTable.number, ClaimTable.region], needing: [ClaimTable.number])
     }
@@ -61,6 +64,16 @@ package enum TableKind: String, CaseIterable, Sendable {
       _ = try PayeeEntry.all(
         in: source.document(), region: options.region, choices: choices, noted: noted)
     case .monthPayees: _ = try WholeMonth.payees(in: source, noted: noted)
+    case .plan:
+      guard let plan = try CasePlan(documents: [source.document()]) else {
+        throw try sought.lack(in: source) ?? DocumentFault.unknownFile(places: [])
+      }
+      return TableReading(count: plan.groups.count, notes: plan.notes, rows: [])
+    case .groups, .findings:
+      guard let table = try CaseRows(source) else {
+        throw try sought.lack(in: source) ?? DocumentFault.unknownFile(places: [])
+      }
+      return TableReading(count: table.rows.count, notes: table.notes)
     case .claimList: _ = try Claims.names(in: source.document(), choices: choices, noted: noted)
     }
     return reading

@@ -19,6 +19,9 @@ struct ClearedMonth: Sendable {
     }
   }
 
+  /// The operations with which a settlement begins to count in a month.
+  private static let beginnings: Set<String> = ["put", "count"]
+
   /// The late settlements in force, the newest first. Empty if refunds have made up for them.
   private(set) var late: [KeptSettlement] = []
   /// The ended settlements that a claim has counted without paying them.
@@ -49,12 +52,11 @@ struct ClearedMonth: Sendable {
       .filter { $0 > paid }
     let cleared = approval(month.clearing ?? first)
 
-    let lists = month.days.map(\.list) + (month.held.map { [$0.list] } ?? [])
-    let trails = try await Self.trails(of: lists, since: paid, on: ledger)
+    let trails = try await Self.trails(of: month.lists, since: paid, on: ledger)
     let own = try await ledger.settlements(named: trails.keys.sorted())
       .filter { $0.state.facts.enrolmentPlace.province == province }
     let starts = trails.compactMapValues { trail in
-      trail.filter { ["put", "count"].contains($0.operation) }.map(\.at).min()
+      trail.filter { Self.beginnings.contains($0.operation) }.map(\.at).min()
     }
     if openFen > 0 || !counted.isEmpty || !month.leftOut.isEmpty {
       late = own.filter { $0.counts(in: facts) && starts[$0.name] != nil }
@@ -112,6 +114,18 @@ struct ClearedMonth: Sendable {
     return (reason, isOverridable)
   }
 
+  /// The settlements of any month that began to count after the last of these claims was approved.
+  static func settlements(
+    of month: InstitutionMonth, after claims: [String], on ledger: RemoteLedger
+  )
+    async throws -> [String]
+  {
+    let year = try await trails(of: [month.facts.year], since: Moment(), on: ledger)
+    let paid = claims.compactMap { year[$0]?.last { $0.operation == "claim" }?.at }.max()
+    return try await trails(of: month.lists, since: paid ?? Moment(), on: ledger)
+      .filter { $1.contains { beginnings.contains($0.operation) } }.map(\.key)
+  }
+
   /// The events of some lists, by the records that they name.
   private static func trails(of lists: [AssetID], since start: Moment, on ledger: RemoteLedger)
     async throws -> [String: [(operation: String, at: Moment)]]
@@ -126,6 +140,10 @@ struct ClearedMonth: Sendable {
     }
     return found
   }
+}
+
+extension InstitutionMonth {
+  fileprivate var lists: [AssetID] { days.map(\.list) + (held.map { [$0.list] } ?? []) }
 }
 
 extension Session {

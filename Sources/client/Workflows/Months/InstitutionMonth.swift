@@ -30,6 +30,12 @@ package struct InstitutionMonth: Sendable {
     try await self.init(ClaimFacts(month: period, of: institution, insurance, .pooled), in: books)
   }
 
+  /// A month without sums.
+  init(naming month: ClaimFacts) {
+    (facts, days, claimedFen, held) = (month, [], 0, nil)
+    (isClaimedWithoutFunds, clearings, leftOut) = (false, [], [])
+  }
+
   init(_ claim: ClaimFacts, in books: some Books) async throws {
     let heldLists = try await books.hasReservations() ? claim.heldBack : []
     let values = try await books.bytes(of: [claim.year] + heldLists + claim.days)

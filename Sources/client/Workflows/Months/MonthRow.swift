@@ -35,6 +35,10 @@ package struct MonthRow: Sendable {
   static let findingsMax: Int = 20
 
   var month: InstitutionMonth
+  /// Of an adjustment or a clearing, whose `month` has no sums.
+  var calculated: CalculatedRow?
+  /// Why the row that shares its payment is not ready.
+  var partnerWait: Words?
   /// As its settlements name it; empty for a province.
   var institutionName: String = ""
   /// Whether the chain has the safeguard `payees`.
@@ -111,7 +115,7 @@ package struct MonthRow: Sendable {
   package var institution: String { month.institution }
   package var insurance: String { month.insurance }
   /// As yyyymm. A province's changed month is earlier than its report's.
-  package var period: UInt32 { month.period }
+  package var period: UInt32 { calculated?.record == .clearing ? month.period / 100 : month.period }
   /// Whether a sum over all rows counts its pairs. Visitors' pairs are in their institutions' rows.
   var countsPairs: Bool { !isFurther && month.facts.paysMonth }
   /// The name of the claim that waits for a step, or else of the newest.
@@ -130,10 +134,13 @@ package struct MonthRow: Sendable {
 
   func dueFen(of claim: ClaimState) -> Int64 { clearedFen ?? claim.facts.askedFen }
 
-  package var unclaimedFen: Int64 { month.unclaimedFen }
+  package var unclaimedFen: Int64 {
+    calculated.map { $0.due?.facts.askedFen ?? 0 } ?? month.unclaimedFen
+  }
   /// Whether settlements or debts changed after the open claim was made, which bars its approval.
   package var isStale: Bool {
     guard let claim = open?.value else { return false }
+    if let calculated { return calculated.isStale }
     let due = debts?.setOffs(in: month.period, due: claim.coveredFen) ?? []
     return claim.facts.askedFen != month.unclaimedFen
       || [.assessed, .reviewed].contains(claim.status) && claim.setOffs != due || hasOtherRegions
@@ -172,7 +179,7 @@ package struct MonthRow: Sendable {
 
   /// The claim that is not decided yet; of several, one that has the month's figures.
   var open: (name: String, value: ClaimState)? {
-    let all = claims.filter { [.submitted, .accepted, .assessed, .reviewed].contains($1.status) }
+    let all = claims.filter(\.value.isOpen)
     return all.first { $1.facts.askedFen == month.unclaimedFen } ?? all.first
   }
 
@@ -246,6 +253,7 @@ extension MonthRow: Encodable {
     case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
     case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed, warnings
     case period, leftOut, leftOutCount, institutionName, payeeLacks, readyFen, obstacle
+    case sort, statement, notes
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -292,6 +300,9 @@ extension MonthRow: Encodable {
     try fields.encode(isFurther ? 0 : leftOutCount, forKey: .leftOutCount)
     try fields.encode(isChanged, forKey: .changed)
     try fields.encodeIfPresent(refusal, forKey: .refusal)
+    try fields.encodeIfPresent(sort, forKey: .sort)
+    try fields.encodeIfPresent(calculated?.statement, forKey: .statement)
+    if !notes.isEmpty { try fields.encode(notes, forKey: .notes) }
     if !warnings.isEmpty { try fields.encode(warnings, forKey: .warnings) }
   }
 }
@@ -311,7 +322,7 @@ package struct MonthReport: Encodable, Sendable {
 
   init(_ period: UInt32, _ rows: [MonthRow]) {
     self.period = period
-    self.rows = rows
+    self.rows = rows.joiningAdjustments
     changed = rows.count(where: \.isChanged)
     changedFen = rows.filter(\.isChanged).reduce(0) { $0 &+ $1.fen }
     refused = rows.count { $0.refusal != nil }

@@ -8,12 +8,16 @@ internal import Wording
 
 extension WholeMonth {
   /// Submits, accepts and assesses the monthly claim of each row that has something to claim.
-  /// A refused row holds up no other.
+  /// A refused row holds up no other. Adjustments follow the months, and a year gets its clearings.
   /// - Parameter place: The region code of the claims' names.
   package func claim(in place: String, _ decision: Decision) async throws -> MonthReport {
+    let agency = try await handler(of: place)
+    guard !isYear else { return try await clearYear(in: place, of: agency, decision) }
+    try await session.keeper()
+    let parties = try await partiesWithTables(of: agency)
     var month = self
-    month.isOfInstitutions = true
-    let report = try await month.makeClaims(in: place, decision)
+    (month.isOfInstitutions, month.adjusted) = (true, Set(parties.map(\.institution)))
+    let report = try await month.makeClaims(in: place, of: agency, decision)
     let left = report.rows.map {
       $0.month.claimableFen("accountFen") &+ $0.month.claimableFen("otherFen")
     }
@@ -22,12 +26,14 @@ extension WholeMonth {
         "warning: accounts and other funds paid up to \(Fen(rawValue: left.sum)) yuan, which "
           + "months claim from protocol version 3 on")
     }
-    return report
+    return try await MonthReport(
+      period, report.rows + adjust(parties, in: place, of: agency, decision))
   }
 
-  func makeClaims(in place: String, _ decision: Decision) async throws -> MonthReport {
-    let agency = try await handler(of: place)
-    return try await report(comparingAgain: true) { rows in
+  func makeClaims(in place: String, of agency: String, _ decision: Decision) async throws
+    -> MonthReport
+  {
+    try await report(comparingAgain: true) { rows in
       for (place, row) in rows.enumerated() where row.cleared != nil {
         rows[place].month = try await session.leaveOut(row.cleared, of: row.month)
         guard rows[place].month.leftOut == row.month.leftOut, row.open == nil else { continue }
@@ -87,7 +93,7 @@ extension WholeMonth {
   }
 
   /// The member's organisation, once it is known that the member may make claims of a region.
-  private func handler(of place: String) async throws -> String {
+  func handler(of place: String) async throws -> String {
     guard place.utf8.count == 6, place.allSatisfy({ "0123456789".contains($0) }) else {
       throw Objection.usage("the region code is '\(place)': give its six digits")
     }
@@ -140,7 +146,7 @@ extension WholeMonth {
 extension ClaimFacts {
   /// `PLACE:YJ-PERIOD-INSURANCE-INSTITUTION-N`, with a further fund's name after `YJ`. Two runs
   /// choose the same name, so the ledger takes only one of their claims.
-  fileprivate func name(in place: String, _ sort: String, _ number: Int, _ suite: some CryptoSuite)
+  func name(in place: String, _ sort: String, _ number: Int, _ suite: some CryptoSuite)
     -> String
   {
     var party = "\(insurance)-\(institution)"

@@ -15,13 +15,14 @@ extension WholeMonth {
     guard try await ledger.standing().settings.has(.benefits) else {
       throw Objection.needsThirdRules("provinces clear")
     }
+    guard !isYear else { throw Objection.usage("provinces clear each month: give yyyymm") }
     var month = self
     month.clearedProvince = place.province
     // The other province finds the claims by their names.
     guard place == place.province else {
       throw Objection.usage("the region code is '\(place)': give the province's, such as 460000")
     }
-    return try await month.makeClaims(in: place, decision)
+    return try await month.makeClaims(in: place, of: handler(of: place), decision)
   }
 
   /// The earlier months of these provinces that have changed since their approval, until their

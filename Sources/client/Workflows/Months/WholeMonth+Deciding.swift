@@ -24,6 +24,7 @@ extension WholeMonth {
     }
     try await session.member(as: AccountContract.reviewer)
     var rows = try await report().rows
+    if step == .return { try await markStale(&rows, by: decision.person) }
     let waiting = rows.filter { waits($0, for: step) }
     let fen = waiting.reduce(0) { $0 &+ $1.fen }
     if let totalFen, totalFen != fen {
@@ -38,7 +39,10 @@ extension WholeMonth {
       step == .approve && rows[$0].isBetween && rows[$0].unclaimedDebt != nil
     }
     var done = 0
-    for turn in [rows.indices.filter { !later.contains($0) }, later] {
+    // So does an adjustment for its month.
+    let last = rows.indices.filter { rows[$0].calculated != nil }
+    let first = rows.indices.filter { !later.contains($0) && rows[$0].calculated == nil }
+    for turn in [first, later, last] {
       for indices in turn.chunks(of: Self.claimsAtOnce) {
         var batch = indices.map { rows[$0] }
         if turn == later { try await readDebts(into: &batch, ledger.standing().settings) }
@@ -52,7 +56,7 @@ extension WholeMonth {
     for (text, all) in warnings.sorted(by: { $0.key < $1.key }) {
       session.notify("warning for \(all.count) claims: \(text)")
     }
-    return MonthReport(period, rows)
+    return MonthReport(shownPeriod, rows)
   }
 
   private func take(_ step: Step, _ decision: Decision, with batch: inout [MonthRow]) async throws {
@@ -66,7 +70,10 @@ extension WholeMonth {
       guard let (name, claim) = row.open else { continue }
       verdicts[name] = try await gate?.verdict(on: claim, named: name)
       batch[index].warnings = verdicts[name]?.warnings ?? []
+      batch[index].calculated?.isStale = gate?.isStale(name) ?? false
     }
+    let passing = batch.compactMap(\.open).filter { (try? verdicts[$0.name]?.plan.get()) != nil }
+    try await confirmBases(of: passing, decision)
     try await submit(&batch) { row in
       guard waits(row, for: step), let (name, claim) = row.open else { return nil }
       if let verdict = verdicts[name] { return (name, try verdict.plan.get()) }

@@ -49,6 +49,7 @@ extension WholeMonth {
       }
       let outcomes = try await session.namePayees(
         entries.map(\.entry), decision, replaces: replaces)
+      try await confirmBases(of: rows.flatMap(\.claims).filter { $1.status == .approved }, decision)
       let versions = rows.map { $0.claims.map(\.value.payee) }
       try await read(claims: entries.map(\.entry.claim), into: &rows)
       for ((place, _), outcome) in zip(entries, outcomes) {
@@ -91,7 +92,7 @@ extension WholeMonth {
     }
     guard !picked.isEmpty else {
       let reason = rows.compactMap(\.refusal).first
-      throw Objection(reason ?? "no approved claim of \(period) waits for a payment")
+      throw Objection(reason ?? "no approved claim of \(shownPeriod) waits for a payment")
     }
     if let totalFen, totalFen != readyFen {
       throw Objection(
@@ -104,7 +105,7 @@ extension WholeMonth {
       let own = rows[place].claims.filter { $1.payment.hasPrefix("\(name)-") && $1.isGranted }
       rows[place].batchedFen = own.reduce(0) { $0 + $1.value.grantedFen }
     }
-    return MonthReport(period, rows)
+    return MonthReport(shownPeriod, rows)
   }
 
   struct NamedPayee: Equatable {
@@ -148,8 +149,15 @@ extension MonthRow {
     if isBetween, approved.contains(where: { $1.grantedFen > 0 }), let otherDebt {
       return otherDebt
     }
-    let unnamed = approved.first { payeeNeed(of: $1) != nil }
-    return unnamed.map { "\($0.name) has no confirmed payee: two members run 'month payees'" }
+    if let unnamed = approved.first(where: { payeeNeed(of: $1) != nil }) {
+      return "\(unnamed.name) has no confirmed payee: two members run 'month payees'"
+    }
+    if confirmsPayees,
+      let bare = approved.first(where: { $1.facts.restsOnName && $1.basisConfirmedBy.isEmpty })
+    {
+      return "the basis of \(bare.name) is not confirmed: a second handler runs 'month payees'"
+    }
+    return approved.isEmpty ? nil : partnerWait
   }
 
   /// The step that the payee of one of its claims still needs for a batch.

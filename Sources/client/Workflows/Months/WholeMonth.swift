@@ -35,6 +35,10 @@ package struct WholeMonth: Sendable {
   package var fund: RecordFund?
   /// Told how far the work has come.
   package var progress: @Sendable (Words) -> Void = { _ in }
+  /// The last day for an answer to a year's statements, as people wrote it.
+  package var due: String?
+  /// Whether the steps take the year's clearings, and not its December.
+  var isYear: Bool = false
 
   let session: Session
   let first: CalendarDate
@@ -44,6 +48,8 @@ package struct WholeMonth: Sendable {
   var log: (@Sendable (Set<String>) throws -> [AssetEvent])?
   /// Whether the months between provinces are left out.
   var isOfInstitutions: Bool = false
+  /// The institutions whose adjustments are made beside their months.
+  var adjusted: Set<String> = []
 
   /// - Parameter first: The month's first day.
   package init(_ first: CalendarDate, in session: Session) {
@@ -63,7 +69,8 @@ package struct WholeMonth: Sendable {
   func report(comparingAgain: Bool, _ work: (inout [MonthRow]) async throws -> Void) async throws
     -> MonthReport
   {
-    let parties = try await parties()
+    let (parties, claims) =
+      try await isYear ? ([], claimsOfYear().values.flatMap(\.self)) : parties()
     var (all, done) = ([MonthRow](), 0)
     for batch in parties.chunks(of: Self.claimsAtOnce) {
       var rows = try await rows(of: batch, comparingAgain: comparingAgain)
@@ -71,12 +78,19 @@ package struct WholeMonth: Sendable {
       (all, done) = (all + rows, done + batch.count)
       progress("\(done) of \(parties.count) institutions and insurances")
     }
-    return MonthReport(period, all)
+    // Making claims calculates these rows anew.
+    let calculated = try await comparingAgain ? [] : calculatedRows(among: claims)
+    for var rows in calculated.chunks(of: Self.claimsAtOnce) {
+      try await work(&rows)
+      all += rows
+    }
+    return MonthReport(shownPeriod, all)
   }
 
   /// The institutions and insurances that have settlements in the month, in the order of codes,
   /// and then the provinces, each after its earlier months that have changed.
-  func parties() async throws -> [Party] {
+  /// - Returns: Also the names of all institutions' claims that the log has since.
+  private func parties() async throws -> ([Party], claims: [String]) {
     let agency = try await session.keeper().organisation
     let standing = try await ledger.standing()
     guard standing.settings.has(.benefits) || fund ?? .pooled == .pooled else {
@@ -111,16 +125,22 @@ package struct WholeMonth: Sendable {
       party.claims = claims[[party.month.institution, party.month.insurance]] ?? []
       return party
     }
-    if let missing = institutions.subtracting(parties.map(\.month.institution)).min() {
+    let adjusted = adjusted.union(
+      claims.filter { $1.contains { CaseRecord(naming: $0) == .adjustment } }.map(\.key[0]))
+    if let missing = institutions.subtracting(adjusted.union(parties.map(\.month.institution)))
+      .min()
+    {
       throw Objection("\(agency) pays no settlement of '\(missing)' in \(period): check the code")
     }
-    return try await (parties + changedMonths(beside: parties)).sorted {
-      $0.month.order < $1.month.order
-    }
+    let all = try await parties + changedMonths(beside: parties)
+    return (all.sorted { $0.month.order < $1.month.order }, claims.values.flatMap(\.self))
   }
 
-  private func scan(_ terms: Set<String>, each: (AssetEvent) -> Void) async throws {
+  /// - Parameter fromMonth: An earlier month of the year, from 1.
+  func scan(_ terms: Set<String>, fromMonth: UInt32? = nil, each: (AssetEvent) -> Void) async throws
+  {
     if let log { return try log(EventFilter(terms).namespaces).forEach(each) }
+    let first = fromMonth.flatMap { CalendarDate(number: year * 10_000 + $0 * 100 + 1) } ?? first
     let beginMs = min(UInt64(max(0, first.daysSince1970)) * Self.dayMs, session.clock.nowMs())
     try await ledger.scan(
       terms, sinceMs: beginMs - min(beginMs, Self.daysEarly * Self.dayMs),
@@ -276,9 +296,9 @@ package struct WholeMonth: Sendable {
   func read(claims names: [String], into rows: inout [MonthRow]) async throws {
     let places = Self.places(of: rows)
     for (name, claim) in try await ledger.read(ClaimState.self, names.map(Claims.asset)) {
-      let facts = claim.facts
-      guard facts.isMonthly, !claim.head.hasOrigin, let place = places[facts.month(of: facts.fund)]
-      else { continue }
+      guard !claim.head.hasOrigin, let key = claim.facts.rowKey, let place = places[key] else {
+        continue
+      }
       if let known = rows[place].claims.firstIndex(where: { $0.name == name }) {
         rows[place].claims[known].value = claim
       } else {
@@ -288,7 +308,7 @@ package struct WholeMonth: Sendable {
   }
 
   static func places(of rows: [MonthRow]) -> [ClaimFacts: Int] {
-    Dictionary(zip(rows.map(\.month.facts), 0...)) { first, _ in first }
+    Dictionary(zip(rows.map(\.key), 0...)) { first, _ in first }
   }
 }
 

@@ -7,12 +7,15 @@ package enum Publications: RecordDomain {
   package static let contract = PublicationContract.contract
   package static let recorder = "insurance"
 
-  /// Shows the cells that an approval takes.
+  /// Shows the cells that an approval takes, and checks a plan for points.
   package static func plan(
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan? {
     guard step == "approve" else { return nil }
+    if let state = record as? PublicationState {
+      try await session.checkProposedPlan(name, state, by: decision.person)
+    }
     for line in try await ProposedChanges(of: name, on: session.ledger)?.lines ?? [] {
       session.notify(line)
     }
@@ -51,6 +54,7 @@ extension Session {
   package func publish(
     _ name: String, _ facts: PublicationFacts, documents: [[UInt8]], by person: String = ""
   ) async throws -> Plan {
+    try checkPlan(name, facts, documents: documents)
     let known = try await ledger.record(Publications.asset(name)).record
     var put = PublicationPut()
     put.facts = facts

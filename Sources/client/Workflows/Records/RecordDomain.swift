@@ -194,6 +194,8 @@ package protocol RecordReading: Sendable {
   var jsonAdvice: Words? { get }
   /// The record to which a file adds; `nil` if it adds to none.
   func addition(in content: FileContent) throws -> RecordAddition?
+  /// A table whose rows make records only together; `nil` for any other file.
+  func wholeTable(in source: ByteSource) throws(DocumentFault) -> WholeTable?
   /// Whether a file of this name is only ever a part of a record, so that it need not be readable.
   func isEnclosure(_ file: String) -> Bool
   /// The region code of a table's rows that have none.
@@ -206,6 +208,8 @@ extension RecordReading {
   package var jsonAdvice: Words? { nil }
 
   package func addition(in content: FileContent) throws -> RecordAddition? { nil }
+
+  package func wholeTable(in source: ByteSource) throws(DocumentFault) -> WholeTable? { nil }
 
   package func isEnclosure(_ file: String) -> Bool { false }
 

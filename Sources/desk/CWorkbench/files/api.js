@@ -188,6 +188,14 @@ export function forClerks({ code, field, value, remedy }) {
     case 'claim.differs':
       return [t(`按现在的情况应差 ${value} 元。`, `It is due a difference of ${value} yuan today.`),
         t('重算差额会生成一张补差或追回单。', 'Correcting it makes one make-up or recovery.')];
+    case 'claim.year_reopened':
+      return [t('年度清算之后，结算、分组、扣款或方案有变。', 'A settlement, case table or plan has changed since the clearing.'),
+        t('请受理岗在“月结与清算”输入年份，再次清算。没有差额的，关闭这条待办。',
+          'A handler enters the year under Months, and clears it again. If nothing is left, close this to-do.')];
+    case 'publication.plan_unclear':
+      return [t('有病例算不出点数：两个方案有同一病组，或方案、点值已废止。',
+        'Stays get no points: two plans have their group, or their plan or its value is withdrawn.'),
+      t('请废止其中一个方案，或发布新的方案、点值。', 'Withdraw one of the two, or publish a new plan or value.')];
     case 'claim.backdated':
       return [t(`目录或政策有追溯修改，${value} 年的报销可能有差额。`,
         `A backdated change may give the claims of ${value} other amounts.`),

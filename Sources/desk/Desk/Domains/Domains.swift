@@ -23,7 +23,7 @@ extension Kind {
       kind.importer = Importer(Publications.self)
       kind.furtherRoutes = [
         Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute, Desk.policyTableRoute,
-        Desk.publicationChangesRoute, Desk.publicationRowsRoute,
+        Desk.publicationChangesRoute, Desk.publicationRowsRoute, Desk.valueRoute,
       ]
     case Settlements.name:
       (kind.importer, kind.hasLayout) = (.settlements, true)
@@ -40,7 +40,7 @@ extension Kind {
       kind.steps = steps.compactMap(\.ofBatch)
       kind.furtherRoutes = [Desk.payeesRoute] + Desk.batchFileRoutes
     case Statements.name:
-      (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
+      (kind.importer, kind.roles) = (.statements, Self.money)
       kind.furtherRoutes = [Desk.gapRoute]
     case Payments.name, Budgets.name: kind.roles = Self.money
     case InvoiceContract.name:
@@ -67,7 +67,7 @@ extension Kind {
 extension Desk {
   static let domainRoutes =
     identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute, previewRoute]
-    + [waitingRoute] + monthRoutes
+    + [waitingRoute, staysRoute] + monthRoutes
     + applicationRoutes + benefitRoutes + bankProfileRoutes
 
   /// The values that forms offer, by the name of their field.

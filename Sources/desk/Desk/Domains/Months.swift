@@ -13,14 +13,16 @@ extension Desk {
     [
       Route(
         method: "GET", path: "/v1/months/{key}", name: "monthShow",
-        summary: "The claims of a month (yyyymm), and the settlements that differ.",
+        summary:
+          "The claims of a month (yyyymm) or a year (yyyy), and the settlements that differ.",
         roles: [["handler", "reviewer", "treasurer", "auditor"]], parameters: monthParameters,
         answer: monthAnswer
       ) { desk, call in try await desk.month(call, in: call.query) { try await $0.report() } },
       Route(
         method: "POST", path: "/v1/months/{key}/claim", name: "monthClaim",
-        summary: "Makes and assesses the monthly claims of all institutions and insurances.",
-        roles: [[AccountContract.handler]], body: .fields(monthFields + ["place": .string]),
+        summary: "Makes and assesses all institutions' claims of a month, or clearings of a year.",
+        roles: [[AccountContract.handler]],
+        body: .fields(monthBody + ["place": .string, "dueDate": .whole]),
         answer: monthAnswer, once: .answer
       ) { desk, call in
         try await desk.month(call, in: call.fields) {
@@ -30,7 +32,7 @@ extension Desk {
       Route(
         method: "POST", path: "/v1/months/{key}/clear", name: "monthClear",
         summary: "Makes and assesses the month's claims with other provinces.",
-        roles: [[AccountContract.handler]], body: .fields(monthFields + ["place": .string]),
+        roles: [[AccountContract.handler]], body: .fields(monthBody + ["place": .string]),
         answer: monthAnswer, once: .answer
       ) { desk, call in
         try await desk.month(call, in: call.fields) {
@@ -55,7 +57,7 @@ extension Desk {
         method: "POST", path: "/v1/months/{key}/pay", name: "monthPay",
         summary: "Makes one batch of a month's approved claims that lack nothing.",
         roles: [[FundContract.treasurer]],
-        body: .fields(monthFields + batchTerms + ["batch": .string, "totalFen": .whole]),
+        body: .fields(monthBody + batchTerms + ["batch": .string, "totalFen": .whole]),
         answer: monthAnswer, once: .answer
       ) { desk, call in
         try Problem.check(name: call.text("batch"), of: "batch")
@@ -86,7 +88,7 @@ extension Desk {
     return Route(
       method: "POST", path: "/v1/months/{key}/\(step)", name: "month\("\(step)".capitalised)",
       summary: summary, roles: [[AccountContract.reviewer]],
-      body: .fields(monthFields + own + ["totalFen": .whole]), answer: monthAnswer, once: .answer
+      body: .fields(monthBody + own + ["totalFen": .whole]), answer: monthAnswer, once: .answer
     ) { desk, call in
       try await desk.month(call, in: call.fields) {
         try await $0.decide(
@@ -99,7 +101,7 @@ extension Desk {
   private static let monthParameters: JSON = [
     "institution": .string, "insurance": .string, "fund": .string,
   ]
-  private static let monthFields: JSON = [
+  static let monthBody: JSON = [
     "institutions": .array(.string), "insurance": .string, "fund": .string, "reason": .string,
   ]
   private static let pairCounts: JSON = .shape([
@@ -119,7 +121,8 @@ extension Desk {
     "leftOut": .array(.shape(["settlement": .string, "pooledFen": .whole, "reason": .string])),
     "undividedFen": .whole, "warnings": warningsField,
     "institutionName": .string, "payeeLacks": .choice(["entry", "confirmation"]),
-    "readyFen": .whole, "obstacle": .string,
+    "readyFen": .whole, "obstacle": .string, "sort": .choice(["ADJUSTMENT", "CLEARING"]),
+    "statement": .string, "notes": .array(.string),
     "careRegion": .string, "homeRegion": .string, "otherSideFen": .whole, "listed": .array(.string),
   ])
   private static let monthAnswer: JSON = .shape([
@@ -129,13 +132,14 @@ extension Desk {
 
   /// Runs a workflow on the month that a request names.
   /// - Parameter given: The body's fields, or the query's parameters.
-  private func month(
-    _ call: Call, in given: JSON, _ work: (WholeMonth) async throws -> MonthReport
+  func month<Answer: Encodable & Sendable>(
+    _ call: Call, in given: JSON, _ work: (WholeMonth) async throws -> Answer
   ) async throws -> WebResponse {
-    guard call.key.utf8.count == 6, let first = CalendarDate(written: call.key + "01") else {
-      throw Problem.invalid("key", .text(call.key), remedy: "give the month as yyyymm")
+    guard let period = MonthOrYear(call.key) else {
+      throw Problem.invalid("key", .text(call.key), remedy: "give the month as yyyymm, or a year")
     }
-    var month = WholeMonth(first, in: session(for: call))
+    var month = WholeMonth(period, in: session(for: call))
+    month.due = try given.wholeNumber("dueDate").map { "\($0)" }
     month.institutions = Set(
       try given.words("institutions") + [given.word("institution")].compactMap(\.self))
     month.insurance = try given.word("insurance")

@@ -176,7 +176,7 @@ extension Importer {
         try await RecordSubmitter<Domain>(
           ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.person,
           updates: call.flag("update")))
-      records.rowsLeft = Desk.most.files
+      (records.rowsLeft, records.clock) = (Desk.most.files, desk.session.clock)
       // Notes on a table go with the next verdict.
       var tableNotes: [String] = []
       records.tableNoted = { tableNotes.append("\($1)") }

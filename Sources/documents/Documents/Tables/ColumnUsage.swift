@@ -158,6 +158,11 @@ struct ColumnUsage: Sendable {
     "基金支付总额": ColumnUsage("基金支付|基金支付合计|医保基金支付总额|医保基金支付", hints: "基金", .yuan),
     "个人账户支出": ColumnUsage("个人账户支付|个人帐户支出|个账支付|个账支出|账户支付", hints: "账户|个账", .yuan),
     "退费结算": ColumnUsage("退费结算标志|退费标志|是否退费", hints: "退费|撤销|状态"),
+    // Plans and case tables.
+    "预算": ColumnUsage("全年预算|年度预算", .yuan, role: .threshold), "调整金额": ColumnUsage("", .yuan),
+    "次均费用": ColumnUsage("", .yuan), "应付金额": ColumnUsage("", .yuan),
+    "扣款金额": ColumnUsage("扣减金额|拒付金额", .yuan), "病例系数": ColumnUsage("", hints: "系数", .grade),
+    "核定点数": ColumnUsage("", hints: "核定|特病", .grade),
     // Payments.
     "进账单号": ColumnUsage("进帐单号|拨付单号|支付单号|付款单号", role: .key),
     "受理单号": ColumnUsage("受理编号|受理号|申报单号|申报编号|报销单号", role: .key),

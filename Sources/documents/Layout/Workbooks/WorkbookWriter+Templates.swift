@@ -7,20 +7,32 @@ extension WorkbookWriter {
   package static func template(
     _ title: String, columns: [FormColumn], rows: [[String]] = [], examples: [FormColumn] = []
   ) throws(WorkbookFault) -> [UInt8] {
-    func help(_ columns: [FormColumn], prefix: String = "") -> [[Worksheet.Cell]] {
-      columns.map {
-        [.text(prefix + $0.column.label), .text($0.isNeeded ? "是" : ""), .text($0.guidance)]
-      }
-    }
     let filled = rows.map { row in zip(columns, row).map { Worksheet.Cell($1, in: $0) } }
     let sheets = [
       Worksheet(title, columns: columns.map(\.inSheet), rows: filled),
-      Worksheet(
-        FormColumn.guideSheet, columns: ["列名", "必填", "填写说明"].map { Worksheet.Column($0) },
-        rows: help(columns) + help(examples, prefix: FormColumn.exampleSheet + "：")),
+      guide([("", columns), (FormColumn.exampleSheet + "：", examples)]),
       Worksheet(FormColumn.exampleSheet, columns: examples.map(\.inSheet)),
     ]
     return try file(sheets.dropLast(examples.isEmpty ? 1 : 0))
+  }
+
+  /// The same for several empty sheets, with their explanation as the last one.
+  package static func template(sheets: [(title: String, columns: [FormColumn])])
+    throws(WorkbookFault) -> [UInt8]
+  {
+    try file(
+      sheets.map { Worksheet($0, columns: $1.map(\.inSheet)) }
+        + [guide(sheets.map { ($0 + "：", $1) })])
+  }
+
+  private static func guide(_ sheets: [(prefix: String, columns: [FormColumn])]) -> Worksheet {
+    Worksheet(
+      FormColumn.guideSheet, columns: ["列名", "必填", "填写说明"].map { Worksheet.Column($0) },
+      rows: sheets.flatMap { prefix, columns in
+        columns.map {
+          [.text(prefix + $0.column.label), .text($0.isNeeded ? "是" : ""), .text($0.guidance)]
+        }
+      })
   }
 }
 

@@ -99,4 +99,3 @@ extension Claims: ImportedDomain {
   typealias Options = TableImportOptions
 }
 extension Funds: ImportedDomain {}
-extension Statements: ImportedDomain {}

@@ -26,16 +26,25 @@ struct ClaimWholeMonth: AsyncParsableCommand {
     discussion: """
       Each claim asks what 'claim month' would, is granted that, and waits for its reviewers. \
       Settlements that differ from their invoices, or have none here, are listed. Repeating it \
-      claims only the changes since the last approved claim.
+      claims only the changes since the last approved claim. An institution with case tables also \
+      gets an adjustment. For a year, it issues each institution's statement; once that is final, \
+      the same command makes the clearing.
       """)
 
   @OptionGroup var month: MonthOptions
   @Option(help: "The region code of the claims' names: six digits.")
   var place: String
+  @Option(
+    help: "The last day for an answer to a year's statements, yyyymmdd. (default: in ten days)")
+  var due: String?
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    try await month.run { try await $0.claim(in: place, why.value) }
+    try await month.run { whole in
+      var whole = whole
+      whole.due = due
+      return try await whole.claim(in: place, why.value)
+    }
   }
 }
 
@@ -64,8 +73,16 @@ struct ShowWholeMonth: AsyncParsableCommand {
     discussion: "Exit code 1: a settlement differs, or a claim is out of date.")
 
   @OptionGroup var month: MonthOptions
+  @Flag(
+    help: """
+      Explain the points and deductions of each stay of --institution, which can run this too. It \
+      opens the case tables.
+      """)
+  var stays: Bool = false
+  @OptionGroup var staff: StaffOption
 
   func run() async throws {
+    guard !stays else { return try await month.showStays(by: staff.person) }
     let report = try await month.run(listsAll: true) { try await $0.report() }
     guard report.pairs.differ == 0,
       !report.rows.contains(where: { $0.isStale || $0.differsFromOtherSide })

@@ -6,8 +6,8 @@ internal import Workflows
 
 /// The month of a command, the institutions that it covers, and how its report is shown.
 struct MonthOptions: ParsableArguments {
-  @Argument(help: "The month, yyyymm.")
-  var period: Month
+  @Argument(help: "The month as yyyymm, or a year as yyyy for its clearing (年度清算).")
+  var period: MonthOrYear
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "Only this institution; repeat it for several.")
   var institution: [String] = []
@@ -16,6 +16,15 @@ struct MonthOptions: ParsableArguments {
   @Option(help: "Only this fund: pooled, serious, account, civil, aid or other.")
   var fund: String?
   @Flag(help: .json) var json: Bool = false
+
+  func month(in session: Session) throws -> WholeMonth {
+    var month = WholeMonth(period, in: session)
+    month.institutions = Set(institution)
+    month.insurance = insurance
+    month.fund = try fund.map(RecordFund.init(typed:))
+    month.progress = Terminal.report(progress:)
+    return month
+  }
 
   /// Runs a workflow on the month, and prints its report.
   /// - Parameter listsAll: Also prints the rows with which nothing happened.
@@ -27,16 +36,14 @@ struct MonthOptions: ParsableArguments {
   ) async throws -> MonthReport {
     var made: MonthReport?
     try await connection.act(as: member) { session in
-      var month = WholeMonth(period.first, in: session)
-      month.institutions = Set(institution)
-      month.insurance = insurance
-      month.fund = try fund.map(RecordFund.init(typed:))
-      month.progress = Terminal.report(progress:)
-      made = try await work(month)
+      made = try await work(month(in: session))
     }
     Terminal.progress("")
     guard let report = made, !report.rows.isEmpty else {
-      throw Failure.refused("the member's agency pays no such settlement in \(period.number)")
+      throw Failure.refused(
+        period.isYear
+          ? "the member's agency has no such clearing in \(period.number)"
+          : "the member's agency pays no such settlement in \(period.number)")
     }
     try json ? Terminal.json(report) : show(report, listsAll: listsAll)
     guard report.refused == 0 else {
@@ -72,6 +79,7 @@ struct MonthOptions: ParsableArguments {
           finding.verdict.words, "\(records.joined(separator: " ")): \(finding.reason)")
       }
       if !row.isFurther { showLeftOut(of: row, party) }
+      for note in row.notes { Terminal.print("to do", "\(party): \(note)") }
       if row.setOffFen > 0 {
         Terminal.print("\(party): \(Fen(rawValue: row.setOffFen)) yuan are set off against debts")
       }
@@ -86,7 +94,7 @@ struct MonthOptions: ParsableArguments {
         Terminal.print("to do", "\(party): \(Fen(rawValue: row.unclaimedFen)) yuan are not claimed")
       }
     }
-    Terminal.print("pairs", report.pairs.words)
+    if !period.isYear { Terminal.print("pairs", report.pairs.words) }
     guard !listsAll else {
       for (status, count, fen) in report.tallies {
         Terminal.print("\(ClaimState.inWords(status))", "\(count) for \(Fen(rawValue: fen)) yuan")
@@ -123,6 +131,10 @@ struct MonthOptions: ParsableArguments {
       Terminal.print("settlements", "\(party): \(row.listed.joined(separator: " "))")
     }
   }
+}
+
+extension MonthOrYear: ExpressibleByArgument {
+  package init?(argument: String) { self.init(argument.replacing(/^(\d{4})-(?=.)/) { $0.1 }) }
 }
 
 extension MonthRow {

@@ -14,7 +14,7 @@ struct PublicationCommand: ParsableCommand {
     abstract: "Publishes and looks up policies, catalogues, codes and rules (目录与政策).",
     subcommands: [Publish.self, SetPublicationItems.self, LookUpCode.self, DivideInvoice.self]
       + [SetThreshold.self, SetBenefit.self, PublishShares.self, PrintStyle.self, WritePolicy.self]
-      + Publications.commands,
+      + [ProposeValue.self] + Publications.commands,
     defaultSubcommand: StepRecord<Publications>.self)
 }
 

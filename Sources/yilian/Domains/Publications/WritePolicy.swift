@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Layout
 internal import LedgerClient
 internal import Wording
 internal import Workflows
@@ -9,7 +10,8 @@ struct WritePolicy: AsyncParsableCommand {
     abstract: "Writes the workbook of a policy's table (待遇政策): empty, or with a policy's rows.",
     discussion: "'publication items' reads it. Its second sheet says what to write in each column.")
 
-  @Argument(help: "'policy' or 'codes' for an empty table, or a published policy as REGION:NUMBER.")
+  @Argument(
+    help: "'policy', 'codes' or 'plan' for an empty table, or a published policy as REGION:NUMBER.")
   var policy: String
   @Argument(help: "The new file, whose name ends with .xlsx.")
   var file: String = "policy.xlsx"
@@ -20,6 +22,10 @@ struct WritePolicy: AsyncParsableCommand {
   func run() async throws {
     guard policy != "codes" else {
       return try Self.write("代码含义", MeaningTable.columns, to: file, for: "publication items")
+    }
+    guard policy != "plan" else {
+      let workbook = try WorkbookWriter.template(sheets: CaseColumn.sheets)
+      return try Self.write(workbook, to: file, for: "publication publish --sort plan")
     }
     var rows: [[String]] = []
     if policy != "policy" {

@@ -99,6 +99,7 @@ struct Balances {
 
   private func isForSettlements(_ claim: Claim) -> Bool {
     [.month, .between, .clearing].contains(claim.facts.business)
+      || claim.facts.basis.contains(/:(TZ|JH)[.-]/)
       || claims.contains {
         $0.name == claim.facts.corrects && $0.name != claim.name && isForSettlements($0)
       }
@@ -223,7 +224,7 @@ struct Balances {
     let shares = settlements { isOwn($0) && clearings($0).isEmpty }.map {
       self.dueFen(of: $0, purse, beside: cases)
     }
-    let dueFen = shares.sum + bases.compactMap { plans[$0] }.sum
+    let dueFen = papers.dues[code]?[purse] ?? shares.sum + bases.compactMap { plans[$0] }.sum
     let shownFen = (debts ?? []).filter {
       $0.claim.isEmpty && $0.institution == code
         && ($0.fund == nil ? .pooled : $0.fund == "account" ? .account : .otherFunds) == purse

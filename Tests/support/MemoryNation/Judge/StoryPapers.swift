@@ -46,6 +46,8 @@ struct StoryPapers {
   var unfounded: Set<String> = []
   /// By person: the least and the most that the policy gives for a treatment.
   var benefits: [String: ClosedRange<Int64>] = [:]
+  /// By hospital with case tables: the money that it should have, as the story calculates it.
+  var dues: [String: [Purse: Int64]] = [:]
   /// By person or institution: the accounts that it has named, beside its usual ones.
   var accounts: [String: Set<String>] = [:]
 

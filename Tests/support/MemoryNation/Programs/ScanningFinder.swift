@@ -42,6 +42,7 @@ final class ScanningFinder: RecordFinder {
     return switch (BuiltinContracts.record(value, in: asset.namespace), column) {
     case (let record?, "status"): Schema.name(ofStatus: record.statusName)
     case (let record as PublicationState, "sort"): Schema.name(ofStatus: "\(record.facts.sort)")
+    case (let record as StatementState, "sort"): Schema.name(ofStatus: "\(record.facts.sort)")
     case (let record as SettlementState, "invoice"): record.facts.invoice
     case (let record as InvoiceState, "settledId"): record.facts.settled.id
     default: preconditionFailure("add the column \(column) of \(asset.namespace) here")

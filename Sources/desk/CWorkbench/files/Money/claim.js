@@ -28,7 +28,7 @@ import { statedControls } from './entries.js';
 import { evidenceOf, readVisible } from './evidence.js';
 import { gateMessages, gateVerdict, overrideControls } from './gate.js';
 import { BY_HAND, OPEN_FACTS, doubtControl, fundControls } from './grant.js';
-import { guardsPayees, isMonthly, needsOf, needWords } from './needs.js';
+import { calculatedPeriod, guardsPayees, isMonthly, needsOf, needWords } from './needs.js';
 import { debtButtons, readDebts } from './owed.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
@@ -251,6 +251,9 @@ function dueButton(record, papers, gate, stated) {
   }
   if (['accept', 'assess'].includes(step ?? '') && isMonthly(record)) {
     return h('a.button', { href: `/month/${facts.period}` }, t('去重新月结', 'Claim the month again'));
+  }
+  if (['grant', 'accept', 'assess'].includes(step ?? '') && calculatedPeriod(record)) {
+    return h('a.button', { href: `/month/${calculatedPeriod(record)}` }, t('去重新核算', 'Calculate it again'));
   }
   const name = step === 'grant' ? (record.value.status === 'SUBMITTED' ? 'accept' : 'assess') : step;
   const plain = named(name);

@@ -9,7 +9,8 @@ import { read } from '../Proofs/ledger.js';
 import { t, word, yuan } from '../words.js';
 import { causesOf } from './debts.js';
 import { findingTable, partyOf, rowNotes } from './monthRows.js';
-import { isMonthly } from './needs.js';
+import { calculatedPeriod, isMonthly } from './needs.js';
+import { staysButton } from './stays.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 
@@ -61,7 +62,7 @@ function monthSection({ key, value: { facts } }) {
   const place = h('div', note(t('正在读取当月的结算…', "Reading the month's settlements…")));
   call('GET', `/months/${period}?${new URLSearchParams({ institution, insurance, fund })}`).then(({ rows }) => {
     const row = rows.find((/** @type {any} */ one) => one.claim === key)
-      ?? rows.find((/** @type {any} */ one) => one.period === period);
+      ?? rows.find((/** @type {any} */ one) => one.period === period && !one.sort);
     fill(place, row ? [pairs([
       [t('机构或省份', 'Institution or province'), partyOf(row)],
       row.settlements > 0 && [t('当月结算', 'Settlements'), t(`${row.settlements} 笔：一致 ${row.pairs.agree}，不符 ${row.pairs.differ}，未核对 ${row.pairs.notCompared}`,
@@ -76,6 +77,19 @@ function monthSection({ key, value: { facts } }) {
     h('div.remedies', badge('reported'), link(`/month/${period}`, t('整月', 'The whole month'))), place);
 }
 
+/** @type {(record: Proven, period: number) => Promise<unknown>} */
+async function caseSections(record, period) {
+  const [{ facts }, place] = [record.value, h('div')];
+  return [facts.business === 'CLEARING' && await groundSection(record),
+    section(t('核算依据', 'Calculation'),
+      h('div.remedies', staysButton(period, facts, place), link(`/month/${period}`, t('全部机构', 'All institutions'))),
+      note(t('金额由结算、分组结果和稽核扣款算出。每次审核都会重新核算。',
+        'The amount follows from settlements, groups and findings. Each review calculates it again.'))), place];
+}
+
 /** @param {Proven} record */
-export const evidenceOf = async (record) =>
-  (isMonthly(record) && !record.value.head.origin ? monthSection(record) : groundSection(record));
+export async function evidenceOf(record) {
+  const period = calculatedPeriod(record);
+  if (period) return caseSections(record, period);
+  return isMonthly(record) && !record.value.head.origin ? monthSection(record) : groundSection(record);
+}

@@ -8,7 +8,7 @@ import { refusal } from './refusals.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 /** @typedef {{ cause: string, text: string, overridden: boolean }} Warning */
-/** @typedef {{ warnings?: Warning[], problem?: unknown }} Verdict */
+/** @typedef {{ warnings?: Warning[], skipped?: string[], problem?: unknown }} Verdict */
 
 /**
  * A dry run of the review that is due. It overrides, so that it names every difference.
@@ -40,9 +40,11 @@ export const gateMessages = ({ warnings = [], problem }, notes = []) => [
  * @param {Verdict} verdict
  * @param {{ code: string }[]} [notes] The calculation's notes. A dry run opens no invoice.
  */
-export function overrideControls({ warnings = [] }, notes = []) {
+export function overrideControls({ warnings = [], skipped = [] }, notes = []) {
   const hasOtherPayer = notes.some(({ code }) => code === 'claim.other_payer');
-  if (!hasOtherPayer && !warnings.some(({ overridden }) => overridden)) return [];
+  const required = hasOtherPayer || warnings.some(({ overridden }) => overridden);
+  // Nor does it open case tables, so a typed clearing may turn out to differ.
+  if (!required && !skipped.includes('claim.typed_clearing')) return [];
   const title = t('已知有差异，仍然通过', 'Approve despite differences');
-  return [control({ name: 'despiteDifferences', type: 'bool', title, required: true }, false)];
+  return [control({ name: 'despiteDifferences', type: 'bool', title, required }, false)];
 }

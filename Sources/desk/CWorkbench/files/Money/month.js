@@ -53,8 +53,9 @@ async function send(period, step, body, say) {
 const taking = (period, step, title) => async (body, say) => {
   const report = await send(period, step, body, say);
   const here = location.pathname === `/month/${period}`;
+  const hasNotes = report.rows.some((/** @type {any} */ row) => row.notes);
   closeDialogs();
-  if (here) await redraw({ report: step === 'claim' && report.refused === 0 ? undefined : report, done: { ...report, title } });
+  if (here) await redraw({ report: step === 'claim' && report.refused === 0 && !hasNotes ? undefined : report, done: { ...report, title } });
 };
 
 /** @type {(period: string, step: string, title: string, isMain: boolean) => unknown} */
@@ -161,6 +162,7 @@ async function actionsOf(period, rows, state) {
     return isDue ? own : [];
   }
   const [assessed, reviewed] = await Promise.all([dueRows('ASSESSED'), dueRows('REVIEWED')]);
+  const isYear = period.length === 4;
   const claims = worksAs('handler') && !worksAs('reviewer');
   const needsClaims = rows.some((row) => !row.homeRegion && (isUnclaimed(row) || row.status === 'SUBMITTED'));
   const lacking = (/** @type {string} */ need) => rows.some((row) => row.payeeLacks === need);
@@ -168,8 +170,9 @@ async function actionsOf(period, rows, state) {
     || (worksAs('reviewer') && lacking('confirmation'));
   const payeesFirst = claims ? !needsClaims && lacking('entry') : namesPayees && lacking('confirmation');
   return [
-    worksAs('handler') && [us.rulesVersion > 2 && claimButton(period, 'clear', t('跨省清算', 'Clear with other provinces'), false),
-      claimButton(period, 'claim', t('一键月结', 'Claim the month'), claims && needsClaims)],
+    worksAs('handler') && [us.rulesVersion > 2 && !isYear && claimButton(period, 'clear', t('跨省清算', 'Clear with other provinces'), false),
+      claimButton(period, 'claim', isYear ? t('年度清算', 'Clear the year') : t('一键月结', 'Claim the month'),
+        claims && needsClaims)],
     worksAs('reviewer') && returnButton(period, rows),
     namesPayees && payeeButton(period, rows, payeesFirst),
     assessed.length > 0 && reviewButton(period, 'review', assessed, !payeesFirst),
@@ -186,7 +189,7 @@ function summary(rows) {
   const count = (/** @type {string} */ need) => rows.filter((row) => row.payeeLacks === need).length;
   const [held, differ] = [sum((row) => row.heldFen), sum((row) => row.pairs.differ)];
   return section(t('合计', 'Sums'), badge('reported'), pairs([
-    [t('当月结算', 'Settlements'), t(`${sum((row) => row.settlements)} 笔：一致 ${sum((row) => row.pairs.agree)}，不符 ${differ}，未核对 ${sum((row) => row.pairs.notCompared)}`,
+    rows.some((row) => !row.sort) && [t('当月结算', 'Settlements'), t(`${sum((row) => row.settlements)} 笔：一致 ${sum((row) => row.pairs.agree)}，不符 ${differ}，未核对 ${sum((row) => row.pairs.notCompared)}`,
       `${sum((row) => row.settlements)}: ${sum((row) => row.pairs.agree)} agree, ${differ} differ, ${sum((row) => row.pairs.notCompared)} not compared`)],
     held > 0 && [t('暂不计入的统筹基金', 'Pooled money held back'), h('span.wait', yuan(held))],
     rows.some(isUnclaimed) && [t('未申报', 'Not claimed'), sumWords(sumsOf(rows.filter(isUnclaimed).map((row) => row.unclaimedFen)))],
@@ -205,11 +208,11 @@ const outcome = ({ title, changed, refused }) => message(refused > 0 ? 'wait' : 
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
 export async function monthPage(_, { key, state }) {
   const last = String(dayAt(Date.now() - (dayAt(Date.now()) % 100) * DAY_MS)).slice(0, 6);
-  const period = control({ name: 'period', type: 'string', title: t('所属期（年月）', 'Month (yyyymm)'),
-    required: true, attributes: { pattern: '\\d{4}(0[1-9]|1[0-2])' } }, key || last);
+  const period = control({ name: 'period', type: 'string', title: t('所属期（年月；年度清算只填年份）', 'Month (yyyymm), or a year to clear'),
+    required: true, attributes: { pattern: '\\d{4}(0[1-9]|1[0-2])?' } }, key || last);
   const question = section(t('哪个月？', 'Which month?'), null,
     form([period], t('查看', 'Show'), (/** @type {any} */ values) => go(`/month/${values.period}`)));
-  if (!/^\d{6}$/.test(key ?? '')) return [heading({ title: word('month') }), question];
+  if (!/^\d{4}(\d\d)?$/.test(key ?? '')) return [heading({ title: word('month') }), question];
   /** @type {{ rows: any[] }} */
   const { rows } = state.report ?? await withProgress(key, call('GET', `/months/${key}`), (...words) => {
     const line = document.querySelector('main > .loading');
@@ -220,7 +223,8 @@ export async function monthPage(_, { key, state }) {
   return [
     heading({
       above: word('month'), title: key, actions: await actionsOf(key, rows, state),
-      answer: rows.length === 0 ? t('这个月没有结算。', 'The month has no settlements.')
+      answer: rows.length === 0 ? (key.length === 4 ? t('这一年还没有清算。', 'The year has no clearing yet.')
+        : t('这个月没有结算。', 'The month has no settlements.'))
         : [t(`${parties} 家机构或省份：`, `${parties} institutions or provinces: `), h('strong', sumWords(sumsOf(rows.map(fenOf))))],
     }),
     state.done && outcome(state.done),

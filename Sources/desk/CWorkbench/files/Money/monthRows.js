@@ -6,6 +6,7 @@ import { note, recorded, table, withCode } from '../parts.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { amount, t, word, yuan } from '../words.js';
 import { needWords } from './needs.js';
+import { staysButton } from './stays.js';
 import { amountCell } from './sums.js';
 
 const ROWS_MAX = 200;
@@ -13,7 +14,8 @@ const ROWS_MAX = 200;
 /** @param {any} row */
 export const partyOf = (row) => [recorded(row.institutionName || row.institution),
   row.institutionName && h('small', recorded(row.institution)),
-  row.homeRegion && h('small', t('跨省清算', 'Between provinces'), ` ${row.period}`)];
+  row.homeRegion && h('small', t('跨省清算', 'Between provinces'), ` ${row.period}`),
+  row.sort && h('small', row.sort === 'CLEARING' ? t('年度清算', 'Clearing') : t('按点数和稽核调整', 'Adjustment'))];
 
 /**
  * A row's granted amount, or else what is to be claimed.
@@ -46,20 +48,21 @@ export const rowNotes = (row) => [
     && t(`对方申报的是 ${yuan(row.otherSideFen)}。`, `The other side claims ${yuan(row.otherSideFen)}.`),
   row.obstacle && !row.payeeLacks && row.unclaimedFen >= 0 && withCode(row.obstacle),
   row.refusal && row.refusal !== row.obstacle && !row.stale && withCode(row.refusal),
+  ...(row.notes ?? []).map(withCode),
   ...(row.warnings ?? []).filter((/** @type {any} */ { cause }) =>
     !['fund.unconfirmed', 'claim.settlements_differ'].includes(cause))
     .map((/** @type {any} */ { text }) => withCode(text)),
 ].filter(Boolean);
 
-/** @param {any} row */
-function cells(row) {
+/** @type {(row: any, stays: Element) => unknown[]} */
+function cells(row, stays) {
   const kind = kindNamed('claim');
   return [
     row.claim ? h('a', { href: linkTo({ kind, key: row.claim }).getAttribute('href') }, partyOf(row)) : partyOf(row),
     [insuranceOf(row.insurance), h('small', joined([word(`fund.${row.fund}`), recorded(row.claim?.replace(/^\d+:/, ''))]))],
     [row.claim ? shown(fieldOf(kind.value, 'status'), row.status) : t('未申报', 'Not claimed'),
       row.payeeLacks && h('small.wait', needWords([row.payeeLacks]))],
-    amountCell(fenOf(row)), rowNotes(row).map((text) => h('small.wait', text)),
+    amountCell(fenOf(row)), [rowNotes(row).map((text) => h('small.wait', text)), row.sort && staysButton(row.period, row, stays)],
   ];
 }
 
@@ -70,19 +73,19 @@ function cells(row) {
 export function rowTable(rows) {
   const marked = new Set(rows.filter((row) => rowNotes(row).length > 0));
   const sorted = [...marked, ...rows.filter((row) => !marked.has(row))];
-  const place = h('div');
+  const [place, stays] = [h('div'), h('div')];
   /** @param {string} text */
   function show(text) {
     const found = sorted.filter((row) => `${row.institutionName} ${row.institution}`.includes(text));
     const rest = found.length - ROWS_MAX;
     fill(place, table([t('机构或省份', 'Institution or province'), t('险种和基金', 'Insurance and fund'),
-      word('status'), { right: t('金额（元）', 'Amount (¥)') }, t('说明', 'Note')], found.slice(0, ROWS_MAX).map(cells)),
+      word('status'), { right: t('金额（元）', 'Amount (¥)') }, t('说明', 'Note')], found.slice(0, ROWS_MAX).map((row) => cells(row, stays))),
     rest > 0 && note(t(`另有 ${rest} 行，请按名称或代码查找。`, `${rest} more rows: find them by name or code.`)));
   }
   show('');
   const oninput = (/** @type {any} */ { target }) => show(target.value.trim());
   return [rows.length > ROWS_MAX && h('label.finder', h('span', t('按名称或代码查找', 'Find by name or code')),
-    h('input', { name: 'party', autocomplete: 'off', oninput })), place];
+    h('input', { name: 'party', autocomplete: 'off', oninput })), place, stays];
 }
 
 /**

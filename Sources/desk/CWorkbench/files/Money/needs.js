@@ -15,6 +15,14 @@ export const guardsPayees = () => us.safeguards.includes('payees');
 export const isMonthly = ({ value }) => ['MONTH', 'BETWEEN'].includes(value.facts.business);
 
 /**
+ * The month of an adjustment, or the year of a calculated clearing.
+ * @param {Proven} record
+ */
+export const calculatedPeriod = ({ value: { facts: { basis, period } } }) =>
+  (/^task\/\d{6}:TZ(\.[a-z]+)?-\d{4}-.+-\d+$/.test(basis) && period)
+  || (/^statement\/\d{6}:NQ-\d{4}-.+-\d+$/.test(basis) && Math.floor(period / 100));
+
+/**
  * As `restsOnName` in contracts/claims/Payees.swift.
  * @param {Proven} record
  */

@@ -1,0 +1,94 @@
+internal import BuiltinContracts
+internal import Documents
+package import Wording
+
+/// A stay with its points and deductions, or a settlement by item that a case table names.
+package struct PaidStay: Encodable, Sendable {
+  package struct Finding: Encodable, Sendable {
+    package let rule: String
+    package let fund: String
+    package let fen: Int64
+  }
+
+  package let settlements: [String]
+  /// Of its last settlement.
+  package let date: UInt32
+  /// Of the patient's insurance.
+  package let region: String
+  package let totalFen: Int64
+  package let pooledFen: Int64
+  package let group: String?
+  package let days: Int?
+  /// 病例系数.
+  package let factor: Figure?
+  /// `nil` for a stay that is paid by item, as are the next three.
+  package internal(set) var plan: String?
+  package internal(set) var weighing: CasePlan.Weighing?
+  package internal(set) var value: Figure?
+  var advanceBp: UInt32?
+  /// From the pooled fund, before deductions.
+  package internal(set) var dueFen: Int64
+  package private(set) var findings: [Finding] = []
+  /// By fund: the findings, as far as the fund owes anything.
+  package private(set) var deductedFen: [String: Int64] = [:]
+
+  /// - Parameter settlements: At least one.
+  init(_ settlements: [KeptSettlement], row: CaseTable.Stay?) {
+    let facts = settlements.map(\.state.facts)
+    let last = facts.max { $0.date < $1.date }
+    (self.settlements, date) = (settlements.map(\.name), last?.date ?? 0)
+    (region, group, days, factor) = (last?.enrolmentPlace ?? "", row?.group, row?.days, row?.factor)
+    (totalFen, pooledFen) = (facts.map(\.totalFen).sum, facts.map(\.pooledFen).sum)
+    dueFen = pooledFen
+  }
+
+  /// Whether people have chosen a figure of its points.
+  package var isChosen: Bool {
+    weighing != nil && (factor ?? .one != .one || weighing?.formula == .assessed)
+  }
+
+  func deductedFen(of fund: RecordFund) -> Int64 { deductedFen["\(fund)"] ?? 0 }
+
+  /// Takes its settlements' findings, once its due is known.
+  mutating func deduct(_ all: [String: [CaseTable.Finding]], from own: [KeptSettlement]) {
+    findings = settlements.flatMap { all[$0] ?? [] }.map {
+      Finding(rule: $0.rule, fund: $0.fund, fen: $0.fen)
+    }
+    for fund in RecordFund.allCases where findings.contains(where: { $0.fund == "\(fund)" }) {
+      let stated = own.map { (all[$0.name] ?? []).filter { $0.fund == "\(fund)" }.map(\.fen).sum }
+      deductedFen["\(fund)"] =
+        fund == .pooled && plan != nil
+        ? min(stated.sum, max(0, dueFen))
+        : zip(stated, own).map { min($0, max(0, $1.fen(of: fund))) }.sum
+    }
+  }
+
+  /// One line for each fund with findings.
+  package var deductionWords: [Words] {
+    RecordFund.allCases.compactMap { fund in
+      let own = findings.filter { $0.fund == "\(fund)" }
+      guard !own.isEmpty else { return nil }
+      return
+        "\(Fen(rawValue: deductedFen(of: fund))) yuan of \(fund.label) are deducted, for findings "
+        + "of \(Fen(rawValue: own.map(\.fen).sum)) under \(own.map(\.rule).joined(separator: ", "))"
+    }
+  }
+
+  /// The way from its figures to its due, in one line.
+  package var words: Words {
+    let (total, pooled) = (Fen(rawValue: totalFen), Fen(rawValue: pooledFen))
+    guard let weighing, let value else { return "by item: \(pooled) of \(total) yuan" }
+    let usual = "\(weighing.base) × \(weighing.coefficient)"
+    let mean = "\(weighing.mean ?? .zero)"
+    let formula: Words =
+      switch weighing.formula {
+      case .normal: "\(usual)"
+      case .low: "\(usual), lowered for costs far below \(mean)"
+      case .high: "\(usual), raised for costs far above \(mean)"
+      case .days: "\(usual) × \(days ?? 0) days"
+      case .assessed: "assessed points"
+      }
+    let weighed: Words = factor.map { "\(formula), 病例系数 \("\($0)")" } ?? formula
+    return "\("\(weighing.points)") points (\(weighed)) × \("\(value)") − (\(total) − \(pooled))"
+  }
+}

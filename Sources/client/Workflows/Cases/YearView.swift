@@ -1,0 +1,101 @@
+internal import BuiltinContracts
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+package import Wording
+
+/// An institution's year, explained stay by stay. The institution itself can calculate it too.
+package struct YearView: Encodable, Sendable {
+  package struct Line: Encodable, Sendable {
+    package let item: String
+    package let count: UInt64
+    package let fen: Int64
+  }
+
+  package let institution: String
+  package let insurance: String
+  package let year: UInt32
+  /// Those with a figure that people chose come first.
+  package internal(set) var stays: [PaidStay]
+  package let stayCount: Int
+  /// The year's due by today's records.
+  package let lines: [Line]
+  package let dueFen: Int64
+  /// The approved claims of the line `other`.
+  package let otherClaims: [String]
+  /// The pooled fund's next adjustment, and a clearing's grant; `nil` while something stops them.
+  package let adjustmentFen: Int64?
+  package let clearingFen: Int64?
+  package let notes: [Words]
+
+  /// - Parameter month: Lists only its stays.
+  init(_ own: InstitutionYear, month: UInt32?) {
+    (institution, insurance, year) = (own.party.institution, own.party.insurance, own.party.year)
+    stays = own.stays.filter { month ?? $0.date / 100 == $0.date / 100 }.sorted {
+      ($0.isChosen ? 0 : 1, $0.date, $0.settlements[0]) < (
+        $1.isChosen ? 0 : 1, $1.date, $1.settlements[0]
+      )
+    }
+    stayCount = stays.count
+    lines = own.lines.map { Line(item: $0.item, count: $0.count, fen: $0.fen) }
+    dueFen = lines.map(\.fen).sum
+    otherClaims = own.otherClaims.map(\.name)
+    adjustmentFen = own.stop == nil ? own.adjustment(of: .pooled).total : nil
+    let stop = own.clearingStop
+    clearingFen = stop == nil ? own.clearingFen : nil
+    notes = own.notes + [month == nil ? stop : own.stop].compactMap(\.self)
+  }
+}
+
+extension WholeMonth {
+  /// Explains the stays of the named institutions. It opens their case tables.
+  /// - Parameter most: Stays of each institution and insurance.
+  package func stays(atMost most: Int = .max, by person: String?) async throws -> [YearView] {
+    guard 1...CaseBooks.partiesAtOnce ~= institutions.count else {
+      throw Objection.usage(
+        "name 1 to \(CaseBooks.partiesAtOnce) institutions whose stays are shown")
+    }
+    guard try await ledger.hasFunds() else { throw Objection.needsThirdRules("case tables count") }
+    var parties: Set<YearParty> = []
+    for institution in institutions {
+      let statements = try await ledger.statements(
+        to: institution, about: year, today: session.today)
+      let insurances = insurance.map { [$0] } ?? statements.map(\.value.facts.insurance)
+      guard !insurances.isEmpty else {
+        throw Objection("\(institution) has no case table of \(year): name the insurance")
+      }
+      parties.formUnion(
+        insurances.map { YearParty(institution: institution, insurance: $0, year: year) })
+    }
+    var books = try await CaseBooks(of: year, by: person, in: session)
+    books.period = period
+    return try await books.years(of: parties.sorted(), whole: true).map {
+      var view = YearView(try $0.get(), month: isYear ? nil : period)
+      view.stays = Array(view.stays.prefix(most))
+      return view
+    }
+  }
+}
+
+extension Session {
+  /// Refuses a year's calculated statement whose lines the records do not give now.
+  /// - Returns: Whether it is such a statement.
+  @discardableResult
+  func checkYear(statement name: String, _ facts: StatementFacts, by person: String?) async throws
+    -> Bool
+  {
+    guard CaseRecord(naming: name) == .clearing, facts.sort == .grouping,
+      try await ledger.hasFunds()
+    else { return false }
+    var books = try await CaseBooks(of: facts.party.year, by: person, in: self)
+    for year in try await books.years(of: [facts.party], whole: true).map({ try $0.get() }) {
+      if let stop = year.stop { throw Objection(stop) }
+      guard year.lines != facts.lines else { continue }
+      throw Objection(
+        "\(name) has \(Fen(rawValue: facts.lines.fen)) yuan, and the records give "
+          + "\(Fen(rawValue: year.lines.fen)) now, or other lines: dispute it, and the agency runs "
+          + "'month claim \(facts.party.year)' again", cause: "statement.sums_differ")
+    }
+    return true
+  }
+}

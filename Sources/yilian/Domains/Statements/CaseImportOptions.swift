@@ -1,0 +1,26 @@
+internal import ArgumentParser
+internal import Documents
+internal import Workflows
+
+/// The flags of `statement import` for a grouper's or an audit's table.
+struct CaseImportOptions: ImportOptions {
+  @Option(
+    help: """
+      For a table of groups (结算ID, 病组编码) or findings (结算ID, 规则, 基金, 扣款金额): the region \
+      code of its settlements, and of the statements that are issued.
+      """)
+  var place: String?
+  @Option(help: "The last day for an answer to such a table, yyyymmdd. (default: in ten days)")
+  var due: String?
+  @OptionGroup var table: TableOptions
+
+  func choices() throws -> TableChoices { try table.choices() }
+
+  var reading: CaseReading {
+    var reading = CaseReading()
+    (reading.region, reading.due) = (place, due)
+    return reading
+  }
+}
+
+extension Statements: ImportedDomain { typealias Options = CaseImportOptions }

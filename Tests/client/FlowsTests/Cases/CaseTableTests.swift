@@ -1,0 +1,95 @@
+import BuiltinContracts
+import Documents
+import Foundation
+import LedgerClient
+import LedgerModel
+import SwiftProtobuf
+import Testing
+import Wire
+import Wording
+
+@testable import MemoryNation
+@testable import Workflows
+
+@Suite(.judged) struct CaseTableTests {
+  @Test("A faulty row names its cell, and changes nothing")
+  func faults() async throws {
+    let story = try await PointStory()
+    try await story.settle(9_000, 6_300)
+    try await story.settle(9_000, 6_300)
+    try await story.settle(9_000, 6_300, at: PointStory.b)
+    let (groups, findings) = ("结算ID,病组编码,床日,医疗机构\nS1,G1,,\n", "结算ID,规则,基金,扣款金额\nS1,R7,统筹,1\n")
+    let tables = [
+      (groups + "S9,G1,,", "结算ID", "460000:S9"), (groups + "S2,XX,,", "病组编码", "460100:DRG"),
+      (groups + "S1,G2,,", "结算ID", "earlier row"), (groups + "S2,KF,,", "床日", "Fill in"),
+      (groups + "S2,KF,1.5,", "床日", "whole number"), (groups + "S2 S3,G1,,", "结算ID", "one patient"),
+      (groups + "S3,G1,,\(PointStory.a)", "结算ID", "settlement of \(PointStory.b)"),
+      (findings + "S2,R9,统筹,1", "规则", "approved"),
+      (findings + "S1,460000:R7,统筹,2", "结算ID", "earlier row"),
+      (findings + "S2,R7,统筹,-1", "扣款金额", "without a sign"), (findings + "S2,R7,医保,1", "基金", "统筹"),
+    ]
+    for (table, column, remedy) in tables {
+      let reason = try await "\(story.import(table).refused.first?.reason ?? "")"
+      #expect(["line 3", column, remedy].allSatisfy(reason.contains), "\(table): \(reason)")
+    }
+    #expect(story.chain.names(in: Statements.name).isEmpty)
+  }
+
+  @Test("Each hospital and month has one statement, which only its parties read")
+  func statements() async throws {
+    let story = try await PointStory()
+    try await story.settle(9_000, 6_300)
+    try await story.settle(9_000, 6_300) { $0.day = 20_251_010 }
+    try await story.settle(9_000, 6_300, at: PointStory.b)
+    try await story.settle(9_000, 6_300) { $0.home = "110100" }
+    let table = "结算ID,病组编码,医疗费总额\nS1,G1,1\nS2,G1,1\nS3,G1,1\nS4,G1,1"
+    let outcome = try await story.import(table)
+    #expect(
+      outcome.recorded == 3 && "\(outcome.notes ?? [])".contains("460000:S4 is another province's"))
+    #expect(try await story.import(table, as: "review-1").known == 3)
+    let (_, first) = try #require(story.statements(.issued).first)
+    #expect(first.facts.lines == [StatementLine("stays", fen: 0, count: 1)])
+    #expect(
+      Set(first.head.readers.map(\.member)) == [
+        "review-1", "review-2", "review-3", "a", "a-governor",
+      ])
+  }
+
+  @Test("A table that only its issuer confirmed does not count, nor does a hospital's own plan")
+  func oneAuthor() async throws {
+    let story = try await PointStory()
+    try story.chain.decide([
+      .with {
+        ($0.setRegister.kind, $0.setRegister.prefix) = ("institution", PointStory.a)
+        $0.setRegister.organisation = "bureau"
+      }
+    ])
+    try await story.import("结算ID,病组编码\n\(story.settle(9_000, 6_300)),G1")
+    let name = try #require(story.statements(.issued).first).name
+    try await story.bureau.step("confirm", Statements.asset(name), as: "insurance")
+    #expect(try await story.claim().toDo.contains("only its issuer confirmed \(name)"))
+    #expect(try await story.approveAll() == ["A month 6300.00"])
+
+    try story.chain.decide([
+      .with {
+        ($0.setRegister.kind, $0.setRegister.prefix) = ("publication", "4601")
+        $0.setRegister.organisation = "a"
+      }
+    ])
+    let plans = try await PublishedPlans(of: 2_025, on: story.chain.ledger)
+    #expect(plans.all.count == 1 && plans.listing(PointStory.a, "310").isEmpty)
+  }
+
+  @Test("A typed adjustment or clearing of another amount is refused")
+  func typed() async throws {
+    let story = try await PointStory()
+    try await story.group("\(story.settle(9_000, 6_300)),G1,,")
+    try await story.approveAll()
+    let again = try await story.type(
+      "PREPAYMENT", 158_500, basis: "task/460000:TZ-2025-310-\(PointStory.a)-2")
+    #expect(await failure { try await story.pass(again) }.contains("adjustment of 0.00"))
+    let clearing = try await story.type(
+      "CLEARING", 248_180_700 - 788_500, basis: story.typeYear(248_180_700))
+    #expect(await failure { try await story.pass(clearing) }.contains("the records give 8300.00"))
+  }
+}
