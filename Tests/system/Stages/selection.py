@@ -88,7 +88,9 @@ SWIFT = {
         "Flows", "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading"
     ),
     "nation-debts": suites(
-        "Flows", "BankWord BouncedCorrection ClearedYear FreedRoom OwedTreatment ProvinceMonth"
+        "Flows",
+        "BankWord BouncedCorrection ClearedYear FreedRoom OwedTreatment ProvinceMonth CaseTable"
+        " PointChange",
     ),
     "nation-authors": suites(
         "Flows",

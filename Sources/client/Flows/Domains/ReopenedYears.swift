@@ -23,15 +23,19 @@ extension FlowContext {
         : event.asset == Publications.asset(event.asset.key)
           && ["approve", "withdraw"].contains(event.operation)
     }
-    let dated = Set(
-      events.filter { ["put", "revoke", "refund", "annul"].contains($0.event.operation) }.assets)
+    let dated = events.filter { _, event in
+      event.asset.namespace == Settlements.name
+        && ["put", "revoke", "refund", "annul"].contains(event.operation)
+    }
+    let positions = Dictionary((decided + dated).map { ($1.asset, $0) }, uniquingKeysWith: max)
     let records = try await session.visible(decided.assets).values
     let changed =
-      records + values.filter { $0.asset.namespace == Settlements.name && dated.contains($0.asset) }
+      records
+      + values.filter { $0.asset.namespace == Settlements.name && positions[$0.asset] != nil }
     let plans = session.plans(among: records)
     var subjects = plans
     if !changed.isEmpty, try await hasYearStatements() {
-      subjects += try await session.clearings(reopenedBy: changed)
+      subjects += try await session.clearings(reopenedBy: changed, at: positions)
     }
     if !plans.isEmpty || values.contains(where: \.isClearing) {
       subjects += todos.all.map(\.job).filter { $0.rule == Rule.clearYear.name }.flatMap(\.assets)

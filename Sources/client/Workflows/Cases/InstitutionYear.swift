@@ -144,6 +144,9 @@ struct InstitutionYear: Sendable {
       + "Import them, with the group \(CaseTable.byItem) for those that get no points"
   }
 
+  /// For a member who cannot tell a stay from a visit, because settlements are sealed.
+  mutating func expectNoRows() { whole?.stays = [:] }
+
   static func some(of names: [String]) -> String {
     (names.prefix(namedMax) + (names.count > namedMax ? ["…"] : [])).joined(separator: ", ")
   }

@@ -21,28 +21,44 @@ enum CaseCause {
 
 extension Session {
   /// The calculated clearings that these changed records may have put out of date.
-  package func clearings(reopenedBy values: [ProvenValue]) async throws -> [AssetID] {
-    var parties: Set<YearParty> = []
+  /// - Parameter positions: Of each record's change in the log.
+  package func clearings(
+    reopenedBy values: [ProvenValue], at positions: [AssetID: UInt64]
+  ) async throws -> [AssetID] {
+    var changes: [YearParty: UInt64] = [:]
     for value in values {
+      var parties: [YearParty] = []
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let settlement as SettlementState
       where !settlement.head.hasOrigin && !settlement.facts.isOfVisitor:
-        parties.insert(settlement.facts.month.party)
+        parties = [settlement.facts.month.party]
       case let table as StatementState where table.isCaseTable:
-        parties.insert(table.facts.party)
+        parties = [table.facts.party]
       case let state as PublicationState
       where state.facts.sort == .plan && state.status == .inForce:
         let plans = try await PublishedPlans(of: state.facts.fromDate / 10_000, on: ledger)
         let name = PublishedPlan.plan(ofValue: value.asset.key)
-        parties.formUnion(plans.all.first { $0.name == name }?.institutionYears ?? [])
+        parties += plans.all.first { $0.name == name }?.institutionYears ?? []
       default: break
+      }
+      for party in parties {
+        changes[party] = max(changes[party] ?? 0, positions[value.asset] ?? 0)
       }
     }
     let (agency, registers) = try await (member().organisation, ledger.standing().registers)
-    let own = parties.sorted().filter { $0.month.debtor.isOf(agency, registers) == true }
-    return try await visible(own.map(\.month.year)).values
-      .compactMap { ClaimYear(stored: $0.value)?.clearings.last }
-      .filter { CaseRecord(naming: $0) == .clearing }.map(Claims.asset)
+    let own = changes.keys.sorted().filter { $0.month.debtor.isOf(agency, registers) == true }
+    let parties = Dictionary(own.map { ($0.month.year, $0) }) { first, _ in first }
+    var reopened: [AssetID] = []
+    for year in try await visible(own.map(\.month.year)).values {
+      guard let name = ClaimYear(stored: year.value)?.clearings.last,
+        CaseRecord(naming: name) == .clearing, let party = parties[year.asset]
+      else { continue }
+      // A desk may lag behind the log. The gate has seen each change from before the claim.
+      let steps = try await ledger.events(of: Claims.asset(name), since: 0)
+      let made = steps.dropFirst().first?.previousPosition ?? 0
+      if changes[party] ?? 0 > made { reopened.append(Claims.asset(name)) }
+    }
+    return reopened
   }
 
   /// The plans of these publications, which may be their values.

@@ -69,8 +69,11 @@ extension WholeMonth {
     }
     var books = try await CaseBooks(of: year, by: person, in: session)
     books.period = period
+    let isKeeper = try await !session.member().wrappedIndexKey.isEmpty
     return try await books.years(of: parties.sorted(), whole: true).map {
-      var view = YearView(try $0.get(), month: isYear ? nil : period)
+      var own = try $0.get()
+      if !isKeeper { own.expectNoRows() }
+      var view = YearView(own, month: isYear ? nil : period)
       view.stays = Array(view.stays.prefix(most))
       return view
     }

@@ -70,7 +70,7 @@ extension WholeMonth {
       guard let (name, claim) = row.open else { continue }
       verdicts[name] = try await gate?.verdict(on: claim, named: name)
       batch[index].warnings = verdicts[name]?.warnings ?? []
-      batch[index].calculated?.isStale = gate?.isStale(name) ?? false
+      if let gate { batch[index].calculated?.isStale = gate.isStale(name) }
     }
     let passing = batch.compactMap(\.open).filter { (try? verdicts[$0.name]?.plan.get()) != nil }
     try await confirmBases(of: passing, decision)

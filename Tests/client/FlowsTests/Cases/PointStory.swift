@@ -192,7 +192,7 @@ struct PointStory {
   }
 
   /// Pays a period in one batch.
-  /// - Returns: The amounts of its payments.
+  /// - Returns: The amounts of its payments, the least first.
   @discardableResult
   func pay(_ period: Int = 9) async throws -> [Int64] {
     let batch = "460000:P\(chain.names(in: Funds.name).count + 1)"
@@ -202,7 +202,7 @@ struct PointStory {
     try await nation.settle()
     while try await bureau.carryOn() { try await nation.settle() }
     return try chain.records(FundPaymentState.self, Payments.name).map(\.state)
-      .filter { $0.facts.batch == batch && $0.status == .paid }.map(\.facts.amountFen)
+      .filter { $0.facts.batch == batch && $0.status == .paid }.map(\.facts.amountFen).sorted()
   }
 
   /// A typed claim of hospital A, assessed.
