@@ -133,6 +133,12 @@ struct Operator: ParsableCommand {
     var staff: String?
     @Option(help: "A staff position (member) that the user holds. Repeat it for others.")
     var post: [String] = []
+    @Option(
+      help: """
+        The code of the station or community whose rights limit the user; '' removes it. \
+        (default: the one it has)
+        """)
+    var unit: String?
 
     func run() throws {
       let roles = roles.split(separator: ",").map(String.init)
@@ -142,7 +148,8 @@ struct Operator: ParsableCommand {
         throw ValidationError("--roles takes \(known.sorted().joined(separator: ", ")).")
       }
       let secret = try home.administration().add(
-        name, roles: roles, isProgram: program, staff: staff, posts: post.isEmpty ? nil : post)
+        name, roles: roles, isProgram: program, staff: staff, posts: post.isEmpty ? nil : post,
+        unit: unit)
       print(secret)
     }
   }
@@ -186,7 +193,8 @@ struct Operator: ParsableCommand {
       for user in try home.administration().operators() {
         let sort = user.isProgram ? "program" : "person"
         let staff = user.staff == nil ? [] : [user.person]
-        let cells = [user.name, sort, user.roles.joined(separator: ",")] + staff
+        let unit = user.unit.map { ["unit:\($0)"] } ?? []
+        let cells = [user.name, sort, user.roles.joined(separator: ",")] + staff + unit
         print(cells.map(\.plain).joined(separator: "\t"))
       }
     }

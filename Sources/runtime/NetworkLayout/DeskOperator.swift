@@ -34,6 +34,8 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   public var fullName: String?
   /// The members as which the operator acts at a desk with posts; without them the desk's own.
   public var posts: [String]?
+  /// The code of the station whose rights narrow the operator's roles.
+  public internal(set) var unit: String?
 
   /// The name under which the ledger has the operator's steps. Contracts compare staff numbers,
   /// and no login name can look like one.
@@ -74,6 +76,7 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     var user = DeskOperator(name: name, roles: roles, isProgram: isProgram, digest: "")
     user.fullName = former?.fullName
     user.posts = posts ?? former?.posts
+    user.unit = former?.unit
     let secret = user.drawSecret()
     return (try user.with(staff: staff ?? former?.staff ?? ""), secret)
   }
@@ -86,6 +89,18 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     }
     var changed = self
     changed.staff = staff.isEmpty ? nil : staff
+    return changed
+  }
+
+  /// The operator at a unit. An empty code is none, and `nil` keeps the present one.
+  package func bound(to unit: String?) throws(LayoutFault) -> DeskOperator {
+    guard let unit else { return self }
+    guard unit.wholeMatch(of: #/[!-~]{0,64}/#) != nil else {
+      throw .malformed(
+        path: unit, reason: "a unit's code has up to 64 characters of ASCII, and no blanks")
+    }
+    var changed = self
+    changed.unit = unit.isEmpty ? nil : unit
     return changed
   }
 

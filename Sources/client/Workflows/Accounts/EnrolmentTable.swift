@@ -18,7 +18,7 @@ enum EnrolmentTable {
   private static let kind: TableColumn = TableColumn("登记类别", "kind")
   private static let number: TableColumn = TableColumn("登记编号", "参保编号", "number")
   private static let scope: TableColumn = TableColumn("范围", "scope")
-  private static let institution: TableColumn = TableColumn("医疗机构", "institution")
+  private static let institution: TableColumn = TableColumn("医疗机构", "社区编码", "institution")
   private static let status: TableColumn = TableColumn("参保状态", "状态", "status")
   private static let inForce: [String] = ["正常", "正常参保", "参保", "参保缴费", "在保", "有效"]
   private static let types: String = "\(AccountFacts.protoMessageName).Type"
@@ -37,7 +37,7 @@ enum EnrolmentTable {
       .init(column: type, guidance: "不填为居民身份证。可填：" + Schema.labels(of: types)),
       .init(column: number, guidance: "不填则由区划代码、险种或范围、开始日期组成"),
       .init(column: scope, guidance: "参保以外的登记所针对的险种、权限或名单"),
-      .init(column: institution, guidance: "登记所涉及的定点医药机构编号"),
+      .init(column: institution, guidance: "登记所涉及的定点医药机构编号；参保时填所属社区或单位的编码"),
     ], checks: [status], marks: [[person], [from, region]],
     assumptions: { table, _ in
       let allEnrol: Words = "the table has no column 登记类别: each row is an enrolment"
@@ -71,7 +71,8 @@ enum EnrolmentTable {
           $0.record = account
           $0.standing = standing
         }.calls
-      }, isIn: { ($0 as? AccountState)?.standings.contains(where: standing.isSet) ?? false })
+      }, isIn: { ($0 as? AccountState)?.standings.contains(where: standing.isSet) ?? false },
+      value: standing)
     return record
   }
 
@@ -102,7 +103,7 @@ enum EnrolmentTable {
 
 extension AccountStanding {
   /// Whether the ledger's entry is this one, proposed or in force.
-  fileprivate func isSet(as known: AccountStanding) -> Bool {
+  func isSet(as known: AccountStanding) -> Bool {
     var own = self
     own.status = known.status
     own.by = known.by

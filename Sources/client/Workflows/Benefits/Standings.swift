@@ -53,7 +53,9 @@ struct Standings: Sendable {
 
   var isEmpty: Bool { entries.isEmpty }
   var hasEntryOfOneAuthor: Bool { entries.contains { $0.status == .proposed } }
-  var knowsEnrolment: Bool { entries.contains { $0.kind == .enrolment } }
+  var knowsEnrolment: Bool { knows(.enrolment) }
+
+  func knows(_ kind: AccountStanding.Kind) -> Bool { entries.contains { $0.kind == kind } }
 
   /// The enrolment that lets the agency of a region pay from an insurance.
   func enrolment(in insurance: String, of region: String, on day: UInt32) -> AccountStanding? {

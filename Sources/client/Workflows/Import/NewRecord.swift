@@ -33,6 +33,8 @@ package struct NewRecord: Sendable {
     /// The one call, given the record's name.
     let calls: @Sendable (_ record: String) -> [Transaction.Call]
     let isIn: @Sendable (any Recorded) -> Bool
+    /// The entry itself.
+    let value: any Message
   }
 
   struct Person: Sendable {

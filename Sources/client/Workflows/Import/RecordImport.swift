@@ -54,6 +54,8 @@ package struct RecordImport<Kind: RecordDomain> {
   package var tableNoted: (_ file: String, Words) -> Void = { _, _ in }
   /// Most rows of all tables.
   package var rowsLeft = Int.max
+  /// Limits the records to those of a station's persons.
+  package var permit: Permit?
 
   private var batch: Batch = []
   /// The batch that is on its way. There is one at a time, which keeps the order of the files.
@@ -143,6 +145,7 @@ package struct RecordImport<Kind: RecordDomain> {
         refuse(file, FileFault(fault))
       }
     case .line(let line): try await add(line: line, at: file, of: original, in: list)
+    case .addition where permit != nil: refuse(file, FileFault(Station.noRight, "body"))
     case .addition: additions.append(original)
     case .tables(let tables):
       let defaults = RecordTable.Defaults(
@@ -234,6 +237,7 @@ package struct RecordImport<Kind: RecordDomain> {
 
   private mutating func submit() async throws {
     try await report()
+    try await screen()
     guard !batch.isEmpty else { return }
     var records = batch.map(\.record)
     for unknown in try await Kind.applyMeanings(to: &records, on: submitter.ledger)
@@ -242,6 +246,19 @@ package struct RecordImport<Kind: RecordDomain> {
     }
     sent = (batch, Task { [submitter, records] in try await submitter.submit(records) })
     (batch, batched) = ([], (0, 0))
+  }
+
+  /// Takes the records that the permit refuses out of the batch.
+  private mutating func screen() async throws {
+    guard let permit else { return }
+    let (places, results) = (batch.map(\.place), try await permit.screen(batch.map(\.record)))
+    (batch, batched) = ([], (0, 0))
+    for (place, result) in zip(places, results) {
+      switch result {
+      case .success(let record): batch.append((place, record))
+      case .failure(let fault): refuse(place, fault)
+      }
+    }
   }
 
   /// Waits for the batch that is on its way, and says what became of it.
@@ -311,11 +328,7 @@ package struct RecordImport<Kind: RecordDomain> {
 
 extension FileFault {
   /// An identity number is not repeated.
-  fileprivate init(ofPerson code: Refusal.Code) {
-    self.init(
-      code: code.name, place: "person", value: "", remedy: Words(remedy: code.remedy, of: code.name)
-    )
-  }
+  fileprivate init(ofPerson code: Refusal.Code) { self.init(code, "person") }
 }
 
 extension NewRecord {

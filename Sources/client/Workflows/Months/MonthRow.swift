@@ -10,6 +10,7 @@ package struct MonthRow: Sendable {
       case unknownAtOrigin = "UNKNOWN_AT_ORIGIN"
       case differs = "DIFFERS"
       case notCompared = "NOT_COMPARED"
+      case outsideAgreement = "OUTSIDE_AGREEMENT"
     }
 
     package let verdict: Verdict
@@ -50,6 +51,8 @@ package struct MonthRow: Sendable {
   package private(set) var pairs: ComparisonCounts = ComparisonCounts()
   /// Settlements whose fund share the invoice's own chain does not know.
   package private(set) var unknownAtOrigin: Int = 0
+  /// Settlements in the claim whose days no agreement of the institution covers.
+  package private(set) var outsideAgreement: Int = 0
   package private(set) var findings: [Finding] = []
   /// Whether the command took a step with its claim.
   package internal(set) var isChanged: Bool = false
@@ -166,7 +169,10 @@ package struct MonthRow: Sendable {
   /// Whether settlements wait for a claim that is not made yet.
   package var isShort: Bool { open == nil && unclaimedFen != 0 }
   /// The findings that are counted and not named.
-  package var unlisted: Int { pairs.differ + pairs.notCompared + unknownAtOrigin - findings.count }
+  package var unlisted: Int {
+    pairs.differ + pairs.notCompared + unknownAtOrigin
+      - findings.count { $0.verdict != .outsideAgreement }
+  }
 
   var claim: (name: String, value: ClaimState)? { open ?? claims.last }
 
@@ -229,6 +235,11 @@ package struct MonthRow: Sendable {
       words: wait ?? reason)
   }
 
+  mutating func mark(outsideAgreement finding: Finding) {
+    outsideAgreement += 1
+    if outsideAgreement <= Self.listedMax { findings.append(finding) }
+  }
+
   private mutating func note(
     _ verdict: Finding.Verdict, _ pair: SettlementPairing, number: Int, words: Words
   ) {
@@ -246,6 +257,7 @@ extension MonthRow: Encodable {
     case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
     case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed, warnings
     case period, leftOut, leftOutCount, institutionName, payeeLacks, readyFen, obstacle
+    case outsideAgreement
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -287,6 +299,7 @@ extension MonthRow: Encodable {
     try fields.encode(isStale, forKey: .stale)
     try fields.encode(countsPairs ? pairs : ComparisonCounts(), forKey: .pairs)
     try fields.encode(countsPairs ? unknownAtOrigin : 0, forKey: .unknownAtOrigin)
+    try fields.encode(outsideAgreement, forKey: .outsideAgreement)
     try fields.encode(isFurther ? [] : findings, forKey: .findings)
     try fields.encode(isFurther ? [] : leftOut, forKey: .leftOut)
     try fields.encode(isFurther ? 0 : leftOutCount, forKey: .leftOutCount)

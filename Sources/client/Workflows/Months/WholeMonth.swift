@@ -67,6 +67,7 @@ package struct WholeMonth: Sendable {
     var (all, done) = ([MonthRow](), 0)
     for batch in parties.chunks(of: Self.claimsAtOnce) {
       var rows = try await rows(of: batch, comparingAgain: comparingAgain)
+      try await markAgreements(in: &rows)
       try await work(&rows)
       (all, done) = (all + rows, done + batch.count)
       progress("\(done) of \(parties.count) institutions and insurances")

@@ -80,7 +80,9 @@ function navigation() {
     .map((kind) => [link(`/${kind.name}`, pluralOf(kind)),
       kind.entries?.map((name) => link(`/${name}`, word(name)))]);
   const plain = { look: 'plain' };
-  return h('nav.side', { 'aria-label': t('全部页面', 'All pages') }, h('div.places',
+  const ofStation = desk.unit && h('div.places',
+    link('/', t('参保人', 'Persons')), checkerLink(), link('/help', t('帮助', 'Help')));
+  return h('nav.side', { 'aria-label': t('全部页面', 'All pages') }, ofStation || h('div.places',
     link('/', h('span', t('待办', 'To do')), h('small.count')), link('/find', t('查询', 'Find')),
     link('/reports', t('统计', 'Reports')),
     note(t('业务', 'Records')), entries(false),
@@ -94,7 +96,7 @@ function navigation() {
     hasRole('manager') && link('/staff', t('人员与岗位', 'Staff')),
     checkerLink(), link('/help', t('帮助', 'Help'))),
     h('div.operator', h('strong', personOf(desk.operator, desk.member) || h('bdi', desk.operator)),
-      h('small', organisation(desk.organisation)), postChoice(),
+      h('small', desk.unit ? h('bdi', desk.unit) : organisation(desk.organisation)), postChoice(),
       h('div.apart', button(t('深浅色', 'Theme'), switchTheme, plain),
         button(t('密码', 'Password'), passwordDialog, plain),
         button(t('快捷键', 'Keys'), showKeys, plain), button(t('退出', 'Log out'), logOut, plain))));
@@ -126,7 +128,7 @@ export function drawFrame() {
   countTasks();
 }
 
-const countTasks = () => readTasks().catch(() => fill($('.count'), '?'));
+const countTasks = () => desk.unit || readTasks().catch(() => fill($('.count'), '?'));
 
 function markPlace() {
   showMenu(false);

@@ -51,6 +51,8 @@ async function enter() {
       pages.set(name, (visit) => page(kind, visit));
     }
   }
+  // A station has no to-dos: its work begins with a person.
+  if (desk.unit) pages.set('', pages.get('account') ?? pages.get('help'));
   drawFrame();
   watchFrame();
   followLinks();

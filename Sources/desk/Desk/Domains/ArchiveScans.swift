@@ -33,6 +33,7 @@ extension Desk {
       var records = RecordImport(
         try await RecordSubmitter<Archives>(
           ledger, as: identity, owner: nil, person: call.user.person, updates: scan.updated != nil))
+      records.permit = call.permit
       return try await records.run(record)
     }
     if case .refused(let fault) = verdict { throw Problem(fault: fault) }

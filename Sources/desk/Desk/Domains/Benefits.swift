@@ -217,7 +217,9 @@ extension Desk {
     let report = try await session(for: call).year(
       Int(call.needed("year")), of: AccountOwner.person(call.text("person")),
       policies: call.names("policies"), opens: !call.fields.truth("sealed"))
-    let proofs = report.proofs.map { JSON.base64($0.shortened(for: call.knownEpoch).encoded) }
+    // They also prove records that were found to concern somebody else.
+    let shown = call.permit == nil ? report.proofs : []
+    let proofs = shown.map { JSON.base64($0.shortened(for: call.knownEpoch).encoded) }
     return WebResponse(try JSON(encoding: report) + ["proofs": .list(proofs)])
   }
 }

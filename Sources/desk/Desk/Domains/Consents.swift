@@ -52,6 +52,7 @@ extension Desk {
     var lists: [(kind: String, year: UInt32, asset: AssetID)] = []
     for kind in Kind.all
     where kind.lists.contains(where: \.isOfPersons) && call.user.has(kind.roles) {
+      guard call.permit?.station.has("\(kind.name)ListPerson") ?? true else { continue }
       // Consents are listed by the year in which they end.
       for year in (now - 29)...(now + 2) {
         lists += tags.map {

@@ -26,7 +26,8 @@ extension Desk {
   /// - Returns: `nil` for another path.
   func answer(_ request: WebRequest, on tour: TrialTour) async throws -> WebResponse? {
     let user = try admit(request, isActivity: false)
-    guard user.name == TrialTour.login || logins.sessions.withLock({ $0.isLent(request.token) })
+    guard user.unit == nil,
+      user.name == TrialTour.login || logins.sessions.withLock({ $0.isLent(request.token) })
     else {
       throw Problem(
         "desk.not_permitted", status: 403, field: "operator", value: user.name,

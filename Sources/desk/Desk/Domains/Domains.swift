@@ -17,7 +17,7 @@ extension Kind {
     case Accounts.name:
       (kind.importer, kind.roles) = (Importer(withTables: Accounts.self), .only(.keeper))
       kind.steps = steps.map(\.takingPhone)
-      kind.furtherRoutes += Desk.accountRoutes
+      kind.furtherRoutes += Desk.accountRoutes + Desk.entryRoutes
     case Archives.name: (kind.importer, kind.hasLayout) = (.archives, true)
     case Publications.name:
       kind.importer = Importer(Publications.self)

@@ -115,7 +115,7 @@ extension Desk {
     "askedFen": .whole, "grantedFen": .whole, "approved": .array(.string), "stale": .boolean,
     "pairs": pairCounts, "unknownAtOrigin": .whole, "findings": .array(monthFinding),
     "changed": .boolean, "refusal": .string, "fund": .string, "dueFen": .whole,
-    "period": .whole, "leftOutCount": .whole,
+    "period": .whole, "leftOutCount": .whole, "outsideAgreement": .whole,
     "leftOut": .array(.shape(["settlement": .string, "pooledFen": .whole, "reason": .string])),
     "undividedFen": .whole, "warnings": warningsField,
     "institutionName": .string, "payeeLacks": .choice(["entry", "confirmation"]),

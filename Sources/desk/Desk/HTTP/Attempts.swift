@@ -124,8 +124,10 @@ final class Attempts: Sendable {
   }
 
   private func kept(of call: Call, named name: String, key: String) async throws -> Kept {
+    // A program's answer for one unit is not one for another.
+    let unit = call.permit.map { [JSON.text($0.station.unit)] } ?? []
     let request = try await blocking {
-      Self.digest(JSON.list([.text(call.request.path), call.query]).encoded + call.body)
+      Self.digest(JSON.list([.text(call.request.path), call.query] + unit).encoded + call.body)
     }
     let kept: Kept =
       try await state.read { try $0.value(.attempts, name) } ?? Kept(request: request)

@@ -84,6 +84,8 @@ struct Call: Sendable {
   var attempt: Attempts.Attempt?
   /// The epoch up to which the caller adds the links to proofs itself.
   var knownEpoch: KnownEpoch?
+  /// Set if it is made for a station.
+  var permit: Permit?
 
   init(
     _ request: WebRequest, to route: Route, by user: DeskOperator, key: String, body: [UInt8]

@@ -33,7 +33,7 @@ extension Desk {
         "people": .shape([:]), "titles": .shape([:]), "memberRoles": .shape([:]),
         "posts": .array(.string), "allPosts": .array(.string), "hasProvider": .boolean,
         "kinds": .array(.shape([:])), "schemas": .shape([:]), "choices": .shape([:]),
-        "safeguards": .array(.string),
+        "safeguards": .array(.string), "unit": .string,
       ])
     ) { try await $0.describe(to: $1.user, at: $0.post(of: $1.user, for: $1.request)) }.ofBureau,
     Route(
@@ -85,7 +85,7 @@ extension Desk {
     let members = zip(ids, organisations).flatMap { id, record in
       (record?.members ?? []).map { ($0, JSON.text(id)) }
     }
-    let people = logins.all.flatMap { user in
+    let people = logins.all.filter { user.unit == nil || $0.unit == user.unit }.flatMap { user in
       user.fullName.map { [(user.name, JSON.text($0)), (user.person, .text($0))] } ?? []
     }
     let titles = allPosts.compactMap { post in
@@ -97,7 +97,7 @@ extension Desk {
       "organisations": JSON(zip(ids, organisations).map { ($0, .text($1?.name ?? $0)) }),
       "chain": .text(ledger.genesis.chainID.hex), "genesis": .base64(ledger.genesis.document),
       "operator": .text(user.name), "roles": .texts(user.roles),
-      "rules": post.rules.current.json,
+      "rules": post.rules.current.json, "unit": .text(user.unit ?? ""),
       "votes": .flag(user.has([["governor"]]) && post.votes(as: member)),
       "rulesVersion": .number(settings.rulesVersion), "region": .text(member.region.code),
       "person": .text(user.person), "people": JSON(people), "titles": JSON(titles),

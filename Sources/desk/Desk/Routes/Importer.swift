@@ -170,13 +170,16 @@ extension Importer {
       var reading = Domain.Reading()
       for option in options where try !option.isFlag || call.flag(option.name) {
         if let text = call.query[option.name]?.text, !text.isEmpty { option.set(&reading, text) }
+        if option.name == "channel", let permit = call.permit {
+          option.set(&reading, permit.station.channel)
+        }
       }
       var rows: [Row] = []
       var records = RecordImport(
         try await RecordSubmitter<Domain>(
           ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.person,
           updates: call.flag("update")))
-      records.rowsLeft = Desk.most.files
+      (records.rowsLeft, records.permit) = (Desk.most.files, call.permit)
       // Notes on a table go with the next verdict.
       var tableNotes: [String] = []
       records.tableNoted = { tableNotes.append("\($1)") }

@@ -218,11 +218,15 @@ extension Desk {
     let names = try events.map {
       try RecordListed(strict: $0.details, limit: Limits.valueBytes).record
     }.filter { known.insert($0).inserted }
-    let (values, bundles) = try await session.visible(names.map(kind.asset))
+    var (values, bundles) = try await session.visible(names.map(kind.asset))
     // Some were found to concern somebody else.
     let records = values.filter { value in
       !list.isOfPersons
         || value.subjects?.subjects.contains { call.key.hasPrefix($0.tag.octets.hex) } ?? true
+    }.filter { call.permit?.shows($0, inList: call.key) ?? true }
+    // A proof shows its records too.
+    if call.permit != nil, records.count < values.count {
+      (values, bundles) = try await session.visible(records.map(\.asset))
     }
     return WebResponse([
       "records": .list(records.map(kind.json)), "complete": .flag(values.count == names.count),

@@ -18,15 +18,17 @@ package struct DeskAdministration {
   package func isLocked() throws -> Bool { try state.store.read { try $0.loginHold() != nil } }
 
   /// Adds an operator, or gives one new roles and a new secret.
+  /// - Parameter unit: An empty code unbinds the operator, and `nil` keeps the unit.
   /// - Returns: The secret, which is kept nowhere.
   package func add(
-    _ name: String, roles: [String], isProgram: Bool, staff: String?, posts: [String]?
+    _ name: String, roles: [String], isProgram: Bool, staff: String?, posts: [String]?,
+    unit: String?
   ) throws -> String {
     try change { rows in
       let (user, secret) = try DeskOperator.made(
         name, roles: roles, isProgram: isProgram, staff: staff, posts: posts,
         replacing: rows.value(.operators, name))
-      try rows.store(user)
+      try rows.store(user.bound(to: unit))
       return secret
     }
   }

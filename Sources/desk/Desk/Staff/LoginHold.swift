@@ -21,7 +21,7 @@ struct LoginHold: Codable, Sendable {
 
   /// Names a list, so that no confirmation counts for a list that was changed since.
   static func id(of all: [DeskOperator]) -> String {
-    let lines = all.map { "\($0.name) \($0.roles) \($0.posts ?? []) \($0.digest)" }
+    let lines = all.map { "\($0.name) \($0.roles) \($0.posts ?? []) \($0.digest)\($0.unit ?? "")" }
     return String(DeskOperator.digest(of: "\(lines)").prefix(16))
   }
 }

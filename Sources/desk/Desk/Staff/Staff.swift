@@ -26,7 +26,7 @@ extension Desk {
         "operators": .array(
           .shape(
             staffFields + personFields + [
-              "program": .boolean, "left": .boolean, "loginMs": .whole,
+              "program": .boolean, "left": .boolean, "loginMs": .whole, "unit": .string,
             ])),
         "changes": .array(
           .shape(
@@ -87,6 +87,7 @@ extension Desk {
         "name": .text(user.fullName ?? ""), "posts": .texts(user.posts ?? [identity.member]),
         "manager": .flag(user.roles.contains(manager)), "program": .flag(user.isProgram),
         "left": .flag(user.hasLeft), "loginMs": .number(latest[user.name] ?? 0),
+        "unit": .text(user.unit ?? ""),
       ]
     }
     let waiting = changes.map { change -> JSON in

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerClient
 internal import Wording
 internal import Workflows
@@ -60,21 +61,42 @@ struct SetStanding: AsyncParsableCommand {
   }
 }
 
-struct ConfirmStanding: AsyncParsableCommand {
+struct ConfirmStanding: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "confirm",
-    abstract: "Confirms an entry or a change that another member proposed (复核).")
+    abstract: "Confirms an entry or a change that another member proposed (复核).",
+    discussion: """
+      With a table of 'account import', it confirms each entry that waits exactly as its row has it.
+      """)
 
-  @OptionGroup var standing: StandingName
-  @OptionGroup var staff: StaffOption
-  @OptionGroup var account: AccountOptions
+  @Argument(help: "The entry's kind, as in 'account set'; or a table, without a number.")
+  var kind: String
+  @Argument(help: "The number, unique within the kind.")
+  var number: String?
+  @OptionGroup var entries: EntryTableOptions
+  @Option(help: "The region code of a table's rows that have none.")
+  var place: String?
   @Option(help: "The reason, for the record's trail. It is kept for ever: name no person.")
   var reason = ""
 
-  func run() async throws {
-    try await account.run(
-      .confirm(standing.entry(), reason: reason),
-      by: staff.person, done: "confirmed \(standing.kind) \(standing.number)")
+  var connection: ConnectionOptions { entries.connection }
+
+  func validate() throws {
+    guard number != nil || entries.owner == nil else {
+      throw ValidationError("Give the entry's kind and number, or only a table.")
+    }
+    try entries.validate(hasTable: number == nil)
+  }
+
+  func run(in session: Session) async throws {
+    guard let number, let owner = entries.owner else {
+      return try await entries.run(in: session) {
+        try await $0.confirm(entries.table(kind), region: place, reason: reason)
+      }
+    }
+    let entry = (try choice(kind.lowercased(), "KIND", of: AccountStanding.Kind.allCases), number)
+    try await entries.run(
+      .confirm(entry, reason: reason), of: owner, in: session, done: "confirmed \(kind) \(number)")
   }
 }
 
@@ -101,19 +123,48 @@ struct EndStanding: AsyncParsableCommand {
   }
 }
 
-struct MoveEnrolment: AsyncParsableCommand {
+struct MoveEnrolment: RegistrarCommand {
   static let configuration = CommandConfiguration(
     commandName: "move",
-    abstract: "Ends an enrolment and begins the one that the new region proposed (转移).")
+    abstract: "Moves enrolments to another region, or between communities (转移).",
+    discussion: """
+      With --person, it ends an enrolment and begins the one that the new region proposed. A table, \
+      or --unit for all of its persons, proposes moves between units; another member completes them \
+      with the same command.
+      """)
 
-  @OptionGroup var account: AccountOptions
-  @OptionGroup var staff: StaffOption
-  @Option(help: "The number of the proposed enrolment.")
-  var to: String
+  @Argument(help: "A table with 身份证号, 转出单位, 转入单位 and perhaps 转移日期.")
+  var table: String?
+  @OptionGroup var entries: EntryTableOptions
+  @Option(help: "The number of the proposed enrolment; with --unit, the receiving unit's code.")
+  var to: String?
+  @Option(help: "With --unit: the first day there, yyyymmdd. (default: the day of the proposal)")
+  var from: UInt32?
 
-  func run() async throws {
-    try await account.run(
-      .move(toEnrolment: to), by: staff.person, done: "moved to enrolment \(to)")
+  var connection: ConnectionOptions { entries.connection }
+
+  func validate() throws {
+    try entries.validate(hasTable: table != nil)
+    guard (table == nil) != (to == nil) else {
+      throw ValidationError("Give either a table or --to.")
+    }
+    guard let from, entries.unit == nil || CalendarDate(number: from) == nil else { return }
+    throw ValidationError("--from goes with --unit, and is a day as yyyymmdd.")
+  }
+
+  func run(in session: Session) async throws {
+    guard let to, let owner = entries.owner else {
+      return try await entries.run(in: session) { try await $0.move(entries.table(table ?? "")) }
+    }
+    if let unit = entries.unit, try await !session.has(enrolment: to, owner) {
+      return try await entries.run(in: session) {
+        try await $0.move(
+          allOf: unit, to: to, from: from.flatMap { CalendarDate(number: $0) },
+          progress: Terminal.report(progress:))
+      }
+    }
+    try await entries.run(
+      .move(toEnrolment: to), of: owner, in: session, done: "moved to enrolment \(to)")
   }
 }
 

@@ -71,6 +71,9 @@ struct MonthOptions: ParsableArguments {
         Terminal.print(
           finding.verdict.words, "\(records.joined(separator: " ")): \(finding.reason)")
       }
+      if row.outsideAgreement > 1 {
+        Terminal.print("no agreement", "\(party): \(row.outsideAgreement) settlements in all")
+      }
       if !row.isFurther { showLeftOut(of: row, party) }
       if row.setOffFen > 0 {
         Terminal.print("\(party): \(Fen(rawValue: row.setOffFen)) yuan are set off against debts")
@@ -140,6 +143,7 @@ extension MonthRow.Finding.Verdict {
     case .differs: "differ"
     case .notCompared: "not compared"
     case .unknownAtOrigin: "to do"
+    case .outsideAgreement: "no agreement"
     }
   }
 }

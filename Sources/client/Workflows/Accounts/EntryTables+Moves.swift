@@ -1,0 +1,186 @@
+internal import BuiltinContracts
+internal import Cryptography
+package import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
+internal import Wording
+
+// Moves between communities (社区间转移). A community is a unit that enrolments name as their
+// institution. The sender proposes the new enrolment, and the receiver's `moveEnrolment` begins it.
+extension EntryTables {
+  private struct Move: Sendable {
+    var place: String = ""
+    /// Normalised codes of units.
+    let sender: String
+    let receiver: String
+    /// The first day at the receiver; `nil` for the day of the proposal.
+    let from: UInt32?
+  }
+
+  private static let notInUnit: Refusal.Code = Refusal.Code(
+    "account.not_in_unit", "the person is not enrolled in the sending unit: check the row")
+  private static let unknownUnit: Refusal.Code = Refusal.Code(
+    "account.unknown_unit", "the receiving unit has no open account: check its code, or open one")
+  private static let outsideEnrolment: Refusal.Code = Refusal.Code(
+    "account.outside_enrolment", "the day of the move is outside the enrolment: give one within it")
+
+  private static let person: TableColumn = TableColumn("身份证号", "person")
+  private static let sender: TableColumn = TableColumn("转出单位", "转出社区", "sender")
+  private static let receiver: TableColumn = TableColumn("转入单位", "转入社区", "receiver")
+  private static let day: TableColumn = TableColumn("转移日期", "date")
+
+  /// Proposes or completes the moves of a table. A faulty cell refuses all of it.
+  package func move(_ source: ByteSource) async throws -> Report {
+    let others = [Self.sender, Self.receiver]
+    guard
+      let table = try HeadedTable.one(in: source, with: Self.person, beside: others + [Self.day])
+    else { throw Objection.usage("the file is no table with the columns 身份证号, 转出单位 and 转入单位") }
+    try table.need(others)
+    var (moves, seen) = ([(person: String, move: Move)](), Set<[String]>())
+    var rows = try table.rows()
+    while let row = try rows.next() {
+      let person = try row.need(Self.person, row.code(Self.person))
+      let units = try others.map { try BlindIndex.normalised(row.need($0, row.code($0))) }
+      guard units[0] != units[1] else {
+        throw row.unknown(units[1], in: Self.receiver, accepted: "another unit than the sender")
+      }
+      guard seen.insert([BlindIndex.normalised(person), units[0]]).inserted else {
+        throw row.unknown(person, in: Self.person, accepted: "one row for each person")
+      }
+      guard moves.count < rowsMax else {
+        throw Objection.usage("the table has more than \(rowsMax) rows: divide it")
+      }
+      let from = try row.date(Self.day)?.number
+      moves.append((person, Move(place: row.place, sender: units[0], receiver: units[1], from: from)))
+    }
+    guard !moves.isEmpty else { throw Objection.usage("the table has no row below its headings") }
+    let done = try await take(moves, at: \.move.place) { session, item in
+      let name = try await session.account(of: .person(item.person))
+      let found = try await steps(of: item.move, with: name, in: session)
+      guard found.isEmpty else { return found }
+      try permit?.need(false)
+      throw FileFault(Self.notInUnit, "unit", item.move.sender)
+    }
+    return Report(rows: done, notes: (table.notes + rows.notes).map(Words.init(note:)))
+  }
+
+  /// Proposes or completes the moves of all persons of a unit. They are found in the node's log.
+  /// - Parameter from: The first day at the receiver; by default that of the proposal.
+  package func move(
+    allOf sender: String, to receiver: String, from: CalendarDate?,
+    progress: (Words) -> Void = { _ in }
+  ) async throws -> Report {
+    let move = Move(
+      sender: BlindIndex.normalised(sender), receiver: BlindIndex.normalised(receiver),
+      from: from?.number)
+    guard move.sender != move.receiver else {
+      throw Objection.usage("\(receiver) is the sending unit too: name another")
+    }
+    try await session.keeper()
+    _ = try await region(ofUnit: move.receiver, in: session)
+    var names: Set<String> = []
+    try await session.ledger.scan(
+      [Accounts.name], sinceMs: 0, progress: { progress("\($0) of \($1) entries of the log") },
+      each: { event in
+        guard event.operation == AccountMethods.setStanding.name,
+          let entry = AccountSetStanding(stored: event.details)?.standing,
+          entry.kind == .enrolment, entry.isOf(move.sender)
+        else { return }
+        names.insert(event.asset.key)
+      })
+    let rows = try await take(names.sorted(), at: { _ in "" }) {
+      try await steps(of: move, with: $1, in: $0)
+    }
+    return Report(rows: rows)
+  }
+
+  /// One step for each enrolment at the sender; none for a person whom the caller may not know.
+  private func steps(of move: Move, with name: String, in session: Session) async throws -> [Step] {
+    guard let account = try await session.accounts(named: [name]).first,
+      account.facts.type != .unitCode
+    else { return [] }
+    let (scope, today) = (try permit?.scope(), session.today.number)
+    func isOwn(_ entry: AccountStanding) -> Bool { scope?.covers(entry) ?? true }
+    func step(_ outcome: Outcome, _ plan: Plan? = nil) -> Step {
+      (Row(place: move.place, account: name, outcome: outcome), plan)
+    }
+    var steps: [Step] = []
+    for old in account.standings where old.kind == .enrolment && old.isOf(move.sender) {
+      let number = account.numberOfMove(from: old)
+      let next = account.standings.first {
+        $0.kind == .enrolment && $0.number == number && $0.scope == old.scope
+          && $0.isOf(move.receiver) && move.from ?? $0.fromDate == $0.fromDate
+      }
+      if let next, next.status == .inForce, isOwn(old) || isOwn(next) { steps.append(step(.known)) }
+      guard old.holds(from: today) else { continue }
+      if let next, next.status == .proposed {
+        if isOwn(next), next.by != session.identity.member {
+          let plan = AccountMethods.moveEnrolment {
+            ($0.record, $0.kind, $0.number) = (name, .enrolment, number)
+          }
+          steps.append(step(.moved, plan))
+        } else if isOwn(old) || isOwn(next) {
+          steps.append(step(.waiting))
+        }
+      } else if isOwn(old) {
+        let entry = try await successor(of: old, by: move, as: number, in: session)
+        let plan = AccountMethods.setStanding { ($0.record, $0.standing) = (name, entry) }
+        steps.append(step(.proposed, plan))
+      }
+    }
+    return steps
+  }
+
+  /// The enrolment keeps its insurance and last day, and its region unless the receiver is outside.
+  private func successor(
+    of old: AccountStanding, by move: Move, as number: String, in session: Session
+  ) async throws -> AccountStanding {
+    let region = try await region(ofUnit: move.receiver, in: session)
+    let from = move.from ?? max(session.today.number, old.fromDate)
+    guard old.fromDate <= from, old.holds(from: from) else {
+      throw FileFault(Self.outsideEnrolment, "date", "\(from)")
+    }
+    return AccountStanding.with {
+      ($0.kind, $0.number, $0.scope) = (.enrolment, number, old.scope)
+      $0.place = old.place.regionOverlaps(region) ? old.place : region
+      ($0.institution, $0.fromDate, $0.untilDate) = (move.receiver, from, old.untilDate)
+    }
+  }
+
+  private func region(ofUnit code: String, in session: Session) async throws -> String {
+    guard let unit = try await session.accounts(of: .unit(code)).first, unit.status == .open else {
+      throw FileFault(Self.unknownUnit, "unit", code)
+    }
+    return unit.facts.place
+  }
+}
+
+extension Session {
+  /// Whether an account has an enrolment of this number. A unit can be enrolled itself.
+  package func has(enrolment number: String, _ owner: AccountOwner) async throws -> Bool {
+    try await accounts(of: owner).flatMap(\.standings).contains {
+      $0.kind == .enrolment && $0.number == number
+    }
+  }
+}
+
+extension AccountStanding {
+  fileprivate static let movePrefix: String = "ZY-"
+
+  var isOfMove: Bool { number.hasPrefix(Self.movePrefix) }
+}
+
+extension AccountState {
+  /// The number of the next enrolment follows from the old one. So a new proposal replaces the
+  /// former one, and a proposal lapses when another unit has the person.
+  fileprivate func numberOfMove(from old: AccountStanding) -> String {
+    let digest = Digest(ofLines: [old.number, old.institution]).hex.prefix(16).uppercased()
+    let stem = "\(AccountStanding.movePrefix)\(digest)-"
+    let taken = standings.filter { $0.kind == .enrolment && $0.number.hasPrefix(stem) }
+    if let open = taken.first(where: { $0.status != .ended }) { return open.number }
+    // A withdrawn proposal keeps its number.
+    let last = taken.compactMap { UInt16($0.number.dropFirst(stem.count)) }.max() ?? 0
+    return "\(stem)\(Int(last) + 1)"
+  }
+}

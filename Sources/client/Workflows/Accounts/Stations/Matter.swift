@@ -1,0 +1,83 @@
+internal import BuiltinContracts
+internal import SwiftProtobuf
+
+/// A matter (事项) of a station: a desk's operation, with the kind of entry or claim that it handles.
+///
+/// - Source: docs/spec/41-desk.md, "Stations".
+package struct Matter: Hashable, Sendable, CustomStringConvertible {
+  /// How the persons whom an operation concerns are found.
+  package enum Subject: Sendable {
+    /// It concerns no person.
+    case nobody
+    /// It cannot filter by persons, and so needs the scope 全部.
+    case everybody
+    /// The request names a person or unit.
+    case owner
+    /// The same, but the person need not be enrolled yet.
+    case newcomer
+    /// It reads the account or record that its key names.
+    case record(kind: String)
+    /// It changes the account that its key names, but no entry.
+    case account
+    /// Its key is that of a person's list.
+    case list
+    /// A step with an entry of the account that its key names.
+    case entry
+    /// A step with the claim that its key names.
+    case claim
+    /// The request is an application for a claim.
+    case application
+    /// Its workflow checks each row or file.
+    case rows
+  }
+
+  /// All operations that a station can be given. A route that is not named here is closed to it.
+  package static let subjects: [String: Subject] = {
+    var all: [String: Subject] = [:]
+    func add(_ subject: Subject, _ prefix: String, _ endings: String...) {
+      for ending in endings { all[prefix + ending] = subject }
+    }
+    add(.nobody, "publication", "Search", "Show", "Trail", "Open", "Rows")
+    add(.nobody, "", "accountTemplate", "claimTemplate", "tablePreview")
+    add(.everybody, "", "report", "reportRows", "changes")
+    add(.owner, "", "findPerson", "personYear", "sendSmsCode", "checkPerson", "claimPayer")
+    add(.newcomer, "", "openAccount")
+    for kind in ["account", "archive", "claim", "invoice", "settlement"] {
+      add(.everybody, kind, "Search", "Export", "Totals")
+      add(.record(kind: kind), kind, "Show", "Trail", "Open", "Certificate")
+      if kind != "account" { add(.list, kind, "ListPerson") }
+    }
+    for kind in ["archive", "invoice", "settlement"] {
+      add(.record(kind: kind), kind, "Layout", "Preview")
+    }
+    add(.account, "account", "Name", "CheckIdentity", "AddTag", "EndTag")
+    add(.entry, "account", "SetStanding", "ConfirmStanding", "EndStanding")
+    add(.claim, "claim", "Accept", "Assess", "Grant", "Papers", "Pass", "Review", "Return")
+    add(.claim, "claim", "Withdraw")
+    add(.application, "claim", "Calculate", "Make")
+    add(.rows, "", "accountImport", "confirmEntries", "moveEnrolments", "claimImport")
+    add(.rows, "", "archiveImport", "fileScans")
+    return all
+  }()
+
+  /// The name of the route.
+  let operation: String
+  /// The number of the entry's kind or the claim's business, if the operation has kinds.
+  var kind: Int?
+
+  /// The kinds of entry or claim among which its operation distinguishes.
+  var kinds: [Schema.Field] {
+    switch (Self.subjects[operation], operation) {
+    case (.entry?, _), (_, "accountImport"), (_, "confirmEntries"):
+      Schema.fields(of: "\(AccountStanding.protoMessageName).Kind")
+    case (.claim?, _), (.application?, _), (_, "claimImport"):
+      Schema.fields(of: "\(ClaimFacts.protoMessageName).Business")
+    default: []
+    }
+  }
+
+  /// As a table of rights spells it.
+  package var description: String {
+    kinds.first { $0.number == kind }.map { "\(operation)/\($0.label)" } ?? operation
+  }
+}
