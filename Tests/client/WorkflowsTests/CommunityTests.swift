@@ -3,6 +3,8 @@ import Documents
 import Foundation
 import LedgerClient
 import LedgerModel
+import NetworkLayout
+import SwiftProtobuf
 import TestSupport
 import Testing
 import Wording
@@ -22,7 +24,8 @@ private struct City {
   let chain: MemoryChain
 
   init() async throws {
-    chain = try MemoryChain()
+    let members = try Participants(file: Checkout.root.appending(path: "genesis/systems.json"))
+    chain = try MemoryChain("city", of: members, rules: TestRules.version, safeguards: [])
     for unit in ["A", "B", "C"] {
       try await change(.unit(unit), .open(region: "460105", insurance: ""))
       try await set(.station, "S", of: .unit(unit), scope: "社区端")
@@ -143,7 +146,8 @@ extension EntryTables.Report {
     try await city.propose([1, 2], in: "A")
     let rows = City.enrolments([1, 3], in: "A") + City.enrolments([2], in: "B")[1...]
     #expect(try await city.confirm(rows, as: "review-2").last == "account.other_entry")
-    #expect(try await city.confirm(rows) == ["known", "account.other_entry", "account.other_entry"])
+    #expect(
+      try await city.confirm(rows) == ["known", "account.other_entry", "account.other_entry"])
     #expect(try await [city.units(of: 1), city.units(of: 2)] == [["A"], []])
     let second = City.enrolments([2], in: "A")
     let longer = [second[0] + ",结束日期", second[1] + ",2099-12-31"]
@@ -204,7 +208,9 @@ extension EntryTables.Report {
     #expect(try await city.confirm(City.enrolments([1], in: "B"), at: "B") == [outside])
 
     let (permit, taken) = try await (city.permit("accountSetStanding", at: "B"), city.account(1))
-    func setting(_ number: String, at unit: String, in account: AccountState) async throws -> String? {
+    func setting(_ number: String, at unit: String, in account: AccountState) async throws
+      -> String?
+    {
       let entry = AccountStanding.with {
         ($0.number, $0.institution, $0.place) = (number, unit, "460105")
       }
@@ -224,7 +230,8 @@ extension EntryTables.Report {
     _ = try await client.ledger.standing()
     var requests: [Int] = []
     for (unit, count) in [("A", 2), ("A", 2), ("B", 5), ("B", 5)] {
-      let (member, word) = requests.count % 2 == 0 ? ("insurance", "proposed") : ("review-1", "moved")
+      let (member, word) =
+        requests.count % 2 == 0 ? ("insurance", "proposed") : ("review-1", "moved")
       _ = try await client[member].tags(of: .unit(unit))
       let cost = try await client.cost {
         let report = try await EntryTables(in: client[member], by: nil)
@@ -259,7 +266,9 @@ extension EntryTables.Report {
     #expect(try await city.find(1, at: "B") == "station.not_admitted")
     try await city.change(.unit("B"), .end((.station, "S"), reason: ""))
     #expect(try await city.find(1, at: "B") == nil)
-    #expect(try await fault { _ = try await city.permit("moveEnrolments", at: "B") } == "station.no_right")
+    #expect(
+      try await fault { _ = try await city.permit("moveEnrolments", at: "B") } == "station.no_right"
+    )
     try await city.change(.unit("B"), .end((.right, "R"), reason: ""))
     #expect(try await city.find(1, at: "B") == "station.no_right")
   }
@@ -274,7 +283,9 @@ extension EntryTables.Report {
     #expect(try await city.find(1, at: "B") == outside)
     try await city.chain.step("withdraw", Publications.asset("460100:RIGHTS-2"), as: "insurance")
     #expect(try await [city.find(1, at: "A"), city.find(1, at: "B")] == [nil, outside])
-    for number in 4...9 { try await city.publish("460100:RIGHTS-\(number)", wide, approves: number == 9) }
+    for number in 4...9 {
+      try await city.publish("460100:RIGHTS-\(number)", wide, approves: number == 9)
+    }
     #expect(try await city.find(1, at: "B") == nil)
     try await city.chain.step("withdraw", Publications.asset("460100:RIGHTS-9"), as: "insurance")
     #expect(try await city.find(1, at: "A") == "station.no_rule")

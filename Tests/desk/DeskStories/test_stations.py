@@ -1,9 +1,12 @@
 """Stations and communities at a bureau's desk: each handles its own matters for its own people."""
 
 import base64
+import http.server
 import json
+import threading
 import unittest
 
+import ports
 from waiting import eventually
 from world import FIXTURES, ROOT, Desk, World, run
 
@@ -17,12 +20,29 @@ SECOND = {"yilian_post": "review-1"}
 FOR_ALL = {"logOut", "changePassword", "describe", "network", "imports", "importList"}
 
 
+# The events that the tax bureau's webhook got.
+taxed = []
+
+
+class Tax(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        taxed.extend(json.loads(self.rfile.read(int(self.headers["content-length"])))["events"])
+        self.send_response_only(200)
+        self.end_headers()
+
+
 def setUpModule():
     global world, bureau, town, village, other, keys
-    world = World("--participants", ROOT / "genesis/fund.json", "--desks", "insurance,review-1")
+    world = World("--participants", ROOT / "genesis/systems.json", "--desks", "insurance,review-1")
     unittest.addModuleCleanup(world.end)
     bureau = world.desk("insurance")
-    bureau.configure(lambda settings: settings.update(posts=["../desk-review-1"]))
+    tax = unittest.enterModuleContext(
+        http.server.HTTPServer(("127.0.0.1", ports.draw((0,), 1)), Tax)
+    )
+    threading.Thread(target=tax.serve_forever).start()
+    unittest.addModuleCleanup(tax.shutdown)
+    hook = {"url": f"http://127.0.0.1:{tax.server_port}/", "operations": ["moveEnrolment"]}
+    bureau.configure(lambda settings: settings.update(posts=["../desk-review-1"], webhooks=[hook]))
     world.start()
     rights = (FIXTURES / "stations/rights.csv").read_text("utf-8")
     rights += "监控,监控端,settlementSearch accountShow accountSetStanding/事项权限,全部,\n"
@@ -56,7 +76,9 @@ def station(unit, place, channel, role):
 
 
 def enrolments(*rows):
-    return "\n".join(["身份证号,统筹区,社区编码,险种,开始日期", *(f"{row},2025-01-01" for row in rows)]).encode()
+    return "\n".join(
+        ["身份证号,统筹区,社区编码,险种,开始日期", *(f"{row},2025-01-01" for row in rows)]
+    ).encode()
 
 
 def enrol(person, place, unit, insurance):
@@ -68,7 +90,9 @@ def enrol(person, place, unit, insurance):
 
 
 def entry(kind, **fields):
-    return {"standing": {"kind": kind, "number": "N1", "place": "460106", "fromDate": 20250101} | fields}
+    return {
+        "standing": {"kind": kind, "number": "N1", "place": "460106", "fromDate": 20250101} | fields
+    }
 
 
 def outcomes(answer, rows="rows"):
@@ -129,7 +153,9 @@ class Stations(unittest.TestCase):
         own, stranger = (f"/v1/account/{keys[one]}" for one in (OWN, STRANGER))
         town.done(own + "/setStanding", entry("FILING", scope="110100"))
         self.assertEqual(town.refusal(own + "/setStanding", entry("BLACK")), NO_RIGHT)
-        self.assertEqual(town.refusal(own + "/setStanding", entry("FILING", place="460200")), OUTSIDE)
+        self.assertEqual(
+            town.refusal(own + "/setStanding", entry("FILING", place="460200")), OUTSIDE
+        )
         self.assertEqual(town.refusal(stranger + "/setStanding", entry("FILING")), OUTSIDE)
         self.assertEqual(town.refusal(stranger + "/setStanding", entry("ENROLMENT")), OUTSIDE)
         town.done(own + "/endStanding", {"kind": "FILING", "number": "N1"})
@@ -150,7 +176,11 @@ class Stations(unittest.TestCase):
     def test_claims_are_of_the_stations_people_and_businesses(self):
         def claim(number, person, business="REFUND", **facts):
             common = {"agency": "insurance-bureau", "insurance": "310", "date": 20251009}
-            facts |= common | {"business": business, "askedFen": 100, "basis": f"task/460000:{number}"}
+            facts |= common | {
+                "business": business,
+                "askedFen": 100,
+                "basis": f"task/460000:{number}",
+            }
             return {"name": f"460000:{number}", "person": person, "facts": facts}
 
         bureau.done("/v1/claim?name=a.jsonl", lines(claim("C0", STRANGER)))
@@ -163,7 +193,9 @@ class Stations(unittest.TestCase):
             claim("C4", OWN, "SPECIAL", settlements=[foreign["key"]]),
         )
         answer = town.ask("/v1/claim?name=a.jsonl&update=true", body)
-        self.assertCountEqual(outcomes(answer, "records"), ["recorded", NO_RIGHT[1], *[OUTSIDE[1]] * 3])
+        self.assertCountEqual(
+            outcomes(answer, "records"), ["recorded", NO_RIGHT[1], *[OUTSIDE[1]] * 3]
+        )
         self.assertEqual(town.refusal("/v1/claim?name=a.jsonl&owner=finance", body), NO_RIGHT)
         town.done("/v1/claim/C1/accept", {})
         self.assertEqual(town.refusal("/v1/claim/C0/accept", {}), OUTSIDE)
@@ -192,7 +224,9 @@ class Stations(unittest.TestCase):
             matter = village.done(f"/v1/archive/460000:{name}")["value"]["facts"]["matter"]
             self.assertEqual([matter["station"], matter["channel"]], stamp)
         for desk, change in (village, {}), (town, {"name": "460000:M3", "person": STRANGER}):
-            self.assertEqual(outcomes(desk.ask(path, lines(line | change)), "records"), [OUTSIDE[1]])
+            self.assertEqual(
+                outcomes(desk.ask(path, lines(line | change)), "records"), [OUTSIDE[1]]
+            )
         self.assertEqual(other.refusal("/v1/scans", scan | {"code": "M4"})[1], OUTSIDE[1])
 
     def test_a_program_names_the_unit_and_nobody_else_does(self):
@@ -205,9 +239,13 @@ class Stations(unittest.TestCase):
     def test_a_login_keeps_its_unit_until_the_administrator_removes_it(self):
         def log_in(*options):
             home = "--home", bureau.home
-            password = run("yilian-desk", "operator", "add", "A7", *home, "--roles", "keeper", *options)
+            password = run(
+                "yilian-desk", "operator", "add", "A7", *home, "--roles", "keeper", *options
+            )
             login = {"operator": "A7", "password": password}
-            return Desk(bureau.home, eventually(lambda: bureau.ask("/v1/sessions", login).body.get("token")))
+            return Desk(
+                bureau.home, eventually(lambda: bureau.ask("/v1/sessions", login).body.get("token"))
+            )
 
         self.assertEqual(log_in("--unit", "V2").done("/v1/desk")["unit"], "V2")
         self.assertIn("unit:V2", run("yilian-desk", "operator", "list", "--home", bureau.home))
@@ -219,12 +257,20 @@ class Stations(unittest.TestCase):
         log_in("--unit", "").done("/v1/persons", {"person": OWN})
 
     def test_a_community_enrols_a_newcomer_and_hands_them_to_another(self):
-        table = enrolments(f"{NEW},460106,V1,390", f"{VISITOR},460106,V2,390", f"{STRANGER},460106,V1,310")
-        self.assertCountEqual(outcomes(village.ask("/v1/account", table), "records"), ["recorded", *[OUTSIDE[1]] * 2])
+        table = enrolments(
+            f"{NEW},460106,V1,390", f"{VISITOR},460106,V2,390", f"{STRANGER},460106,V1,310"
+        )
+        self.assertCountEqual(
+            outcomes(village.ask("/v1/account", table), "records"), ["recorded", *[OUTSIDE[1]] * 2]
+        )
         self.assertEqual(village.refusal("/v1/persons", {"person": NEW}), OUTSIDE)
         table = enrolments(f"{NEW},460106,V1,390")
-        self.assertEqual(outcomes(village.ask("/v1/entries/confirm", table, **SECOND)), ["record.same_staff"])
-        self.assertEqual(outcomes(clerk("V1b", "V1").ask("/v1/entries/confirm", table, **SECOND)), ["confirmed"])
+        self.assertEqual(
+            outcomes(village.ask("/v1/entries/confirm", table, **SECOND)), ["record.same_staff"]
+        )
+        self.assertEqual(
+            outcomes(clerk("V1b", "V1").ask("/v1/entries/confirm", table, **SECOND)), ["confirmed"]
+        )
         key = village.done("/v1/persons", {"person": NEW})["account"]
 
         moves = f"身份证号,转出单位,转入单位\n{NEW},V1,V2\n".encode()
@@ -235,4 +281,7 @@ class Stations(unittest.TestCase):
         self.assertEqual(answer.body["rows"], [{"place": "", "account": key, "outcome": "moved"}])
         self.assertEqual(village.refusal(f"/v1/account/{key}"), OUTSIDE)
         old, new = other.done(f"/v1/account/{key}")["value"]["standings"]
-        self.assertEqual([old["status"], new["institution"], new["place"]], ["ENDED", "V2", "460107"])
+        self.assertEqual(
+            [old["status"], new["institution"], new["place"]], ["ENDED", "V2", "460107"]
+        )
+        self.assertEqual([event["key"] for event in eventually(lambda: taxed)], [key])

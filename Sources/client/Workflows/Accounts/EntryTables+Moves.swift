@@ -3,8 +3,9 @@ internal import Cryptography
 package import Documents
 internal import LedgerClient
 internal import LedgerModel
+internal import SwiftProtobuf
 internal import Wire
-internal import Wording
+package import Wording
 
 // Moves between communities (社区间转移). A community is a unit that enrolments name as their
 // institution. The sender proposes the new enrolment, and the receiver's `moveEnrolment` begins it.
@@ -52,7 +53,8 @@ extension EntryTables {
         throw Objection.usage("the table has more than \(rowsMax) rows: divide it")
       }
       let from = try row.date(Self.day)?.number
-      moves.append((person, Move(place: row.place, sender: units[0], receiver: units[1], from: from)))
+      moves.append(
+        (person, Move(place: row.place, sender: units[0], receiver: units[1], from: from)))
     }
     guard !moves.isEmpty else { throw Objection.usage("the table has no row below its headings") }
     let done = try await take(moves, at: \.move.place) { session, item in
@@ -89,9 +91,8 @@ extension EntryTables {
         else { return }
         names.insert(event.asset.key)
       })
-    let rows = try await take(names.sorted(), at: { _ in "" }) {
-      try await steps(of: move, with: $1, in: $0)
-    }
+    let rows = try await take(
+      names.sorted(), at: { _ in "" }, steps: { try await steps(of: move, with: $1, in: $0) })
     return Report(rows: rows)
   }
 

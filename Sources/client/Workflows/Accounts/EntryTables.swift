@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Clocks
 package import Documents
 internal import LedgerClient
 internal import LedgerModel
@@ -59,11 +60,14 @@ package struct EntryTables: Sendable {
   /// - Parameter region: The region code of rows that have none.
   package func confirm(_ source: ByteSource, region: String?, reason: String) async throws -> Report
   {
-    let (form, defaults) = (EnrolmentTable.form, RecordTable.Defaults(organisation: "", region: region))
+    let (form, defaults) = (
+      EnrolmentTable.form, RecordTable.Defaults(organisation: "", region: region)
+    )
     guard let file = try form.file(source) else {
       throw try form.sought.lack(in: source) ?? DocumentFault.unknownFile(places: [])
     }
-    var report = Report(notes: try form.survey(file, defaults, rowsMax: rowsMax).notes.map(Words.init(note:)))
+    var report = Report(
+      notes: try form.survey(file, defaults, rowsMax: rowsMax).notes.map(Words.init(note:)))
     var all: [HeadedRow] = []
     for table in file.tables {
       var rows = try table.rows()
@@ -71,7 +75,9 @@ package struct EntryTables: Sendable {
     }
     report.rows = try await take(all, at: \.place) { session, row in
       let record = try form.record(row, defaults)
-      guard let owner = record.persons.first?.owner, let entry = record.entry?.value as? AccountStanding else {
+      guard let owner = record.persons.first?.owner,
+        let entry = record.entry?.value as? AccountStanding
+      else {
         return []
       }
       return [try await confirm(entry, of: owner, at: row.place, reason, in: session)]

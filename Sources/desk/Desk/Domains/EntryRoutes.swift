@@ -1,6 +1,7 @@
 internal import BuiltinContracts
 internal import Documents
 internal import HTTPServer
+internal import LedgerClient
 internal import NetworkLayout
 internal import Wording
 internal import Workflows

@@ -57,7 +57,8 @@ struct EntryTableOptions: ParsableArguments {
     for note in report.notes { Terminal.error(note) }
     for row in report.rows {
       guard let fault = row.fault else { continue }
-      Terminal.print("refused", "\(row.place.isEmpty ? row.account ?? "" : row.place): \(fault.reason)")
+      Terminal.print(
+        "refused", "\(row.place.isEmpty ? row.account ?? "" : row.place): \(fault.reason)")
     }
     for outcome in EntryTables.Outcome.allCases {
       let count = report.rows.count { $0.outcome == outcome }

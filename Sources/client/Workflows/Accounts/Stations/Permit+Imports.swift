@@ -35,7 +35,9 @@ extension Permit {
   }
 
   private func checkEntry(of record: NewRecord) async throws {
-    guard let entry = record.entry?.value as? AccountStanding else { return try refuse(field: "body") }
+    guard let entry = record.entry?.value as? AccountStanding else {
+      return try refuse(field: "body")
+    }
     guard record.persons.allSatisfy({ $0.part == .person }) else {
       throw FileFault(Station.unitEntry, "unit")
     }

@@ -18,14 +18,14 @@ package struct Permit: Sendable {
   }
 
   package let station: Station
-  package let subject: Matter.Subject
+  package let subject: StationMatter.Subject
   private let operation: String
   var session: Session
 
   /// - Parameter operation: The name of a desk's route.
   package init(for operation: String, at unit: String, in session: Session) async throws {
     station = try await Station(unit, in: session)
-    guard let subject = Matter.subjects[operation], station.has(operation) else {
+    guard let subject = StationMatter.subjects[operation], station.has(operation) else {
       throw FileFault(Station.noRight, "matter", operation)
     }
     (self.subject, self.operation, self.session) = (subject, operation, session)
@@ -33,7 +33,7 @@ package struct Permit: Sendable {
 
   /// - Parameter kind: Of the entry or claim.
   func scope(_ kind: Int? = nil) throws(FileFault) -> Station.Scope {
-    try station.scope(of: Matter(operation: operation, kind: kind), on: session.today)
+    try station.scope(of: StationMatter(operation: operation, kind: kind), on: session.today)
   }
 
   /// Refuses a field that would reach beyond the station's persons, whatever its value.
@@ -142,7 +142,9 @@ package struct Permit: Sendable {
     guard !scope.isAll else { return }
     let values = try await visible(assets)
     try need(mayBeNew || values.count >= Set(assets).count)
-    for person in Set(values.map(\.person)) { try await check(accounts: person.map { [$0] } ?? [], scope) }
+    for person in Set(values.map(\.person)) {
+      try await check(accounts: person.map { [$0] } ?? [], scope)
+    }
   }
 
   func visible(_ asset: AssetID) async throws -> ProvenValue? { try await visible([asset]).first }
@@ -167,7 +169,9 @@ package struct Permit: Sendable {
 }
 
 extension ProvenValue {
-  fileprivate var person: String? { subjects?.subjects.first { $0.part == .person }?.tag.octets.hex }
+  fileprivate var person: String? {
+    subjects?.subjects.first { $0.part == .person }?.tag.octets.hex
+  }
 }
 
 extension Permit.EntryStep {

@@ -17,7 +17,7 @@ struct RightsTable: Sendable {
   private struct Row: Sendable {
     let roles: [String]
     let channels: [String]
-    let matters: [Matter]
+    let matters: [StationMatter]
     let reach: Reach
   }
 
@@ -55,19 +55,21 @@ struct RightsTable: Sendable {
     }
   }
 
-  func rights(of roles: [String], on channel: String) -> [Matter: Set<Reach>] {
-    var rights: [Matter: Set<Reach>] = [:]
-    for row in rows where row.channels.contains(channel) && row.roles.contains(where: roles.contains)
-    {
+  func rights(of roles: [String], on channel: String) -> [StationMatter: Set<Reach>] {
+    var rights: [StationMatter: Set<Reach>] = [:]
+    for row in rows
+    where row.channels.contains(channel) && row.roles.contains(where: roles.contains) {
       for matter in row.matters { rights[matter, default: []].insert(row.reach) }
     }
     return rights
   }
 
-  private static func matter(_ text: String, _ reach: Reach, in row: HeadedRow) throws -> Matter {
+  private static func matter(_ text: String, _ reach: Reach, in row: HeadedRow) throws
+    -> StationMatter
+  {
     let parts = text.split(maxSplits: 1) { "/／".contains($0) }.map(String.init)
-    var found = Matter(operation: parts.first ?? "")
-    guard let subject = Matter.subjects[found.operation] else {
+    var found = StationMatter(operation: parts.first ?? "")
+    guard let subject = StationMatter.subjects[found.operation] else {
       throw row.unknown(text, in: matter, accepted: "a route that stations can have: findPerson, …")
     }
     if case .everybody = subject, reach != .all {
@@ -87,9 +89,9 @@ extension RightsTable {
   /// The table of the region, or else of its city, or else of its province.
   static func inForce(in region: String, _ session: Session) async throws -> RightsTable? {
     let regions = [region, region.prefix(4) + "00", region.prefix(2) + "0000"]
-    let newest = try await session.each(of: regions) { try await newest(of: $1, $0) }
+    let found = try await session.each(of: regions) { try await newest(of: $1, $0) }
     // An older or wider table may give more, so none takes the place of one that has ended.
-    guard let (name, rule) = newest.compactMap(\.self).first, rule.status == .inForce,
+    guard let (name, rule) = found.compactMap(\.self).first, rule.status == .inForce,
       rule.facts.untilDate == 0 || session.today.number <= rule.facts.untilDate,
       let file = try await session.ledger.documents(of: Publications.asset(name), rule.head).first
     else { return nil }
@@ -103,7 +105,8 @@ extension RightsTable {
     guard let match = name.wholeMatch(of: #/([0-9]{6}):RIGHTS-([0-9]+)/#) else { return }
     let (region, number) = (String(match.1), Int(match.2) ?? 0)
     guard facts.sort == .rule, 1...numberMax ~= number, name == Self.name(number, of: region) else {
-      throw Objection.usage("a table of rights has the sort rule and a number from 1 to \(numberMax)")
+      throw Objection.usage(
+        "a table of rights has the sort rule and a number from 1 to \(numberMax)")
     }
     _ = try RightsTable(documents.first ?? [])
     let former = Self.name(number - 1, of: region)

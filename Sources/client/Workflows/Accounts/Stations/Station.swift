@@ -21,7 +21,8 @@ package struct Station: Sendable {
     "station.not_admitted",
     "the unit needs exactly one station entry in force, whose scope is its channel: ask its bureau")
   static let noAgreement: Refusal.Code = Refusal.Code(
-    "station.no_agreement", "none of the unit's agreements is in force: ask its bureau to renew one")
+    "station.no_agreement", "none of the unit's agreements is in force: ask its bureau to renew one"
+  )
   static let noRule: Refusal.Code = Refusal.Code(
     "station.no_rule",
     "the unit's region has no table of rights in force: publish and approve the next one")
@@ -37,7 +38,7 @@ package struct Station: Sendable {
   package let unit: String
   package let channel: String
   let region: String
-  private let rights: [Matter: Set<RightsTable.Reach>]
+  private let rights: [StationMatter: Set<RightsTable.Reach>]
 
   /// Reads the unit's entries and its region's table of rights.
   /// - Throws: A `FileFault` for a unit that may not work today.
@@ -67,9 +68,11 @@ package struct Station: Sendable {
   }
 
   /// Whether it has an operation, for any kind of entry or claim.
-  package func has(_ operation: String) -> Bool { rights.keys.contains { $0.operation == operation } }
+  package func has(_ operation: String) -> Bool {
+    rights.keys.contains { $0.operation == operation }
+  }
 
-  func scope(of matter: Matter, on day: CalendarDate) throws(FileFault) -> Scope {
+  func scope(of matter: StationMatter, on day: CalendarDate) throws(FileFault) -> Scope {
     guard let reaches = rights[matter] else { throw FileFault(Self.noRight, "matter", "\(matter)") }
     return Scope(unit: unit, region: region, reaches: reaches, today: day.number)
   }
@@ -99,7 +102,9 @@ extension Station.Scope {
 
 extension AccountStanding {
   /// Whether it is in force on a day, or will be: residents enrol months before their year.
-  func holds(from day: UInt32) -> Bool { status == .inForce && (untilDate == 0 || day <= untilDate) }
+  func holds(from day: UInt32) -> Bool {
+    status == .inForce && (untilDate == 0 || day <= untilDate)
+  }
 
   /// - Parameter unit: A normalised code.
   func isOf(_ unit: String) -> Bool { !unit.isEmpty && BlindIndex.normalised(institution) == unit }

@@ -4,7 +4,7 @@ internal import SwiftProtobuf
 /// A matter (事项) of a station: a desk's operation, with the kind of entry or claim that it handles.
 ///
 /// - Source: docs/spec/41-desk.md, "Stations".
-package struct Matter: Hashable, Sendable, CustomStringConvertible {
+package struct StationMatter: Hashable, Sendable, CustomStringConvertible {
   /// How the persons whom an operation concerns are found.
   package enum Subject: Sendable {
     /// It concerns no person.
@@ -34,29 +34,29 @@ package struct Matter: Hashable, Sendable, CustomStringConvertible {
   /// All operations that a station can be given. A route that is not named here is closed to it.
   package static let subjects: [String: Subject] = {
     var all: [String: Subject] = [:]
-    func add(_ subject: Subject, _ prefix: String, _ endings: String...) {
+    func offer(_ subject: Subject, _ prefix: String, _ endings: String...) {
       for ending in endings { all[prefix + ending] = subject }
     }
-    add(.nobody, "publication", "Search", "Show", "Trail", "Open", "Rows")
-    add(.nobody, "", "accountTemplate", "claimTemplate", "tablePreview")
-    add(.everybody, "", "report", "reportRows", "changes")
-    add(.owner, "", "findPerson", "personYear", "sendSmsCode", "checkPerson", "claimPayer")
-    add(.newcomer, "", "openAccount")
+    offer(.nobody, "publication", "Search", "Show", "Trail", "Open", "Rows")
+    offer(.nobody, "", "accountTemplate", "claimTemplate", "tablePreview")
+    offer(.everybody, "", "report", "reportRows", "changes")
+    offer(.owner, "", "findPerson", "personYear", "sendSmsCode", "checkPerson", "claimPayer")
+    offer(.newcomer, "", "openAccount")
     for kind in ["account", "archive", "claim", "invoice", "settlement"] {
-      add(.everybody, kind, "Search", "Export", "Totals")
-      add(.record(kind: kind), kind, "Show", "Trail", "Open", "Certificate")
-      if kind != "account" { add(.list, kind, "ListPerson") }
+      offer(.everybody, kind, "Search", "Export", "Totals")
+      offer(.record(kind: kind), kind, "Show", "Trail", "Open", "Certificate")
+      if kind != "account" { offer(.list, kind, "ListPerson") }
     }
     for kind in ["archive", "invoice", "settlement"] {
-      add(.record(kind: kind), kind, "Layout", "Preview")
+      offer(.record(kind: kind), kind, "Layout", "Preview")
     }
-    add(.account, "account", "Name", "CheckIdentity", "AddTag", "EndTag")
-    add(.entry, "account", "SetStanding", "ConfirmStanding", "EndStanding")
-    add(.claim, "claim", "Accept", "Assess", "Grant", "Papers", "Pass", "Review", "Return")
-    add(.claim, "claim", "Withdraw")
-    add(.application, "claim", "Calculate", "Make")
-    add(.rows, "", "accountImport", "confirmEntries", "moveEnrolments", "claimImport")
-    add(.rows, "", "archiveImport", "fileScans")
+    offer(.account, "account", "Name", "CheckIdentity", "AddTag", "EndTag")
+    offer(.entry, "account", "SetStanding", "ConfirmStanding", "EndStanding")
+    offer(.claim, "claim", "Accept", "Assess", "Grant", "Papers", "Pass", "Review", "Return")
+    offer(.claim, "claim", "Withdraw")
+    offer(.application, "claim", "Calculate", "Make")
+    offer(.rows, "", "accountImport", "confirmEntries", "moveEnrolments", "claimImport")
+    offer(.rows, "", "archiveImport", "fileScans")
     return all
   }()
 
