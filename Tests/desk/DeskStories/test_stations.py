@@ -58,7 +58,7 @@ def setUpModule():
         STRANGER: enrol(STRANGER, "460107", "V2", "390"),
     }
     world.yilian("invoice", "import", *FIXTURES.glob("invoices/0005-*"))
-    world.yilian("invoice", "authorise", *INVOICE.split(":"), "--grantee", "insurance")
+    world.yilian("invoice", "authorise", *INVOICE.split(":"), "--grantee", "insurance", "--as", "finance")
     world.yilian("settlement", "import", FIXTURES / "settlements")
 
 
@@ -197,9 +197,9 @@ class Stations(unittest.TestCase):
             outcomes(answer, "records"), ["recorded", NO_RIGHT[1], *[OUTSIDE[1]] * 3]
         )
         self.assertEqual(town.refusal("/v1/claim?name=a.jsonl&owner=finance", body), NO_RIGHT)
-        town.done("/v1/claim/C1/accept", {})
-        self.assertEqual(town.refusal("/v1/claim/C0/accept", {}), OUTSIDE)
-        self.assertEqual(town.refusal("/v1/claim/C0"), OUTSIDE)
+        town.done("/v1/claim/460000:C1/accept", {})
+        self.assertEqual(town.refusal("/v1/claim/460000:C0/accept", {}), OUTSIDE)
+        self.assertEqual(town.refusal("/v1/claim/460000:C0"), OUTSIDE)
         for name, person, status in ("C5", OWN, 200), ("C5", STRANGER, 403), ("C0", OWN, 403):
             application = {
                 "applicant": {"name": "周伟", "identityNumber": person},
