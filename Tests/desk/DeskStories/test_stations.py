@@ -58,7 +58,9 @@ def setUpModule():
         STRANGER: enrol(STRANGER, "460107", "V2", "390"),
     }
     world.yilian("invoice", "import", *FIXTURES.glob("invoices/0005-*"))
-    world.yilian("invoice", "authorise", *INVOICE.split(":"), "--grantee", "insurance", "--as", "finance")
+    world.yilian(
+        "invoice", "authorise", *INVOICE.split(":"), "--grantee", "insurance", "--as", "finance"
+    )
     world.yilian("settlement", "import", FIXTURES / "settlements")
 
 
