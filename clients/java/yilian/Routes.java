@@ -1638,6 +1638,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/entries/confirm. Confirms the entries of a table of enrolments, if they wait as
+   * the rows have them.
+   */
+  public JsonObject confirmEntries(byte[] file)
+      throws NotProven, Refused, Unanswered {
+    return confirmEntries(file, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/entries/confirm. Confirms the entries of a table of enrolments, if they wait as
+   * the rows have them.
+   */
+  public JsonObject confirmEntries(byte[] file, Map<String, ?> parameters, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "entries/confirm", "", file, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/restore/confirm. Confirms the staff list of a restored desk. The second manager
    * unlocks the logins.
    */
@@ -2896,6 +2914,24 @@ public final class Routes {
   public JsonObject monthShow(String key, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "months/{key}", key, null, parameters, null);
+  }
+
+  /**
+   * POST /v1/entries/move. Proposes or completes moves between units: those of a table, or with
+   * `unit`, `to` and an empty body those of all its persons.
+   */
+  public JsonObject moveEnrolments(byte[] file)
+      throws NotProven, Refused, Unanswered {
+    return moveEnrolments(file, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/entries/move. Proposes or completes moves between units: those of a table, or with
+   * `unit`, `to` and an empty body those of all its persons.
+   */
+  public JsonObject moveEnrolments(byte[] file, Map<String, ?> parameters, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "entries/move", "", file, parameters, Caller.once(idempotencyKey));
   }
 
   /**

@@ -456,6 +456,10 @@ export class Routes {
     return this.#caller.json('POST', 'staff/{key}/confirm', { key, fields });
   }
 
+  confirmEntries(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'entries/confirm', { file, parameters, idempotencyKey, once: true });
+  }
+
   confirmStaff(fields) {
     return this.#caller.json('POST', 'restore/confirm', { fields });
   }
@@ -810,6 +814,10 @@ export class Routes {
 
   monthShow(key, parameters) {
     return this.#caller.json('GET', 'months/{key}', { key, parameters });
+  }
+
+  moveEnrolments(file, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'entries/move', { file, parameters, idempotencyKey, once: true });
   }
 
   network() {

@@ -553,6 +553,11 @@ class Routes:
         second half, or drops it."""
         return self._caller.json("POST", "staff/{key}/confirm", key=key, fields=fields)
 
+    def confirm_entries(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/entries/confirm. Confirms the entries of a table of enrolments, if they wait as
+        the rows have them."""
+        return self._caller.json("POST", "entries/confirm", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
     def confirm_staff(self, fields: typed.ConfirmStaff | dict) -> dict:
         """POST /v1/restore/confirm. Confirms the staff list of a restored desk. The second manager
         unlocks the logins."""
@@ -963,6 +968,11 @@ class Routes:
     def month_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ."""
         return self._caller.json("GET", "months/{key}", key=key, parameters=parameters)
+
+    def move_enrolments(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/entries/move. Proposes or completes moves between units: those of a table, or
+        with `unit`, `to` and an empty body those of all its persons."""
+        return self._caller.json("POST", "entries/move", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def network(self) -> dict:
         """GET /v1/network. The status that the nodes report, now and each minute of the last day.
