@@ -37,6 +37,8 @@ import Wording
       )
     case .account:
       ("身份证号,统筹区,险种,开始日期", "\(person),460100,310,2025-01-01", "\(person),460100,310,2025-01-01")
+    case .moves: ("身份证号,转出单位,转入单位", "\(person),A,B", "\(person),A,C")
+    case .rights: ("角色,渠道,事项,范围", "经办,镇街端,findPerson,本单位", "经办,镇街端,events,全部")
     case .payees: ("进账单号,受理单号,收款人,收款账号,金额", MemoryChain.row(1), "P2,C2,N2,1234567,5")
     case .answer: ("收款账号,收款人,币种,处理结果,金额", "\(account),N1,人民币,成功,101", "\(account),N1,美元,成功,101")
     case .catalogue: ("目录编码,名称,收费项目等级", "XA01,示例药,甲", "XA02,示例药,丁")
@@ -101,7 +103,7 @@ import Wording
     }
     let known: Set = [
       "CatalogueReader", "ClaimTable", "EnrolmentTable", "MeaningTable", "PaperTable", "PayeeTable",
-      "PaymentTable",
+      "PaymentTable", "MoveTable", "RightsTable",
       "PolicyTable", "RecordTable", "SettlementLine", "WholeMonth+Paying",
     ]
     let names = found.map { URL(filePath: $0).deletingPathExtension().lastPathComponent }
@@ -262,6 +264,12 @@ import Wording
     switch kind {
     case .claim: try await record(Claims.self, folder).forEach(said)
     case .account: try await record(Accounts.self, folder).forEach(said)
+    case .moves:
+      try await EntryTables(in: session, by: nil).move(ByteSource(file, choices: TableChoices()))
+        .notes.forEach(said)
+    case .rights:
+      let facts = PublicationFacts(.rule, title: "示例", document: "", from: day.number, until: 0)
+      _ = try await session.publish("460000:RIGHTS-1", facts, documents: [file])
     case .payees:
       try await session.generate(
         batch: "460000:B1", from: file, BatchTerms(bank: "bank", payer: MemoryChain.payer))

@@ -185,7 +185,12 @@ class Stations(unittest.TestCase):
             }
             return {"name": f"460000:{number}", "person": person, "facts": facts}
 
-        bureau.done("/v1/claim?name=a.jsonl", lines(claim("C0", STRANGER)))
+        bureau.done("/v1/claim?name=a.jsonl", lines(claim("C0", STRANGER) | {"applicant": OWN}))
+        listed = f"/v1/lists/claim.person/{keys[OWN]}:2025"
+        self.assertEqual([len(desk.done(listed)["records"]) for desk in (bureau, town)], [1, 0])
+        self.assertLess(
+            len(str(town.done(listed)["proofs"])), len(str(bureau.done(listed)["proofs"]))
+        )
         foreign = bureau.done(f"/v1/lists/settlement.person/{keys[STRANGER]}:2025")["records"][0]
         body = lines(
             claim("C1", OWN),

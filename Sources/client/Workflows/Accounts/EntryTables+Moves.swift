@@ -10,14 +10,7 @@ package import Wording
 // Moves between communities (社区间转移). A community is a unit that enrolments name as their
 // institution. The sender proposes the new enrolment, and the receiver's `moveEnrolment` begins it.
 extension EntryTables {
-  private struct Move: Sendable {
-    var place: String = ""
-    /// Normalised codes of units.
-    let sender: String
-    let receiver: String
-    /// The first day at the receiver; `nil` for the day of the proposal.
-    let from: UInt32?
-  }
+  private typealias Move = MoveTable.Move
 
   private static let notInUnit: Refusal.Code = Refusal.Code(
     "account.not_in_unit", "the person is not enrolled in the sending unit: check the row")
@@ -26,45 +19,17 @@ extension EntryTables {
   private static let outsideEnrolment: Refusal.Code = Refusal.Code(
     "account.outside_enrolment", "the day of the move is outside the enrolment: give one within it")
 
-  private static let person: TableColumn = TableColumn("身份证号", "person")
-  private static let sender: TableColumn = TableColumn("转出单位", "转出社区", "sender")
-  private static let receiver: TableColumn = TableColumn("转入单位", "转入社区", "receiver")
-  private static let day: TableColumn = TableColumn("转移日期", "date")
-
-  /// Proposes or completes the moves of a table. A faulty cell refuses all of it.
+  /// Proposes or completes the moves of a table.
   package func move(_ source: ByteSource) async throws -> Report {
-    let others = [Self.sender, Self.receiver]
-    guard
-      let table = try HeadedTable.one(in: source, with: Self.person, beside: others + [Self.day])
-    else { throw Objection.usage("the file is no table with the columns 身份证号, 转出单位 and 转入单位") }
-    try table.need(others)
-    var (moves, seen) = ([(person: String, move: Move)](), Set<[String]>())
-    var rows = try table.rows()
-    while let row = try rows.next() {
-      let person = try row.need(Self.person, row.code(Self.person))
-      let units = try others.map { try BlindIndex.normalised(row.need($0, row.code($0))) }
-      guard units[0] != units[1] else {
-        throw row.unknown(units[1], in: Self.receiver, accepted: "another unit than the sender")
-      }
-      guard seen.insert([BlindIndex.normalised(person), units[0]]).inserted else {
-        throw row.unknown(person, in: Self.person, accepted: "one row for each person")
-      }
-      guard moves.count < rowsMax else {
-        throw Objection.usage("the table has more than \(rowsMax) rows: divide it")
-      }
-      let from = try row.date(Self.day)?.number
-      moves.append(
-        (person, Move(place: row.place, sender: units[0], receiver: units[1], from: from)))
-    }
-    guard !moves.isEmpty else { throw Objection.usage("the table has no row below its headings") }
-    let done = try await take(moves, at: \.move.place) { session, item in
+    let table = try MoveTable(source, rowsMax: rowsMax)
+    let done = try await take(table.moves, at: \.move.place) { session, item in
       let name = try await session.account(of: .person(item.person))
       let found = try await steps(of: item.move, with: name, in: session)
       guard found.isEmpty else { return found }
       try permit?.need(false)
       throw FileFault(Self.notInUnit, "unit", item.move.sender)
     }
-    return Report(rows: done, notes: (table.notes + rows.notes).map(Words.init(note:)))
+    return Report(rows: done, notes: table.notes.map(Words.init(note:)))
   }
 
   /// Proposes or completes the moves of all persons of a unit. They are found in the node's log.

@@ -56,7 +56,7 @@ package struct EntryTables: Sendable {
     self.person = person
   }
 
-  /// Confirms the entries of a table that `account import` reads, if they wait as the rows have them.
+  /// Confirms the entries of an import's table that wait as their rows have them.
   /// - Parameter region: The region code of rows that have none.
   package func confirm(_ source: ByteSource, region: String?, reason: String) async throws -> Report
   {

@@ -6,11 +6,14 @@ internal import Wording
 package enum TableKind: String, CaseIterable, Sendable {
   case claim, account, payees, answer, catalogue, policy, paper, settlements
   case claimPayees, monthPayees, claimList, codes
+  case moves, rights
 
   package var sought: SoughtTable {
     switch self {
     case .claim: ClaimTable.form.sought
     case .account: EnrolmentTable.form.sought
+    case .moves: MoveTable.sought
+    case .rights: RightsTable.sought
     case .payees: PayeeTable.sought
     case .answer: .bankAnswer
     case .catalogue: .catalogue
@@ -36,6 +39,8 @@ package enum TableKind: String, CaseIterable, Sendable {
     switch self {
     case .claim: return try ClaimTable.form.read(source, options)
     case .account: return try EnrolmentTable.form.read(source, options)
+    case .moves: reading.notes = try MoveTable(source, rowsMax: options.rowsMax).notes
+    case .rights: reading.notes = try RightsTable(source).notes
     case .catalogue: return try ItemsFile(source, named: name, as: [.catalogue], options).reading
     case .policy: return try ItemsFile(source, named: name, as: [.policy], options).reading
     case .codes:

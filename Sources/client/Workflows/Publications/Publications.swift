@@ -51,7 +51,7 @@ extension Session {
   package func publish(
     _ name: String, _ facts: PublicationFacts, documents: [[UInt8]], by person: String = ""
   ) async throws -> Plan {
-    try await RightsTable.check(name, facts, documents, on: ledger)
+    try await RightsTable.check(name, facts, documents, in: self)
     let known = try await ledger.record(Publications.asset(name)).record
     var put = PublicationPut()
     put.facts = facts

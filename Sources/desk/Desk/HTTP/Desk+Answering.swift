@@ -123,7 +123,8 @@ extension Desk {
     }
     let post = try route.isOfBureau ? self : post(of: user, for: request)
     let key = try await post.wholeKey(key, in: route)
-    let call = try await post.gate(Call(request, to: route, by: user, key: key, body: body), of: route)
+    let call = try await post.gate(
+      Call(request, to: route, by: user, key: key, body: body), of: route)
     func answer(_ call: Call) async throws -> WebResponse {
       try await post.checkNumbered(user, for: route)
       try await checkOnePost(call, of: route, at: post)

@@ -128,9 +128,9 @@ struct MoveEnrolment: RegistrarCommand {
     commandName: "move",
     abstract: "Moves enrolments to another region, or between communities (转移).",
     discussion: """
-      With --person, it ends an enrolment and begins the one that the new region proposed. A table, \
-      or --unit for all of its persons, proposes moves between units; another member completes them \
-      with the same command.
+      With --person, it ends an enrolment and begins the one that the new region proposed. A \
+      table, or --unit for all of its persons, proposes moves between units; another member \
+      completes them with the same command.
       """)
 
   @Argument(help: "A table with 身份证号, 转出单位, 转入单位 and perhaps 转移日期.")

@@ -30,11 +30,16 @@ struct RightsTable: Sendable {
   private static let numberMax: Int = 1_024
   private static let numbersAtOnce: Int = 8
 
-  private var rows: [Row] = []
+  static let sought: SoughtTable = SoughtTable(
+    [role, channel, matter, reach], needing: [role, channel, matter, reach])
 
-  init(_ file: [UInt8]) throws {
-    let (source, others) = (ByteSource(file), [Self.channel, Self.matter, Self.reach])
+  private var rows: [Row] = []
+  private(set) var notes: [Note] = []
+
+  init(_ source: ByteSource) throws {
+    let others = [Self.channel, Self.matter, Self.reach]
     guard let table = try HeadedTable.one(in: source, with: Self.role, beside: others) else {
+      if let fault = try Self.sought.lack(in: source) { throw fault }
       throw Objection.usage("the first document is no table with the columns 角色, 渠道, 事项 and 范围")
     }
     try table.need(others)
@@ -53,6 +58,7 @@ struct RightsTable: Sendable {
       try rows.append(
         Row(roles: list(Self.role), channels: list(Self.channel), matters: matters, reach: reach))
     }
+    notes = table.notes + all.notes
   }
 
   func rights(of roles: [String], on channel: String) -> [StationMatter: Set<Reach>] {
@@ -95,12 +101,12 @@ extension RightsTable {
       rule.facts.untilDate == 0 || session.today.number <= rule.facts.untilDate,
       let file = try await session.ledger.documents(of: Publications.asset(name), rule.head).first
     else { return nil }
-    return try RightsTable(file)
+    return try RightsTable(ByteSource(file, choices: TableChoices()))
   }
 
   /// Refuses a publication with the name of a table of rights that no desk could use.
   static func check(
-    _ name: String, _ facts: PublicationFacts, _ documents: [[UInt8]], on ledger: RemoteLedger
+    _ name: String, _ facts: PublicationFacts, _ documents: [[UInt8]], in session: Session
   ) async throws {
     guard let match = name.wholeMatch(of: #/([0-9]{6}):RIGHTS-([0-9]+)/#) else { return }
     let (region, number) = (String(match.1), Int(match.2) ?? 0)
@@ -108,9 +114,11 @@ extension RightsTable {
       throw Objection.usage(
         "a table of rights has the sort rule and a number from 1 to \(numberMax)")
     }
-    _ = try RightsTable(documents.first ?? [])
+    let table = try RightsTable(ByteSource(documents.first ?? [], choices: TableChoices()))
+    for note in table.notes { session.notify(Words(note: note)) }
     let former = Self.name(number - 1, of: region)
-    guard number > 1, try await ledger.record(Publications.asset(former)).record == nil else {
+    guard number > 1, try await session.ledger.record(Publications.asset(former)).record == nil
+    else {
       return
     }
     throw Objection("there is no \(former): number the tables of rights without a gap")
