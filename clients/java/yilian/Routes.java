@@ -4329,7 +4329,7 @@ public final class Routes {
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-   * claimPayees, monthPayees, claimList, codes.
+   * claimPayees, monthPayees, claimList, codes, moves, rights.
    */
   public JsonObject tablePreview(String key, byte[] file)
       throws NotProven, Refused, Unanswered {
@@ -4339,7 +4339,7 @@ public final class Routes {
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-   * claimPayees, monthPayees, claimList, codes.
+   * claimPayees, monthPayees, claimList, codes, moves, rights.
    */
   public JsonObject tablePreview(String key, byte[] file, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {

@@ -1414,7 +1414,7 @@ export class Routes {
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-   * claimPayees, monthPayees, claimList, codes.
+   * claimPayees, monthPayees, claimList, codes, moves, rights.
    */
   tablePreview(key: string, file: Uint8Array, parameters?: { 'cells'?: 'visible' | 'all'; 'class'?: string; 'classBPercent'?: number; 'column'?: string; 'fromDate'?: number; 'only'?: string; 'place'?: string }): Promise<{ 'columns'?: Array<{ 'letter'?: string; 'name'?: string; 'needed'?: boolean }>; 'count'?: number; 'fault'?: Problem; 'headings'?: Array<string>; 'notes'?: Array<string>; 'reason'?: string; 'rows'?: Array<Array<string>> }>;
   /**

@@ -1453,7 +1453,7 @@ class Routes:
     def table_preview(self, key: str, file: bytes, parameters: dict | None = None) -> dict:
         """POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
         its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-        claimPayees, monthPayees, claimList, codes."""
+        claimPayees, monthPayees, claimList, codes, moves, rights."""
         return self._caller.json("POST", "tables/{key}", key=key, file=file, parameters=parameters)
 
     def todos(self) -> dict:
