@@ -55,6 +55,7 @@ extension Session {
     _ name: String, _ facts: PublicationFacts, documents: [[UInt8]], by person: String = ""
   ) async throws -> Plan {
     try checkPlan(name, facts, documents: documents)
+    try await RightsTable.check(name, facts, documents, in: self)
     let known = try await ledger.record(Publications.asset(name)).record
     var put = PublicationPut()
     put.facts = facts

@@ -170,6 +170,9 @@ extension Importer {
       var reading = Domain.Reading()
       for option in options where try !option.isFlag || call.flag(option.name) {
         if let text = call.query[option.name]?.text, !text.isEmpty { option.set(&reading, text) }
+        if option.name == "channel", let permit = call.permit {
+          option.set(&reading, permit.station.channel)
+        }
       }
       var rows: [Row] = []
       var records = RecordImport(
@@ -177,6 +180,7 @@ extension Importer {
           ledger, as: desk.identity, owner: call.query["owner"]?.text, person: call.user.person,
           updates: call.flag("update")))
       (records.rowsLeft, records.clock) = (Desk.most.files, desk.session.clock)
+      records.permit = call.permit
       // Notes on a table go with the next verdict.
       var tableNotes: [String] = []
       records.tableNoted = { tableNotes.append("\($1)") }

@@ -78,6 +78,9 @@ struct MonthOptions: ParsableArguments {
         Terminal.print(
           finding.verdict.words, "\(records.joined(separator: " ")): \(finding.reason)")
       }
+      if row.outsideAgreement > 1 {
+        Terminal.print("no agreement", "\(party): \(row.outsideAgreement) settlements in all")
+      }
       if !row.isFurther { showLeftOut(of: row, party) }
       for note in row.notes { Terminal.print("to do", "\(party): \(note)") }
       if row.setOffFen > 0 {
@@ -152,6 +155,7 @@ extension MonthRow.Finding.Verdict {
     case .differs: "differ"
     case .notCompared: "not compared"
     case .unknownAtOrigin: "to do"
+    case .outsideAgreement: "no agreement"
     }
   }
 }
