@@ -53,6 +53,12 @@ public struct BlindIndex: Sendable {
     Array(tag(.blindPerson, [6] + Array(claim.utf8)).bytes.suffix(16))
   }
 
+  /// A commitment to fields of a standing payee: HMAC(key, domain ‖ 8 ‖ each field ‖ 0), its last
+  /// 16 bytes.
+  package func standingPayee(_ fields: [String]) -> [UInt8] {
+    Array(tag(.blindPerson, [8] + fields.flatMap { Array($0.utf8) + [0] }).bytes.suffix(16))
+  }
+
   /// I37. The tag of a paper invoice's typed file. No printed elements begin with this byte.
   package func paper(_ file: [UInt8]) -> Digest { tag(.blindElements, [1] + file) }
 

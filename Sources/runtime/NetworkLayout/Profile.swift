@@ -49,6 +49,7 @@ package enum Profile: String, Codable, Sendable {
     let own =
       [rule(province, "publication", nil, "异地结算")]
       + settlementRules(of: province, for: others) + [rule(province, "claim", nil, "报销进度")]
+      + [rule(province, "voucher", nil, "电子结算凭证上报")]
     let passed = [
       ChainsManifest.Ground(chain: hub, recipient: speaker, purpose: "异地报销", onApplication: true),
       rule(hub, "publication", nil, "异地结算"), rule(hub, "voucher", region, "异地报销"),
@@ -58,6 +59,21 @@ package enum Profile: String, Codable, Sendable {
     return ChainsManifest.Channel(
       id: "\(province)-\(hub)", chains: [province, hub], messageTypes: messageTypes, window: 1_024,
       maxTimeoutHours: 168, grounds: own + passed)
+  }
+
+  /// The channel on which a province's archives go to its government's chain (政务链).
+  /// - Parameter recipient: The member there who gets them.
+  package static func archiveChannel(
+    from province: String, to government: String, recipient: String
+  )
+    -> ChainsManifest.Channel
+  {
+    let rule = ChainsManifest.Ground(
+      kind: "archive", chain: province, recipient: recipient, purpose: "参保档案共享")
+    return ChainsManifest.Channel(
+      id: "\(province)-\(government)", chains: [province, government],
+      messageTypes: ["archive.put", "archive.revoke", "notice"], window: 1_024,
+      maxTimeoutHours: 168, grounds: [rule])
   }
 
   /// The rules by which a province tells others of their insured persons' settlements.
@@ -78,7 +94,11 @@ package enum Profile: String, Codable, Sendable {
           id: bureau.organisation, name: bureau.name ?? bureau.organisation, region: bureau.region)
       ], members: members(of: bureau, over: channel))
     let prefix = String(bureau.region.prefix(2))
-    let ranges = [("claim", prefix), ("statement", prefix), ("agency", ""), ("fund", prefix)]
+    // The bureau speaks for each hospital (H) and pharmacy (P) until a decision names another.
+    let ranges = [
+      ("claim", prefix), ("statement", prefix), ("agency", ""), ("fund", prefix),
+      ("institution", "H\(prefix)"), ("institution", "P\(prefix)"),
+    ]
     participants.registers = (self == .province ? ranges : []).map {
       Participants.Register(kind: $0, prefix: $1, organisation: bureau.organisation)
     }
@@ -111,7 +131,7 @@ package enum Profile: String, Codable, Sendable {
         post: "受理岗",
         flows: [
           "attribute", "compare", "sync", "feedback", "queries", "filings", "postings",
-          "applications",
+          "applications", "vouchers",
         ], partners: hub),
       member("review-1", ["reviewer", "handler", "publisher", "archivist"], post: "审核一岗"),
       member("review-2", ["reviewer"], post: "审核二岗"),
@@ -128,16 +148,18 @@ package enum Profile: String, Codable, Sendable {
 extension ChainsManifest {
   /// The part of a nation that one chain knows from cards.
   /// - Parameters:
+  ///   - hub: `nil` if the channel is all that links its chains.
   ///   - channel: The one channel whose terms are known.
   ///   - routers: The names of the routers at its other end, with their chain.
   package init(
-    hub: String, around others: [String], channel: Channel, routers: [(name: String, chain: String)]
+    hub: String?, around others: [String], channel: Channel,
+    routers: [(name: String, chain: String)]
   ) {
     let further = others.filter { !channel.chains.contains($0) }.map {
-      Channel(id: "", chains: [$0, hub], messageTypes: [], window: 0, maxTimeoutHours: 0)
+      Channel(id: "", chains: [$0, hub ?? ""], messageTypes: [], window: 0, maxTimeoutHours: 0)
     }
     self.init(
-      chains: ([hub] + others).map { Chain(name: $0, suite: "", nodes: 0) },
+      chains: ([hub].compactMap(\.self) + others).map { Chain(name: $0, suite: "", nodes: 0) },
       routers: routers.map { Router(name: $0.name, chain: $0.chain, member: "") },
       channels: [channel] + further, hub: hub)
   }

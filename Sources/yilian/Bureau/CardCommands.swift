@@ -129,17 +129,28 @@ struct AdmitProvince: LedgerCommand {
     discussion: """
       The hub opens a channel, and tells its running routers and desk. Another chain takes the \
       province's records through the hub, and adds to its sharing rules. Completed steps are \
-      skipped.
+      skipped. With --archives, a province and its government's chain (政务链) each admit the \
+      other.
       """)
 
   @OptionGroup var given: CardOptions
   @OptionGroup var connection: ConnectionOptions
+  @Option(
+    help: ArgumentHelp(
+      "Send the province's archives to this member of the government's chain.", valueName: "member")
+  )
+  var archives: String?
   @Option(help: "This chain's channel to the hub, if it reaches no chain through the hub yet.")
   var through: String?
 
   func run(on ledger: RemoteLedger) async throws {
     let card = try given.card()
-    let links = try await CardLinks(admitting: card, on: ledger, through: through, nowMs: nowMs())
+    let links =
+      if let archives {
+        try await CardLinks(sharingArchivesWith: card, to: archives, on: ledger, nowMs: nowMs())
+      } else {
+        try await CardLinks(admitting: card, on: ledger, through: through, nowMs: nowMs())
+      }
     guard try await given.decide(links, on: ledger, connection), let channel = links.channel else {
       return
     }

@@ -16,7 +16,7 @@ import Wire
   private static let withoutMoney = """
     governance: withdraw reportEquivocation
     relay: skip giveUp decide open lapse blame recognise revoke dispute
-    account: attach openForRecord addTag endTag checkIdentity endStanding moveEnrolment
+    account: attach openForRecord addTag endTag checkIdentity moveEnrolment
     account: shareStanding adoptFiling close annul
     authorisation: request issueCode approve accept refuse hit revoke
     invoice: putDetail print lock unlock reportPayment ask reply removeReader matchPayer
@@ -24,7 +24,7 @@ import Wire
     settlement: attach confirm addReader removeReader
     publication: discard adopt
     statement: confirm dispute withdraw annul addReader removeReader attribute
-    archive: put update check transfer revoke annul adopt addReader removeReader attribute
+    archive: check transfer revoke annul adopt removeReader attribute
     claim: adopt removeReader attribute
     fund: reconcile setBudget annul removeReader
     message: notice notice.confirmed identity.revoke invoice.refuse invoice.check invoice.feedback
@@ -86,6 +86,8 @@ import Wire
     try await rareEnds()
     try await CorrectionTests().furtherInvoice()
     try await PolicyChangeTests().alone()
+    try await StandingPayeeTests().changed()
+    try await StandingPayeeTests().rewritten()
     try await GroundTests().reusedNumber()
     try await PromiseTests().refundAfterClearing()
     try await LateFactTests().repaid()

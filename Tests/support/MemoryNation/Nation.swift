@@ -54,9 +54,10 @@ final class Nation {
   ///   - disabled: A change that the contracts of all chains lack. Clients still count on it.
   ///   - lifting: These safeguards stay off. A chain has all others of its rules.
   ///   - needsEnrolments: The story enrols its patients. Otherwise the nation does that.
+  ///   - reportsVouchers: That flow moves no money, and its turns would change each seed's history.
   init(
     seed: UInt64 = 1, rules: [String: UInt64] = [:], without disabled: RuleChange? = nil,
-    lifting: [Safeguard] = [], needsEnrolments: Bool = false,
+    lifting: [Safeguard] = [], needsEnrolments: Bool = false, reportsVouchers: Bool = false,
     changing change: (inout ChainsManifest) throws -> Void = { _ in }
   ) async throws {
     guard let judged = Judged.founded else { throw Judged.Missing() }
@@ -79,7 +80,8 @@ final class Nation {
     judged.nations.append(self)
     try await link(by: manifest)
     for chain in manifest.chains {
-      for member in chain.participants?.members ?? [] where member.flows != nil {
+      for var member in chain.participants?.members ?? [] where member.flows != nil {
+        if !reportsVouchers { member.flows?.removeAll { $0 == "vouchers" } }
         addDesk("\(chain.name)/\(member.id)", of: member, on: self[chain.name])
       }
     }

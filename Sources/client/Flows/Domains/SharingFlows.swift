@@ -6,7 +6,7 @@ internal import Wire
 internal import Workflows
 
 extension Flow {
-  static let ofSharing: [Flow] = [queries, filings, passing]
+  static let ofSharing: [Flow] = [queries, filings, vouchers, passing]
 }
 
 enum PacketNamespace {
@@ -29,12 +29,17 @@ extension FlowContext {
 
   /// The sent packets that had no effect, of those that these events settled.
   func failedPackets(in events: LogEvents) async throws -> [RelayPacket] {
+    try await failures(in: events).map(\.packet)
+  }
+
+  /// The same, each with its outcome.
+  func failures(in events: LogEvents) async throws -> [RelaySentPacket] {
     let ends = events.filter {
       $0.event.asset.namespace == PacketNamespace.sent && $0.event.operation != "send"
     }
     return try await session.visible(ends.assets).values.compactMap { value in
       let sent = try? RelaySentPacket(strict: value.value, limit: Limits.valueBytes)
-      return sent?.state == .compensated ? sent?.packet : nil
+      return sent?.state == .compensated ? sent : nil
     }
   }
 }

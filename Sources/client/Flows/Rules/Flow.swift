@@ -12,7 +12,7 @@ package struct Flow: Sendable {
     "sync": ["reimburser", "sender"], "feedback": ["reimburser", "sender"],
     "applications": ["handler", "sender"], "releases": ["sender"],
     "postings": ["handler", "reimburser"], "batches": ["treasurer"],
-    "results": ["treasurer", "sender"], "filings": ["handler"],
+    "results": ["treasurer", "sender"], "filings": ["handler"], "vouchers": ["sender"],
   ]
 
   /// Its entry in `rules.flows`.

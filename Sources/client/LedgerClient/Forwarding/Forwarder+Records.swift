@@ -134,7 +134,7 @@ extension Forwarder {
   func dispatch(_ value: ProvenValue, on ground: WireGround, version: UInt32? = nil) -> Dispatch? {
     guard let record = BuiltinContracts.record(value.value, in: value.asset.namespace),
       let route = RecordRoute(record, named: value.asset.key, over: way.terms.messageTypes),
-      ground.covers(region: route.place)
+      ground.covers(region: route.place), !value.asset.staysOnChain
     else { return nil }
     var body = RecordForwarded.with {
       ($0.record, $0.version) = (value.asset.key, version ?? record.head.version)

@@ -32,6 +32,10 @@ extension Session {
     // An account that was opened under such a text can still be ended.
     case .name, .close, .tag, .end, .move: break
     }
+    switch change {
+    case .set(let entry, _, _, _, _, _, _), .confirm(let entry, _): try Self.checkNoPayee(entry)
+    default: break
+    }
     let name = try await account(of: owner)
     func step(
       _ method: MethodHandle<AccountStandingStep>, _ entry: AccountChange.Entry, _ reason: String
@@ -47,7 +51,7 @@ extension Session {
     case .open(let region, let insurance, let ownerName):
       let call = AccountOpen.with {
         $0.draft.name = name
-        $0.facts.type = owner.isUnit ? .unitCode : .idCard
+        $0.facts.type = owner.documentType()
         $0.facts.place = region
         $0.facts.insurance = insurance
       }

@@ -100,6 +100,11 @@ extension Session {
     _ call: AccountOpen, of owner: AccountOwner, named name: String?
   ) async throws -> Plan {
     let known = try await ledger.record(Accounts.asset(call.draft.name)).record as? AccountState
+    var call = call
+    // A number does not say which other document it is of.
+    if let known, known.status == .open, call.facts.type == .other {
+      call.facts.type = known.facts.type
+    }
     if let known, known.status == .open, name == nil {
       return AccountMethods.open {
         $0 = call
@@ -108,7 +113,6 @@ extension Session {
     }
     let member = try await ledger.member(identity.member)
     let profile = AccountProfile(of: owner, name: name)
-    var call = call
     call.draft.tag(name: name, with: try await ledger.blindIndex(for: identity))
     return Plan(try ledger.prepare(call, with: profile, owner: member, by: identity))
   }

@@ -69,6 +69,18 @@ package enum AccountOwner: Sendable {
 }
 
 extension AccountOwner {
+  /// The kind of its number (用户标识类型). Only a number of that form passes for an identity card's.
+  /// - Parameter stated: The kind of document, as a file names it.
+  func documentType(stated: String? = nil) -> AccountFacts.TypeEnum {
+    guard case .person(let number) = self else { return .unitCode }
+    let words = stated?.lowercased() ?? ""
+    if words.hasSuffix("护照") || words == "passport" { return .passport }
+    // A permanent resident's card, for one, has 18 digits too.
+    let isOther = ["居留", "居住", "通行", "官证", "其他", "other"].contains(where: words.contains)
+    let isCard = PersonClues(number: BlindIndex.normalised(number), region: "").hasCardNumber
+    return isCard && !isOther ? .idCard : .other
+  }
+
   /// Refuses a text that identifies nobody, before anything is recorded under it. Lookups take any.
   func checkNumber(at field: String? = nil) throws(DocumentFault) {
     switch self {

@@ -130,6 +130,9 @@ package struct Attribution: Sendable {
       guard Keeper.isOfRecord(refused.code) else { throw LedgerClientFault(refused) }
       obstacles[call.record] = .failed("\(LedgerClientFault(refused))")
     }
+    // A copy's enrolment is another chain's word.
+    let own = read.filter { Records.head(of: $0.value.value)?.hasOrigin == false }
+    _ = try await session.tagEnrolled(own.compactMap(\.clues), indexes)
     return obstacles
   }
 

@@ -12,6 +12,10 @@ struct PersonClues: Sendable {
   /// The region code and the kind of insurance of a new account.
   var region: String
   var insurance: String = ""
+  /// The kind of identity document in words, if an archive states it.
+  var document: String?
+  /// The insured person's code that an enrolment archive gives the person with this number.
+  var enrolledCode: String?
 
   /// Whether the number can be that of an identity card, of either generation.
   var hasCardNumber: Bool {
@@ -60,10 +64,12 @@ extension PersonClues {
 
   /// The person of an archive's structured data.
   init(archive file: [UInt8], region: String) {
-    let person = ArchiveForm(recorded: file)?.person
+    let form = ArchiveForm(recorded: file)
+    let person = form?.person
     self.init(
       number: person?.number?.ifIdentifying, name: person?.name, region: region,
-      insurance: person?.insuranceCode ?? "")
+      insurance: person?.insuranceCode ?? "", document: person?.documentName)
     if number == nil { insuredCode = person?.insuredCode }
+    if form?.category == .insured { enrolledCode = person?.insuredCode?.ifIdentifying }
   }
 }

@@ -69,8 +69,9 @@ extension Session {
     return tags
   }
 
-  /// The calls that open the missing accounts of persons with an identity card, or add what such
-  /// an account lacks. There are none unless the member is a registrar of the person's region.
+  /// The calls that open the missing accounts of persons with an identity card or a stated
+  /// document, or add what such an account lacks. There are none unless the member is a registrar
+  /// of the person's region.
   func accountOpenings(
     for records: [PersonClues], _ indexes: [BlindIndex]
   ) async throws -> [PreparedCall] {
@@ -81,7 +82,8 @@ extension Session {
     var known: Set<Digest> = []
     // A record with a kind of insurance speaks for its person's other records.
     let persons = (records.filter { !$0.insurance.isEmpty } + records.filter(\.insurance.isEmpty))
-      .filter { $0.hasCardNumber && member.region.contains($0.region) }
+      .filter { $0.hasCardNumber || $0.number != nil && $0.document != nil }
+      .filter { member.region.contains($0.region) }
       .filter { known.insert(newest.person($0.number ?? "")).inserted }
     let names = persons.map { clues in indexes.map { $0.person(clues.number ?? "").hex } }
     let accounts = try await ledger.messages(
@@ -93,6 +95,7 @@ extension Session {
       if let found, accounts[place][found]?.lacksSomething(of: clues) != true { return nil }
       var open = AccountOpen()
       open.draft.name = names[place][found ?? 0]
+      open.facts.type = AccountOwner.person(clues.number ?? "").documentType(stated: clues.document)
       open.facts.place = clues.region
       open.facts.insurance = clues.insurance
       open.draft.tag(name: clues.name, with: newest)
@@ -103,6 +106,49 @@ extension Session {
         AccountMethods.openForRecord.name, of: Accounts.name, open, sealing: [profile.content],
         owner: member, by: identity)
     }
+  }
+
+  /// Lets the insured person's codes of enrolment archives lead to their persons' accounts, if the
+  /// member is a registrar. A code that another account has stays there.
+  /// - Returns: For each record, why its code leads nowhere or elsewhere.
+  func tagEnrolled(_ records: [PersonClues], _ indexes: [BlindIndex]) async throws
+    -> [LedgerClientFault?]
+  {
+    let places = records.indices.filter {
+      records[$0].number != nil && records[$0].enrolledCode != nil
+    }
+    var faults = [LedgerClientFault?](repeating: nil, count: records.count)
+    guard !places.isEmpty, let newest = indexes.first,
+      try await member().roles.contains(AccountContract.registrar)
+    else { return faults }
+    let names = places.map { place in
+      indexes.map { AccountContract.asset(of: $0.person(records[place].number ?? "")) }
+    }
+    let accounts = try await values(AccountState.self, of: names.flatMap(\.self))
+    let codes = places.map { place in
+      indexes.map {
+        AccountContract.tagged($0.insuredPerson(records[place].enrolledCode ?? "").hex)
+      }
+    }
+    let led = try await values(AccountTagged.self, of: codes.flatMap(\.self))
+    var calls: [(place: Int, call: PreparedCall)] = []
+    for (row, place) in places.enumerated() {
+      guard let account = names[row].first(where: { accounts[$0]?.status == .open }) else {
+        continue
+      }
+      if let holder = codes[row].compactMap({ led[$0]?.account }).first(where: { !$0.isEmpty }) {
+        if holder != account.key { faults[place] = .foreseen("account.tag_taken", "人员编号", "") }
+        continue
+      }
+      var call = AccountChangeTag()
+      (call.record, call.tag.kind) = (account.key, .insuredCode)
+      call.tag.tag = newest.insuredPerson(records[place].enrolledCode ?? "").hex
+      calls.append((place, ledger.prepare(Accounts.name, AccountMethods.addTag.name, call)))
+    }
+    for (call, refused) in zip(calls, try await refusals(of: calls.map(\.call))) {
+      faults[call.place] = refused.map(LedgerClientFault.init)
+    }
+    return faults
   }
 
   /// Submits calls under one signature.

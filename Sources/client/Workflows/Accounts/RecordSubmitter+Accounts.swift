@@ -9,8 +9,8 @@ internal import Wording
 
 extension RecordSubmitter {
   /// Links the records that were just recorded without an identity number, and opens the missing
-  /// accounts of the others.
-  /// - Returns: A note for each record that is left without a person.
+  /// accounts of the others. An enrolment archive gives its account the insured person's code.
+  /// - Returns: A note for each record that is left without a person, or whose code is not taken.
   func findPersons(of records: [NewRecord]) async throws -> [Words] {
     let named = records.compactMap { record in clues(of: record).map { (record, $0) } }
     guard index != nil, rehearsalMs == nil, !named.isEmpty else { return [] }
@@ -40,7 +40,11 @@ extension RecordSubmitter {
     {
       left.append((call.name, .failed("\(LedgerClientFault(refused))")))
     }
+    let codes = zip(named, try await session.tagEnrolled(named.map(\.1), indexes))
     return left.map { "\($0.name) is in no person's list: \($0.obstacle.words(for: Kind.name))" }
+      + codes.compactMap { record, fault -> Words? in
+        fault.map { "the code in \(name(of: record.0)) does not lead to its account: \("\($0)")" }
+      }
   }
 
   /// `nil` for a record of another kind, or whose file says nothing of a person.

@@ -85,6 +85,7 @@ extension NewRecord {
     for place in persons.indices where persons[place].part == .person {
       persons[place].name = form.person.name
       persons[place].insurance = form.person.insuranceCode
+      persons[place].document = form.person.documentName
     }
     let name = call.draft.name
     if persons.isEmpty {

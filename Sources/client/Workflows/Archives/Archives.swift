@@ -31,7 +31,7 @@ package enum Archives: RecordDomain {
       zip(record.persons, record.subjects(index).subjects).map { person, subject in
         let open = AccountOpen.with {
           $0.draft.name = subject.tag.octets.hex
-          $0.facts.type = subject.part == .unit ? .unitCode : .idCard
+          $0.facts.type = person.owner.documentType(stated: person.document)
           $0.facts.place = String(record.call.draft.name.prefix(6))
           $0.facts.insurance = person.insurance ?? ""
           $0.draft.tag(name: person.name, with: index)

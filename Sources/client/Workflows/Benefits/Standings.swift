@@ -113,7 +113,9 @@ struct Standings: Sendable {
     let step = AccountStandingStep(stored: event.details) ?? AccountStandingStep()
     switch event.operation {
     case "setStanding":
-      guard let call = AccountSetStanding(stored: event.details) else { return }
+      guard let call = AccountSetStanding(stored: event.details), !call.standing.isOfPayee else {
+        return
+      }
       let entry = call.standing
       _ = takeProposal(entry.kind, entry.number)
       guard !entry.kind.needsAnother else { return proposed.append(entry) }

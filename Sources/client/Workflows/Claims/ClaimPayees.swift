@@ -23,6 +23,8 @@ package struct PayeeEntry: Sendable {
   /// The first entry only records it: the relation of the confirmation counts.
   package var relation: PayeeRelation?
   fileprivate var isFromTable: Bool = false
+  /// The claim's version for which a standing payee was chosen.
+  fileprivate var version: UInt32?
 
   /// - Throws: If no bank's file can hold the name or the account.
   package init(
@@ -36,6 +38,11 @@ package struct PayeeEntry: Sendable {
     name = payee.name
     account = payee.account
     (bank, city) = (payee.bank, payee.city)
+  }
+
+  init(claim: String, version: UInt32, _ payee: StandingPayee) {
+    (self.claim, self.version) = (claim, version)
+    (name, account, bank, city) = (payee.name, payee.account, payee.bank, payee.city)
   }
 
   /// The entries of a table with the columns claims, name and account.
@@ -240,6 +247,7 @@ private struct PayeeClerk: Sendable {
   {
     var call = ClaimNamePayee()
     decision.fill(&call, entry.claim, claim.head)
+    call.version = decision.basedOn ?? entry.version ?? call.version
     if let relation = entry.relation {
       call.reason = relation.statement + (call.reason.isEmpty ? "" : " " + call.reason)
     }

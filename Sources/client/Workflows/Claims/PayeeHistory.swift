@@ -160,7 +160,12 @@ extension RemoteLedger {
 
   /// The claims that had another payee before their present one.
   func withChangedPayee(among claims: [String: ClaimState]) async throws -> Set<String> {
-    let names = claims.filter { $1.hasPayee && $1.head.version > Self.plainVersion }.keys.sorted()
+    try await withSeveralPayees(
+      among: claims.filter { $1.hasPayee && $1.head.version > Self.plainVersion }.keys.sorted())
+  }
+
+  /// The same for claims of any version.
+  func withSeveralPayees(among names: [String]) async throws -> Set<String> {
     var changed: Set<String> = []
     for case let value? in try await allValues(of: names.map(ClaimContract.payee)) {
       // Its events are entries and openings. Few claims have a second entry, and need their trail.
@@ -184,7 +189,7 @@ extension RemoteLedger {
   }
 
   /// The entries and confirmations of a claim's payees, the oldest first.
-  private func payeeSteps(of name: String) async throws -> [ClaimNamePayee] {
+  func payeeSteps(of name: String) async throws -> [ClaimNamePayee] {
     let events = try await trail(of: Claims.asset(name)).fact?.events ?? []
     return events.filter { $0.operation == ClaimMethods.namePayee.name }
       .compactMap { try? ClaimNamePayee(strict: $0.details, limit: Limits.argumentBytes) }

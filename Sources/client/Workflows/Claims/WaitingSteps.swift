@@ -13,7 +13,7 @@ package struct WaitingStep: Encodable, Equatable, Sendable {
     Payments.name: ["propose", "override"],
   ]
 
-  /// The method that the second person calls.
+  /// The method that the second person calls, or `payee` for the second typing of a standing one.
   package let step: String
   /// The kind and key of the record on which it is taken.
   package let kind: String
@@ -70,7 +70,9 @@ extension Session {
     case let account as AccountState where reviews && account.status == .open:
       let entries = account.standings.filter { $0.status == .proposed } + account.changes
       let other = entries.first { $0.by != member.id }
-      return other.map { [WaitingStep("confirmStanding", asset, by: $0.by)] } ?? []
+      return other.map {
+        [WaitingStep($0.isOfPayee ? "payee" : "confirmStanding", asset, by: $0.by)]
+      } ?? []
     case let settlement as SettlementState where reviews && settlement.pair.hasProposal:
       guard !settlement.head.hands.contains(member.id) else { return [] }
       return [WaitingStep("confirmDecision", asset, by: settlement.pair.proposer)]

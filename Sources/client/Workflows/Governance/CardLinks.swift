@@ -83,6 +83,36 @@ package struct CardLinks {
       ChainsManifest.Channel(id: way, chains: [own, hub], adding: rules), to: nil, on: ledger)
   }
 
+  /// For a province or its government's chain (政务链), from the other one's card.
+  /// - Parameter recipient: The member of the government's chain who gets the archives.
+  package init(
+    sharingArchivesWith card: ChainCard, to recipient: String, on ledger: RemoteLedger,
+    nowMs: UInt64
+  ) async throws {
+    let own = try await ChainCard.of(ledger, routers: [])
+    // A direct channel would take the place of the hub's, also for money.
+    let isBehindHub = try await ledger.registers().registers.records.contains {
+      $0.namesHub && $0.chain.octets.hex == card.chain.id
+    }
+    guard (own.chain.region == nil) != (card.chain.region == nil), own.name != card.name,
+      own.behind == nil, card.behind == nil, !isBehindHub
+    else {
+      throw Objection.usage(
+        "--archives links a province with a chain outside its national network, and "
+          + "\(own.name) and \(card.name) are no such pair: check the connection profile")
+    }
+    let (province, government) = own.chain.region == nil ? (card, own) : (own, card)
+    if own.chain.region == nil { _ = try await ledger.member(recipient) }
+    let terms = Profile.archiveChannel(
+      from: province.name, to: government.name, recipient: recipient)
+    var other = try card.trusted(atMs: nowMs)
+    // Nothing but archives crosses, and only in one direction.
+    other.ranges =
+      own.chain.region == nil ? card.chain.keeping("archive").linked.ranges : Registers()
+    (channel, chains) = (terms.id, [card.name: other])
+    links = try await ManifestLinks(hub: nil, around: terms.chains, terms, to: card, on: ledger)
+  }
+
   /// - Returns: The decision that waits for votes; `nil` if all is in force.
   package func decide(
     in decision: JointDecision, by governors: (RemoteLedger) async throws -> [Governor],
@@ -123,7 +153,7 @@ extension ChainCard {
 extension ManifestLinks {
   /// - Parameter card: Of the chain at the channel's other end, if the channel is to be opened.
   fileprivate init(
-    hub: String, around others: [String], _ channel: ChainsManifest.Channel, to card: ChainCard?,
+    hub: String?, around others: [String], _ channel: ChainsManifest.Channel, to card: ChainCard?,
     on ledger: RemoteLedger, providers: [WireProvider] = []
   ) async throws {
     let routers = card?.routers ?? []

@@ -165,6 +165,11 @@ extension ChainCard.Chain {
     ranges.first { $0.kind == "claim" && $0.prefix.count == 2 }.map { $0.prefix + "0000" }
   }
 
+  /// The chain with its ranges of one kind only.
+  func keeping(_ kind: String) -> Self {
+    Self(name: name, id: id, ranges: ranges.filter { $0.kind == kind })
+  }
+
   var linked: LinkedChain {
     var registers = Registers()
     for range in ranges {

@@ -12,7 +12,7 @@ internal import Wording
 /// The known facts of a chain that another one is to link to.
 struct LinkedChain {
   let id: Digest
-  let ranges: Registers
+  var ranges: Registers
   /// Its document, and from where on it can be believed; `nil` for a chain behind the hub.
   var trust: (genesis: Genesis, anchor: () async throws -> WireChainRecord)?
 }

@@ -41,6 +41,8 @@ package struct NewRecord: Sendable {
     /// For an account that is opened with the record.
     var name: String?
     var insurance: String?
+    /// The kind of identity document, in words.
+    var document: String?
   }
 
   /// Whom it concerns, as this chain tags them.

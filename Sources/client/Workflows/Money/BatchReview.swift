@@ -16,6 +16,7 @@ package struct BatchReview: Sendable {
   package enum Mark: String, Sendable {
     case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
     case changedPayee, otherHolder, uncomparedHolder, dueLess, confirmedByMaker
+    case formerPayee, bouncedPayee
   }
 
   package struct Line: Sendable {
@@ -112,6 +113,7 @@ extension Session {
     let dueLess = try await dueLess(among: values)
     let changed = try await ledger.withChangedPayee(among: claims)
       .union(withChangedAccount(outward.map { ($0, $1.value) }, claims))
+    let outdated = try await outdatedPayees(among: outward.map { ($0, $1.value) })
     // An invoice's owner can shut the reviewers out, so the safeguard shows what they missed.
     let isStrict = try await ledger.standing().settings.safeguards.contains(.staff)
     let uncompared = Set(claims.filter { isStrict && !$1.facts.invoices.isEmpty }.keys)
@@ -128,6 +130,8 @@ extension Session {
         .overclaimed: state.facts.claims.contains(where: overclaimed.contains),
         .dueLess: state.facts.claims.contains(where: dueLess.contains),
         .changedPayee: state.facts.claims.contains(where: changed.contains),
+        .formerPayee: outdated[row.payment] == .formerPayee,
+        .bouncedPayee: outdated[row.payment] == .bouncedPayee,
         .otherHolder: state.facts.claims.contains(where: others.contains),
         .uncomparedHolder: isOutward && state.facts.claims.contains(where: uncompared.contains),
       ]
@@ -267,6 +271,8 @@ extension BatchReview.Mark {
     case .overclaimed: "settlements revoked or held back since the approval"
     case .dueLess: "due less by the patient's year"
     case .changedPayee: "payee changed"
+    case .formerPayee: "standing payee changed or ended since"
+    case .bouncedPayee: "a payment to this standing payee came back"
     case .otherHolder: "holder is not the patient"
     case .uncomparedHolder: "holder not compared with the invoice"
     }

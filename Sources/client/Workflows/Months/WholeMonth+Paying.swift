@@ -15,21 +15,28 @@ extension WholeMonth {
 
   /// Enters or confirms the payee of each claim that is in no payment, from a table of
   /// institutions. The same table serves every month.
+  /// - Parameter file: `nil` for the institutions' standing payees.
   package func namePayees(
-    from file: [UInt8], _ decision: Decision, replaces: Bool, choices: TableChoices = TableChoices()
+    from file: [UInt8]?, _ decision: Decision, replaces: Bool,
+    choices: TableChoices = TableChoices()
   ) async throws
     -> MonthReport
   {
     var notes: [Words] = []
-    let payees = try Self.payees(in: ByteSource(file, choices: choices)) {
-      notes.append(Words(note: $0))
+    let payees = try file.map { file in
+      try Self.payees(in: ByteSource(file, choices: choices)) { notes.append(Words(note: $0)) }
     }
     for note in notes { session.notify("note: \(note)") }
     var named = try await report(comparingAgain: false) { rows in
       var entries: [(place: Int, entry: PayeeEntry)] = []
       var checked: [String: PayeeEntry] = [:]
+      var unnamed: [(place: Int, claim: String)] = []
       for (place, row) in rows.enumerated() {
         for (name, claim) in row.claims where claim.status == .approved || name == row.open?.name {
+          guard let payees else {
+            if replaces || claim.payee.confirmedBy.isEmpty { unnamed.append((place, name)) }
+            continue
+          }
           do {
             guard let payee = payees[row.institution] else {
               throw Objection("the table has no row for this institution: add it")
@@ -45,6 +52,14 @@ extension WholeMonth {
           } catch {
             rows[place].refusal = "\(error)"
           }
+        }
+      }
+      let standing = try await session.standingPayees(
+        ofClaims: unnamed.map(\.claim), by: decision.person, replaces: replaces)
+      for ((place, _), result) in zip(unnamed, standing) {
+        switch result {
+        case .success(let entry): entries.append((place, entry))
+        case .failure(let objection): rows[place].refusal = objection.reason
         }
       }
       let outcomes = try await session.namePayees(

@@ -10,7 +10,7 @@ internal import Wire
 /// The reason for a step, and its author at the member.
 package struct Decision: Sendable {
   let reason: String
-  let person: String?
+  package let person: String?
   let basedOn: UInt32?
   /// Whether the last reviewer accepts the differences that may be overridden (CL24).
   package var despiteDifferences: Bool = false

@@ -64,9 +64,18 @@ extension Session {
         RelayChannelState.self, of: RelayContract.channel(channel)
       ).message
       let room = (state ?? RelayChannelState()).room(for: organisation, window: window)
+      var bytes = 0
       let next = plans[refusals.count...].prefix(max(0, min(256, room - Int(window) / 8)))
+        .prefix { plan in
+          defer { bytes += plan.attachments.reduce(0) { $0 + $1.count } }
+          // Each content may have 2 MiB, and a node takes 16 MiB under one signature.
+          return bytes < 8 << 20
+        }
       let receipts =
-        next.isEmpty ? [] : try await ledger.submit(next.flatMap(\.calls), by: identity)
+        next.isEmpty
+        ? []
+        : try await ledger.submit(
+          next.flatMap(\.calls), attachments: next.flatMap(\.attachments), by: identity)
       let outcomes = receipts.map { receipt -> Receipt.Refused? in
         if case .refused(let refused) = receipt.outcome { refused } else { nil }
       }.prefix { $0?.code != "relay.window_full" }

@@ -57,11 +57,12 @@ extension Step {
     step.fields.removeAll { !["version", "reason"].contains($0.name) }
     step.fields += [
       ("holder", .string), ("account", .string), ("replace", .boolean), ("relation", Call.relation),
-      ("bank", .string), ("city", .string),
+      ("bank", .string), ("city", .string), ("person", .string), ("unit", .string),
     ]
     step.workflow = { desk, call, _ in
-      try await desk.session(for: call).namePayee(
-        call.payee(), call.decision(), replaces: call.fields["replace"] == true,
+      let session = desk.session(for: call)
+      return try await session.namePayee(
+        call.payee(in: session), call.decision(), replaces: call.fields["replace"] == true,
         parser: desk.invoices
       ).plan
     }

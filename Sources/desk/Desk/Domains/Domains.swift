@@ -16,8 +16,8 @@ extension Kind {
     switch name {
     case Accounts.name:
       (kind.importer, kind.roles) = (Importer(withTables: Accounts.self), .only(.keeper))
-      kind.steps = steps.map(\.takingPhone)
-      kind.furtherRoutes += Desk.accountRoutes
+      kind.steps = steps.map(\.takingPhone.sparingPayees)
+      kind.furtherRoutes += Desk.accountRoutes + [Desk.standingPayeeRoute]
     case Archives.name: (kind.importer, kind.hasLayout) = (.archives, true)
     case Publications.name:
       kind.importer = Importer(Publications.self)

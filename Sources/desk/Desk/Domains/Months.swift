@@ -39,7 +39,8 @@ extension Desk {
       },
       Route(
         method: "POST", path: "/v1/months/{key}/payees", name: "monthPayees",
-        summary: "Enters or confirms the payees of a month's claims, from a table of institutions.",
+        summary: "Enters or confirms the payees of a month's claims, from a table of institutions. "
+          + "With an empty body, from their standing payees.",
         roles: [[AccountContract.handler, AccountContract.reviewer]],
         parameters: monthParameters + tableParameters + ["replace": .boolean], body: .file,
         answer: monthAnswer,
@@ -47,7 +48,8 @@ extension Desk {
       ) { desk, call in
         try await desk.month(call, in: call.query) {
           try await $0.namePayees(
-            from: call.body, call.reasoned(), replaces: call.flag("replace"),
+            from: call.body.isEmpty ? nil : call.body, call.reasoned(),
+            replaces: call.flag("replace"),
             choices: call.tableChoices())
         }
       },

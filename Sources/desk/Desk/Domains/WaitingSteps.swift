@@ -41,7 +41,8 @@ extension WaitingStep {
   /// The roles that a user needs to see the record, and to take the step.
   fileprivate var roles: [[String]] {
     let kind = Kind.all.first { $0.name == self.kind }
-    let own = kind?.steps.first { $0.method.name == step }?.roles ?? [["handler"]]
+    let method = step == "payee" ? AccountMethods.confirmStanding.name : step
+    let own = kind?.steps.first { $0.method.name == method }?.roles ?? [["handler"]]
     return (kind?.roles ?? []) + own + (step == "confirmPayer" ? .only(.keeper) : [])
   }
 }

@@ -23,6 +23,7 @@ package struct ArchiveHead: Tabular {
 package struct ArchivePerson: Tabular {
   package internal(set) var name: String?
   package internal(set) var number: String?
+  var documentType: String?
   package internal(set) var insuredCode: String?
   var sex: String?
   var birthday: CalendarDate?
@@ -35,11 +36,19 @@ package struct ArchivePerson: Tabular {
   /// The national code of the kind of insurance, if the file gives that or its official name.
   package var insuranceCode: String? { insurance.flatMap(CodeList.insurances.code(of:)) }
 
+  /// The kind of identity document in words, if the file gives those or the national code.
+  package var documentName: String? {
+    documentType.map { CodeList.identityDocuments[$0] ?? $0 }
+  }
+
   static let fields: FieldTable<ArchivePerson> = FieldTable([
     .named(\.name, "name", "姓名", "psn_name", "人员姓名"),
     .code(
       \.number, "identityNumber", "证件号码", "identityNumber", "证件号码", "身份证号", "身份证号码",
       "社会保障号码", "certno"),
+    .word(
+      \.documentType, "documentType", "证件类型", ["psn_cert_type", "人员证件类型", "用户标识类型"],
+      .identityDocuments),
     .named(\.insuredCode, "insuredCode", "人员编号", "参保人编码", "psn_no"),
     .word(\.sex, "sex", "性别", ["gend"], .sexes),
     .named(\.birthday, "birthday", "出生日期", "brdy"),

@@ -15,7 +15,7 @@ struct AccountCommand: ParsableCommand {
       CheckIdentity.self, TagAccount.self, SetStanding.self, ConfirmStanding.self,
       EndStanding.self, MoveEnrolment.self, ShareStanding.self, CloseAccount.self,
       ListStandings.self, AnnulRecord<Accounts>.self, WriteTemplate<Accounts>.self, CheckAid.self,
-      NameAccount.self, ShowYear.self,
+      NameAccount.self, ShowYear.self, TypePayee.self,
     ])
 }
 

@@ -14,15 +14,18 @@ struct NamePayee: AsyncParsableCommand {
     commandName: "payee", abstract: "Enters or confirms the payee of a claim (收款账户).",
     discussion: """
       A handler enters name and account from the claimant's papers. A second member confirms them \
-      by entering the same. After the claim's first review, that member must be a reviewer.
+      by entering the same. After the claim's first review, that member must be a reviewer. \
+      Without --name and --account, both take the claimant's standing payee ('account payee'); a \
+      person's or unit's claim without invoices then needs --person or --unit from its papers.
       """)
 
   @OptionGroup var claim: RecordName<Claims>
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The account holder's name (收款人).")
-  var name: String
+  var name: String?
   @Option(help: "The account's digits (收款账号).")
-  var account: String
+  var account: String?
+  @OptionGroup var owner: PayeeOwnerOptions
   @Option(
     help: """
       For the second member, if the holder is not the patient: proxy (named by the patient), or \
@@ -34,11 +37,26 @@ struct NamePayee: AsyncParsableCommand {
   @OptionGroup var decision: StepOptions
   @OptionGroup var options: CallOptions
 
+  func validate() throws {
+    guard (name == nil) == (account == nil), name == nil || owner.value == nil else {
+      throw ValidationError(
+        "Give both --name and --account, or neither. --person and --unit go with neither.")
+    }
+  }
+
   func run() async throws {
-    var entry = try PayeeEntry(claim: claim.record, name: name, account: account)
-    entry.relation = try relation.map { try choice($0, "--relation", of: PayeeRelation.allCases) }
+    let typed = try name.map {
+      try PayeeEntry(claim: claim.record, name: $0, account: account ?? "")
+    }
+    let relation = try relation.map { try choice($0, "--relation", of: PayeeRelation.allCases) }
     try await connection.act(as: Claims.recorder) { session in
       let session = options.rehearse ? session.rehearsing(.recordsReadings) : session
+      var entry =
+        if let typed { typed } else {
+          try await session.standingPayee(
+            ofClaim: claim.record, for: owner.value, by: decision.value.person, replaces: replace)
+        }
+      entry.relation = relation
       let (plan, isConfirmed) = try await session.namePayee(
         entry, decision.value, replaces: replace)
       let done: Words =

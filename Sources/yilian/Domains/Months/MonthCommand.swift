@@ -113,18 +113,21 @@ struct DecideWholeMonth: AsyncParsableCommand {
 struct NameMonthPayees: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "payees", abstract: "Enters or confirms the payees of a month's claims.",
-    discussion: "Two members each run it with their own table. The tables serve every month.")
+    discussion: """
+      Two members each run it. Without a table, claims get their institutions' standing payees \
+      ('account payee'). Otherwise each member gives a table of their own.
+      """)
 
   @OptionGroup var month: MonthOptions
   @Argument(help: "A table with 医疗机构, 收款人 and 收款账号, or institution, name and account.")
-  var file: String
+  var file: String?
   @OptionGroup var reading: TableOptions
   @Flag(help: "Replace another payee that the claim has.")
   var replace: Bool = false
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    let table = try Files.read(URL(filePath: file))
+    let table = try file.map { try Files.read(URL(filePath: $0)) }
     try await month.run {
       try await $0.namePayees(from: table, why.value, replaces: replace, choices: reading.choices())
     }

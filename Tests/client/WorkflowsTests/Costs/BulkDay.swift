@@ -144,10 +144,11 @@ final class BulkDay {
       })
     try await month("claim", as: "insurance") { try await $0.claim(in: "460000", Decision()) }
     let rows = ["医疗机构,收款人,收款账号"] + numbers.map { "H\($0),示例医院,\(MemoryChain.account($0))" }
+    let table = round == 1 ? Array(rows.joined(separator: "\n").utf8) : nil
+    if table == nil { try await typeStandingPayees() }
     for member in ["insurance", "review-1"] {
       try await month("payees", as: member) {
-        try await $0.namePayees(
-          from: Array(rows.joined(separator: "\n").utf8), Decision(), replaces: false)
+        try await $0.namePayees(from: table, Decision(), replaces: false)
       }
     }
     for (step, member) in [(WholeMonth.Step.review, "review-1"), (.approve, "review-2")] {
@@ -157,6 +158,18 @@ final class BulkDay {
     }
     try await month("pay", as: "treasurer") { try await $0.pay(batch: "460000:M\(round)", terms) }
     try await pay("460000:M\(round)")
+  }
+
+  private func typeStandingPayees() async throws {
+    for number in numbers {
+      let unit = AccountOwner.unit("H\(number)")
+      try await client["insurance"].openMissingAccount(of: unit, name: nil, region: "460000")
+      let payee = try StandingPayee(
+        for: .medical, name: "示例医院", account: MemoryChain.account(number))
+      for session in [client["insurance"], client["review-1"]] {
+        try await session.submit(#require(session.typePayee(payee, of: unit, Decision()).plan))
+      }
+    }
   }
 
   private func month(

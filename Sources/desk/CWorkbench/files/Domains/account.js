@@ -243,6 +243,9 @@ const latestCheck = ({ value: { check, signed } }) => check?.timeMs > 0 && secti
   pairs([[shown(fieldOf('yilian.accounts.v1.IdentityCheck', 'outcome'), check.outcome),
     checkOrigin(signed ?? undefined)]]));
 
+/** The entry of a standing payee: only a second typing confirms it. */
+const isPayee = ({ number }) => /^payee-[0-9a-f]{24}$/.test(number);
+
 function standings(record) {
   const { value, kind } = record;
   const said = (one, name) => shown(fieldOf(STANDING, name), one[name]);
@@ -255,8 +258,8 @@ function standings(record) {
       : pairs([...value.standings, ...value.changes].map((one) => [[said(one, 'kind'), ' ', one.number], [
         value.changes.includes(one) ? t('修改待复核', 'Change proposed') : said(one, 'status'),
         h('small', `${one.place} · ${day(one.fromDate)} – ${day(one.untilDate || '')}`),
-        one.scope && h('small', one.kind === 'ENROLMENT' ? insuranceOf(one.scope) : recorded(one.scope)),
-        h('div.remedies', waits(one) && one.by !== desk.member && isIdentified(record.key)
+        one.scope && h('small', one.kind === 'ENROLMENT' ? insuranceOf(one.scope) : recorded(isPayee(one) ? one.scope.split(' ', 3).join(' ') : one.scope)),
+        h('div.remedies', waits(one) && !isPayee(one) && one.by !== desk.member && isIdentified(record.key)
           && offer('confirmStanding', t('复核', 'Confirm'), one),
           one.status !== 'ENDED' && !value.changes.includes(one) && offer('endStanding', t('终止', 'End'), one)),
       ]])));
@@ -294,6 +297,7 @@ export const account = {
     endTag: ['解除手机号', 'Remove a phone number', 'Phone number or code removed'], standing: ['身份与待遇', 'Status entry'],
     checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
     adoptFiling: ['接收异地备案', 'Enter a filing'], sendFiling: ['发送异地备案', 'Send a filing'],
+    reportVoucher: ['上报结算凭证', 'Report a voucher'], payee: ['用 account payee 再录一次发放账户', 'Type the standing payee again, with account payee'],
     answerQuery: ['答复他链查询', 'Answer a query'], passDocument: ['转发文件', 'Pass a document on'],
     shareCodes: ['同步目录与政策', 'Share codes between chains'],
     setStanding: ['登记身份与待遇'], confirmStanding: ['复核身份与待遇'], endStanding: ['终止身份与待遇'],

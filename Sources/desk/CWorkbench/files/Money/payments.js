@@ -24,6 +24,8 @@ const MARKS = {
   overridden: ['已特批', 'Suspension overridden'], outOfRange: ['金额超限', 'Amount out of range'],
   confirmedByMaker: ['收款账户由经办人确认', 'Payee confirmed by a maker of the claim'],
   changedPayee: ['收款账户改过', 'Payee changed'],
+  formerPayee: ['发放账户已变更或终止', 'Standing payee changed or ended since'],
+  bouncedPayee: ['此发放账户发生过退票', 'A payment to this standing payee came back'],
   otherHolder: ['户名不是本人', 'Holder is not the patient'],
   uncomparedHolder: ['户名未与票据核对', 'Holder not compared with the invoice'],
   overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
