@@ -98,6 +98,19 @@ public final class Fields {
     public AccountOpen purpose(String value) { fields.put("purpose", value); return this; }
   }
 
+  public static final class AccountPayee extends Body {
+    public AccountPayee() { super(Map.of()); }
+    public AccountPayee(Map<String, ?> copied) { super(copied); }
+    public AccountPayee account(String value) { fields.put("account", value); return this; }
+    public AccountPayee bank(String value) { fields.put("bank", value); return this; }
+    public AccountPayee city(String value) { fields.put("city", value); return this; }
+    public AccountPayee holder(String value) { fields.put("holder", value); return this; }
+    public AccountPayee person(String value) { fields.put("person", value); return this; }
+    public AccountPayee replace(boolean value) { fields.put("replace", value); return this; }
+    public AccountPayee unit(String value) { fields.put("unit", value); return this; }
+    public AccountPayee use(String value) { fields.put("use", value); return this; }
+  }
+
   public static final class AccountSetStanding extends Body {
     public AccountSetStanding() { super(Map.of()); }
     public AccountSetStanding(Map<String, ?> copied) { super(copied); }
@@ -639,10 +652,12 @@ public final class Fields {
     public ClaimNamePayee bank(String value) { fields.put("bank", value); return this; }
     public ClaimNamePayee city(String value) { fields.put("city", value); return this; }
     public ClaimNamePayee holder(String value) { fields.put("holder", value); return this; }
+    public ClaimNamePayee person(String value) { fields.put("person", value); return this; }
     public ClaimNamePayee reason(String value) { fields.put("reason", value); return this; }
     /** One of: proxy, guardian, heir, carer. */
     public ClaimNamePayee relation(String value) { fields.put("relation", value); return this; }
     public ClaimNamePayee replace(boolean value) { fields.put("replace", value); return this; }
+    public ClaimNamePayee unit(String value) { fields.put("unit", value); return this; }
     public ClaimNamePayee version(long value) { fields.put("version", value); return this; }
   }
 

@@ -281,6 +281,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/accounts/payee. Enters the standing payee of a person or institution, or confirms
+   * it by the same.
+   */
+  public JsonObject accountPayee(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return accountPayee(fields, null);
+  }
+
+  /**
+   * POST /v1/accounts/payee. Enters the standing payee of a person or institution, or confirms
+   * it by the same.
+   */
+  public JsonObject accountPayee(Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "accounts/payee", "", fields, Map.of(), Caller.once(idempotencyKey));
+  }
+
+  /**
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
@@ -2807,7 +2825,7 @@ public final class Routes {
 
   /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
-   * table of institutions.
+   * table of institutions. With an empty body, from their standing payees.
    */
   public JsonObject monthPayees(String key, byte[] file)
       throws NotProven, Refused, Unanswered {
@@ -2816,7 +2834,7 @@ public final class Routes {
 
   /**
    * POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
-   * table of institutions.
+   * table of institutions. With an empty body, from their standing payees.
    */
   public JsonObject monthPayees(String key, byte[] file, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {

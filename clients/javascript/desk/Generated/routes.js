@@ -76,6 +76,10 @@ export class Routes {
     return this.#caller.json('POST', 'account/{key}/open', { key, fields, idempotencyKey, once: true });
   }
 
+  accountPayee(fields, idempotencyKey) {
+    return this.#caller.json('POST', 'accounts/payee', { fields, idempotencyKey, once: true });
+  }
+
   accountSearch(parameters) {
     return this.#caller.json('GET', 'account', { parameters });
   }

@@ -66,6 +66,17 @@ AccountOpen = TypedDict("AccountOpen", {
     "purpose": "str",
 }, total=False)
 
+AccountPayee = TypedDict("AccountPayee", {
+    "account": "str",
+    "bank": "str",
+    "city": "str",
+    "holder": "str",
+    "person": "str",
+    "replace": "bool",
+    "unit": "str",
+    "use": "str",
+}, total=False)
+
 AccountSetStanding = TypedDict("AccountSetStanding", {
     "standing": "AccountsStanding",
 }, total=False)
@@ -231,7 +242,7 @@ ChangeRules = TypedDict("ChangeRules", {
     "adopt": "list[Literal['settlement', 'publication', 'archive', 'claim']]",
     "answerUses": "bool",
     "feedback": "ChangeRulesFeedback",
-    "flows": "list[Literal['attribute', 'compare', 'sync', 'feedback', 'queries', 'filings', 'passing', 'applications', 'releases', 'postings', 'batches', 'results']]",
+    "flows": "list[Literal['attribute', 'compare', 'sync', 'feedback', 'queries', 'filings', 'vouchers', 'passing', 'applications', 'releases', 'postings', 'batches', 'results']]",
     "index": "list[Literal['account', 'invoice', 'settlement', 'statement', 'archive', 'claim', 'fund', 'payment', 'budget']]",
     "linkLate": "bool",
     "partners": "ChangeRulesPartners",
@@ -477,9 +488,11 @@ ClaimNamePayee = TypedDict("ClaimNamePayee", {
     "bank": "str",
     "city": "str",
     "holder": "str",
+    "person": "str",
     "reason": "str",
     "relation": "Literal['proxy', 'guardian', 'heir', 'carer']",
     "replace": "bool",
+    "unit": "str",
     "version": "int",
 }, total=False)
 

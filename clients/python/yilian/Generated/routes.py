@@ -94,6 +94,11 @@ class Routes:
         under an authorisation."""
         return self._caller.json("POST", "account/{key}/open", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def account_payee(self, fields: typed.AccountPayee | dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/accounts/payee. Enters the standing payee of a person or institution, or
+        confirms it by the same."""
+        return self._caller.json("POST", "accounts/payee", fields=fields, idempotency_key=idempotency_key, once=True)
+
     def account_search(self, parameters: dict | None = None) -> dict:
         """GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some
         may be missing."""
@@ -939,7 +944,7 @@ class Routes:
 
     def month_payees(self, key: str, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/payees. Enters or confirms the payees of a month's claims, from a
-        table of institutions."""
+        table of institutions. With an empty body, from their standing payees."""
         return self._caller.json("POST", "months/{key}/payees", key=key, file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
     def month_progress(self, key: str) -> dict:
