@@ -1,5 +1,8 @@
 # Codes whose messages the programs compose from the case at hand, so that no catalogue has one
 # remedy for them. scripts/generate-reference lists them with these texts, in English and Chinese.
+archive.check_failed:
+  - "the archive lacks a property: import its documents with --update, and check it again"
+  - 档案未通过四性检测：请用 --update 补齐文件后重新检测
 attribute.no_person:
   - "the file identifies no known person: run 'yilian KIND attribute --person', or run 'account tag' and retry"
   - 文件无法对应到已知人员：请运行 'yilian KIND attribute --person'，或运行 'account tag' 后重试
@@ -72,6 +75,9 @@ desk.not_proven:
 desk.objection:
   - "the desk refused the step itself: follow the answer's remedy, and look up its field 'cause' on this page"
   - 工作台自行拒绝了这一步：请按答复中的处理办法办理，并在本页查找 cause 字段的错误码
+fund.over_budget:
+  - "a warning: the year's payments for a region's insured exceed that region's budget"
+  - 提示：该地区参保人本年的拨付额已超出该地区的预算
 node.catching_up:
   - "the node is fetching blocks: wait, or ask another node"
   - 节点正在同步区块：请稍候，或改用其他节点
@@ -147,6 +153,18 @@ router.refused:
 router.unknown_channel:
   - "the other router does not serve this channel for you: compare both router.json files with the channel's terms"
   - 对方路由未向本路由提供该通道：请对照通道条款核对双方的 router.json
+statement.not_calculated:
+  - "a warning: the member may not read the inputs of this derived statement, so it was not calculated again"
+  - 提示：该成员无权读取此对账单的计算依据，因此未重新计算
+statement.other_figures:
+  - "the derived statement does not follow from its inputs: dispute it, and let its issuer issue it again"
+  - 对账单与其计算依据不符：请提出异议，由出具方重新下发
+statement.same_person:
+  - "who issued a derived statement does not confirm it: ask another person, who gives their staff number"
+  - 出具人不能确认自己出具的对账单：请另一人凭工号确认
+statement.typed:
+  - "a warning: the statement's figures were typed, so nothing calculates them again"
+  - 提示：对账单的数字为手工填报，不会重新计算
 sync.refused:
   - "the other chain refused the packet: 'packet trace' says why"
   - 对方链拒绝了报文：请用 'packet trace' 查看原因

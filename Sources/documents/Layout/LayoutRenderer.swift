@@ -20,7 +20,7 @@ public struct LayoutRenderer: Sendable {
   /// Creates a layout file. The same arguments give the same bytes. It blocks its thread.
   /// - Parameters:
   ///   - originals: The record's opened files, the main one first.
-  ///   - kind: `invoice`, `settlement` or `archive`.
+  ///   - kind: `invoice`, `settlement`, `archive` or `statement`.
   ///   - key: The record's key, printed on each page.
   ///   - status: Words printed on each page, such as 红冲; may be empty.
   ///   - format: The format to write.

@@ -126,6 +126,8 @@ struct RecordView: Encodable {
   var facts: Outline
   /// What the kind keeps beside the facts.
   var further: Outline
+  /// Whether a statement's figures were calculated from the ledger, or typed.
+  var derived: Bool?
   /// The chain that recorded it, if that is another.
   var origin: String?
   /// The hub that passed it on.
@@ -167,6 +169,7 @@ struct RecordView: Encodable {
     further = try Outline(
       record, style,
       without: ["head", "facts", "status", "custody", "workers", "proposal", "approvals"])
+    derived = (record as? StatementState)?.isDerived
     origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
     through = record.head.origin.through.isEmpty ? nil : record.head.origin.through.octets.hex
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
@@ -182,7 +185,7 @@ struct RecordView: Encodable {
 
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
-    case contents, table, through, provenBy, visits, proposal, lastChanges
+    case contents, table, through, provenBy, visits, proposal, lastChanges, derived
   }
 
   func show(_ kind: String) {
@@ -191,6 +194,9 @@ struct RecordView: Encodable {
       ["owner", "\(owner)"],
       ["readers", readers.isEmpty ? "owner only" : "\(readers.joined(separator: ", "))"],
     ])
+    if let derived {
+      Terminal.print(derived ? "its figures are derived from the ledger" : "its figures are typed")
+    }
     if let origin { Terminal.print("forwarded from chain \(origin)") }
     if let through { Terminal.print("passed on by the hub, chain \(through)") }
     if let packet {

@@ -20,21 +20,37 @@ struct LayoutOptions: ParsableArguments {
       """)
 
   @OptionGroup var opening: OpeningOptions
+  @OptionGroup var file: LayoutFile
+
+  func write(
+    _ asset: AssetID, invoices: InvoiceParser = InvoiceParser(), in session: Session
+  ) async throws {
+    let count = try await file.write(asset, invoices: invoices) {
+      let reason = opening.reason("\(asset.namespace) layout", by: session.identity)
+      let use = try await session.ledger.open([asset], because: reason, by: session.identity)
+      return try await session.layoutSource(of: asset, under: use)
+    }
+    Terminal.print("wrote \(count) bytes to \(file.out), commitment checked")
+  }
+}
+
+/// Where a layout file goes, and how it looks.
+struct LayoutFile: ParsableArguments {
   @Option(help: "The file to write. Its name ends with .pdf or .ofd.")
   var out: String
   @Option(help: "A folder whose file KIND.json is used instead of the published style.")
   var styles: String?
 
+  /// - Returns: The file's size in bytes.
   func write(
-    _ asset: AssetID, invoices: InvoiceParser = InvoiceParser(), in session: Session
-  ) async throws {
+    _ asset: AssetID, invoices: InvoiceParser = InvoiceParser(),
+    from read: () async throws -> LayoutSource
+  ) async throws -> Int {
     let file = URL(filePath: out)
     guard let format = LayoutRenderer.Format(rawValue: file.pathExtension.lowercased()) else {
       throw Failure.usage("--out is '\(out)': end its name with .pdf or .ofd")
     }
-    let reason = opening.reason("\(asset.namespace) layout", by: session.identity)
-    let use = try await session.ledger.open([asset], because: reason, by: session.identity)
-    let source = try await session.layoutSource(of: asset, under: use)
+    let source = try await read()
     let bytes: [UInt8]
     do {
       bytes = try LayoutRenderer(styles: styles, invoices: invoices).render(
@@ -44,7 +60,7 @@ struct LayoutOptions: ParsableArguments {
       throw Failure.refused(Words(finished: "\(error)"))
     }
     try Files.write(bytes, to: file, isSecret: true)
-    Terminal.print("wrote \(bytes.count) bytes to \(out), commitment checked")
+    return bytes.count
   }
 }
 
@@ -82,11 +98,11 @@ struct PrintStyle: ParsableCommand {
       region's records then have it.
       """)
 
-  @Argument(help: "The kind of record: invoice, settlement or archive.")
+  @Argument(help: "The kind of record: invoice, settlement, archive or statement.")
   var kind: String
 
   func run() throws {
-    let kind = try choice(kind, "KIND", of: ["invoice", "settlement", "archive"])
+    let kind = try choice(kind, "KIND", of: ["invoice", "settlement", "archive", "statement"])
     Terminal.printLines(of: LayoutRenderer.builtInStyle(of: kind) ?? "")
   }
 }
@@ -98,7 +114,7 @@ extension Publish {
     guard Publications.styledKind(of: name.record) != nil, let json = documents.first else {
       return Terminal.error(
         "layout files take a style from the first --file of REGION:STYLE-KIND, "
-          + "where KIND is invoice, settlement or archive")
+          + "where KIND is invoice, settlement, archive or statement")
     }
     do { try LayoutRenderer.check(published: (file[0], json)) } catch {
       throw Failure.refused(Words(finished: "\(error)"))

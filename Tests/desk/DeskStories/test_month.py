@@ -270,6 +270,29 @@ class Month(unittest.TestCase):
         issued = self.handler.done("/v1/statement/460000:QK-FD")["value"]["facts"]
         end = datetime.datetime.strptime(f"{DUE} 23:59:59.999 +0800", "%Y%m%d %H:%M:%S.%f %z")
         self.assertEqual(int(issued["dueMs"]), round(end.timestamp() * 1000))
+        self.check_reports()
+
+    def check_reports(self):
+        """January 2025 has paid 1,000.03 yuan for Haikou's insured."""
+        path, report = "/v1/months/202501/report", "/v1/statement/460100:SZ-202501-310-1"
+        for query, outcome in [("?rehearse=true", "REHEARSED"), ("", "ISSUED"), ("", "UNCHANGED")]:
+            (month,) = self.handler.done(path + query, {"dueDate": DUE})["insurances"]
+            self.assertEqual((month["reportedFen"], month["bankFen"]), (100003, 100003))
+            self.assertEqual([each["outcome"] for each in month["statements"]], [outcome] * 2)
+        self.assertEqual(self.handler.refusal(path, {"region": "46"})[0], 422)
+        self.assertEqual(self.first.done(f"{report}/check", {})["verdict"], "AGREE")
+        self.assertEqual(
+            self.first.done("/v1/statement/460000:R2024/check", {})["verdict"], "TYPED"
+        )
+        own = self.handler.ask(f"{report}/confirm", {})
+        self.assertEqual(own.body["cause"], "statement.same_person")
+        skipped = self.first.done(f"{report}/confirm?rehearse=true", {})["skipped"]
+        self.assertEqual(skipped, ["statement.other_figures"])
+        self.first.done(f"{report}/confirm", {})
+        printed = self.first.ask(f"{report}/layout", {}).body
+        text = subprocess.run(["pdftotext", "-", "-"], input=printed, capture_output=True).stdout
+        for words in ("收支统计单", "账本计算", "已确认", "支出：月结", "1000.03"):
+            self.assertIn(words, text.decode())
 
     def test_aided_persons_are_compared_with_the_line_of_their_own_identity(self):
         entries = [("P1", "低保"), ("P2", "低保"), ("P3", "特困"), ("P4", "孤儿"), ("P5", "低保")]
@@ -336,3 +359,31 @@ class Month(unittest.TestCase):
         ]
         self.assertEqual((paid["verdict"], paid["overFen"]), ("OVER", 1000))
         self.assertEqual(self.first.refusal("/v1/aid", asked)[0], 403)
+        listed = asked | {"recipient": "civil-affairs", "dueDate": DUE}
+        self.assertEqual(self.handler.done("/v1/aid/460000:MD", listed)["over"], 2)
+        self.assertEqual(self.first.done("/v1/statement/460000:MD/check", {})["verdict"], "AGREE")
+        self.assertIn(
+            "P3", self.world.yilian("statement", "show", "460000:MD", "--as", "civil-affairs")
+        )
+
+    def test_an_archive_is_handed_over_only_after_its_files_have_passed_the_check(self):
+        archivist = self.world.desk("insurance").program("archives", "clerk,archivist,keeper")
+        package = FIXTURES / "files/archive-package.xml"
+        self.world.yilian(
+            "archive", "import", self.file("p.xml", package.read_text()), "--place", 460000
+        )
+        path = "/v1/archive/460000:X097-2026-D30-12"
+        passed = {"check": dict.fromkeys(["authentic", "complete", "usable", "secure"], True)}
+        (warning,) = archivist.done(f"{path}/check", passed)["warnings"]
+        self.assertIn("settlement-voucher.json", warning["text"])
+        facts = {"sort": "HAND_OVER", "recipient": "hospital", "insurance": "390", "period": 202603}
+        facts |= {"date": 20260301, "dueDate": DUE, "lines": [{"item": "archives", "count": 1}]}
+        self.record("statement", {"name": "460000:YJ", "facts": facts})
+        self.world.yilian("statement", "confirm", "460000:YJ", "--as", "hospital")
+        terms = {"owner": "hospital", "statement": "460000:YJ"}
+        refused = archivist.ask(f"{path}/transfer", terms)
+        self.assertEqual(refused.body["cause"], "archive.check_failed")
+        self.world.yilian("archive", "import", package, "--place", 460000, "--update")
+        self.assertNotIn("warnings", archivist.done(f"{path}/check", passed))
+        archivist.done(f"{path}/transfer", terms)
+        self.assertEqual(archivist.done(path)["value"]["custodian"], "hospital")

@@ -35,7 +35,6 @@ extension Archives.Reading {
     if head.retention == nil {
       record.notes.append("\(put.draft.name) is kept for ever: the file does not say \("保管期限")")
     }
-    record.further = checks(of: put.draft.name)
     return record
   }
 

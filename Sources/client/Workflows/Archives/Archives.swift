@@ -76,7 +76,7 @@ package enum Archives: RecordDomain {
     package var channel: String?
     /// The identity number of the person whom the files are about.
     package var about: String?
-    /// They passed the check for filing (四性检测): record that as well.
+    /// Check them for filing (四性检测), and record the outcome.
     package var checked = false
 
     /// They are in memory together, and many entries can name one file.
@@ -160,19 +160,7 @@ package enum Archives: RecordDomain {
       if category == .matter { put.facts.matter.channel = channel ?? defaultChannel }
       var record = NewRecord(call: put)
       if let about { record.persons = [NewRecord.Person(part: .person, identifier: about)] }
-      record.further = checks(of: put.draft.name)
       return record
-    }
-
-    /// The call that records the check for filing, if the archives passed one.
-    func checks(of name: String) -> [Transaction.Call] {
-      guard checked else { return [] }
-      let check = ArchiveCheckCall.with {
-        $0.record = name
-        ($0.check.authentic, $0.check.complete) = (true, true)
-        ($0.check.usable, $0.check.secure) = (true, true)
-      }
-      return [Transaction.Call(contract: Archives.name, method: "check", arguments: check.encoded)]
     }
   }
 }

@@ -84,7 +84,7 @@ extension RemoteLedger {
   }
 
   /// The owner's keys of a record, wrapped to each of the members.
-  private func readers(
+  func readers(
     _ members: [Member], of record: AssetID, _ head: RecordHead, by identity: Identity
   ) throws -> [RecordAddReader] {
     guard !members.isEmpty else { return [] }

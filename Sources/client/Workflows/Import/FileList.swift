@@ -111,7 +111,7 @@ package struct FileList {
     return try source(of: found)
   }
 
-  private static func digest(_ algorithm: String, _ bytes: [UInt8]) -> [UInt8]? {
+  static func digest(_ algorithm: String, _ bytes: [UInt8]) -> [UInt8]? {
     switch algorithm {
     case "SHA256": SuiteID.intl.suite.hash(bytes.span).bytes
     case "SM3": SuiteID.sm.suite.hash(bytes.span).bytes

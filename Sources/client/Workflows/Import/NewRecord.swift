@@ -19,6 +19,8 @@ package struct NewRecord: Sendable {
   var hasDerivedContents: Bool = false
   /// What is called after it, and may be refused.
   var further: [Transaction.Call] = []
+  /// Whether those calls speak of its contents, and so must not reach a record that has others.
+  var vouchesForContents: Bool = false
   /// The version on which an update is based; `nil` for the newest.
   var version: UInt32?
   /// What the person who imports it should know.

@@ -60,6 +60,7 @@ package struct RecordImport<Kind: RecordDomain> {
   private var sent: (batch: Batch, refusals: Task<[Receipt.Refused?], any Error>)?
   private var batched = (calls: 0, bytes: 0)
   private var outcome = Outcome()
+  private var reading: Kind.Reading = Kind.Reading()
   /// The entries that rows have set: a second row would overwrite the first.
   private var entries: Set<String> = []
   private var unknownCodes: Set<String> = []
@@ -72,6 +73,7 @@ package struct RecordImport<Kind: RecordDomain> {
 
   /// Records what the files say, in their order.
   package mutating func run(_ list: FileList, reading: Kind.Reading) async throws -> Outcome {
+    self.reading = reading
     let reader = RecordReader<Kind>(reading: reading, names: list.names)
     let named = list.filesNamedByLines(of: Kind.self)
     let own = list.files.filter { file in
@@ -177,9 +179,10 @@ package struct RecordImport<Kind: RecordDomain> {
     line: [UInt8], at place: String, of file: OriginalFile, in list: FileList
   ) async throws {
     do {
-      let record = try RecordLine<Kind>(line).record { [readsNamedFiles] path in
+      var record = try RecordLine<Kind>(line).record { [readsNamedFiles] path in
         try list.bytes(at: path, namedIn: file, onDisk: readsNamedFiles)
       }
+      try reading.finish(&record)
       try await add(record, from: place)
     } catch let fault as RecordFault {
       refuse(place, FileFault(reason: fault.reason))

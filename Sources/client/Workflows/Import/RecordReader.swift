@@ -63,6 +63,7 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
       json = bytes.flatMap { FileForm.ending(of: $0) == "json" ? $0 : nil }
       if let json, let schema = Kind.contentSchema, var record = try reading.record(ofJSON: json) {
         record.contents = [PlainContent(schema: schema, json)]
+        try reading.finish(&record)
         return .records([record])
       }
       if let tables = try Kind.table?.file(source) { return .tables(tables) }
@@ -86,6 +87,7 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
         let main = PlainContent(schema: schema, try bytes ?? list.bytes(of: file))
         records[0].contents.insert(main, at: 0)
       }
+      for place in records.indices { try reading.finish(&records[place]) }
       return .records(records)
     } catch let fault as DocumentFault {
       return finding(fault, in: file, json: json)

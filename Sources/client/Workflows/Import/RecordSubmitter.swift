@@ -41,6 +41,11 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     for case (let place, .refused(let code)) in persons.enumerated() {
       verdicts[place][0] = Receipt.Refused(Refusal(code, field: "person", value: ""))
     }
+    for place in try await contradicted(among: records) {
+      verdicts[place][0] = BuiltinContracts.code("record.conflict").map {
+        Receipt.Refused(Refusal($0, field: "draft.name", value: name(of: records[place])))
+      }
+    }
     let places = records.indices.filter { verdicts[$0][0] == nil }
     var rest = try await submit(places.map { records[$0] }, updating: places.map { known[$0] })[...]
     for place in places {
@@ -76,6 +81,20 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     return try await refusals(of: calls, attachments)
   }
 
+  /// The places of those that vouch for other contents than the ledger keeps under their names.
+  private func contradicted(among records: [NewRecord]) async throws -> [Int] {
+    let places = records.indices.filter { records[$0].vouchesForContents && !updates }
+    let values = try await ledger.allValues(of: places.map { Kind.asset(name(of: records[$0])) })
+    var found: [Int] = []
+    for case (let place, let value?) in zip(places, values) {
+      guard let known = BuiltinContracts.record(value.value, in: value.asset.namespace),
+        !known.isAnnulled, try await !hasContents(of: records[place], known)
+      else { continue }
+      found.append(place)
+    }
+    return found
+  }
+
   /// For each, the record that it updates; `nil` if it is a new one.
   private func updated(by records: [NewRecord]) async throws -> [ProvenValue?] {
     guard updates else { return records.map { _ in nil } }
@@ -101,6 +120,10 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     if record.hasDerivedContents, record.call.facts.encoded == known.facts.encoded { return true }
     guard Kind.isLaterState(known, of: record.call) else { return false }
     guard !record.hasDerivedContents else { return true }
+    return try await hasContents(of: record, known)
+  }
+
+  private func hasContents(of record: NewRecord, _ known: any Recorded) async throws -> Bool {
     let sealed = try await prepare([record], updating: [nil]).map(\.call.arguments)
     let call = try type(of: record.call).init(serializedBytes: sealed.first ?? [])
     // Commitments are equal for equal contents of one submitter.

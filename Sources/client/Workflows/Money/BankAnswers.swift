@@ -105,10 +105,17 @@ extension Session {
   }
 
   /// Records that a paid payment bounced (退票), or that a failed one was paid.
-  package func correct(_ one: BankResult, in batch: String, _ decision: Decision) async throws
-    -> Plan
-  {
-    let result = try await result(one, in: batch)
+  /// - Parameter day: The day of the bank's entry, which decides the month of a report (ST7).
+  package func correct(
+    _ one: BankResult, in batch: String, on day: CalendarDate? = nil, _ decision: Decision
+  ) async throws -> Plan {
+    var result = try await result(one, in: batch)
+    if let day {
+      guard day <= today, day.year >= 2_000 else {
+        throw Objection.usage("the bank's day is \(day): give one from 2000 to today")
+      }
+      result.timeMs = day.endMs
+    }
     try await checkOrderSettled(before: result, in: batch)
     return FundMethods.correct {
       decision.explain(&$0)

@@ -48,6 +48,7 @@ extension Session {
     guard isDue, isReviewer, !batch.head.hands.contains(identity.member) else {
       return self.step(step, with: asset, batch.head, decision)
     }
+    var claims: [ProvenValue]?
     if batch.head.contents(readableBy: identity.member).isEmpty {
       guard batch.head.contents.isEmpty || !batch.custody.tied else {
         throw Objection(
@@ -65,10 +66,12 @@ extension Session {
       if step == "approve" {
         try await BackdatedClaims(among: review.claims, in: self).checkAmounts(by: decision.person)
       }
-      batch = review.state
+      (batch, claims) = (review.state, review.claims)
       show(review)
     }
-    return self.step(step, with: asset, batch.head, decision)
+    var plan = self.step(step, with: asset, batch.head, decision)
+    plan.warnings = try await budgetWarnings(of: batch, named: name, claims: claims)
+    return plan
   }
 
   /// Opens a batch's table, and compares it with the payments, their claims and their records.
@@ -324,6 +327,10 @@ extension Outline {
   package init?(of file: [UInt8], in record: AssetID, reader: FileReader) {
     if record.namespace == Accounts.name, let profile = AccountProfile(files: [file]) {
       self = profile.outline
+      return
+    }
+    if record.namespace == Statements.name, let list = AidList(content: file) {
+      self = list.outline
       return
     }
     let outline =

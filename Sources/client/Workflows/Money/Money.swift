@@ -70,6 +70,9 @@ package enum Funds: RecordDomain {
       if ["review", "recheck", "approve", "order"].contains(step) {
         plan.skipped = ["fund.other_table", "fund.other_payee"]
       }
+      if ["review", "recheck", "approve"].contains(step), let batch = record as? FundState {
+        plan.warnings = try await session.budgetWarnings(of: batch, named: name)
+      }
       return plan
     }
     switch step {

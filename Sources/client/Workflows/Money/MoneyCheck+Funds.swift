@@ -177,6 +177,13 @@ extension MoneyCheck {
     else {
       return note(.differ, record, words: "it is not a payment form of this month and insurance")
     }
+    if form.isDerived {
+      guard let check = try await recalculate?(name) else {
+        return skip(record, words: "it is derived, and was not calculated again")
+      }
+      guard check.verdict != .unreadable else { return skip(record, words: check.text) }
+      return note(check.verdict == .agree ? .agree : .differ, record, words: check.text)
+    }
     let headings: KeyValuePairs<String, (FundState) -> FundTally> = [
       "paid": { $0.paid + $0.bounced }, "failed": { $0.failed }, "bounced": { $0.bounced },
     ]

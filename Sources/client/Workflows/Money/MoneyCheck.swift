@@ -27,6 +27,8 @@ package struct MoneyCheck: Sendable {
   package private(set) var findings: [Finding] = []
   /// The month's settlements, by what comparing each with its invoice gave.
   package internal(set) var pairs: ComparisonCounts?
+  /// Calculates a derived statement again. That opens it, which needs a member who acts.
+  package var recalculate: (@Sendable (String) async throws -> StatementCheck)?
 
   let books: any Books
   let insurance: String

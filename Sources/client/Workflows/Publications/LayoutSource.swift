@@ -19,7 +19,8 @@ package struct LayoutSource: Sendable {
 extension Publications {
   /// The kind of record whose style a publication of this name is; `nil` for other names.
   package static func styledKind(of name: String) -> String? {
-    name.wholeMatch(of: #/[0-9]{6}:STYLE-(invoice|settlement|archive)/#).map { String($0.1) }
+    name.wholeMatch(of: #/[0-9]{6}:STYLE-(invoice|settlement|archive|statement)/#)
+      .map { String($0.1) }
   }
 }
 
@@ -46,7 +47,7 @@ extension Session {
   }
 
   /// The style in force today of the region, or else of its city, or else of its province.
-  private func style(
+  func style(
     of kind: String, in region: String
   ) async throws -> (name: String, json: [UInt8])? {
     let assets = [region, region.prefix(4) + "00", region.prefix(2) + "0000"].map {

@@ -190,6 +190,8 @@ package protocol RecordReading: Sendable {
   func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
   /// The record of a JSON file in a form of the kind's own; `nil` for any other file.
   func record(ofJSON file: [UInt8]) throws -> NewRecord?
+  /// Adds what follows from all contents of a record.
+  func finish(_ record: inout NewRecord) throws
   /// How JSON must look, for a file that is in no known form.
   var jsonAdvice: Words? { get }
   /// The record to which a file adds; `nil` if it adds to none.
@@ -202,6 +204,8 @@ package protocol RecordReading: Sendable {
 
 extension RecordReading {
   package func record(ofJSON file: [UInt8]) throws -> NewRecord? { nil }
+
+  package func finish(_ record: inout NewRecord) throws {}
 
   package var jsonAdvice: Words? { nil }
 

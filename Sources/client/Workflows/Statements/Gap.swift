@@ -11,7 +11,7 @@ package struct Gap: Sendable {
   package enum Basis: String, CaseIterable, Sendable {
     /// 权责发生制: approved claims, by their period, or by their date if they have none.
     case accrual
-    /// 收付实现制: paid claims, by the date of their payment.
+    /// 收付实现制: the money that banks moved, as the months' reports count it.
     case cash
     /// The reports alone.
     case reported
@@ -81,7 +81,7 @@ package struct Gap: Sendable {
     guard region.utf8.count <= 6, region.allSatisfy({ "0123456789".contains($0) }) else {
       throw Objection.usage("the region is '\(region)': give up to six digits of its code")
     }
-    let claims = try await claimed(in: session)
+    let claims = try await claimed(by: person, in: session)
     let statements = try await statements(
       named: name, claims.lines, to: recipient, due: due, in: session)
     let plan = try await session.issue(statements, updates: updates, by: person)
@@ -105,7 +105,7 @@ package struct Gap: Sendable {
     facts.period = last.number / 100
     facts.insurance = insurance
     facts.dueMs = due.endMs
-    facts.lines = try await reported(on: session.ledger) + claims
+    facts.lines = try await reported(in: session) + claims
     facts.lines = Self.merged(facts.lines)
     let spent = facts.lines.filter { $0.isUnder("expenditure") }.fen
     let own = facts.lines.filter { ["revenue.premium", "revenue.interest"].contains($0.item) }.fen
@@ -143,10 +143,10 @@ package struct Gap: Sendable {
   }
 
   /// The reports' lines. A collection's are premiums, unless they name another revenue.
-  private func reported(on ledger: RemoteLedger) async throws -> [StatementLine] {
+  private func reported(in session: Session) async throws -> [StatementLine] {
     var lines: [StatementLine] = []
     for name in reports {
-      let report = try await ledger.existing(StatementState.self, Statements.asset(name))
+      let report = try await session.ledger.existing(StatementState.self, Statements.asset(name))
       let facts = report.facts
       guard report.isFinal else {
         throw Objection("\(name) is \(report.statusName): wait until it is confirmed or upheld")
@@ -157,6 +157,10 @@ package struct Gap: Sendable {
         throw Objection(
           "\(name) is no collection or fund report of insurance \(insurance) in \(year): "
             + "leave it out")
+      }
+      if !name.hasPrefix(region) {
+        session.notify(
+          "warning: \(name) is named under another region than \(region), and counts in full")
       }
       for var line in facts.lines {
         if !line.isUnder("revenue"), !line.isUnder("expenditure") {
@@ -185,57 +189,53 @@ package struct Gap: Sendable {
     var advancedFen: Int64 = 0
   }
 
-  private func claimed(in session: Session) async throws -> Claimed {
+  private func claimed(by person: String, in session: Session) async throws -> Claimed {
     var claimed = Claimed()
     guard basis != .reported else { return claimed }
-    let ledger = session.ledger
+    let (ledger, agency) = (session.ledger, try await session.member().organisation)
+    guard basis == .accrual else {
+      try await session.keeper()
+      let fold = CashFold(
+        session: session, insurance: insurance, months: year * 100 + 1...year * 100 + 12,
+        upTo: try await LedgerCut(nowOn: ledger), person: person.isEmpty ? nil : person)
+      try await fold.run { payment in
+        for claim in payment.counted where claim.agency == agency { count(claim, into: &claimed) }
+      }
+      return claimed
+    }
     let lists = Claims.dailyLists(
-      of: "agency", try await session.member().organisation, insurance: insurance, from: first,
-      to: max(last, session.today), atMost: .max)
+      of: "agency", agency, insurance: insurance, from: first, to: max(last, session.today),
+      atMost: .max)
     let names = try await ledger.listed(in: lists).filter { $0.hasPrefix(region.prefix(2)) }
     for names in names.chunks(of: Self.claimsAtOnce) {
       let values = try await ledger.allValues(of: names.map(Claims.asset)).compactMap(\.self)
       let claims = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
-        .filter { $1.isGranted && $1.facts.insurance == insurance && $1.facts.fund.isOfInsurance }
-      let own = try await ofYear(claims, on: ledger)
-      let lines = try await session.each(of: own) { try await $0.insuranceLines(of: $1.1, $1.0) }
-      for ((value, claim), lines) in zip(own, lines) {
-        count(lines, of: claim, in: value.asset.key.placeOfRecord.province, into: &claimed)
-      }
-      claimed.lines = Self.merged(claimed.lines)
+        .filter { _, claim in
+          let facts = claim.facts
+          return claim.isGranted && facts.insurance == insurance && facts.fund.isOfInsurance
+            && (facts.period > 0 ? facts.period : facts.date / 100) / 100 == year
+        }
+      let money = try await session.each(of: claims) { try await $0.money(of: $1.1, $1.0) }
+      for claim in money { count(claim, into: &claimed) }
     }
     return claimed
   }
 
-  private func count(
-    _ lines: [ClaimRegion], of claim: ClaimState, in province: String, into claimed: inout Claimed
-  ) {
-    let own = lines.filter { $0.code.province == province }
-    if region.utf8.count <= 2 { claimed.advancedFen &+= lines.map(\.fen).sum &- own.map(\.fen).sum }
+  private func count(_ claim: ClaimMoney, into claimed: inout Claimed) {
+    guard claim.province.hasPrefix(region.prefix(2)) else { return }
+    let parts = claim.parts.filter(\.fund.isOfInsurance)
+    let own = parts.filter { !claim.isAdvanced($0) }
+    if region.utf8.count <= 2 { claimed.advancedFen &+= parts.map(\.fen).sum &- own.map(\.fen).sum }
     claimed.unassignedFen &+=
-      own.filter { line in
+      own.filter { part in
         region.utf8.count > 2
-          ? !line.code.hasPrefix(region) && line.code.regionContains(region) : line.code == province
+          ? !part.code.hasPrefix(region) && part.code.regionContains(region)
+          : part.code == claim.province
       }.map(\.fen).sum
     let counted = own.filter { $0.code.hasPrefix(region) }
     guard !counted.isEmpty else { return }
-    claimed.lines.append(
-      StatementLine(claim.facts.business.expenditure, fen: counted.map(\.fen).sum, count: 1))
-  }
-
-  private func ofYear(_ claims: [(ProvenValue, ClaimState)], on ledger: RemoteLedger) async throws
-    -> [(ProvenValue, ClaimState)]
-  {
-    guard basis == .cash else {
-      return claims.filter {
-        ($1.facts.period > 0 ? $1.facts.period : $1.facts.date / 100) / 100 == year
-      }
-    }
-    let paid = claims.filter { [.paid, .recovered].contains($1.status) && !$1.payment.isEmpty }
-    let payments = try await ledger.read(
-      FundPaymentState.self, paid.map { Payments.asset($1.payment) })
-    let ofYear = Set(payments.filter { $1.facts.date / 10_000 == year }.map(\.name))
-    return paid.filter { ofYear.contains($1.payment) }
+    let line = StatementLine(claim.line, fen: counted.map(\.fen).sum, count: 1)
+    claimed.lines = Self.merged(claimed.lines + [line])
   }
 
   /// One line for each item: the revenue first, and each part in the order of its items.
@@ -244,27 +244,6 @@ package struct Gap: Sendable {
       StatementLine($0, fen: $1.fen, count: $1.counted)
     }.sorted { $0.item < $1.item }
     return all.filter { $0.isUnder("revenue") } + all.filter { !$0.isUnder("revenue") }
-  }
-}
-
-extension RecordFund {
-  /// Whether the insurance's own fund pays it. Employers and the budget pay the others.
-  fileprivate var isOfInsurance: Bool { [.pooled, .serious, .account].contains(self) }
-}
-
-extension Session {
-  /// A granted claim's money by region, without medical aid.
-  fileprivate func insuranceLines(of claim: ClaimState, _ value: ProvenValue) async throws
-    -> [ClaimRegion]
-  {
-    let name = value.asset.key
-    let lines =
-      claim.regions.isEmpty ? try await regions(of: claim, named: name) ?? [] : claim.regions
-    let booked = claim.facts.institution.isEmpty ? claim.facts.assessment.items.funds : nil
-    let aid = (booked ?? value.calculation.granted).aidFen
-    guard aid != 0 || lines.isEmpty else { return lines }
-    let fen = claim.grantedFen &- aid
-    return RegionSums(lines).dividing(fen) ?? [ClaimRegion(name.placeOfRecord, fen: fen)]
   }
 }
 
@@ -278,10 +257,6 @@ extension StatementLine {
     item == "expenditure" || isUnder("expenditure.benefit")
       || ClaimFacts.Business.allCases.contains { isUnder($0.expenditure) }
   }
-}
-
-extension ClaimFacts.Business {
-  fileprivate var expenditure: String { "expenditure.\(self)" }
 }
 
 /// A statement's figures, for programs.

@@ -72,7 +72,7 @@ extension Session {
   }
 
   /// The contract names milliseconds; people gave a day.
-  private func check(due facts: StatementFacts) throws {
+  func check(due facts: StatementFacts) throws {
     guard facts.sort != .ledger else { return }
     let (now, limit) = (clock.nowMs(), StatementContract.Limit.answerMs)
     guard facts.dueMs < now + limit.lowerBound || facts.dueMs > now + limit.upperBound else {

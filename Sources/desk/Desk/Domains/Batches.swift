@@ -26,6 +26,7 @@ extension Step {
         try desk.session(for: call).stopping(
           call.fields.words("payments"), of: asset.key, call.decision())
       }
+    case "review", "recheck", "approve": step.furtherAnswer["warnings"] = Desk.warningsField
     case "setTerms": step.fields.removeAll { $0.name == "bank" }
     case "receive":
       step.fields = [("file", .file), ("reason", .string)]
@@ -65,6 +66,14 @@ extension Step {
         parser: desk.invoices
       ).plan
     }
+    return step
+  }
+
+  /// The same for a statement.
+  var ofStatement: Step {
+    guard ["confirm", "uphold"].contains(method.name) else { return self }
+    var step = running(Statements.self)
+    step.furtherAnswer["warnings"] = Desk.warningsField
     return step
   }
 

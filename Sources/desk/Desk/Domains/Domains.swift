@@ -18,7 +18,10 @@ extension Kind {
       (kind.importer, kind.roles) = (Importer(withTables: Accounts.self), .only(.keeper))
       kind.steps = steps.map(\.takingPhone)
       kind.furtherRoutes += Desk.accountRoutes
-    case Archives.name: (kind.importer, kind.hasLayout) = (.archives, true)
+    case Archives.name:
+      (kind.importer, kind.hasLayout) = (.archives, true)
+      kind.steps = steps.map(\.ofArchive)
+      kind.furtherRoutes += [Desk.transferRoute]
     case Publications.name:
       kind.importer = Importer(Publications.self)
       kind.furtherRoutes = [
@@ -41,7 +44,8 @@ extension Kind {
       kind.furtherRoutes = [Desk.payeesRoute] + Desk.batchFileRoutes
     case Statements.name:
       (kind.importer, kind.roles) = (Importer(Statements.self), Self.money)
-      kind.furtherRoutes = [Desk.gapRoute]
+      kind.steps = steps.map(\.ofStatement)
+      kind.furtherRoutes = Desk.statementRoutes
     case Payments.name, Budgets.name: kind.roles = Self.money
     case InvoiceContract.name:
       (kind.importer, kind.hasLayout) = (.invoices, true)
@@ -67,7 +71,7 @@ extension Kind {
 extension Desk {
   static let domainRoutes =
     identityRoutes + [personRoute, codeRoute, fileRoute, aidRoute, debtsRoute, previewRoute]
-    + [waitingRoute] + monthRoutes
+    + [waitingRoute, fundReportRoute, aidListRoute] + monthRoutes
     + applicationRoutes + benefitRoutes + bankProfileRoutes
 
   /// The values that forms offer, by the name of their field.
@@ -107,7 +111,7 @@ extension Importer {
       },
       .init(
         name: "checked",
-        description: "They passed the check for filing (四性检测): record that as well.", isFlag: true
+        description: "Check them for filing (四性检测), and record the outcome.", isFlag: true
       ) { reading, _ in reading.checked = true },
     ])
 

@@ -28,23 +28,39 @@ extension Desk {
 
   static let aidRoute: Route = Route(
     method: "POST", path: "/v1/aid", name: "aidCheck",
-    summary: "Lists the aided persons whose own share of a year is over their identity's line.",
-    roles: .only(.keeper),
-    body: .fields([
-      "year": .whole, "thresholds": .string, "persons": .array(.string),
-      "measure": .choice(AidCheck.Measure.allCases.map(\.rawValue)),
-    ]),
-    answer: .shape([
-      "date": .whole, "over": .whole, "within": .whole, "notCompared": .whole,
-      "persons": .array(
-        .shape([
-          "account": .string, "number": .string, "place": .string, "identity": .string,
-          "verdict": .choice(AidCheck.Person.Verdict.allCases.map(\.rawValue)),
-          "settlements": .whole, "ownFen": .whole, "lineFen": .whole, "overFen": .whole,
-          "reason": .string,
-        ])),
-    ])
-  ) { try await $0.checkAid($1) }
+    summary: "Lists the persons whose own share of a year is over their identity's line.",
+    roles: .only(.keeper), body: .fields(aidFields + ["persons": .array(.string)]),
+    answer: aidAnswer
+  ) { desk, call in try await desk.checkAid(call) { try await $0.run() } }
+
+  static let aidListRoute: Route = Route(
+    method: "POST", path: "/v1/aid/{key}", name: "aidList",
+    summary: "The same, and issues a LIST statement that seals their names for its recipient.",
+    roles: .only(.keeper) + [[AccountContract.handler]],
+    body: .fields(aidFields + ["recipient": .string, "dueDate": .whole]), answer: aidAnswer,
+    once: .answer
+  ) { desk, call in
+    try await desk.checkAid(call) {
+      try await $0.issue(
+        call.key, to: call.text("recipient"), due: call.dueDate(), by: call.user.person)
+    }
+  }
+
+  private static let aidFields: JSON = [
+    "year": .whole, "thresholds": .string,
+    "measure": .choice(AidCheck.Measure.allCases.map(\.rawValue)),
+  ]
+
+  private static let aidAnswer: JSON = .shape([
+    "date": .whole, "over": .whole, "within": .whole, "notCompared": .whole,
+    "persons": .array(
+      .shape([
+        "account": .string, "number": .string, "place": .string, "identity": .string,
+        "verdict": .choice(AidCheck.Person.Verdict.allCases.map(\.rawValue)),
+        "settlements": .whole, "ownFen": .whole, "lineFen": .whole, "overFen": .whole,
+        "reason": .string,
+      ])),
+  ])
 
   private func issueGap(_ call: Call) async throws -> WebResponse {
     let fields = call.fields
@@ -52,9 +68,7 @@ extension Desk {
       throw Problem.invalid(
         "basis", fields["basis"] ?? "", oneOf: Gap.Basis.allCases.map(\.rawValue))
     }
-    guard let due = try CalendarDate(written: "\(call.needed("dueDate"))") else {
-      throw Problem.invalid("dueDate", fields["dueDate"] ?? "", remedy: "give a day as yyyymmdd")
-    }
+    let due = try call.dueDate()
     let reports = try fields.words("reports")
     for report in reports { try Problem.check(name: report, of: "reports") }
     var gap = try Gap(
@@ -77,10 +91,13 @@ extension Desk {
     return WebResponse(["statements": try JSON(encoding: figures), "receipts": .list(receipts)])
   }
 
-  private func checkAid(_ call: Call) async throws -> WebResponse {
+  private func checkAid(_ call: Call, _ work: (AidCheck) async throws -> AidCheck.Report)
+    async throws -> WebResponse
+  {
     try Problem.check(name: call.text("thresholds"), of: "thresholds")
     var check = try AidCheck(
-      year: Int(call.needed("year")), thresholds: call.text("thresholds"), in: session)
+      year: Int(call.needed("year")), thresholds: call.text("thresholds"),
+      in: session(for: call))
     check.persons = try call.fields.words("persons")
     if let named = try call.fields.word("measure") {
       guard let measure = AidCheck.Measure(rawValue: named) else {
@@ -90,7 +107,7 @@ extension Desk {
       check.measure = measure
     }
     return try await readers.use(by: call.user) {
-      WebResponse(try JSON(encoding: await check.run()))
+      WebResponse(try JSON(encoding: await work(check)))
     }
   }
 }

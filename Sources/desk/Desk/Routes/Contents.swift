@@ -31,7 +31,7 @@ extension Kind {
       method: "POST", path: "/v1/\(name)/{key}/layout", name: "\(name)Layout",
       summary: "Opens the record, and answers with a layout file that has its originals inside.",
       roles: .only(.opener),
-      body: .fields(ground + ["format": .choice(Desk.formats), "use": .string]), once: .use
+      body: .fields(ground + ["format": .choice(Desk.layoutFormats), "use": .string]), once: .use
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.layout(self, call) }
     }
@@ -52,7 +52,7 @@ extension Kind {
 }
 
 extension Desk {
-  fileprivate static let formats = LayoutRenderer.Format.allCases.map(\.rawValue)
+  static let layoutFormats = LayoutRenderer.Format.allCases.map(\.rawValue)
   static let openedFileFields: JSON = [
     "type": .string, "content": .file, "blinding": .digits,
     "fields": .array(.shape(["key": .string, "label": .string, "value": [:]])),
@@ -99,10 +99,7 @@ extension Desk {
   }
 
   fileprivate func layout(_ kind: Kind, _ call: Call) async throws -> WebResponse {
-    let name = call.fields["format"] ?? "pdf"
-    guard let format = name.text.flatMap(LayoutRenderer.Format.init) else {
-      throw Problem.invalid("format", name, oneOf: Self.formats)
-    }
+    let format = try call.layoutFormat()
     let file = try await rendering(kind, call) { [renderer] source in
       try renderer.render(
         source.files, kind: kind.name, key: call.key, status: source.status,
@@ -133,6 +130,16 @@ extension Desk {
     } catch let fault as RenderingFault {
       throw Problem(noLayoutOf: call.key, fault)
     }
+  }
+}
+
+extension Call {
+  func layoutFormat() throws(Problem) -> LayoutRenderer.Format {
+    let name = fields["format"] ?? "pdf"
+    guard let format = name.text.flatMap(LayoutRenderer.Format.init) else {
+      throw .invalid("format", name, oneOf: Desk.layoutFormats)
+    }
+    return format
   }
 }
 

@@ -28,7 +28,7 @@ extension ArchivePackage {
 
 extension FileDigest {
   /// The named one, or those whose digests have this length.
-  fileprivate var possibleAlgorithms: [String] {
+  var possibleAlgorithms: [String] {
     algorithm.map { [$0] } ?? (digits.utf8.count == 64 ? ["SHA256", "SM3"] : [])
   }
 }

@@ -32,7 +32,7 @@ enum EmbeddedFiles {
   }
 
   /// Reads Base64 in lines of any length, with either pair of signs, also without its end.
-  private static func base64(_ text: ArraySlice<UInt8>) -> [UInt8]? {
+  static func base64(_ text: ArraySlice<UInt8>) -> [UInt8]? {
     var code: [UInt8] = []
     code.reserveCapacity(text.count + 3)
     for byte in text where !byte.isXMLSpace && byte != UInt8(ascii: "=") {

@@ -65,6 +65,21 @@ struct OFDPackage {
     return texts
   }
 
+  /// Reads each of its files in XML.
+  /// - Throws: For a damaged one, and if it names no document.
+  func parse() throws(DocumentFault) {
+    let parts = entries.filter { $0.name.lowercased().hasSuffix(".xml") }
+    let bytes = parts.reduce(Int128(0)) { $0 + Int128($1.bytes) }
+    guard bytes <= Self.bytesMax else {
+      throw .expandsTooFar(
+        "OFD document", what: "\(bytes) bytes of pages", limit: "\(Self.bytesMax)")
+    }
+    for part in parts { _ = try document(part) }
+    guard try !files("DocRoot", named: "OFD.xml").isEmpty else {
+      throw .missing("DocRoot", sought: ["OFD.xml"])
+    }
+  }
+
   /// The resources, of which any picture may show a QR code. Fonts are left out by their names.
   var resources: [ZIPArchive.Entry] {
     entries.filter { entry in

@@ -5,6 +5,7 @@ extension PrintedForm {
     case .invoice: Self.invoiceStyle
     case .settlement: Self.settlementStyle
     case .archive: Self.archiveStyle
+    case .statement: Self.statementStyle
     }
   }
 
@@ -91,6 +92,28 @@ extension PrintedForm {
         {"head": "数量", "text": "{quantity}", "width": 2, "align": "right"},
         {"head": "单价", "text": "{price}", "width": 3, "align": "right"},
         {"head": "金额", "text": "{amount}", "width": 4, "align": "right"}]}]}
+    """#
+
+  private static let statementStyle: String = #"""
+    {"margin": 16, "size": 3.4, "colour": "1F4E79", "blocks": [
+      {"cells": [
+        {"text": "账本生成件"},
+        {"text": "{title}", "width": 5, "size": 8, "align": "centre"},
+        {"text": "{status}", "size": 4, "align": "right", "colour": "C01818"}]},
+      {"cells": [
+        {"text": "\n编号：{key}\n接收单位：{recipient}\n数据来源：{source}", "width": 4},
+        {"text": "\n险种：{insurance}\n所属期：{period}\n出具日期：{date}", "width": 3},
+        {"text": "{key}", "qr": 18, "align": "right"}]},
+      {"title": "明细", "each": "lines", "frame": "grid", "cells": [
+        {"head": "科目", "text": "{label}", "width": 3},
+        {"head": "科目代码", "text": "{item}", "width": 4},
+        {"head": "笔数", "text": "{count}", "align": "right"},
+        {"head": "金额（元）", "text": "{amount}", "width": 2, "align": "right"}]},
+      {"title": "汇总", "each": "sums", "frame": "grid", "cells": [
+        {"head": "科目", "text": "{label}", "width": 7},
+        {"head": "笔数", "text": "{count}", "align": "right"},
+        {"head": "金额（元）", "text": "{amount}", "width": 2, "align": "right"}]},
+      {"cells": [{"text": "\n\n经办："}, {"text": "\n\n复核："}, {"text": "\n\n单位（盖章）："}]}]}
     """#
 
   private static let archiveStyle = #"""

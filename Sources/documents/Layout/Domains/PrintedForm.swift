@@ -3,7 +3,7 @@ internal import Documents
 /// A kind of record that has a layout, and the values that its style can name.
 /// - Source: docs/spec/33-layout-files.md, rule Y1.
 enum PrintedForm: String {
-  case invoice, settlement, archive
+  case invoice, settlement, archive, statement
 
   /// The values in a record's main file, with the fee lines of a further one; `nil` if it is of
   /// another kind.
@@ -13,6 +13,19 @@ enum PrintedForm: String {
     case .invoice: Self.invoice(file, invoices)
     case .settlement: Self.settlement(file).map { Self.addingFeeLines(to: $0, from: files) }
     case .archive: ArchiveCover.content(of: file)
+    case .statement: JSONValue(file).map(Self.outline)
+    }
+  }
+
+  /// The texts and lists of a JSON object.
+  private static func outline(_ json: JSONValue) -> Outline {
+    guard case .object(let object) = json else { return Outline() }
+    return object.sorted { $0.key < $1.key }.reduce(Outline()) { found, member in
+      switch member.value {
+      case .text(let text): found.with(member.key, .text(text))
+      case .list(let list) where !list.isEmpty: found.with(member.key, .list(list.map(outline)))
+      case .list, .object: found
+      }
     }
   }
 

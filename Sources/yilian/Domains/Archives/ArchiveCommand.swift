@@ -16,7 +16,12 @@ struct ArchiveCommand: ParsableCommand {
 struct CheckArchive: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
-    abstract: "Records whether an archive is authentic, complete, usable and secure (四性检测).")
+    abstract: "Checks whether an archive is authentic, complete, usable and secure (四性检测).",
+    discussion: """
+      It opens the archive, compares commitments and checksums, looks for each named document, and \
+      parses PDF, OFD, XML and JSON. That it is secure is the caller's word. The outcome is \
+      recorded. Exit code 1: its files have a fault.
+      """)
 
   @OptionGroup var name: RecordName<Archives>
   @OptionGroup var connection: ConnectionOptions
@@ -26,13 +31,19 @@ struct CheckArchive: AsyncParsableCommand {
   var problem: [String] = []
   @Option(help: "The check that failed: authentic, complete, usable or secure.")
   var not: [String] = []
+  @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions
 
   func run() async throws {
     let stage = try choice(stage, "--stage", of: ArchiveCheck.Stage.allCases)
     let lacking = try not.map { try choice($0, "--not", of: Archives.qualities) }
-    try await options.run(connection, as: Archives.recorder, done: "checked \(name.record)") {
-      $0.check(archive: name.record, at: stage, lacking: lacking, problems: problem)
+    let stated = ArchiveCheck(at: stage, lacking: lacking, problems: problem)
+    try await connection.act(as: Archives.recorder) { acting in
+      let session = options.rehearse ? acting.rehearsing(.recordsReadings) : acting
+      let plan = try await session.check(archive: name.record, stated, by: staff.person)
+      try await options.run(plan, in: session, done: "checked \(name.record)")
+      for fault in plan.warnings { Terminal.error(fault.text) }
+      guard plan.warnings.isEmpty else { throw Failure.refused("\(name.record) failed the check") }
     }
   }
 }
@@ -41,7 +52,10 @@ struct CheckArchive: AsyncParsableCommand {
 struct TransferArchive: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "transfer", abstract: "Hands an archive over to a member of another organisation.",
-    discussion: "That organisation first confirms a HAND_OVER statement that counts the archives.")
+    discussion: """
+      That organisation first confirms a HAND_OVER statement that counts the archives. An archive \
+      that failed its newest check is refused.
+      """)
 
   @OptionGroup var name: RecordName<Archives>
   @OptionGroup var connection: ConnectionOptions
@@ -80,7 +94,7 @@ extension Archives: ImportedDomain {
     var channel: Channel = Channel()
     @Option(help: "The person that the files are about: an identity number.")
     var about: String?
-    @Flag(help: "They passed the check for filing (四性检测): record that as well.")
+    @Flag(help: "Check them for filing (四性检测), and record the outcome.")
     var checked = false
 
     var reading: Reading {

@@ -11,14 +11,17 @@ struct CheckStatements: LedgerCommand {
       For an institution: settlements, claims, its ledger statement, payments and budgets. For a \
       bank: batches and budgets. Proven lists carry the sums, so single records are read only \
       where sums differ, or with --records. It counts what agrees, what differs and what it did \
-      not compare. Exit code 1: something differs.
+      not compare. A derived statement that is named is calculated again. Exit code 1: something \
+      differs.
       """)
 
+  @Argument(help: "Only this statement, as REGION:NUMBER.")
+  var record: String?
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The month, yyyymm.")
-  var period: Month
+  var period: Month?
   @Option(help: "The kind of insurance (险种), such as 310.")
-  var insurance: String
+  var insurance: String?
   @Option(help: "The institution's code.")
   var institution: String?
   @Option(help: "The bank's organisation.")
@@ -39,15 +42,26 @@ struct CheckStatements: LedgerCommand {
   }
 
   func validate() throws {
+    guard record == nil else {
+      guard period == nil, [insurance, institution, bank, form].allSatisfy({ $0 == nil }) else {
+        throw ValidationError("Name either a statement, or --period and --insurance.")
+      }
+      return
+    }
+    guard period != nil, insurance != nil else {
+      throw ValidationError("Name either a statement, or --period and --insurance.")
+    }
     guard (institution == nil) != (bank == nil), form == nil || bank != nil else {
       throw ValidationError("Name either --institution, or --bank and perhaps --form.")
     }
   }
 
   func run(on ledger: RemoteLedger) async throws {
-    var check = try await check(ledger)
+    guard let period, let insurance else { return try await checkStatement() }
+    let empty = MoneyCheck(ledger, insurance: insurance, month: period.first, readsRecords: records)
+    var check = try await check(empty, ledger)
     // Records are read one after the other, so a step in between looks like a difference.
-    if !check.differences.isEmpty { check = try await self.check(ledger) }
+    if !check.differences.isEmpty { check = try await self.check(empty, ledger) }
     let proven = ProvenState(try await ledger.registers().answer.header)
     // Programs expect a missing invoice among the findings, so it is in both lists.
     let view = View(
@@ -65,8 +79,26 @@ struct CheckStatements: LedgerCommand {
     guard check.differences.isEmpty else { throw Failure.refused("the sums do not agree") }
   }
 
-  private func check(_ ledger: RemoteLedger) async throws -> MoneyCheck {
-    var check = MoneyCheck(ledger, insurance: insurance, month: period.first, readsRecords: records)
+  /// It is opened, so a member acts.
+  @Sendable private func recalculate(_ name: String) async throws -> StatementCheck {
+    var check: StatementCheck?
+    try await connection.act(as: Statements.recorder) {
+      check = try await $0.check(statement: name, by: nil)
+    }
+    guard let check else { throw CancellationError() }
+    return check
+  }
+
+  private func checkStatement() async throws {
+    let check = try await recalculate(Statements.key(printedAs: record ?? ""))
+    if json { try Terminal.json(check) }
+    guard check.verdict != .differ else { throw Failure.refused(check.text) }
+    if !json { Terminal.print(check.verdict == .agree ? "agree" : "not compared", check.text) }
+  }
+
+  private func check(_ empty: MoneyCheck, _ ledger: RemoteLedger) async throws -> MoneyCheck {
+    var check = empty
+    check.recalculate = recalculate
     if let institution { try await check.check(institution: institution, today: today()) }
     if let bank { try await check.check(bank: bank, form: form) }
     return check

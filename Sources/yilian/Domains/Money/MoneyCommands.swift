@@ -47,7 +47,10 @@ struct StatementCommand: ParsableCommand {
     commandName: "statement",
     abstract: "Issues and answers statements (对账单), and checks that a month's sums agree.",
     discussion: "'yilian statement issue --help' has examples, also as lines for 'import'.",
-    subcommands: Statements.commands + [CheckStatements.self, IssueStatement.self, IssueGap.self],
+    subcommands: Statements.commands + [
+      CheckStatements.self, IssueStatement.self, IssueGap.self, ReportMonth.self,
+      WriteStatementLayout.self,
+    ],
     defaultSubcommand: StepRecord<Statements>.self)
 }
 

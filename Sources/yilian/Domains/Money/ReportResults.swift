@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import Documents
 internal import Foundation
 internal import LedgerClient
 internal import NetworkLayout
@@ -81,11 +82,15 @@ struct CorrectResult: AsyncParsableCommand {
   @OptionGroup var name: RecordName<Funds>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var one: ResultOptions
+  @Option(help: "The day of the bank's entry, yyyymmdd: it counts in that month's report.")
+  var date: String?
   @OptionGroup var why: ReasonOptions
   @OptionGroup var options: CallOptions
 
   func run() async throws {
     let result = try one.result(of: [.bounced, .paid])
+    let day = date.flatMap(CalendarDate.init(written:))
+    if let date, day == nil { throw Failure.usage("--date is '\(date)': give the day as yyyymmdd") }
     let status = FundPaymentState.inWords("\(result.status)")
     let payment = result.payment.inPlace(of: name.record)
     try await connection.act(as: FundContract.bank) { session in
@@ -94,7 +99,7 @@ struct CorrectResult: AsyncParsableCommand {
         ? "proposed to the bank that \(payment) is \(status)"
         : "recorded the bank's report that \(payment) is \(status)"
       try await options.run(
-        session.correct(result, in: name.record, why.value), in: session, done: done)
+        session.correct(result, in: name.record, on: day, why.value), in: session, done: done)
       try await session.warnIfUnapplied(payment)
     }
   }

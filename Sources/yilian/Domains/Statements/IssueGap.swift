@@ -19,7 +19,8 @@ struct IssueGap: RecordCommand {
   @OptionGroup var connection: ConnectionOptions
   @Option(help: "The year, yyyy.")
   var year: Int
-  @Option(help: "Count approved claims (accrual), paid claims (cash), or no claims (reported).")
+  @Option(
+    help: "Count approved claims (accrual), the banks' payments (cash), or no claims (reported).")
   var basis: String
   @Option(
     help: """

@@ -72,7 +72,9 @@ struct StatementOptions: ParsableArguments {
   @Option(name: .customLong("operator"), help: "The user who issues it: staff:NUMBER or a desk.")
   var person: String?
 
-  func dueDay() throws -> CalendarDate {
+  func dueDay() throws -> CalendarDate { try Self.day(due) }
+
+  static func day(_ due: String?) throws -> CalendarDate {
     guard let day = due.flatMap(CalendarDate.init(written:)) else {
       throw Failure.usage("--due is '\(due ?? "")': give the last day for an answer as yyyymmdd")
     }

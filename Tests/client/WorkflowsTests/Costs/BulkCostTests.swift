@@ -24,7 +24,7 @@ import Testing
   @Test("No bulk command makes a request for a further person or institution")
   func twoSizes() async throws {
     let (few, more) = try await (costs(size: 2, rounds: 2), costs(size: 5, rounds: 2))
-    #expect(few.count == 61)
+    #expect(few.count == 65)
     for (name, cost) in more {
       #expect(cost.requests == few[name]?.requests, "\(name): \(cost.paths)")
     }

@@ -129,6 +129,12 @@ final class BulkDay {
       try await check.check(bank: "bank", form: nil)
       #expect(check.differences.isEmpty && check.counts.agree > 0)
     }
+    try await measure("statement report \(batch)", as: "insurance") { session in
+      var reports = FundReports(
+        try #require(CalendarDate(number: 20_251_001)), by: nil, in: session)
+      reports.insurance = "310"
+      #expect(try await reports.issue().contains { $0.bankFen > 0 })
+    }
   }
 
   private func month() async throws {
