@@ -145,11 +145,22 @@ public final class Fields {
   public static final class AidCheck extends Body {
     public AidCheck() { super(Map.of()); }
     public AidCheck(Map<String, ?> copied) { super(copied); }
-    /** One of: selfPaid, paid. */
+    /** One of: eligible, selfPaid, paid. */
     public AidCheck measure(String value) { fields.put("measure", value); return this; }
     public AidCheck persons(List<String> value) { fields.put("persons", value); return this; }
     public AidCheck thresholds(String value) { fields.put("thresholds", value); return this; }
     public AidCheck year(long value) { fields.put("year", value); return this; }
+  }
+
+  public static final class AidList extends Body {
+    public AidList() { super(Map.of()); }
+    public AidList(Map<String, ?> copied) { super(copied); }
+    public AidList dueDate(long value) { fields.put("dueDate", value); return this; }
+    /** One of: eligible, selfPaid, paid. */
+    public AidList measure(String value) { fields.put("measure", value); return this; }
+    public AidList recipient(String value) { fields.put("recipient", value); return this; }
+    public AidList thresholds(String value) { fields.put("thresholds", value); return this; }
+    public AidList year(long value) { fields.put("year", value); return this; }
   }
 
   public static final class Appoint extends Body {
@@ -217,6 +228,15 @@ public final class Fields {
     public ArchiveRevoke(Map<String, ?> copied) { super(copied); }
     public ArchiveRevoke reason(String value) { fields.put("reason", value); return this; }
     public ArchiveRevoke version(long value) { fields.put("version", value); return this; }
+  }
+
+  public static final class ArchiveTransfer extends Body {
+    public ArchiveTransfer() { super(Map.of()); }
+    public ArchiveTransfer(Map<String, ?> copied) { super(copied); }
+    public ArchiveTransfer owner(String value) { fields.put("owner", value); return this; }
+    public ArchiveTransfer reason(String value) { fields.put("reason", value); return this; }
+    public ArchiveTransfer statement(String value) { fields.put("statement", value); return this; }
+    public ArchiveTransfer version(long value) { fields.put("version", value); return this; }
   }
 
   public static final class ArchivesCheck extends Body {
@@ -1256,6 +1276,15 @@ public final class Fields {
     public MonthRefuse totalFen(long value) { fields.put("totalFen", value); return this; }
   }
 
+  public static final class MonthReport extends Body {
+    public MonthReport() { super(Map.of()); }
+    public MonthReport(Map<String, ?> copied) { super(copied); }
+    public MonthReport dueDate(long value) { fields.put("dueDate", value); return this; }
+    public MonthReport insurance(String value) { fields.put("insurance", value); return this; }
+    public MonthReport recipient(String value) { fields.put("recipient", value); return this; }
+    public MonthReport region(String value) { fields.put("region", value); return this; }
+  }
+
   public static final class MonthReturn extends Body {
     public MonthReturn() { super(Map.of()); }
     public MonthReturn(Map<String, ?> copied) { super(copied); }
@@ -1733,6 +1762,13 @@ public final class Fields {
     public StatementGap shares(String value) { fields.put("shares", value); return this; }
     public StatementGap update(boolean value) { fields.put("update", value); return this; }
     public StatementGap year(long value) { fields.put("year", value); return this; }
+  }
+
+  public static final class StatementLayout extends Body {
+    public StatementLayout() { super(Map.of()); }
+    public StatementLayout(Map<String, ?> copied) { super(copied); }
+    /** One of: pdf, ofd. */
+    public StatementLayout format(String value) { fields.put("format", value); return this; }
   }
 
   public static final class StatementOpen extends Body {

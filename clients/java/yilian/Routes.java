@@ -360,12 +360,29 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/aid. Lists the aided persons whose own share of a year is over their identity's
-   * line.
+   * POST /v1/aid. Lists the persons whose own share of a year is over their identity's line.
    */
   public JsonObject aidCheck(Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "aid", "", fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names for its
+   * recipient.
+   */
+  public JsonObject aidList(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return aidList(key, fields, null);
+  }
+
+  /**
+   * POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names for its
+   * recipient.
+   */
+  public JsonObject aidList(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "aid/{key}", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -645,6 +662,24 @@ public final class Routes {
   public JsonObject archiveTrail(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "archive/{key}/trail", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement, unless
+   * its newest check failed.
+   */
+  public JsonObject archiveTransfer(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return archiveTransfer(key, fields, null);
+  }
+
+  /**
+   * POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement, unless
+   * its newest check failed.
+   */
+  public JsonObject archiveTransfer(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "archive/{key}/transfer", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -2849,6 +2884,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/months/{key}/report. Issues each region's fund report and payment form of a month
+   * (yyyymm).
+   */
+  public JsonObject monthReport(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return monthReport(key, fields, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/months/{key}/report. Issues each region's fund report and payment form of a month
+   * (yyyymm).
+   */
+  public JsonObject monthReport(String key, Map<String, ?> fields, Map<String, ?> parameters, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "months/{key}/report", key, fields, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
    * POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
    * settlements changed.
    */
@@ -4051,6 +4104,14 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/statement/{key}/check. Calculates a derived statement again from its inputs.
+   */
+  public JsonObject statementCheck(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "statement/{key}/check", key, fields, Map.of(), null);
+  }
+
+  /**
    * POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
    * receipt.
    */
@@ -4136,6 +4197,14 @@ public final class Routes {
   public JsonObject statementImport(byte[] file, Map<String, ?> parameters, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "statement", "", file, parameters, Caller.once(idempotencyKey));
+  }
+
+  /**
+   * POST /v1/statement/{key}/layout. Answers with a layout file of the statement's lines.
+   */
+  public byte[] statementLayout(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "statement/{key}/layout", key, fields, Map.of(), null);
   }
 
   /**

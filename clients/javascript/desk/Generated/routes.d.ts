@@ -110,10 +110,14 @@ export class Routes {
    */
   accountTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState; 'withheld'?: boolean }>;
   /**
-   * POST /v1/aid. Lists the aided persons whose own share of a year is over their identity's
-   * line.
+   * POST /v1/aid. Lists the persons whose own share of a year is over their identity's line.
    */
   aidCheck(fields: RouteFields['aidCheck']): Promise<{ 'date'?: number; 'notCompared'?: number; 'over'?: number; 'persons'?: Array<{ 'account'?: string; 'identity'?: string; 'lineFen'?: number; 'number'?: string; 'overFen'?: number; 'ownFen'?: number; 'place'?: string; 'reason'?: string; 'settlements'?: number; 'verdict'?: 'OVER' | 'NOT_COMPARED' | 'WITHIN' }>; 'within'?: number }>;
+  /**
+   * POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names for its
+   * recipient.
+   */
+  aidList(key: string, fields: RouteFields['aidList'], idempotencyKey?: string): Promise<{ 'date'?: number; 'notCompared'?: number; 'over'?: number; 'persons'?: Array<{ 'account'?: string; 'identity'?: string; 'lineFen'?: number; 'number'?: string; 'overFen'?: number; 'ownFen'?: number; 'place'?: string; 'reason'?: string; 'settlements'?: number; 'verdict'?: 'OVER' | 'NOT_COMPARED' | 'WITHIN' }>; 'within'?: number }>;
   /**
    * GET /v1/applications/{key}. The progress of the organisation's application with this
    * number.
@@ -146,7 +150,7 @@ export class Routes {
   /**
    * POST /v1/archive/{key}/check. Calls `archive.check`, and answers with the proven receipt.
    */
-  archiveCheck(key: string, fields: RouteFields['archiveCheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  archiveCheck(key: string, fields: RouteFields['archiveCheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * GET /v1/exports/archive. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
@@ -204,6 +208,11 @@ export class Routes {
    * that are left out.
    */
   archiveTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ArchivesState; 'withheld'?: boolean }>;
+  /**
+   * POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement, unless
+   * its newest check failed.
+   */
+  archiveTransfer(key: string, fields: RouteFields['archiveTransfer'], idempotencyKey?: string): Promise<{ 'already'?: boolean; 'height'?: number; 'proof'?: string; 'transaction'?: string }>;
   /**
    * POST /v1/staff. Assigns a staff number to an operator; an empty one removes it.
    */
@@ -601,7 +610,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/approve. Calls `fund.approve`, and answers with the proven receipt.
    */
-  fundApprove(key: string, fields: RouteFields['fundApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundApprove(key: string, fields: RouteFields['fundApprove'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * GET /v1/fund/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -678,7 +687,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/recheck. Calls `fund.recheck`, and answers with the proven receipt.
    */
-  fundRecheck(key: string, fields: RouteFields['fundRecheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundRecheck(key: string, fields: RouteFields['fundRecheck'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/fund/{key}/reconcile. Calls `fund.reconcile`, and answers with the proven receipt.
    */
@@ -703,7 +712,7 @@ export class Routes {
   /**
    * POST /v1/fund/{key}/review. Calls `fund.review`, and answers with the proven receipt.
    */
-  fundReview(key: string, fields: RouteFields['fundReview'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  fundReview(key: string, fields: RouteFields['fundReview'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/fund/{key}/revoke. Calls `fund.revoke`, and answers with the proven receipt.
    */
@@ -918,6 +927,11 @@ export class Routes {
    * POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month.
    */
   monthRefuse(key: string, fields: RouteFields['monthRefuse'], idempotencyKey?: string): Promise<{ 'changed'?: number; 'changedFen'?: number; 'notes'?: Array<string>; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'period'?: number; 'refused'?: number; 'rows'?: Array<{ 'approved'?: Array<string>; 'askedFen'?: number; 'careRegion'?: string; 'changed'?: boolean; 'claim'?: string; 'dueFen'?: number; 'findings'?: Array<{ 'invoice'?: string; 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string; 'verdict'?: 'UNKNOWN_AT_ORIGIN' | 'DIFFERS' | 'NOT_COMPARED' }>; 'fund'?: string; 'grantedFen'?: number; 'heldFen'?: number; 'homeRegion'?: string; 'institution'?: string; 'institutionName'?: string; 'insurance'?: string; 'leftOut'?: Array<{ 'pooledFen'?: number; 'reason'?: string; 'settlement'?: string }>; 'leftOutCount'?: number; 'listed'?: Array<string>; 'obstacle'?: string; 'otherSideFen'?: number; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'payeeLacks'?: 'entry' | 'confirmation'; 'period'?: number; 'pooledFen'?: number; 'readyFen'?: number; 'refusal'?: string; 'settlements'?: number; 'stale'?: boolean; 'status'?: string; 'unclaimedFen'?: number; 'undividedFen'?: number; 'unknownAtOrigin'?: number; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>; 'unknownAtOrigin'?: number }>;
+  /**
+   * POST /v1/months/{key}/report. Issues each region's fund report and payment form of a month
+   * (yyyymm).
+   */
+  monthReport(key: string, fields: RouteFields['monthReport'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'insurances'?: Array<{ 'advancedFen'?: number; 'bankFen'?: number; 'insurance'?: string; 'otherFundsFen'?: number; 'reportedFen'?: number; 'statements'?: Array<{ 'key'?: string; 'lines'?: Array<{ 'count'?: number; 'fen'?: number; 'item'?: string }>; 'outcome'?: 'ISSUED' | 'UNCHANGED' | 'REHEARSED'; 'recipient'?: string; 'sort'?: string }>; 'unassignedFen'?: number }> }>;
   /**
    * POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
    * settlements changed.
@@ -1324,10 +1338,14 @@ export class Routes {
    */
   statementCertificateOfOriginals(key: string, fields: RouteFields['statementCertificateOfOriginals'], idempotencyKey?: string): Promise<Uint8Array>;
   /**
+   * POST /v1/statement/{key}/check. Calculates a derived statement again from its inputs.
+   */
+  statementCheck(key: string, fields: RouteFields['statementCheck']): Promise<{ 'text'?: string; 'verdict'?: 'AGREE' | 'DIFFER' | 'TYPED' | 'UNREADABLE' }>;
+  /**
    * POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
    * receipt.
    */
-  statementConfirm(key: string, fields: RouteFields['statementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  statementConfirm(key: string, fields: RouteFields['statementConfirm'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/statement/{key}/dispute. Calls `statement.dispute`, and answers with the proven
    * receipt.
@@ -1347,6 +1365,10 @@ export class Routes {
    * POST /v1/statement. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
   statementImport(file: Uint8Array, parameters?: { 'name'?: string; 'owner'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  /**
+   * POST /v1/statement/{key}/layout. Answers with a layout file of the statement's lines.
+   */
+  statementLayout(key: string, fields: RouteFields['statementLayout']): Promise<Uint8Array>;
   /**
    * GET /v1/lists/statement.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
@@ -1390,7 +1412,7 @@ export class Routes {
    * POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
    * receipt.
    */
-  statementUphold(key: string, fields: RouteFields['statementUphold'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string }>;
+  statementUphold(key: string, fields: RouteFields['statementUphold'], parameters?: { 'rehearse'?: boolean }, idempotencyKey?: string): Promise<{ 'accepted'?: boolean; 'already'?: boolean; 'height'?: number; 'proof'?: string; 'skipped'?: Array<string>; 'transaction'?: string; 'warnings'?: Array<{ 'cause'?: string; 'overridden'?: boolean; 'text'?: string }> }>;
   /**
    * POST /v1/statement/{key}/withdraw. Calls `statement.withdraw`, and answers with the proven
    * receipt.
@@ -1448,7 +1470,8 @@ export interface RouteFields {
   accountName: { 'name'?: string };
   accountOpen: { 'authorisation'?: string; 'purpose'?: string };
   accountSetStanding: { 'standing'?: AccountsStanding };
-  aidCheck: { 'measure'?: 'selfPaid' | 'paid'; 'persons'?: Array<string>; 'thresholds'?: string; 'year'?: number };
+  aidCheck: { 'measure'?: 'eligible' | 'selfPaid' | 'paid'; 'persons'?: Array<string>; 'thresholds'?: string; 'year'?: number };
+  aidList: { 'dueDate'?: number; 'measure'?: 'eligible' | 'selfPaid' | 'paid'; 'recipient'?: string; 'thresholds'?: string; 'year'?: number };
   appoint: { 'manager'?: boolean; 'name'?: string; 'newPassword'?: boolean; 'posts'?: Array<string> };
   archiveAddReader: { 'member'?: string };
   archiveAnnul: Record<string, any>;
@@ -1459,6 +1482,7 @@ export interface RouteFields {
   archivePreview: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   archiveRemoveReader: { 'member'?: string };
   archiveRevoke: { 'reason'?: string; 'version'?: number };
+  archiveTransfer: { 'owner'?: string; 'reason'?: string; 'statement'?: string; 'version'?: number };
   assignStaff: { 'operator'?: string; 'staff'?: string };
   authorisationAccept: { 'person'?: string; 'records'?: Array<string>; 'unit'?: string };
   authorisationApprove: { 'reason'?: string };
@@ -1553,6 +1577,7 @@ export interface RouteFields {
   monthClear: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'place'?: string; 'reason'?: string };
   monthPay: { 'account'?: string; 'bank'?: string; 'batch'?: string; 'date'?: number; 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'summary'?: string; 'totalFen'?: number };
   monthRefuse: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
+  monthReport: { 'dueDate'?: number; 'insurance'?: string; 'recipient'?: string; 'region'?: string };
   monthReturn: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
   monthReview: { 'fund'?: string; 'institutions'?: Array<string>; 'insurance'?: string; 'reason'?: string; 'totalFen'?: number };
   openAccount: { 'insurance'?: string; 'name'?: string; 'person'?: string; 'place'?: string; 'unit'?: string };
@@ -1590,9 +1615,11 @@ export interface RouteFields {
   statementAddReader: { 'member'?: string };
   statementAnnul: Record<string, any>;
   statementCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
+  statementCheck: Record<string, any>;
   statementConfirm: { 'reason'?: string; 'version'?: number };
   statementDispute: { 'reason'?: string; 'version'?: number };
   statementGap: { 'baseFen'?: number; 'basis'?: 'accrual' | 'cash' | 'reported'; 'dueDate'?: number; 'governmentFen'?: number; 'insurance'?: string; 'own'?: boolean; 'recipient'?: string; 'region'?: string; 'reports'?: Array<string>; 'shares'?: string; 'update'?: boolean; 'year'?: number };
+  statementLayout: { 'format'?: 'pdf' | 'ofd' };
   statementOpen: { 'authorisation'?: string; 'purpose'?: string };
   statementRemoveReader: { 'member'?: string };
   statementUphold: { 'reason'?: string; 'version'?: number };

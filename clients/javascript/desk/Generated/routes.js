@@ -104,6 +104,10 @@ export class Routes {
     return this.#caller.json('POST', 'aid', { fields });
   }
 
+  aidList(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'aid/{key}', { key, fields, idempotencyKey, once: true });
+  }
+
   application(key) {
     return this.#caller.json('GET', 'applications/{key}', { key });
   }
@@ -178,6 +182,10 @@ export class Routes {
 
   archiveTrail(key) {
     return this.#caller.json('GET', 'archive/{key}/trail', { key });
+  }
+
+  archiveTransfer(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/transfer', { key, fields, idempotencyKey, once: true });
   }
 
   assignStaff(fields) {
@@ -800,6 +808,10 @@ export class Routes {
     return this.#caller.json('POST', 'months/{key}/refuse', { key, fields, idempotencyKey, once: true });
   }
 
+  monthReport(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/report', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
   monthReturn(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'months/{key}/return', { key, fields, idempotencyKey, once: true });
   }
@@ -1132,6 +1144,10 @@ export class Routes {
     return this.#caller.file('POST', 'statement/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
+  statementCheck(key, fields) {
+    return this.#caller.json('POST', 'statement/{key}/check', { key, fields });
+  }
+
   statementConfirm(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'statement/{key}/confirm', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -1150,6 +1166,10 @@ export class Routes {
 
   statementImport(file, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'statement', { file, parameters, idempotencyKey, once: true });
+  }
+
+  statementLayout(key, fields) {
+    return this.#caller.file('POST', 'statement/{key}/layout', { key, fields });
   }
 
   statementListPerson(key) {

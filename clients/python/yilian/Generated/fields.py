@@ -98,8 +98,16 @@ AccountsTag = TypedDict("AccountsTag", {
 }, total=False)
 
 AidCheck = TypedDict("AidCheck", {
-    "measure": "Literal['selfPaid', 'paid']",
+    "measure": "Literal['eligible', 'selfPaid', 'paid']",
     "persons": "list[str]",
+    "thresholds": "str",
+    "year": "int",
+}, total=False)
+
+AidList = TypedDict("AidList", {
+    "dueDate": "int",
+    "measure": "Literal['eligible', 'selfPaid', 'paid']",
+    "recipient": "str",
     "thresholds": "str",
     "year": "int",
 }, total=False)
@@ -149,6 +157,13 @@ ArchiveRemoveReader = TypedDict("ArchiveRemoveReader", {
 
 ArchiveRevoke = TypedDict("ArchiveRevoke", {
     "reason": "str",
+    "version": "int",
+}, total=False)
+
+ArchiveTransfer = TypedDict("ArchiveTransfer", {
+    "owner": "str",
+    "reason": "str",
+    "statement": "str",
     "version": "int",
 }, total=False)
 
@@ -942,6 +957,13 @@ MonthRefuse = TypedDict("MonthRefuse", {
     "totalFen": "int",
 }, total=False)
 
+MonthReport = TypedDict("MonthReport", {
+    "dueDate": "int",
+    "insurance": "str",
+    "recipient": "str",
+    "region": "str",
+}, total=False)
+
 MonthReturn = TypedDict("MonthReturn", {
     "fund": "str",
     "institutions": "list[str]",
@@ -1300,6 +1322,10 @@ StatementGap = TypedDict("StatementGap", {
     "shares": "str",
     "update": "bool",
     "year": "int",
+}, total=False)
+
+StatementLayout = TypedDict("StatementLayout", {
+    "format": "Literal['pdf', 'ofd']",
 }, total=False)
 
 StatementOpen = TypedDict("StatementOpen", {

@@ -123,9 +123,13 @@ class Routes:
         return self._caller.json("GET", "account/{key}/trail", key=key)
 
     def aid_check(self, fields: typed.AidCheck | dict) -> dict:
-        """POST /v1/aid. Lists the aided persons whose own share of a year is over their identity's
-        line."""
+        """POST /v1/aid. Lists the persons whose own share of a year is over their identity's line."""
         return self._caller.json("POST", "aid", fields=fields)
+
+    def aid_list(self, key: str, fields: typed.AidList | dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names for its
+        recipient."""
+        return self._caller.json("POST", "aid/{key}", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def application(self, key: str) -> dict:
         """GET /v1/applications/{key}. The progress of the organisation's application with this
@@ -219,6 +223,11 @@ class Routes:
         """GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
         return self._caller.json("GET", "archive/{key}/trail", key=key)
+
+    def archive_transfer(self, key: str, fields: typed.ArchiveTransfer | dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement,
+        unless its newest check failed."""
+        return self._caller.json("POST", "archive/{key}/transfer", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def assign_staff(self, fields: typed.AssignStaff | dict) -> dict:
         """POST /v1/staff. Assigns a staff number to an operator; an empty one removes it."""
@@ -951,6 +960,11 @@ class Routes:
         """POST /v1/months/{key}/refuse. Refuses the named institutions' claims of a month."""
         return self._caller.json("POST", "months/{key}/refuse", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def month_report(self, key: str, fields: typed.MonthReport | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
+        """POST /v1/months/{key}/report. Issues each region's fund report and payment form of a
+        month (yyyymm)."""
+        return self._caller.json("POST", "months/{key}/report", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
     def month_return(self, key: str, fields: typed.MonthReturn | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/months/{key}/return. Returns the named institutions' claims, or those whose
         settlements changed."""
@@ -1360,6 +1374,10 @@ class Routes:
         that its originals are compared by."""
         return self._caller.file("POST", "statement/{key}/certificate", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
+    def statement_check(self, key: str, fields: dict) -> dict:
+        """POST /v1/statement/{key}/check. Calculates a derived statement again from its inputs."""
+        return self._caller.json("POST", "statement/{key}/check", key=key, fields=fields)
+
     def statement_confirm(self, key: str, fields: typed.StatementConfirm | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/confirm. Calls `statement.confirm`, and answers with the proven
         receipt."""
@@ -1384,6 +1402,10 @@ class Routes:
         """POST /v1/statement. Records a file as it is, or those in a ZIP archive. Repeating is
         safe."""
         return self._caller.json("POST", "statement", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
+
+    def statement_layout(self, key: str, fields: typed.StatementLayout | dict) -> bytes:
+        """POST /v1/statement/{key}/layout. Answers with a layout file of the statement's lines."""
+        return self._caller.file("POST", "statement/{key}/layout", key=key, fields=fields)
 
     def statement_list_person(self, key: str) -> dict:
         """GET /v1/lists/statement.person/{key}. A list of the ledger with its sums, proven to be
