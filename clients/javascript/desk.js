@@ -15,7 +15,7 @@ const DONE_ALREADY = ['invoice.already_posted', 'record.already_reader', 'record
 const WORKFLOWS = [
   'account/name', 'claim/correct', 'claim/grant', 'claim/make', 'claim/pass', 'claim/post',
   'fund/answer', 'fund/forward', 'fund/orderFile', 'fund/pick', 'fund/table', 'publication/items',
-  'publication/publish', 'settlement/upload', 'statement/gap',
+  'publication/publish', 'settlement/upload', 'statement/gap', 'archive/transfer',
 ];
 const AS_JSON = { 'Content-Type': 'application/json' };
 

@@ -65,7 +65,8 @@ public final class Desk {
   private static final Set<String> WORKFLOWS = Set.of(
       "account/name", "claim/correct", "claim/grant", "claim/make", "claim/pass", "claim/post",
       "fund/answer", "fund/forward", "fund/orderFile", "fund/pick", "fund/table",
-      "publication/items", "publication/publish", "settlement/upload", "statement/gap");
+      "publication/items", "publication/publish", "settlement/upload", "statement/gap",
+      "archive/transfer");
 
   private final Connection connection;
   private final Verifier verifier;
