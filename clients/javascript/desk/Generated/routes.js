@@ -108,6 +108,10 @@ export class Routes {
     return this.#caller.json('POST', 'aid', { fields });
   }
 
+  aidList(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'aid/{key}', { key, fields, idempotencyKey, once: true });
+  }
+
   application(key) {
     return this.#caller.json('GET', 'applications/{key}', { key });
   }
@@ -182,6 +186,10 @@ export class Routes {
 
   archiveTrail(key) {
     return this.#caller.json('GET', 'archive/{key}/trail', { key });
+  }
+
+  archiveTransfer(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'archive/{key}/transfer', { key, fields, idempotencyKey, once: true });
   }
 
   assignStaff(fields) {
@@ -808,6 +816,10 @@ export class Routes {
     return this.#caller.json('POST', 'months/{key}/refuse', { key, fields, idempotencyKey, once: true });
   }
 
+  monthReport(key, fields, parameters, idempotencyKey) {
+    return this.#caller.json('POST', 'months/{key}/report', { key, fields, parameters, idempotencyKey, once: true });
+  }
+
   monthReturn(key, fields, idempotencyKey) {
     return this.#caller.json('POST', 'months/{key}/return', { key, fields, idempotencyKey, once: true });
   }
@@ -1144,6 +1156,10 @@ export class Routes {
     return this.#caller.file('POST', 'statement/{key}/certificate', { key, fields, idempotencyKey, once: true });
   }
 
+  statementCheck(key, fields) {
+    return this.#caller.json('POST', 'statement/{key}/check', { key, fields });
+  }
+
   statementConfirm(key, fields, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'statement/{key}/confirm', { key, fields, parameters, idempotencyKey, once: true });
   }
@@ -1162,6 +1178,10 @@ export class Routes {
 
   statementImport(file, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'statement', { file, parameters, idempotencyKey, once: true });
+  }
+
+  statementLayout(key, fields) {
+    return this.#caller.file('POST', 'statement/{key}/layout', { key, fields });
   }
 
   statementListPerson(key) {
