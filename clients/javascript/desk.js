@@ -16,6 +16,7 @@ const WORKFLOWS = [
   'account/name', 'claim/correct', 'claim/grant', 'claim/make', 'claim/pass', 'claim/post',
   'fund/answer', 'fund/forward', 'fund/orderFile', 'fund/pick', 'fund/table', 'publication/items',
   'publication/publish', 'settlement/upload', 'statement/gap', 'archive/transfer',
+  'publication/value',
 ];
 const AS_JSON = { 'Content-Type': 'application/json' };
 

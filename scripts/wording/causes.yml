@@ -12,6 +12,12 @@ attribute.unconfirmed:
 claim.debt_unclaimed:
   - "an earlier month was overpaid: claim that month again first, with 'month claim' or 'month clear'"
   - 以前月份有多付款：请先用 'month claim' 或 'month clear' 重新申报该月
+claim.due_changed:
+  - "the records do not give this adjustment, clearing or recovery now: follow the message, which mostly asks for 'month return' and then 'month claim'"
+  - 按现有记录算不出这笔调整、清算或追回：请按提示办理，通常先运行 'month return'，再运行 'month claim'
+claim.due_noted:
+  - "a warning: people chose the figures of some stays, or a typed clearing differs from the records: see 'month show --stays'"
+  - 提示：有病例的系数或点数由人工确定，或手工填报的清算与记录不符：请查看 'month show --stays'
 claim.month_changed:
   - "settlements or debts changed after the claim: run 'month return', and then 'month claim'"
   - 申报后结算或欠款有变动：请运行 'month return'，再运行 'month claim'
@@ -39,6 +45,12 @@ claim.settlements_differ:
 claim.share_unknown:
   - "the invoice's chain has not reserved a fund's share: wait for its answer, or run 'settlement upload'"
   - 票据来源链尚未预留基金支付额：请等待其答复，或运行 'settlement upload'
+claim.table_closed:
+  - "the member cannot open a case table: its owner runs 'month claim' again, or 'statement add-reader'"
+  - 该成员打不开病例表：请其保管方重新运行 'month claim'，或运行 'statement add-reader'
+claim.typed_clearing:
+  - "a typed clearing differs from what the institution's plan gives: run 'month claim YEAR', or approve it with --despite-differences"
+  - 手工填报的清算与该机构方案算得的金额不符：请运行 'month claim YEAR'，或加 --despite-differences 通过
 compare.differs:
   - "an invoice and its settlement differ: replace the wrong one, or have two people accept or release the pair"
   - 票据与结算不符：请更换有误的一方，或由两人认可差异或解除关联

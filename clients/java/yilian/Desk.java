@@ -66,7 +66,7 @@ public final class Desk {
       "account/name", "claim/correct", "claim/grant", "claim/make", "claim/pass", "claim/post",
       "fund/answer", "fund/forward", "fund/orderFile", "fund/pick", "fund/table",
       "publication/items", "publication/publish", "settlement/upload", "statement/gap",
-      "archive/transfer");
+      "archive/transfer", "publication/value");
 
   private final Connection connection;
   private final Verifier verifier;

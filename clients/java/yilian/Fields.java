@@ -1249,6 +1249,7 @@ public final class Fields {
   public static final class MonthClaim extends Body {
     public MonthClaim() { super(Map.of()); }
     public MonthClaim(Map<String, ?> copied) { super(copied); }
+    public MonthClaim dueDate(long value) { fields.put("dueDate", value); return this; }
     public MonthClaim fund(String value) { fields.put("fund", value); return this; }
     public MonthClaim institutions(List<String> value) { fields.put("institutions", value); return this; }
     public MonthClaim insurance(String value) { fields.put("insurance", value); return this; }
@@ -1318,6 +1319,15 @@ public final class Fields {
     public MonthReview insurance(String value) { fields.put("insurance", value); return this; }
     public MonthReview reason(String value) { fields.put("reason", value); return this; }
     public MonthReview totalFen(long value) { fields.put("totalFen", value); return this; }
+  }
+
+  public static final class MonthStays extends Body {
+    public MonthStays() { super(Map.of()); }
+    public MonthStays(Map<String, ?> copied) { super(copied); }
+    public MonthStays fund(String value) { fields.put("fund", value); return this; }
+    public MonthStays institutions(List<String> value) { fields.put("institutions", value); return this; }
+    public MonthStays insurance(String value) { fields.put("insurance", value); return this; }
+    public MonthStays reason(String value) { fields.put("reason", value); return this; }
   }
 
   public static final class OpenAccount extends Body {
@@ -1423,6 +1433,12 @@ public final class Fields {
     public PublicationSetItems() { super(Map.of()); }
     public PublicationSetItems(Map<String, ?> copied) { super(copied); }
     public PublicationSetItems items(List<PublicationsItem> value) { fields.put("items", value); return this; }
+  }
+
+  public static final class PublicationValue extends Body {
+    public PublicationValue() { super(Map.of()); }
+    public PublicationValue(Map<String, ?> copied) { super(copied); }
+    public PublicationValue through(long value) { fields.put("through", value); return this; }
   }
 
   public static final class PublicationWithdraw extends Body {

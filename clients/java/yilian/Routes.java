@@ -2827,8 +2827,8 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions and
-   * insurances.
+   * POST /v1/months/{key}/claim. Makes and assesses all institutions' claims of a month, or
+   * clearings of a year.
    */
   public JsonObject monthClaim(String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
@@ -2836,8 +2836,8 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions and
-   * insurances.
+   * POST /v1/months/{key}/claim. Makes and assesses all institutions' claims of a month, or
+   * clearings of a year.
    */
   public JsonObject monthClaim(String key, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
@@ -2972,7 +2972,8 @@ public final class Routes {
   }
 
   /**
-   * GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ.
+   * GET /v1/months/{key}. The claims of a month (yyyymm) or a year (yyyy), and the settlements
+   * that differ.
    */
   public JsonObject monthShow(String key)
       throws NotProven, Refused, Unanswered {
@@ -2980,11 +2981,21 @@ public final class Routes {
   }
 
   /**
-   * GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ.
+   * GET /v1/months/{key}. The claims of a month (yyyymm) or a year (yyyy), and the settlements
+   * that differ.
    */
   public JsonObject monthShow(String key, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "months/{key}", key, null, parameters, null);
+  }
+
+  /**
+   * POST /v1/months/{key}/stays. Explains the points and deductions of institutions' stays in a
+   * month or a year.
+   */
+  public JsonObject monthStays(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "months/{key}/stays", key, fields, Map.of(), null);
   }
 
   /**
@@ -3547,6 +3558,24 @@ public final class Routes {
   public JsonObject publicationTrail(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "publication/{key}/trail", key, null, Map.of(), null);
+  }
+
+  /**
+   * POST /v1/publication/{key}/value. Calculates the value of a plan's points through a month,
+   * and proposes it.
+   */
+  public JsonObject publicationValue(String key, Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return publicationValue(key, fields, null);
+  }
+
+  /**
+   * POST /v1/publication/{key}/value. Calculates the value of a plan's points through a month,
+   * and proposes it.
+   */
+  public JsonObject publicationValue(String key, Map<String, ?> fields, String idempotencyKey)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("POST", "publication/{key}/value", key, fields, Map.of(), Caller.once(idempotencyKey));
   }
 
   /**
@@ -4416,7 +4445,7 @@ public final class Routes {
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-   * claimPayees, monthPayees, claimList, codes, moves, rights.
+   * claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights.
    */
   public JsonObject tablePreview(String key, byte[] file)
       throws NotProven, Refused, Unanswered {
@@ -4426,7 +4455,7 @@ public final class Routes {
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-   * claimPayees, monthPayees, claimList, codes, moves, rights.
+   * claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights.
    */
   public JsonObject tablePreview(String key, byte[] file, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {

@@ -26,7 +26,8 @@ DONE_ALREADY = {"invoice.already_posted", "record.already_reader", "record.dupli
 WORKFLOWS = {
     "account/name", "claim/correct", "claim/grant", "claim/make", "claim/pass", "claim/post",
     "fund/answer", "fund/forward", "fund/orderFile", "fund/pick", "fund/table", "publication/items",
-    "publication/publish", "settlement/upload", "statement/gap", "archive/transfer"}
+    "publication/publish", "settlement/upload", "statement/gap", "archive/transfer",
+    "publication/value"}
 expect = Fault.OTHER_ANSWER.unless
 
 

@@ -307,7 +307,7 @@ private struct CaseImport {
             if let earlier { (call.draft.name, call.facts) = (earlier.name, earlier.value.facts) }
             taken.insert(call.draft.name)
             var record = NewRecord(call: call)
-            record.contents = [PlainContent(schema: CaseTable.schema, try part.document())]
+            record.contents = [PlainContent(schema: CaseTable.schema, try part.sortedJSON())]
             record.hasDerivedContents = earlier != nil
             records.append(record)
           }
@@ -319,7 +319,7 @@ private struct CaseImport {
 
   private static func parts(of table: CaseTable) throws -> [CaseTable] {
     guard
-      try table.document().count > partBytes || table.lines.count > StatementContract.Limit.lines
+      try table.sortedJSON().count > partBytes || table.lines.count > StatementContract.Limit.lines
     else { return [table] }
     var (first, second) = (table, table)
     let findings = table.findings.sorted { $0.rule < $1.rule }

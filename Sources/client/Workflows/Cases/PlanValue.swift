@@ -59,7 +59,7 @@ extension Session {
     let facts = PublicationFacts(
       .plan, title: "点值 \(value.value) (\(through))", document: "",
       from: published.year * 10_000 + 101, until: published.year * 10_000 + 1_231)
-    let plan = try await publish(next, facts, documents: [value.document()], by: person ?? "")
+    let plan = try await publish(next, facts, documents: [value.sortedJSON()], by: person ?? "")
     return (next, value, plan)
   }
 
@@ -149,14 +149,5 @@ extension PublishedPlan {
     plan.institutions.keys.sorted().map {
       YearParty(institution: $0, insurance: plan.terms.insurance, year: year)
     }
-  }
-}
-
-extension Encodable {
-  /// The same bytes for the same value.
-  package func document() throws -> [UInt8] {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = .sortedKeys
-    return Array(try encoder.encode(self))
   }
 }

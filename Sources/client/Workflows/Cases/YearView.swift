@@ -81,24 +81,19 @@ extension WholeMonth {
 }
 
 extension Session {
-  /// Refuses a year's calculated statement whose lines the records do not give now.
-  /// - Returns: Whether it is such a statement.
-  @discardableResult
-  func checkYear(statement name: String, _ facts: StatementFacts, by person: String?) async throws
-    -> Bool
-  {
-    guard CaseRecord(naming: name) == .clearing, facts.sort == .grouping,
-      try await ledger.hasFunds()
-    else { return false }
-    var books = try await CaseBooks(of: facts.party.year, by: person, in: self)
-    for year in try await books.years(of: [facts.party], whole: true).map({ try $0.get() }) {
-      if let stop = year.stop { throw Objection(stop) }
-      guard year.lines != facts.lines else { continue }
-      throw Objection(
-        "\(name) has \(Fen(rawValue: facts.lines.fen)) yuan, and the records give "
-          + "\(Fen(rawValue: year.lines.fen)) now, or other lines: dispute it, and the agency runs "
-          + "'month claim \(facts.party.year)' again", cause: "statement.sums_differ")
+  /// The lines that a year's statement would have now. It has no inputs of its own.
+  func recalculate(year party: YearParty, by person: String?) async throws -> Recalculated {
+    var books = try await CaseBooks(of: party.year, by: person, in: self)
+    guard let year = try await books.years(of: [party], whole: true).first?.get() else {
+      return .unreadable
     }
-    return true
+    return year.stop.map(Recalculated.differs) ?? .lines(year.lines)
+  }
+}
+
+extension StatementState {
+  /// Whether `month claim` calculated it for a year, or it has the name of such a statement.
+  func isOfYear(named name: String) -> Bool {
+    facts.sort == .grouping && CaseRecord(naming: name) == .clearing
   }
 }

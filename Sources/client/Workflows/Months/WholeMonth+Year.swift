@@ -127,9 +127,7 @@ extension WholeMonth {
     guard isFirst || isOwed || year.clearingFen != 0 else {
       return row.claims.isEmpty && row.notes.isEmpty ? nil : (row, [])
     }
-    let issued = year.statements.filter {
-      CaseRecord(naming: $0) == .clearing && $1.facts.sort == .grouping
-    }
+    let issued = year.statements.filter { $1.isOfYear(named: $0) }
     let lines = year.lines
     if let (name, newest) = issued.last, newest.facts.lines == lines,
       newest.isAgreed || newest.isPending

@@ -115,10 +115,7 @@ extension Session {
       calls += try ledger.readers(Array(missing), of: Statements.asset(name), head, by: identity)
         .map { ledger.prepare(Statements.name, "addReader", $0).call }
     }
-    for calls in calls.chunks(of: 1_024) {
-      for case .refused(let refused) in try await ledger.submit(calls, by: identity).map(\.outcome)
-      where !refused.isDoneAlready { throw LedgerClientFault(refused) }
-    }
+    try await ledger.add(readers: calls, by: identity)
   }
 
   /// Opens derived statements. Each opening is an event in their trails.

@@ -72,6 +72,12 @@ package struct GapShares: Codable, Sendable {
     try self.init(shares)
   }
 
+  package func document() throws -> [UInt8] {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = .sortedKeys
+    return Array(try encoder.encode(self))
+  }
+
   /// Divides an amount as the contract does (ST1).
   func lines(of fen: Int64) -> [StatementLine] {
     zip(shares, StatementContract.shares(of: fen, by: shares.map(\.ratioBp))).map {

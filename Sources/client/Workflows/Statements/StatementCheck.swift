@@ -33,7 +33,7 @@ extension Session {
   /// - Throws: If a member with the index key cannot open it.
   package func check(statement name: String, by person: String?) async throws -> StatementCheck {
     let state = try await ledger.existing(StatementState.self, Statements.asset(name))
-    guard state.isDerived else {
+    guard try await isCalculated(name, state) else {
       return StatementCheck(verdict: .typed, text: "\(name) is typed: nothing calculates it again")
     }
     switch try await recalculate(name, state, by: person) {
@@ -50,9 +50,17 @@ extension Session {
     }
   }
 
+  private func isCalculated(_ name: String, _ state: StatementState) async throws -> Bool {
+    guard state.isOfYear(named: name) else { return state.isDerived }
+    return try await ledger.hasFunds()
+  }
+
   private func recalculate(_ name: String, _ state: StatementState, by person: String?)
     async throws -> Recalculated
   {
+    if state.isOfYear(named: name) {
+      return try await recalculate(year: state.facts.party, by: person)
+    }
     let isKeeper = try await !member().wrappedIndexKey.isEmpty
     guard isKeeper || !state.head.contents(readableBy: identity.member).isEmpty,
       let statement = try await open(derived: [(name, state)], by: person).first
@@ -82,10 +90,11 @@ extension Session {
     // The contract refuses these, so nothing is opened for them.
     guard Statements.contract.method(step)?.transition?.from.contains(state.statusName) == true
     else { return plan }
-    if state.isDerived, step == "confirm" {
+    let isCalculated = try await isCalculated(name, state)
+    if isCalculated || state.isCaseTable, step == "confirm" {
       try await checkIsNotIssuer(of: name, state.head, decision.person ?? "")
     }
-    guard dryRun != .writesNothing || !state.isDerived else {
+    guard dryRun != .writesNothing || !isCalculated else {
       plan.skipped = [Statements.otherFigures]
       return plan
     }

@@ -116,8 +116,10 @@ struct PointStory {
   func confirm() async throws {
     for (name, statement) in try statements(.issued) {
       let member = statement.facts.recipient == Self.a ? "a" : "b"
-      try await chain[member].checkYear(statement: name, statement.facts, by: nil)
-      try await bureau.step("confirm", Statements.asset(name), as: member)
+      let session = chain[member]
+      let plan = try await Statements.plan(
+        "confirm", with: name, statement, .of(member), in: session)
+      try await session.submit(#require(plan))
     }
   }
 

@@ -832,6 +832,10 @@ export class Routes {
     return this.#caller.json('GET', 'months/{key}', { key, parameters });
   }
 
+  monthStays(key, fields) {
+    return this.#caller.json('POST', 'months/{key}/stays', { key, fields });
+  }
+
   moveEnrolments(file, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'entries/move', { file, parameters, idempotencyKey, once: true });
   }
@@ -994,6 +998,10 @@ export class Routes {
 
   publicationTrail(key) {
     return this.#caller.json('GET', 'publication/{key}/trail', { key });
+  }
+
+  publicationValue(key, fields, idempotencyKey) {
+    return this.#caller.json('POST', 'publication/{key}/value', { key, fields, idempotencyKey, once: true });
   }
 
   publicationWithdraw(key, fields, parameters, idempotencyKey) {

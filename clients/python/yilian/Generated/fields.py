@@ -934,6 +934,7 @@ MonthApprove = TypedDict("MonthApprove", {
 }, total=False)
 
 MonthClaim = TypedDict("MonthClaim", {
+    "dueDate": "int",
     "fund": "str",
     "institutions": "list[str]",
     "insurance": "str",
@@ -991,6 +992,13 @@ MonthReview = TypedDict("MonthReview", {
     "insurance": "str",
     "reason": "str",
     "totalFen": "int",
+}, total=False)
+
+MonthStays = TypedDict("MonthStays", {
+    "fund": "str",
+    "institutions": "list[str]",
+    "insurance": "str",
+    "reason": "str",
 }, total=False)
 
 OpenAccount = TypedDict("OpenAccount", {
@@ -1070,6 +1078,10 @@ PublicationOpen = TypedDict("PublicationOpen", {
 
 PublicationSetItems = TypedDict("PublicationSetItems", {
     "items": "list[PublicationsItem]",
+}, total=False)
+
+PublicationValue = TypedDict("PublicationValue", {
+    "through": "int",
 }, total=False)
 
 PublicationWithdraw = TypedDict("PublicationWithdraw", {

@@ -943,8 +943,8 @@ class Routes:
         return self._caller.json("POST", "months/{key}/approve", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def month_claim(self, key: str, fields: typed.MonthClaim | dict, idempotency_key: str | None = None) -> dict:
-        """POST /v1/months/{key}/claim. Makes and assesses the monthly claims of all institutions
-        and insurances."""
+        """POST /v1/months/{key}/claim. Makes and assesses all institutions' claims of a month, or
+        clearings of a year."""
         return self._caller.json("POST", "months/{key}/claim", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def month_clear(self, key: str, fields: typed.MonthClear | dict, idempotency_key: str | None = None) -> dict:
@@ -985,8 +985,14 @@ class Routes:
         return self._caller.json("POST", "months/{key}/review", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def month_show(self, key: str, parameters: dict | None = None) -> dict:
-        """GET /v1/months/{key}. The claims of a month (yyyymm), and the settlements that differ."""
+        """GET /v1/months/{key}. The claims of a month (yyyymm) or a year (yyyy), and the
+        settlements that differ."""
         return self._caller.json("GET", "months/{key}", key=key, parameters=parameters)
+
+    def month_stays(self, key: str, fields: typed.MonthStays | dict) -> dict:
+        """POST /v1/months/{key}/stays. Explains the points and deductions of institutions' stays
+        in a month or a year."""
+        return self._caller.json("POST", "months/{key}/stays", key=key, fields=fields)
 
     def move_enrolments(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/entries/move. Proposes or completes moves between units: those of a table, or
@@ -1188,6 +1194,11 @@ class Routes:
         """GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
         return self._caller.json("GET", "publication/{key}/trail", key=key)
+
+    def publication_value(self, key: str, fields: typed.PublicationValue | dict, idempotency_key: str | None = None) -> dict:
+        """POST /v1/publication/{key}/value. Calculates the value of a plan's points through a
+        month, and proposes it."""
+        return self._caller.json("POST", "publication/{key}/value", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def publication_withdraw(self, key: str, fields: typed.PublicationWithdraw | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/withdraw. Calls `publication.withdraw`, and answers with the
@@ -1480,7 +1491,7 @@ class Routes:
     def table_preview(self, key: str, file: bytes, parameters: dict | None = None) -> dict:
         """POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
         its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-        claimPayees, monthPayees, claimList, codes, moves, rights."""
+        claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights."""
         return self._caller.json("POST", "tables/{key}", key=key, file=file, parameters=parameters)
 
     def todos(self) -> dict:
