@@ -169,7 +169,7 @@ struct RecordView: Encodable {
     further = try Outline(
       record, style,
       without: ["head", "facts", "status", "custody", "workers", "proposal", "approvals"])
-    derived = (record as? StatementState)?.isDerived
+    derived = (record as? StatementState)?.isCalculated(named: name)
     origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
     through = record.head.origin.through.isEmpty ? nil : record.head.origin.through.octets.hex
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }

@@ -6,8 +6,8 @@ internal import NetworkLayout
 internal import Workflows
 
 extension Rule {
-  /// A cleared year has changed, or a plan prices no stay (PT8). Calculating opens case tables, so a
-  /// handler does that. The job ends with the next clearing or plan, or when the handler closes it.
+  /// A cleared year has changed, or a plan prices no stay (PT8). Calculating opens case tables,
+  /// so a handler does that. The job ends with the next clearing or plan, or the handler closes it.
   static let clearYear: Rule = Rule(
     name: "clearYear", role: .clerk, retries: false, isAutomatic: { _ in false },
     isDue: { _, _ in true }, perform: { _, _ in })

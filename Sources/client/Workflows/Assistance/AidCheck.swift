@@ -13,7 +13,7 @@ package struct AidCheck: Sendable {
   package enum Measure: String, CaseIterable, Codable, Sendable {
     /// The eligible amount less all funds; 个人自付 for a settlement that states no eligible amount.
     case eligible
-    /// 个人自付, as the settlement states it or the claim calculates it.
+    /// 个人自付, as the settlement states it or the claim calculates it; else as `eligible`.
     case selfPaid
     /// 个人账户支付 and 个人现金支付.
     case paid
@@ -67,7 +67,7 @@ package struct AidCheck: Sendable {
 
   /// Only these persons, by identity number; without any, all for whom there is a threshold.
   package var persons: [String] = []
-  package var measure: Measure = .eligible
+  package var measure: Measure = .selfPaid
   /// Told how far the work has come.
   package var progress: @Sendable (Words) -> Void = { _ in }
 
@@ -286,9 +286,9 @@ extension PersonYear.Visit {
 
   /// The patient's share before any claim; `nil` if nothing states it.
   fileprivate func borneFen(by measure: AidCheck.Measure) -> Int64? {
-    if measure == .eligible, !lines.isEmpty || settlement?.eligibleFen != nil, let eligibleFen {
-      return eligibleFen - paid.fen - otherFundsFen
-    }
+    let isKnown = !lines.isEmpty || settlement?.eligibleFen != nil
+    let uncoveredFen = isKnown ? eligibleFen.map { $0 - paid.fen - otherFundsFen } : nil
+    if measure == .eligible, let uncoveredFen { return uncoveredFen }
     if lines.count <= 1, let facts = settlement?.state.facts {
       if measure == .paid { return facts.accountFen + facts.cashFen }
       if facts.selfPaidFen != 0 { return facts.selfPaidFen }
@@ -296,6 +296,6 @@ extension PersonYear.Visit {
     let costs = lines.map {
       measure == .paid ? $0.invoice.facts.amountFen : $0.bill.eligibleFen + $0.bill.classBFen
     }
-    return lines.isEmpty ? nil : costs.sum - paid.fen - otherFundsFen
+    return lines.isEmpty ? uncoveredFen : costs.sum - paid.fen - otherFundsFen
   }
 }

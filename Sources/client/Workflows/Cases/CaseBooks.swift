@@ -58,8 +58,8 @@ struct CaseBooks: Sendable {
         return .failure(
           Objection(
             "\(session.identity.member) cannot open \(closed.name): its owner "
-              + "\(closed.value.head.owner) lets handlers and reviewers read it by 'month claim', and "
-              + "others by 'statement add-reader'", cause: "claim.table_closed"))
+              + "\(closed.value.head.owner) lets handlers and reviewers read it by 'month claim', "
+              + "and others by 'statement add-reader'", cause: "claim.table_closed"))
       }
       var year = try await year(
         of: parties[place], statements[place], rows[place], whole: whole, on: session.ledger)

@@ -97,6 +97,9 @@ private struct CaseImport {
   private var rules: [String: String] = [:]
   private var keys: Set<[String]> = []
   private var leftOut: [Words] = []
+  /// The settlements with a finding above the fund's share, and those whose rows are replaced.
+  private var excessive: [String] = []
+  private var replaced: [String] = []
 
   init(reading: CaseReading, session: Session, person: String, progress: @escaping (Words) -> Void)
   {
@@ -125,9 +128,21 @@ private struct CaseImport {
       progress("\(done) of \(table.rows.count) rows are checked")
     }
     let more: Words = "\(leftOut.count) rows are left out in all"
-    let notes = leftOut.prefix(Self.notesMax) + (leftOut.count > Self.notesMax ? [more] : [])
+    var notes = leftOut.prefix(Self.notesMax) + (leftOut.count > Self.notesMax ? [more] : [])
     guard !tables.isEmpty else { throw FileFault(reason: "no row counts: \(notes.first ?? "")") }
-    return (try await statements(dueMs: dueMs, of: agency, standing), Array(notes))
+    let records = try await statements(dueMs: dueMs, of: agency, standing)
+    if !excessive.isEmpty {
+      notes.append(
+        "warning: \(excessive.count) findings are above the fund's share of their settlement, and "
+          + "take at most what that fund owes: \(InstitutionYear.some(of: excessive))")
+    }
+    if !replaced.isEmpty {
+      notes.append(
+        "warning: \(replaced.count) rows replace other rows: "
+          + "\(InstitutionYear.some(of: replaced)). If this table is out of date, run 'statement "
+          + "withdraw' for its new statements")
+    }
+    return (records, Array(notes))
   }
 
   /// The row's settlements, which are of one stay at an institution that the agency pays.
@@ -135,25 +150,32 @@ private struct CaseImport {
     _ names: [String], among found: [String: KeptSettlement], in row: HeadedRow, of agency: String,
     _ standing: Standing
   ) throws(DocumentFault) -> [KeptSettlement] {
-    func refusal(_ remedy: String) -> DocumentFault {
-      row.refusal(of: Column.settlement, remedy: remedy)
-    }
     let all = names.compactMap { found[$0] }.filter { !$0.state.isAnnulled }
     guard let first = all.first, all.count == names.count else {
       let name = names.first { found[$0]?.state.isAnnulled ?? true } ?? ""
-      throw refusal("Import the settlement \(name) first, or correct its number or --place.")
+      throw row.refusal(
+        of: Column.settlement,
+        remedy: "Import the settlement \(name) first, or correct its number or --place.")
     }
     let (month, code) = (first.state.facts.month, first.state.facts.institution)
     guard all.allSatisfy({ !$0.state.head.hasOrigin }),
       month.debtor.isOf(agency, standing.registers) == true
-    else { throw refusal("Leave it out: \(agency) does not pay the institution \(code).") }
+    else {
+      throw row.refusal(
+        of: Column.settlement,
+        remedy: "Leave it out: \(agency) does not pay the institution \(code).")
+    }
     guard standing.registers.register("institution", for: code)?.chain.isEmpty == true else {
-      throw refusal(
-        "No organisation answers for \(code): decide that with 'yilian governance propose --give "
-          + "institution \(code) ORGANISATION'.")
+      throw row.refusal(
+        of: Column.settlement,
+        remedy:
+          "No organisation answers for \(code): the governors decide that with 'yilian governance "
+          + "propose ID --give institution \(code) ORGANISATION'.")
     }
     if let stated = try row.code(Column.institution), stated != code {
-      throw refusal("Correct the row: this is a settlement of \(code), not of \(stated).")
+      throw row.refusal(
+        of: Column.settlement,
+        remedy: "Correct the row: this is a settlement of \(code), not of \(stated).")
     }
     // Tags of two index keys cannot be compared.
     let tags = all.compactMap { $0.closed.subjects.first { $0.part == .person }?.tag }
@@ -163,8 +185,11 @@ private struct CaseImport {
           && $0.state.facts.isOfVisitor == first.state.facts.isOfVisitor
       })
     else {
-      throw refusal(
-        "Name at most \(settlementsMax) settlements of one patient, institution, insurance and year."
+      throw row.refusal(
+        of: Column.settlement,
+        remedy:
+          "Name at most \(settlementsMax) settlements of one patient, institution, insurance "
+          + "and year."
       )
     }
     return all
@@ -194,24 +219,27 @@ private struct CaseImport {
       let finding = CaseTable.Finding(
         settlement: typed.settlement, rule: rule, fund: typed.fund, fen: typed.fen, line: typed.line
       )
-      try take([finding.key], of: row)
+      guard keys.insert(finding.key).inserted else {
+        throw row.refusal(
+          of: Column.settlement,
+          remedy: "An earlier row has this rule and fund: add the two up, or give each its 明细流水号.")
+      }
+      let fund = RecordFund.allCases.first { "\($0)" == finding.fund }
+      if finding.fen > fund.map(last.fen(of:)) ?? 0 { excessive.append(last.name) }
       tables[month, default: CaseTable()].findings.append(finding)
     } else {
       var stay = try row.stay()
       stay.settlements = names.sorted()
-      try take(names.map { [$0] }, of: row)
+      guard names.allSatisfy({ keys.insert([$0]).inserted }) else {
+        throw row.refusal(
+          of: Column.settlement, remedy: "An earlier row has this settlement: keep one.")
+      }
       let total = settlements.map(\.state.facts.totalFen).sum
       for plan in try await plans(having: stay, totalFen: total, in: month.party, row)
       where tables[month]?.plans.contains(plan) != true {
         tables[month, default: CaseTable()].plans.append(plan)
       }
       tables[month, default: CaseTable()].stays.append(stay)
-    }
-  }
-
-  private mutating func take(_ own: [[String]], of row: HeadedRow) throws(DocumentFault) {
-    guard own.allSatisfy({ keys.insert($0).inserted }) else {
-      throw row.refusal(of: Column.settlement, remedy: "An earlier row says the same: keep one.")
     }
   }
 
@@ -261,8 +289,8 @@ private struct CaseImport {
   }
 
   /// A part whose rows the ledger has already becomes the statement that has them.
-  private func statements(dueMs: UInt64, of agency: String, _ standing: Standing) async throws
-    -> [NewRecord]
+  private mutating func statements(dueMs: UInt64, of agency: String, _ standing: Standing)
+    async throws -> [NewRecord]
   {
     var records: [NewRecord] = []
     let byParty = Dictionary(grouping: tables, by: \.key.party)
@@ -290,6 +318,7 @@ private struct CaseImport {
           for part in try Self.parts(of: table) {
             var call = StatementIssue()
             let earlier = known.statement(having: part)
+            replaced += known.replaced(by: part)
             (call.facts.sort, call.facts.lines, call.facts.dueMs) = (sort, part.lines, dueMs)
             (call.facts.recipient, call.facts.insurance) = (month.institution, month.insurance)
             (call.facts.date, call.facts.period) = (today.number, month.period)

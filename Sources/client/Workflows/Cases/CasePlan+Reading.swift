@@ -9,7 +9,7 @@ extension CasePlan {
   private static let rowsMax: Int = 100_000
   private static let allColumns: [TableColumn] = Column.sheets.flatMap(\.columns).map(\.column)
     .reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-  /// Three of these make a table the sheet 参数.
+  /// Two of these make a table the sheet 参数.
   private static let marks: Set<TableColumn> = [
     Column.value, Column.advance, Column.extra, Column.weighs, Column.decimals,
   ]
@@ -18,7 +18,7 @@ extension CasePlan {
   /// - Returns: `nil` if no document has the sheet 参数: the publication is a plan of another kind.
   init?(documents: [[UInt8]]) throws(DocumentFault) {
     let sources = documents.map { ByteSource($0, choices: TableChoices()) }
-    guard sources.contains(where: { Self.has(3, of: Self.marks, in: $0) }) else { return nil }
+    guard sources.contains(where: { Self.has(2, of: Self.marks, in: $0) }) else { return nil }
     var (tables, notes) = ([HeadedTable](), [Note]())
     for source in sources {
       let found = try HeadedTable.all(in: source, columns: Self.allColumns) { _ in true }
@@ -68,9 +68,17 @@ extension CasePlan {
   private static func rows(of table: HeadedTable, _ own: [FormColumn], noting notes: inout [Note])
     throws(DocumentFault) -> [HeadedRow]
   {
-    try table.need(own.filter(\.isNeeded).map(\.column))
-    try table.needAtMostOne(of: allColumns)
-    try table.checkAllRead(except: Column.remarks)
+    do throws(DocumentFault) {
+      try table.need(own.filter(\.isNeeded).map(\.column))
+      try table.needAtMostOne(of: allColumns)
+      try table.checkAllRead(except: Column.remarks)
+    } catch {
+      // Every reader of the published file must find the same columns, so no option names them.
+      throw DocumentFault(
+        code: error.code, place: error.place, value: error.value, description: error.description,
+        remedy: "Give each column its heading from 'yilian publication template plan', or the "
+          + "heading 备注 if it decides nothing.")
+    }
     let strays = allColumns.filter { column in
       table.has(column) && !own.contains { $0.column == column }
     }
@@ -158,7 +166,10 @@ extension CasePlan {
     else {
       throw example.refusal(
         of: Column.group,
-        remedy: "Write a group that the plan has for this institution, with 床日 if it needs them.")
+        remedy:
+          "In the sheet 算例, write a group that the plan has for this institution, with 床日 if "
+          + "it needs them."
+      )
     }
     let stated = try example.figure(Column.expectedPoints, atMost: .max) ?? points
     guard stated != points || due != expected else { return }

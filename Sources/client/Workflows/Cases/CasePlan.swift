@@ -1,7 +1,7 @@
 internal import BuiltinContracts
 internal import Documents
 
-/// A plan for payment by points (DRG, DIP or bed days), and its formulas. Nothing here reads a ledger.
+/// A plan for payment by points (DRG, DIP or bed days), and its formulas. It reads no ledger.
 ///
 /// - Source: docs/spec/43-cases.md, rules PT1 to PT3.
 package struct CasePlan: Sendable {
@@ -59,6 +59,8 @@ package struct CasePlan: Sendable {
     package let base: Figure
     package let coefficient: Figure
     package let mean: Figure?
+    /// The formula with the stay's figures, before its 病例系数.
+    package let terms: String
     package let points: Figure
   }
 
@@ -86,28 +88,33 @@ package struct CasePlan: Sendable {
       let coefficient = group.coefficient ?? institutions[institution]?.coefficient
     else { return nil }
     let (base, usual) = (group.base.exact, group.base.exact * coefficient.exact)
-    let (formula, points): (Weighing.Formula, Fraction)
+    let product = "\(group.base) × \(coefficient)"
+    let (formula, points, text): (Weighing.Formula, Fraction, String)
     if let assessed = stay.points {
-      (formula, points) = (.assessed, assessed.exact)
+      (formula, points, text) = (.assessed, assessed.exact, "\(assessed)")
     } else if let mean = group.mean {
       let ratio = Fraction(totalFen, over: 100) / mean.exact
-      let weight = terms.weighsOutliers ? usual : base
-      let (low, high) = ((group.low ?? terms.low).exact, (group.high ?? terms.high).exact)
-      (formula, points) =
-        if ratio < low {
-          (.low, weight * ratio)
-        } else if ratio > high {
-          (.high, usual + weight * (ratio - high) * Fraction(bp: terms.extraBp))
-        } else {
-          (.normal, usual)
-        }
+      let (weight, weighed) = terms.weighsOutliers ? (usual, product) : (base, "\(group.base)")
+      let (low, high) = (group.low ?? terms.low, group.high ?? terms.high)
+      let quotient = "\(Fen(rawValue: totalFen)) / \(mean)"
+      if ratio < low.exact {
+        (formula, points, text) = (.low, weight * ratio, "\(weighed) × \(quotient)")
+      } else if ratio > high.exact {
+        let extra = Fraction(bp: terms.extraBp)
+        (formula, points) = (.high, usual + weight * (ratio - high.exact) * extra)
+        let share = Figure(extra, decimals: 4) ?? .zero
+        text = "\(product) + \(weighed) × (\(quotient) − \(high)) × \(share)"
+      } else {
+        (formula, points, text) = (.normal, usual, product)
+      }
     } else {
       guard let days = stay.days else { return nil }
-      (formula, points) = (.days, usual * Fraction(Int64(days)))
+      (formula, points, text) = (.days, usual * Fraction(Int64(days)), "\(product) × \(days)")
     }
     return Figure(points * (stay.factor ?? .one).exact, decimals: terms.decimals).map {
       Weighing(
-        formula: formula, base: group.base, coefficient: coefficient, mean: group.mean, points: $0)
+        formula: formula, base: group.base, coefficient: coefficient, mean: group.mean,
+        terms: text, points: $0)
     }
   }
 

@@ -49,7 +49,7 @@ struct CaseTable: Codable, Equatable, Sendable {
 extension CaseTable {
   /// - Returns: `nil` unless the content is a case table that has the statement's open lines.
   init?(_ content: [UInt8], of facts: StatementFacts) {
-    guard let table = try? JSONDecoder().decode(Self.self, from: Data(content)),
+    guard let table = CaseTable(unchecked: content),
       facts.sort == .list ? table.findings.isEmpty : table.stays.isEmpty,
       table.findings.allSatisfy({ 0...Records.Limit.amountFen ~= $0.fen }),
       table.stays.allSatisfy({ Set($0.settlements).count == $0.settlements.count }),
@@ -59,7 +59,41 @@ extension CaseTable {
     self = table
   }
 
+  init?(unchecked content: [UInt8]) {
+    guard let table = try? JSONDecoder().decode(Self.self, from: Data(content)) else { return nil }
+    self = table
+  }
+
   var settlements: [String] { stays.flatMap(\.settlements) + findings.map(\.settlement) }
+
+  /// The rows, as the hospital reads them before it answers.
+  var outline: Outline {
+    typealias Column = CaseColumn
+    func row(_ cells: [(key: String, column: TableColumn, text: String?)]) -> Outline {
+      Outline(
+        cells.compactMap { key, column, text in
+          text.map { Outline.Entry(key: key, label: column.label, value: .text($0)) }
+        })
+    }
+    let grouped = stays.map { stay in
+      row([
+        ("settlements", Column.settlement, stay.settlements.joined(separator: " ")),
+        ("group", Column.group, stay.group), ("days", Column.days, stay.days.map { "\($0)" }),
+        ("factor", Column.factor, stay.factor.map { "\($0)" }),
+        ("points", Column.points, stay.points.map { "\($0)" }),
+      ])
+    }
+    let found = findings.map { finding in
+      let fund = RecordFund.allCases.first { "\($0)" == finding.fund }
+      return row([
+        ("settlement", Column.settlement, finding.settlement), ("rule", Column.rule, finding.rule),
+        ("fund", Column.fund, fund?.label ?? finding.fund),
+        ("deduction", Column.deduction, "\(Fen(rawValue: finding.fen))"),
+        ("line", Column.line, finding.line),
+      ])
+    }
+    return Outline([Outline.Entry(key: "rows", label: "明细", value: .list(grouped + found))])
+  }
 }
 
 /// An institution's year in one insurance.

@@ -45,7 +45,7 @@ struct DueCheck: Sendable {
     return checks
   }
 
-  /// - Parameter read: `nil` if the member may not read the lists, and no plan lists the institution.
+  /// - Parameter read: `nil` if the member may not read it, and no plan lists the institution.
   private init(_ claim: ClaimState, in read: CaseBooks.Year?, isLast: Bool, on ledger: RemoteLedger)
     async throws
   {
@@ -68,6 +68,10 @@ struct DueCheck: Sendable {
       return
     }
     guard facts.fund == .pooled else { return }
+    let pending = year.statements.filter { $1.isCaseTable && $1.isPending }.map(\.name)
+    if !pending.isEmpty {
+      notes.append("not final, and left out: \(InstitutionYear.some(of: pending))")
+    }
     let chosen = year.stays.filter(\.isChosen).map { $0.settlements[0] }
     if !chosen.isEmpty {
       notes.append(
@@ -197,6 +201,12 @@ struct DueClaim: Sendable {
 extension ClaimFacts {
   var needsDueCheck: Bool {
     isAdjustment || business == .clearing || business == .recovery && basisRecord == .findings
+  }
+
+  /// A warning for a typed claim that its name or its basis could pass off as calculated.
+  func likenessToCalculated(named name: String) -> Words? {
+    guard !needsDueCheck, CaseRecord(naming: name) != nil || basisRecord != nil else { return nil }
+    return "\(name) looks calculated, but it is typed: nothing has checked its amount"
   }
 }
 

@@ -140,8 +140,13 @@ struct InstitutionYear: Sendable {
   func lackOfRows(through month: UInt32) -> Words? {
     let names = whole?.stays.filter { $1 / 100 <= month }.keys.sorted() ?? []
     guard !names.isEmpty else { return nil }
-    return "\(names.count) stays have no row in a final table of groups: \(Self.some(of: names)). "
-      + "Import them, with the group \(CaseTable.byItem) for those that get no points"
+    let lack: Words =
+      "\(names.count) stays have no row in a final table of groups: \(Self.some(of: names))"
+    let pending = statements.filter { $1.isCaseTable && $1.isPending && $1.facts.sort == .list }
+    guard pending.isEmpty else {
+      return "\(lack). First have \(Self.some(of: pending.map(\.name))) confirmed or upheld"
+    }
+    return "\(lack). Import them, with the group \(CaseTable.byItem) for those that get no points"
   }
 
   /// For a member who cannot tell a stay from a visit, because settlements are sealed.

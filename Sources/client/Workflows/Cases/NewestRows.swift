@@ -1,6 +1,6 @@
 internal import BuiltinContracts
 
-/// The rows that count among an institution's case tables: each replaces the one with its key (PT4).
+/// The rows that count in an institution's case tables: each replaces the one with its key (PT4).
 struct NewestRows: Sendable {
   private struct Place: Equatable {
     let table: Int
@@ -46,6 +46,19 @@ struct NewestRows: Sendable {
 
   var settlements: Set<String> { Set(stayPlaces.keys).union(findingPlaces.keys.map { $0[0] }) }
   var plans: Set<String> { Set(tables.flatMap(\.plans)) }
+
+  /// The settlements whose rows a table would replace by others.
+  func replaced(by table: CaseTable) -> [String] {
+    let stays = table.stays.flatMap { stay in
+      stay.settlements.filter { name in
+        stayPlaces[name].map { tables[$0.table].stays[$0.row] != stay } ?? false
+      }
+    }
+    let findings = table.findings.filter { finding in
+      findingPlaces[finding.key].map { tables[$0.table].findings[$0.row] != finding } ?? false
+    }
+    return stays + findings.map(\.settlement)
+  }
 
   /// The newest statement with any of a table's rows, if issuing the table would change nothing.
   func statement(having table: CaseTable) -> (name: String, value: StatementState)? {

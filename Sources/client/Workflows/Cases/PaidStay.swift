@@ -78,15 +78,13 @@ package struct PaidStay: Encodable, Sendable {
   package var words: Words {
     let (total, pooled) = (Fen(rawValue: totalFen), Fen(rawValue: pooledFen))
     guard let weighing, let value else { return "by item: \(pooled) of \(total) yuan" }
-    let usual = "\(weighing.base) × \(weighing.coefficient)"
-    let mean = "\(weighing.mean ?? .zero)"
     let formula: Words =
       switch weighing.formula {
-      case .normal: "\(usual)"
-      case .low: "\(usual), lowered for costs far below \(mean)"
-      case .high: "\(usual), raised for costs far above \(mean)"
-      case .days: "\(usual) × \(days ?? 0) days"
-      case .assessed: "assessed points"
+      case .normal: "\(weighing.terms)"
+      case .low: "low costs: \(weighing.terms)"
+      case .high: "high costs: \(weighing.terms)"
+      case .days: "\(weighing.terms) days"
+      case .assessed: "\(weighing.terms) assessed points"
       }
     let weighed: Words = factor.map { "\(formula), 病例系数 \("\($0)")" } ?? formula
     return "\("\(weighing.points)") points (\(weighed)) × \("\(value)") − (\(total) − \(pooled))"

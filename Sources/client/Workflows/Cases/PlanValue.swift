@@ -5,7 +5,7 @@ internal import LedgerClient
 internal import LedgerModel
 package import Wording
 
-/// The value of a plan's points, with the sums that lead to it: the document of a further PLAN (PT3).
+/// The value of a plan's points, with the sums behind it: the document of a further PLAN (PT3).
 package struct PlanValue: Codable, Equatable, Sendable {
   static let countMax: Int = 256
 

@@ -73,7 +73,7 @@ struct PublishedPlan: Sendable {
   }
 }
 
-/// The plans of one year. No list names them, so the log suggests them, and case tables name theirs.
+/// The plans of one year. No list names them, so the log and the case tables suggest them.
 struct PublishedPlans: Sendable {
   let year: UInt32
   private(set) var all: [PublishedPlan] = []

@@ -62,7 +62,8 @@ extension WholeMonth {
         to: institution, about: year, today: session.today)
       let insurances = insurance.map { [$0] } ?? statements.map(\.value.facts.insurance)
       guard !insurances.isEmpty else {
-        throw Objection("\(institution) has no case table of \(year): name the insurance")
+        throw Objection(
+          "\(institution) has no case table of \(year): check the code, or name the insurance")
       }
       parties.formUnion(
         insurances.map { YearParty(institution: institution, insurance: $0, year: year) })
@@ -96,4 +97,7 @@ extension StatementState {
   func isOfYear(named name: String) -> Bool {
     facts.sort == .grouping && CaseRecord(naming: name) == .clearing
   }
+
+  /// Whether the step that confirms it calculates it again.
+  package func isCalculated(named name: String) -> Bool { isDerived || isOfYear(named: name) }
 }

@@ -83,7 +83,7 @@ extension ClaimGate {
       [$0.due?.difference]
     },
     Row("claim.due_noted", "CL27", at: ClaimStep.reviews, .warns, files: .tables) {
-      $0.due?.notes ?? []
+      ($0.due?.notes ?? []) + [$0.claim.facts.likenessToCalculated(named: $0.name)]
     },
     Row(
       "claim.recovery_undone", "CL9", at: ClaimStep.reviews, .overridable,

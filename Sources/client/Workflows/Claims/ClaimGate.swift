@@ -14,7 +14,7 @@ struct ClaimGate {
     /// An overridable refusal is a warning in the first review, and despite differences.
     enum Effect { case refuses, overridable, warns }
     /// A dry run opens no file. It skips a check that needs files, and makes a check that uses
-    /// them on the ledger's values alone. It names both. `tables` needs an institution's case tables.
+    /// them on the ledger's values alone. It names both. `tables` needs case tables.
     enum Files { case unused, used, needed, tables }
     typealias Check = @Sendable (inout Candidate) async throws -> [(any GateFinding)?]
 

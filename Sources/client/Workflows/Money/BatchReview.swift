@@ -16,7 +16,7 @@ package struct BatchReview: Sendable {
   package enum Mark: String, Sendable {
     case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
     case changedPayee, otherHolder, uncomparedHolder, dueLess, confirmedByMaker
-    case formerPayee, bouncedPayee
+    case formerPayee, bouncedPayee, unadjusted
   }
 
   package struct Line: Sendable {
@@ -114,6 +114,7 @@ extension Session {
     }
     let overclaimed = try await ledger.overclaimed(among: claims)
     let dueLess = try await dueLess(among: values)
+    let unadjusted = try await unadjusted(among: claims, by: person)
     let changed = try await ledger.withChangedPayee(among: claims)
       .union(withChangedAccount(outward.map { ($0, $1.value) }, claims))
     let outdated = try await outdatedPayees(among: outward.map { ($0, $1.value) })
@@ -132,6 +133,7 @@ extension Session {
         .suspended: state.suspended, .outOfRange: state.outOfRange,
         .overclaimed: state.facts.claims.contains(where: overclaimed.contains),
         .dueLess: state.facts.claims.contains(where: dueLess.contains),
+        .unadjusted: row.amount > .zero && state.facts.claims.contains(where: unadjusted.contains),
         .changedPayee: state.facts.claims.contains(where: changed.contains),
         .formerPayee: outdated[row.payment] == .formerPayee,
         .bouncedPayee: outdated[row.payment] == .bouncedPayee,
@@ -273,6 +275,7 @@ extension BatchReview.Mark {
     case .outOfRange: "amount out of range"
     case .overclaimed: "settlements revoked or held back since the approval"
     case .dueLess: "due less by the patient's year"
+    case .unadjusted: "a deduction is not in this payment: see 'month show --stays'"
     case .changedPayee: "payee changed"
     case .formerPayee: "standing payee changed or ended since"
     case .bouncedPayee: "a payment to this standing payee came back"
@@ -337,6 +340,10 @@ extension Outline {
     }
     if record.namespace == Statements.name, let list = AidList(content: file) {
       self = list.outline
+      return
+    }
+    if record.namespace == Statements.name, let table = CaseTable(unchecked: file) {
+      self = table.outline
       return
     }
     let outline =

@@ -5,7 +5,7 @@ internal import LedgerModel
 internal import Wire
 package import Wording
 
-// PT6. The claims that are calculated from case tables go through a month's steps in rows of their own.
+// PT6. The claims that come from case tables go through a month's steps in rows of their own.
 
 /// The part of a row that an adjustment or a clearing has in the place of a month's sums.
 struct CalculatedRow: Sendable {

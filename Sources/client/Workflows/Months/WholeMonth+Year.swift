@@ -108,7 +108,7 @@ extension WholeMonth {
     return parties.sorted()
   }
 
-  /// - Returns: The row, and the calls that issue its next statement; `nil` if it needs no clearing.
+  /// - Returns: The row, and the calls for its next statement; `nil` if it needs no clearing.
   private func clearing(
     of party: YearParty, _ read: CaseBooks.Year, in place: String, dueMs: UInt64,
     _ decision: Decision
@@ -127,7 +127,7 @@ extension WholeMonth {
     guard isFirst || isOwed || year.clearingFen != 0 else {
       return row.claims.isEmpty && row.notes.isEmpty ? nil : (row, [])
     }
-    let issued = year.statements.filter { $1.isOfYear(named: $0) }
+    let issued = year.statements.filter { $1.isOfYear(named: $0) && $1.status != .withdrawn }
     let lines = year.lines
     if let (name, newest) = issued.last, newest.facts.lines == lines,
       newest.isAgreed || newest.isPending

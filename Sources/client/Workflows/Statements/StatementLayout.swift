@@ -58,7 +58,7 @@ extension Session {
       title: Schema.label(
         of: Schema.name(ofStatus: "\(facts.sort)"), in: "\(StatementFacts.protoMessageName).Sort"),
       recipient: facts.recipient, insurance: facts.insurance, period: "\(facts.period)",
-      date: "\(facts.date)", source: state.isDerived ? "账本计算" : "手工填报",
+      date: "\(facts.date)", source: state.isCalculated(named: name) ? "账本计算" : "手工填报",
       lines: facts.lines.map { PrintedStatement.Line($0.item, [$0]) }, sums: sums)
     return LayoutSource(
       files: [try printed.sortedJSON()],

@@ -35,7 +35,7 @@ extension Desk {
     "pooledFen": .whole, "group": .string, "days": .whole, "factor": .string, "plan": .string,
     "weighing": .shape([
       "formula": .choice(CasePlan.Weighing.Formula.allCases.map(\.rawValue)), "base": .string,
-      "coefficient": .string, "mean": .string, "points": .string,
+      "coefficient": .string, "mean": .string, "terms": .string, "points": .string,
     ]),
     "value": .string, "advanceBp": .whole, "dueFen": .whole,
     "findings": .array(.shape(["rule": .string, "fund": .string, "fen": .whole])),

@@ -34,7 +34,7 @@ package struct ArchiveInspection: Sendable {
     }
   }
 
-  /// The documents that a package, a catalogue or one entry of these names, and the files inside it.
+  /// The documents that a package, a catalogue or one entry of these names, and its own files.
   private static func documents(describedBy main: [UInt8]) -> ([ArchivedDocument], [[UInt8]])? {
     guard case .text = FileForm(main),
       let document = try? Document(SourceText(main).bytes, limits: FileLimits.document)

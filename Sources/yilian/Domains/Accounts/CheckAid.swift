@@ -25,7 +25,7 @@ struct CheckAid: RegistrarCommand {
       The own share: eligible (that amount less all funds), selfPaid (个人自付), or paid (from the \
       account and in cash).
       """)
-  var measure: String = "eligible"
+  var measure: String = "selfPaid"
   @Option(help: "Issue this LIST statement, REGION:NUMBER, which seals their names (with --to).")
   var list: String?
   @Option(help: "The organisation that may read the list.")

@@ -55,6 +55,27 @@ import Wording
       ])
   }
 
+  @Test("An import warns of replaced rows and of large findings, and the hospital sees its rows")
+  func warnings() async throws {
+    let story = try await PointStory()
+    let stay = try await story.settle(9_000, 6_300)
+    func notes(_ table: String) async throws -> String {
+      try await "\(story.import(table).notes ?? [])"
+    }
+    #expect(try await !notes("结算ID,病组编码\n\(stay),G1").contains("warning"))
+    #expect(try await notes("结算ID,病组编码\n\(stay),G2").contains("replace other rows: \(stay)"))
+    #expect(try await !notes("结算ID,规则,基金,扣款金额\n\(stay),R7,统筹,6300").contains("warning"))
+    #expect(try await notes("结算ID,规则,基金,扣款金额\n\(stay),R7,大病,1").contains("owes: \(stay)"))
+
+    let table = CaseTable(findings: [
+      CaseTable.Finding(settlement: stay, rule: "460000:R7", fund: "pooled", fen: 50, line: nil)
+    ])
+    let outline = try Outline(
+      of: table.sortedJSON(), in: Statements.asset("1"), reader: FileReader())
+    guard case .list(let rows) = outline?["rows"] else { throw Objection("no rows") }
+    #expect(rows.map { $0.entries.map(\.value.words) } == [[stay, "460000:R7", "统筹", "0.50"]])
+  }
+
   @Test("A table that only its issuer confirmed does not count, nor does a hospital's own plan")
   func oneAuthor() async throws {
     let story = try await PointStory()
@@ -88,6 +109,12 @@ import Wording
     let again = try await story.type(
       "PREPAYMENT", 158_500, basis: "task/460000:TZ-2025-310-\(PointStory.a)-2")
     #expect(await failure { try await story.pass(again) }.contains("adjustment of 0.00"))
+    let table = try #require(story.statements(.confirmed).first).name
+    let like = try await story.type("MAKE_UP", 100, basis: "statement/\(table)")
+    let review = try await ClaimGate.plan(
+      .review, with: #require(try story.bureau.claim(like)), named: like, .of("review-1"),
+      in: story.chain["review-1"])
+    #expect(review.warnings.map(\.cause).contains("claim.due_noted"))
     let clearing = try await story.type(
       "CLEARING", 248_180_700 - 788_500, basis: story.typeYear(248_180_700))
     #expect(await failure { try await story.pass(clearing) }.contains("the records give 8300.00"))

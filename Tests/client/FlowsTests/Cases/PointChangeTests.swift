@@ -159,6 +159,32 @@ import Wording
     #expect(try await story.pay() == [931_000])
   }
 
+  @Test(
+    "A batch's review marks a month that goes without its deduction",
+    arguments: ["together", "left out", "not claimed", "plan withdrawn"])
+  func unadjusted(way: String) async throws {
+    let story = try await PointStory()
+    try await story.group("\(story.settle(26_000, 18_200)),G1,,")
+    if way == "plan withdrawn" { try await story.withdraw(PointStory.plan) }
+    let names = try await story.claim().rows.compactMap(\.claimName)
+    if way == "not claimed" {
+      try await story.bureau.step("refuse", Claims.asset(names[1]), as: "review-1")
+    }
+    try await story.namePayees(9)
+    for step in [WholeMonth.Step.review, .approve] { try await story.decide(step) }
+    let marks = try await story.marks(paying: way == "together" ? names : [names[0]])
+    #expect(marks.contains(.unadjusted) == (way != "together"))
+  }
+
+  @Test("It marks a clearing that a finding has followed", arguments: [false, true])
+  func staleClearing(hasFinding: Bool) async throws {
+    let (story, stay) = try await begin(sheets: Self.withoutBudget)
+    #expect(try await story.clear() == ["A clearing 415.00"])
+    if hasFinding { try await story.find("\(stay),R7,统筹,300") }
+    let marks = try await story.marks(paying: ["460000:NQ-2025-310-\(PointStory.a)-1"])
+    #expect(marks.contains(.unadjusted) == hasFinding)
+  }
+
   @Test("Two plans for a group, and a withdrawn plan or value, stop the institution")
   func unclearPlans() async throws {
     let (story, _) = try await begin()

@@ -207,6 +207,14 @@ struct PointStory {
       .filter { $0.facts.batch == batch && $0.status == .paid }.map(\.facts.amountFen).sorted()
   }
 
+  /// The marks that a reviewer sees on a batch of these claims.
+  func marks(paying claims: [String]) async throws -> [BatchReview.Mark] {
+    let batch = try await bureau.pick(claims)
+    try await nation.settle()
+    return try await chain["review-2"].inspect(batch: batch, for: "初审", by: nil).lines
+      .flatMap(\.marks)
+  }
+
   /// A typed claim of hospital A, assessed.
   func type(_ business: String, _ fen: Int64, basis: String, period: Int = 202_512) async throws
     -> String

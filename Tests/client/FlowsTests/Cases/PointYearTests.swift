@@ -42,6 +42,11 @@ import Wording
     #expect(try await story.value() == "110.6608")
     let own = try await story.view(of: a, as: "a")
     #expect(own.stays.map { "\($0.weighing?.points ?? .zero)" } == ["110", "176", "44"])
+    #expect(
+      own.stays.map(\.weighing?.terms) == [
+        "100 × 1.1", "100 × 1.1 + 100 × 1.1 × (26000.00 / 10000 − 2) × 1",
+        "100 × 1.1 × 4000.00 / 10000",
+      ])
     #expect(own.stays.map(\.dueFen) == [947_269, 1_167_630, 366_908])
     #expect(own.dueFen == 2_731_807 && own.clearingFen == 458_307)
     #expect(try await story.view(of: b, as: "b").stays.map(\.dueFen) == [865_745, 835_947])

@@ -20,11 +20,15 @@ import Testing
     try await province.approve(name)
   }
 
-  @Test("The own share is the eligible amount less all funds, claims included")
-  func ownShare() async throws {
+  @Test(
+    "The own share is the eligible amount less all funds, claims included",
+    arguments: [AidCheck.Measure.selfPaid, .eligible])
+  func ownShare(measure: AidCheck.Measure) async throws {
     try await province.bureau.enter(.aid, "低保", for: .person(province.person))
     try await setLine("低保")
-    let report = try await check().run()
+    var check = try check()
+    check.measure = measure
+    let report = try await check.run()
     #expect(report.persons.map { [$0.ownFen, $0.overFen] } == [[282_000, 82_000]])
   }
 

@@ -10,15 +10,15 @@ import { amount, t, word, yuan } from '../words.js';
 const ROWS_MAX = 200;
 
 /** @param {any} stay */
-function formulaOf({ weighing, days, factor }) {
+function formulaOf({ weighing, factor }) {
   if (!weighing) return t('按项目', 'By item');
-  const usual = `${weighing.base} × ${weighing.coefficient}`;
+  const { terms } = weighing;
   /** @type {Record<string, string>} */
   const formulas = {
-    NORMAL: usual,
-    LOW: t(`${usual}，低倍率（次均 ${weighing.mean}）`, `${usual}, low costs (mean ${weighing.mean})`),
-    HIGH: t(`${usual}，高倍率（次均 ${weighing.mean}）`, `${usual}, high costs (mean ${weighing.mean})`),
-    DAYS: t(`${usual} × ${days} 床日`, `${usual} × ${days} days`),
+    NORMAL: terms,
+    LOW: t(`低倍率：${terms}`, `Low costs: ${terms}`),
+    HIGH: t(`高倍率：${terms}`, `High costs: ${terms}`),
+    DAYS: t(`${terms} 床日`, `${terms} days`),
   };
   return [formulas[weighing.formula] ?? h('span.wait', t('核定点数', 'Assessed points')),
     factor && factor !== '1' && h('small.wait', t(`病例系数 ${factor}`, `Case factor ${factor}`))];
