@@ -71,7 +71,7 @@ class Points(Office):
         reviewer = self.person("review-1", "en", PHONE)
         reviewer.page.goto(f"/claim/460100:TZ-202509-{PARTY}")
         reviewer.presses("Explain each stay")
-        reviewer.sees("high costs", "Case factor 1.05")
+        reviewer.sees("High costs: 100 × 1.1 + ", "Case factor 1.05")
         reviewer.inspect("claim-stays")
 
         yilian("month review 202509 --as review-1", "month approve 202509 --as review-2", home=HOME)
