@@ -21,6 +21,7 @@ const flowWord = (name) => ({
   compare: t('票据与结算核对', 'compares invoices with settlements'),
   sync: t('上传结算', 'uploads settlements'), feedback: t('反馈入账', 'reports postings'),
   queries: t('答复查询', 'answers queries'), filings: t('传送备案', 'exchanges filings'),
+  vouchers: t('上报结算凭证', 'reports vouchers'),
   postings: t('终审后入账', 'posts decided claims'), applications: t('受理异地申请', 'takes in applications'),
   batches: t('受理批次', 'accepts batches'), results: t('反馈支付结果', 'reports payments'),
   releases: t('按申请提供票据', 'releases invoices for applications'), passing: t('转交文件', 'passes documents on'),
