@@ -4,7 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Wording
 
-/// What an institution is due for a year, from the records that `CaseBooks` has read (PT5 to PT7).
+/// An institution's due for a year, from the records that `CaseBooks` has read (PT5 to PT7).
 struct InstitutionYear: Sendable {
   /// The sums of all its settlements for the province's own insured.
   struct Whole: Sendable {
@@ -31,7 +31,7 @@ struct InstitutionYear: Sendable {
   let plans: [PublishedPlan]
   /// Its case tables and years' statements, the oldest first.
   let statements: Named<StatementState>
-  /// Of all funds, the oldest first.
+  /// The claims of all funds, the oldest first.
   var claims: Named<ClaimState> = []
   /// The pooled fund's months, and what the ledger counts against a clearing.
   var months: [InstitutionMonth] = []

@@ -11,9 +11,9 @@ package struct PaidStay: Encodable, Sendable {
   }
 
   package let settlements: [String]
-  /// Of its last settlement.
+  /// The day of its last settlement.
   package let date: UInt32
-  /// Of the patient's insurance.
+  /// The region code of the patient's insurance.
   package let region: String
   package let totalFen: Int64
   package let pooledFen: Int64

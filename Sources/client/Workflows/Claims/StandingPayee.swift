@@ -172,7 +172,7 @@ struct PayeeBook: Sendable {
   }
 }
 
-/// Whom a payment goes to, by the contract's rule: an institution, or else a tag.
+/// The recipient of a payment, by the contract's rule: an institution, or else a tag.
 enum Beneficiary: Hashable, Sendable {
   case institution(String)
   case tagged([Digest])

@@ -64,7 +64,7 @@ extension Session {
       }
   }
 
-  /// What the year's batches have paid and reserved of each budget.
+  /// The amounts that the year's batches have paid and reserved of each budget.
   private func spent(of budgets: [RegionBudget], with batch: FundState, named name: String)
     async throws -> [Int64]
   {

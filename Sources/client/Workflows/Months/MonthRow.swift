@@ -36,7 +36,7 @@ package struct MonthRow: Sendable {
   static let findingsMax: Int = 20
 
   var month: InstitutionMonth
-  /// Of an adjustment or a clearing, whose `month` has no sums.
+  /// The figures of an adjustment or a clearing, whose `month` has no sums.
   var calculated: CalculatedRow?
   /// Why the row that shares its payment is not ready.
   var partnerWait: Words?

@@ -29,7 +29,7 @@ struct CashFold: Sendable {
   let upTo: LedgerCut
   /// The one region whose figures are needed; `nil` for all.
   var region: String?
-  /// Who opens the final reports.
+  /// The person who opens the final reports.
   var person: String?
 
   private var ledger: RemoteLedger { session.ledger }
@@ -129,7 +129,7 @@ extension FundResult {
 }
 
 extension UInt32 {
-  /// Of a month as yyyymm.
+  /// The month after this one, both as yyyymm.
   var nextMonth: UInt32 { self % 100 == 12 ? self + 89 : self + 1 }
   var previousMonth: UInt32 { self % 100 == 1 ? self - 89 : self - 1 }
 }

@@ -6,7 +6,7 @@ internal import Wording
 
 /// One insurance's payments of a month, as the lines of each region's report and form (ST7).
 struct FundMonth: Sendable {
-  /// What a report or a form names. Its month and insurance are among its facts.
+  /// The inputs that a report or a form names. Its month and insurance are among its facts.
   struct Inputs: Codable, Equatable, Sendable {
     /// The first month of which it takes over late events, or else its own.
     let since: UInt32

@@ -4,7 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 package import Wording
 
-/// What came of calculating a statement again (ST6).
+/// The result of calculating a statement again (ST6).
 package struct StatementCheck: Encodable, Sendable {
   package enum Verdict: String, Encodable, CaseIterable, Sendable {
     case agree = "AGREE"
@@ -19,7 +19,7 @@ package struct StatementCheck: Encodable, Sendable {
   package let text: Words
 }
 
-/// What a kind of derivation finds for a statement.
+/// The result that a kind of derivation gives for a statement.
 enum Recalculated: Sendable {
   /// The lines that it must have.
   case lines([StatementLine])
