@@ -841,6 +841,16 @@ let package = Package(
   swiftLanguageModes: [.v6]
 )
 
+// The large model check needs an optimised test program, and builds only the targets it uses.
+if Context.environment["YILIAN_MODEL"] != nil {
+  var used: Set<String> = ["ConsensusTests"]
+  for target in package.targets.reversed() where used.contains(target.name) {
+    for case .byNameItem(let name, _) in target.dependencies { used.insert(name) }
+  }
+  package.targets.removeAll { !used.contains($0.name) }
+  package.products = []
+}
+
 /// Gives each target its folder, unless it names one, and the same strictness as all others.
 func area(_ folder: String, _ targets: [Target]) -> [Target] {
   // Pointers are allowed only in the owner of a C library, and in code that protobuf generates.
