@@ -110,8 +110,8 @@ struct LocalStates {
             .blockVerified(
               view: proposal.view, block: proposal.block, isValid: parent == nil || isChild,
               endsEpoch: header?.endsEpoch ?? false))
-        case .requestProposal(let view, _, let parent):
-          if let block = universe.build(in: view, on: parent) {
+        case .requestProposal(let view, let parentView, let parent):
+          if let block = universe.build(in: view, on: parent, of: parentView) {
             events.append(
               .proposalBuilt(
                 view: view, block: block.proposal.block, endsEpoch: block.endsEpoch))

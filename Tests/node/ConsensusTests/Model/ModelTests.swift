@@ -24,7 +24,7 @@ import Testing
   /// The bounds of the large run: liar, views, whether lean, timeouts.
   private static let bounds: [(liar: Int, views: UInt64, isLean: Bool, timeoutsMax: Int)] = [
     (0, 2, false, .max), (1, 2, true, .max), (2, 2, true, .max),
-    (0, 3, true, 4), (1, 3, true, 3), (2, 3, true, 2),
+    (0, 3, true, 4), (1, 3, true, 3), (2, 3, true, 2), (3, 3, true, 2),
   ]
 
   @Test(
@@ -36,9 +36,20 @@ import Testing
         ModelChecker(liar: liar, views: views, isLean: isLean, timeoutsMax: timeoutsMax))
       let took = ContinuousClock().measure { checker.run() }
       print("model: liar \(liar), \(views) views: \(checker.states) states in \(took)")
-      #expect(checker.faults == [])
-      #expect(checker.isComplete)
+      // A failure would print the whole checker, with all its states.
+      let (faults, isComplete) = (checker.faults, checker.isComplete)
+      #expect(faults == [])
+      #expect(isComplete)
     }
+  }
+
+  @Test("An honest leader builds on a block that the liar has proposed again")
+  func proposedAgain() throws {
+    var checker = try #require(
+      ModelChecker(liar: 2, views: 3, isLean: true, timeoutsMax: 2, statesMax: 20_000))
+    checker.run()
+    let (faults, states) = (checker.faults, checker.states)
+    #expect(faults == [] && states >= 20_000)
   }
 
   @Test(

@@ -76,10 +76,11 @@ struct Universe {
       Candidate(proposal: proposal, parent: parent, endsEpoch: endsEpoch, base: base))
   }
 
-  /// The block that an honest leader builds.
-  func build(in view: UInt64, on parent: Digest) -> Candidate? {
+  /// The block that an honest leader builds. A parent that was proposed again has two views.
+  func build(in view: UInt64, on parent: Digest, of parentView: UInt64) -> Candidate? {
     candidates.first {
-      $0.proposal.view == view && $0.parent == parent && $0.proposal.block != parent
+      $0.proposal.view == view && $0.proposal.parentView == parentView && $0.parent == parent
+        && $0.proposal.block != parent
     }
   }
 
