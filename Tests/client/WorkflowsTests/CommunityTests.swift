@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Cryptography
 import Documents
 import Foundation
 import LedgerClient
@@ -18,6 +19,7 @@ private struct City {
     角色,渠道,事项,范围
     经办,社区端,findPerson moveEnrolments confirmEntries/参保 accountSetStanding/参保,本单位
     经办,社区端,accountEndStanding/ENROLMENT,本单位
+    经办,社区端,claimPayer archiveImport,本单位
     经办,镇街端,findPerson,本区划
     """
 
@@ -220,6 +222,42 @@ extension EntryTables.Report {
     #expect(try await setting("E", at: "C", in: free) == outside)
     #expect(try await setting("ZY-1", at: "B", in: free) == outside)
     #expect(try await setting("E", at: "B", in: taken) == outside)
+  }
+
+  @Test("A further tag brings no stranger's number into a unit's scope")
+  func strangersNumber() async throws {
+    try await city.enrol([1], in: "A")
+    let (session, passport) = (city.chain["insurance"], "EA1234567")
+    let own = try await session.account(of: .person(City.person(1)))
+    func filing() async throws -> String? {
+      let file = """
+        {"code": "DA1", "place": "460105", "date": "2025-09-01", "institution": "镇中心", \
+        "identityNumber": "\(City.person(1))", "insuredCode": "\(passport)", \
+        "enrolments": [{"insurance": "390"}]}
+        """
+      var record = NewRecord(call: ArchivePut.with { $0.draft.name = "460105:DA1" })
+      record.persons = [NewRecord.Person(part: .person, identifier: City.person(1))]
+      record.contents = [PlainContent(schema: 0, Array(file.utf8))]
+      let screened = try await city.permit("archiveImport", at: "A").screen([record])
+      return try await fault { _ = try screened[0].get() }
+    }
+    #expect(try await filing() == "station.new_code")
+
+    var call = AccountChangeTag()
+    (call.record, call.tag.kind) = (own, .insuredCode)
+    call.tag.tag = try await session.ledger.blindIndexes(for: session.identity)[0]
+      .insuredPerson(passport).hex
+    try await session.submit(Plan(Accounts.name, "addTag", call))
+    #expect(try await filing() == nil)
+    for (operation, code) in [("findPerson", nil), ("claimPayer", outside)] {
+      let permit = try await city.permit(operation, at: "A")
+      #expect(try await fault { try await permit.check(.person(passport)) } == code)
+    }
+
+    try await city.chain.record(
+      Accounts.self,
+      [#"{"person": "\#(passport)", "facts": {"type": "PASSPORT", "place": "460106"}}"#])
+    #expect(try await session.account(of: .person(passport)) != own)
   }
 
   @Test("All persons of a unit move, and a further person costs no request")

@@ -93,6 +93,16 @@ extension AccountOwner {
   }
 }
 
+extension AccountOwner {
+  /// Its tags under each index key. No further tag is followed: one registrar writes those.
+  func ownTags(_ indexes: [BlindIndex]) -> [Digest] {
+    switch self {
+    case .person(let number): indexes.map { $0.person(number) }
+    case .unit(let code): indexes.map { $0.unit(code) }
+    }
+  }
+}
+
 extension NewRecord.Person {
   var owner: AccountOwner { part == .unit ? .unit(identifier) : .person(identifier) }
 }
@@ -101,18 +111,17 @@ extension Session {
   /// The main tags under each index key; only the account's, if a further tag leads there.
   package func tags(of owner: AccountOwner) async throws -> [Digest] {
     let indexes = try await ledger.blindIndexes(for: identity)
-    switch owner {
-    case .unit(let unit): return indexes.map { $0.unit(unit) }
-    case .person(let person):
-      let own = indexes.map { $0.person(person) }
-      // An identity number is nobody's further tag, whatever a registrar says.
-      guard !(15...18 ~= person.count) else { return own }
-      let further = indexes.flatMap { [$0.phone(person), $0.insuredPerson(person)] }
-      let led = try await ledger.messages(
-        AccountTagged.self, of: further.map { AccountContract.tagged($0.hex) }
-      ).compactMap { $0.flatMap { [UInt8](hex: $0.account) }.flatMap { Digest($0) } }
-      return led.isEmpty ? own : [led[0]]
-    }
+    let own = owner.ownTags(indexes)
+    // An identity number is nobody's further tag, whatever a registrar says.
+    guard case .person(let person) = owner, !(15...18 ~= person.count) else { return own }
+    let further = indexes.flatMap { [$0.phone(person), $0.insuredPerson(person)] }
+    let led = try await ledger.messages(
+      AccountTagged.self, of: further.map { AccountContract.tagged($0.hex) }
+    ).compactMap { $0.flatMap { [UInt8](hex: $0.account) }.flatMap { Digest($0) } }
+    guard let account = led.first else { return own }
+    // Nor is the number of another document, once its holder has an account.
+    let held = try await ledger.messages(AccountState.self, of: own.map(AccountContract.asset(of:)))
+    return held.contains { $0?.status == .open } ? own : [account]
   }
 
   /// The account's name: under the newest index key, or under a former one if it is there.

@@ -49,8 +49,8 @@ extension Session {
         guard replaces || !claim.hasPayee || isSame && !awaitsSecond else {
           return .failure(
             Objection(
-              "claim.other_payee: \(name) has or had a payee of its own, which comes first: type "
-                + "that, or have both members take the standing payee with --replace"))
+              "claim.other_payee: \(name) has or had another payee, typed or standing: type that "
+                + "one, or have both members take the present standing payee with --replace"))
         }
         return .success(PayeeEntry(claim: name, version: claim.head.version, payee))
       }

@@ -150,13 +150,3 @@ extension Session {
         + "from the originals, with 'account payee'")
   }
 }
-
-extension AccountOwner {
-  /// Its tags under each index key. No further tag is followed: one registrar writes those.
-  func ownTags(_ indexes: [BlindIndex]) -> [Digest] {
-    switch self {
-    case .person(let number): indexes.map { $0.person(number) }
-    case .unit(let code): indexes.map { $0.unit(code) }
-    }
-  }
-}

@@ -67,6 +67,15 @@ extension Permit {
     let (scope, asset) = (try scope(), Archives.asset(call.draft.name))
     let persons = try await tags(in: record)
     try need(scope.isAll || !persons.isEmpty)
+    // The import would give the account this code, which could be a stranger's.
+    let code = record.contents.first.flatMap {
+      PersonClues(archive: $0.bytes, region: "").enrolledCode
+    }
+    if let code,
+      try await Set(session.tags(of: .person(code)).map(\.hex)).isDisjoint(with: persons.joined())
+    {
+      throw FileFault(Station.newCode, "人员编号")
+    }
     for tags in persons {
       let isProposed = try await session.accounts(named: tags).flatMap(\.standings).contains {
         $0.kind == .enrolment && $0.status == .proposed && scope.covers($0)

@@ -17,6 +17,10 @@ package struct Permit: Sendable {
     case end(AccountChange.Entry)
   }
 
+  /// These follow a phone number or a code to its account. The other operations take a number as
+  /// it is, so a further tag must not bring a stranger's number into the scope.
+  private static let lookups: Set<String> = ["findPerson", "personYear"]
+
   package let station: Station
   package let subject: StationMatter.Subject
   private let operation: String
@@ -40,7 +44,13 @@ package struct Permit: Sendable {
   package func refuse(field: String) throws(FileFault) { throw FileFault(Station.noRight, field) }
 
   package func check(_ owner: AccountOwner) async throws {
-    try await check(accounts: session.tags(of: owner).map(\.hex), scope())
+    let tags =
+      try await Self.lookups.contains(operation) ? session.tags(of: owner) : ownTags(of: owner)
+    try await check(accounts: tags.map(\.hex), scope())
+  }
+
+  private func ownTags(of owner: AccountOwner) async throws -> [Digest] {
+    try await owner.ownTags(session.ledger.blindIndexes(for: session.identity))
   }
 
   /// - Parameter place: The region code of the account that is opened.
@@ -94,7 +104,7 @@ package struct Permit: Sendable {
       business = claim.facts.business
     }
     let scope = try scope(business.rawValue)
-    let tags = try await session.tags(of: .person(application.applicant.identityNumber))
+    let tags = try await ownTags(of: .person(application.applicant.identityNumber))
     try await check(accounts: tags.map(\.hex), scope)
     try await check(records: application.settlements.map(Settlements.asset), mayBeNew: true, scope)
   }

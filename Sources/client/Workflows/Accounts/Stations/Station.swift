@@ -31,6 +31,10 @@ package struct Station: Sendable {
   static let outOfScope: Refusal.Code = Refusal.Code(
     "station.out_of_scope",
     "the person or entry is outside the unit's scope: refer the person to their own unit or bureau")
+  static let newCode: Refusal.Code = Refusal.Code(
+    "station.new_code",
+    "a station gives no account an insured person's code: leave it out, or ask the bureau to "
+      + "enter it first")
   static let unitEntry: Refusal.Code = Refusal.Code(
     "station.unit_entry", "a station changes no unit's account: ask its bureau")
 
