@@ -3,6 +3,9 @@
 archive.check_failed:
   - "the archive lacks a property: import its documents with --update, and check it again"
   - 档案未通过四性检测：请用 --update 补齐文件后重新检测
+archive.unchecked:
+  - "a warning that the archive's present files have had no check: run 'archive check' before you hand it over"
+  - 提示档案现有文件未经四性检测：请在移交前运行 'archive check'
 attribute.no_person:
   - "the file identifies no known person: run 'yilian KIND attribute --person', or run 'account tag' and retry"
   - 文件无法对应到已知人员：请运行 'yilian KIND attribute --person'，或运行 'account tag' 后重试

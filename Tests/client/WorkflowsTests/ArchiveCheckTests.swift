@@ -97,7 +97,23 @@ import Wire
     #expect(try await cause() == "archive.check_failed")
   }
 
-  private func file(withDocument: Bool, updates: Bool = false, on chain: MemoryChain) async throws {
+  @Test("A check of earlier files does not cover the present ones")
+  func unchecked() async throws {
+    let chain = try MemoryChain()
+    func warnings() async throws -> [String] {
+      try await chain["insurance"].transfer(
+        archive: Self.name, to: "finance", statement: "460000:H", Decision()
+      ).warnings.map(\.cause)
+    }
+    try await file(withDocument: true, on: chain)
+    #expect(try await warnings() == [])
+    try await file(withDocument: false, updates: true, checks: false, on: chain)
+    #expect(try await warnings() == ["archive.unchecked"])
+  }
+
+  private func file(
+    withDocument: Bool, updates: Bool = false, checks: Bool = true, on chain: MemoryChain
+  ) async throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "\(UUID())")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -106,7 +122,7 @@ import Wire
       try Data(voucher).write(to: folder.appending(path: "settlement-voucher.json"))
     }
     var reading = Archives.Reading()
-    (reading.place, reading.checked) = ("460000", true)
+    (reading.place, reading.checked) = ("460000", checks)
     var records = RecordImport(
       try await RecordSubmitter<Archives>(
         chain.ledger, as: chain["insurance"].identity, owner: nil, person: "", updates: updates))

@@ -109,13 +109,21 @@ extension Session {
         "archive.check_failed: \(archive) failed its newest check in "
           + "\(lacking.joined(separator: ", ")): correct it with --update, and check it again")
     }
+    let newest = try await ledger.events(of: asset, since: 0)
+      .last { ["put", "update", "check"].contains($0.operation) }
     // The new owner gets the keys that a reader would.
     let reader = try await ledger.prepareReader(owner, of: asset, by: identity).call
-    return try ArchiveMethods.transfer {
+    var plan = try ArchiveMethods.transfer {
       decision.fill(&$0, archive, state.head)
       $0.statement = statement
       $0.owner = owner
       $0.keys = try RecordAddReader(strict: reader.arguments, limit: Limits.argumentBytes).keys
     }
+    guard newest?.operation != "check" else { return plan }
+    let text: Words =
+      "nobody has checked the present files of \(archive): run 'archive check' first"
+    notify("warning: \(text)")
+    plan.warnings = [StepWarning(cause: "archive.unchecked", text: text, overridden: false)]
+    return plan
   }
 }
