@@ -126,7 +126,8 @@ struct RecordView: Encodable {
   var facts: Outline
   /// What the kind keeps beside the facts.
   var further: Outline
-  /// Whether a statement's figures were calculated from the ledger, or typed.
+  /// Whether a statement's figures were calculated from the ledger, or typed. A case table's
+  /// are neither.
   var derived: Bool?
   /// The chain that recorded it, if that is another.
   var origin: String?
@@ -169,7 +170,9 @@ struct RecordView: Encodable {
     further = try Outline(
       record, style,
       without: ["head", "facts", "status", "custody", "workers", "proposal", "approvals"])
-    derived = (record as? StatementState)?.isCalculated(named: name)
+    derived = (record as? StatementState).flatMap {
+      $0.isCaseTable ? nil : $0.isCalculated(named: name)
+    }
     origin = record.head.hasOrigin ? record.head.origin.chain.octets.hex : nil
     through = record.head.origin.through.isEmpty ? nil : record.head.origin.through.octets.hex
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }

@@ -38,6 +38,8 @@ struct AidList: Codable, Sendable {
     }
   }
 
+  fileprivate static let readings: Set<String> = ["use", "addReader", "removeReader"]
+
   let thresholds: String
   let measure: AidCheck.Measure
   let rows: [Row]
@@ -173,7 +175,7 @@ extension FileContent {
 }
 
 extension Session {
-  /// A person's year cannot be read as it was, so a row may differ if the person has a later event.
+  /// A person's year cannot be read as it was, so a row may differ if the person changed later.
   func recalculate(aidList statement: DerivedStatement) async throws -> Recalculated {
     let (list, facts) = (try statement.inputs(AidList.self), statement.facts)
     guard facts.sort == .list, let issued = CalendarDate(number: facts.date) else {
@@ -194,8 +196,9 @@ extension Session {
     }
     let changed = try await each(of: differing) { [check] session, one in
       for asset in check.lists(of: one.tags) + [Accounts.asset(one.person.account)] {
-        let newest = try await session.ledger.trail(of: asset, most: 1).fact?.events.last
-        if let newest, !statement.upTo.has(newest, on: session.ledger) { return true }
+        // Issuing the list opens the accounts, and an opening changes no figure.
+        let later = try await statement.upTo.laterEvents(of: asset, on: session.ledger)
+        if later.contains(where: { !AidList.readings.contains($0.operation) }) { return true }
       }
       return false
     }.count(where: \.self)

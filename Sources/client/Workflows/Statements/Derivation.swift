@@ -24,6 +24,11 @@ struct LedgerCut: Codable, Sendable {
     chain == ledger.genesis.chainID.hex
       ? event.height <= height : event.height == 0 && event.timeMs <= timeMs
   }
+
+  func laterEvents(of asset: AssetID, on ledger: RemoteLedger) async throws -> [AssetEvent] {
+    try await ledger.events(of: asset, since: chain == ledger.genesis.chainID.hex ? height : 0)
+      .filter { !has($0, on: ledger) }
+  }
 }
 
 /// The calculations that make statements. `Session.recalculate` has a case for each.
@@ -106,16 +111,8 @@ extension Session {
         && (registers.speaks(member.organisation, for: addressed)
           || member.organisation == own && member.roles.contains(where: roles.contains))
     }
-    var calls: [Transaction.Call] = []
-    for (name, statement) in try await ledger.read(StatementState.self, names.map(Statements.asset))
-    where statement.head.owner == identity.member {
-      let head = statement.head
-      let missing = members.filter { head.contents(readableBy: $0.id).isEmpty }
-        .prefix(max(0, Records.Limit.readers - head.readers.count))
-      calls += try ledger.readers(Array(missing), of: Statements.asset(name), head, by: identity)
-        .map { ledger.prepare(Statements.name, "addReader", $0).call }
-    }
-    try await ledger.add(readers: calls, by: identity)
+    let statements = try await ledger.read(StatementState.self, names.map(Statements.asset))
+    try await ledger.addReaders(to: statements, by: identity) { _ in members }
   }
 
   /// Opens derived statements. Each opening is an event in their trails.
@@ -140,5 +137,25 @@ extension Session {
       }
     }
     return opened
+  }
+}
+
+extension RemoteLedger {
+  /// Adds members to the readers of those statements that the identity owns, while there is room.
+  func addReaders(
+    to statements: Named<StatementState>, by identity: Identity,
+    _ members: (StatementState) -> [Member]
+  ) async throws {
+    var calls: [Transaction.Call] = []
+    for (name, statement) in statements where statement.head.owner == identity.member {
+      var seen: Set<String> = []
+      let head = statement.head
+      let missing = members(statement).filter {
+        seen.insert($0.id).inserted && head.contents(readableBy: $0.id).isEmpty
+      }.prefix(max(0, Records.Limit.readers - head.readers.count))
+      calls += try readers(Array(missing), of: Statements.asset(name), head, by: identity)
+        .map { prepare(Statements.name, "addReader", $0).call }
+    }
+    try await add(readers: calls, by: identity)
   }
 }

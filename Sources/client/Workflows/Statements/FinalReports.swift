@@ -19,7 +19,7 @@ struct StatementSeries: Sendable {
     _ sort: StatementFacts.Sort, of region: String, _ period: UInt32, _ insurance: String,
     on ledger: RemoteLedger
   ) async throws {
-    stem = "\(region):\(sort == .fundReport ? "SZ" : "ZF")-\(period)-\(insurance)-"
+    stem = Self.stem(sort, region, period, insurance)
     while count < Self.numbersMax,
       let state = try await StatementState(
         stored: ledger.value(of: Statements.asset(next)).fact?.value)
@@ -32,9 +32,24 @@ struct StatementSeries: Sendable {
     }
   }
 
+  static func stem(
+    _ sort: StatementFacts.Sort, _ region: String, _ period: UInt32, _ insurance: String
+  ) -> String {
+    "\(region):\(sort == .fundReport ? "SZ" : "ZF")-\(period)-\(insurance)-"
+  }
+
   /// The first free name.
   var next: String { "\(stem)\(count + 1)" }
   var firstFinal: (name: String, value: StatementState)? { inForce.first { $1.isFinal } }
+}
+
+extension StatementState {
+  /// Whether it has a name that `statement report` gives.
+  func isOfSeries(named name: String) -> Bool {
+    let stem = StatementSeries.stem(facts.sort, name.placeOfRecord, facts.period, facts.insurance)
+    return [.fundReport, .paymentForm].contains(facts.sort) && name.hasPrefix(stem)
+      && Int(name.dropFirst(stem.count)) != nil
+  }
 }
 
 /// A region's final reports of the months right before one. Each takes no event after its height.

@@ -145,6 +145,8 @@ package struct Gap: Sendable {
   /// The reports' lines. A collection's are premiums, unless they name another revenue.
   private func reported(in session: Session) async throws -> [StatementLine] {
     var lines: [StatementLine] = []
+    // By region and month: the report that states the claims' money.
+    var spending: [String: (name: String, isDerived: Bool)] = [:]
     for name in reports {
       let report = try await session.ledger.existing(StatementState.self, Statements.asset(name))
       let facts = report.facts
@@ -161,6 +163,13 @@ package struct Gap: Sendable {
       if !name.hasPrefix(region) {
         session.notify(
           "warning: \(name) is named under another region than \(region), and counts in full")
+      }
+      if facts.lines.contains(where: \.isOfClaims),
+        let other = spending.updateValue(
+          (name, report.isDerived), forKey: "\(name.placeOfRecord) \(facts.period)"),
+        other.isDerived || report.isDerived
+      {
+        throw Objection("\(other.name) and \(name) both state that month's claims: leave one out")
       }
       for var line in facts.lines {
         if !line.isUnder("revenue"), !line.isUnder("expenditure") {

@@ -59,6 +59,9 @@ extension Session {
       if facts.date == 0 { call.facts.date = known?.facts.date ?? today.number }
       let isSame = known?.facts == call.facts
       let isUpdate = updates && known != nil && (!isSame || known?.status == .disputed)
+      if isUpdate, known?.isDerived == true {
+        throw Objection("\(name) is derived, so it takes no typed figures: calculate it again")
+      }
       if isUpdate { call.draft.version = known?.head.version ?? 0 }
       if !isSame, !isUpdate, known == nil { try check(due: call.facts) }
       plans.append(

@@ -34,7 +34,11 @@ extension Session {
   package func check(statement name: String, by person: String?) async throws -> StatementCheck {
     let state = try await ledger.existing(StatementState.self, Statements.asset(name))
     guard try await isCalculated(name, state) else {
-      return StatementCheck(verdict: .typed, text: "\(name) is typed: nothing calculates it again")
+      let text: Words =
+        state.isCaseTable
+        ? "\(name) has imported rows: compare them with your own, by 'statement show'"
+        : "\(name) is typed: nothing calculates it again"
+      return StatementCheck(verdict: .typed, text: text)
     }
     switch try await recalculate(name, state, by: person) {
     case .unreadable:
@@ -51,7 +55,9 @@ extension Session {
   }
 
   private func isCalculated(_ name: String, _ state: StatementState) async throws -> Bool {
-    guard state.isOfYear(named: name) else { return state.isDerived }
+    guard state.isOfYear(named: name) else {
+      return state.isDerived || state.isOfSeries(named: name)
+    }
     return try await ledger.hasFunds()
   }
 
@@ -60,6 +66,9 @@ extension Session {
   {
     if state.isOfYear(named: name) {
       return try await recalculate(year: state.facts.party, by: person)
+    }
+    guard state.isDerived else {
+      return .differs("it is typed, and has a name that only 'statement report' gives" as Words)
     }
     let isKeeper = try await !member().wrappedIndexKey.isEmpty
     guard isKeeper || !state.head.contents(readableBy: identity.member).isEmpty,
@@ -139,9 +148,15 @@ extension Statements {
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan? {
-    guard ["confirm", "uphold"].contains(step), let state = record as? StatementState else {
-      return nil
+    guard let state = record as? StatementState else { return nil }
+    if step == "withdraw", state.facts.sort == .list, state.isDerived,
+      state.head.owner == session.identity.member
+    {
+      // A list that went to the wrong recipient must not stay open to it.
+      return state.head.readers.map { session.removeReader($0.member, from: asset(name)) }
+        .reduce(session.step(step, with: asset(name), state.head, decision), +)
     }
+    guard ["confirm", "uphold"].contains(step) else { return nil }
     return try await session.agree(step, with: name, state, decision)
   }
 }

@@ -83,18 +83,34 @@ import Testing
     #expect(try await handler.check(statement: "460000:MD2", by: nil).verdict == .differ)
   }
 
+  @Test("Opening an account excuses no wrong row, and a withdrawn list has no readers")
+  func wrongRow() async throws {
+    try await setLine("全体")
+    let (name, handler) = ("460000:MD1", province.handler)
+    let due = CalendarDate(daysSince1970: handler.today.daysSince1970 + 9)
+    _ = try await check().issue(name, to: "bank", due: due, by: nil)
+    let account = try await Accounts.asset(handler.account(of: .person(province.person)))
+    _ = try await handler.open([account], for: "查询", by: nil)
+    try await setLine("全体", most: 500_000)
+    #expect(try await chain["review-1"].check(statement: name, by: nil).verdict == .differ)
+
+    try await handler.answer("withdraw", name, .of("insurance"))
+    let state = try await handler.ledger.existing(StatementState.self, Statements.asset(name))
+    #expect(state.status == .withdrawn && state.head.readers.isEmpty)
+  }
+
   private func check() throws -> AidCheck {
     try AidCheck(year: 2_025, thresholds: "460000:JZ", in: province.handler)
   }
 
-  private func setLine(_ identity: String) async throws {
+  private func setLine(_ identity: String, most: Int64 = 200_000) async throws {
     let (publisher, name) = (province.handler, "460000:JZ")
     let facts = PublicationFacts(.policy, title: "预警线", document: "", from: 20_250_101, until: 0)
     if try await publisher.ledger.record(Publications.asset(name)).record == nil {
       try await publisher.submit(publisher.publish(name, facts, documents: []))
     }
     var term = PublicationTerm()
-    (term.fromDate, term.threshold.most) = (20_250_101, 200_000)
+    (term.fromDate, term.threshold.most) = (20_250_101, most)
     try await publisher.submit(
       publisher.naming(Bureau.staff("insurance"), in: publisher.set(term, for: identity, in: name)))
     try await province.nation.approveChanges(of: "JZ", in: "hainan")

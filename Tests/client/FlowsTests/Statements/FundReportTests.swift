@@ -128,6 +128,35 @@ import Wording
       try await lines(issue(10))["460200:SZ-202510-310-2"] == ["expenditure.month": 8_100_000])
   }
 
+  @Test("Typed figures neither replace a derived report, nor take its name, nor count beside it")
+  func typedFigures() async throws {
+    try await pay()
+    try await issue(10)
+    let handler = province.handler
+    var facts = try #require(try chain.value(StatementState.self, Statements.asset(Self.report)))
+      .facts
+    facts.lines = [StatementLine("expenditure.month", fen: 100)]
+    func type(_ name: String) async throws {
+      try await handler.submit(handler.issue([(name, facts)], updates: true, by: ""))
+    }
+    #expect(await failure { try await type(Self.report) }.contains("is derived"))
+    try await type("460200:SZ-202510-310-2")
+    #expect(
+      await cause { try await take("confirm", "460200:SZ-202510-310-2") }
+        == "statement.other_figures")
+
+    try await type("460200:SZ1")
+    for name in [Self.report, "460200:SZ1"] { try await take("confirm", name) }
+    let gap = try Gap(
+      year: 2_025, insurance: "310", basis: .reported, reports: [Self.report, "460200:SZ1"])
+    let due = CalendarDate(daysSince1970: handler.today.daysSince1970 + 9)
+    let refusal = await failure {
+      _ = try await gap.issue(
+        "460200:QK", to: "bank", due: due, updates: false, rehearses: true, by: "", in: handler)
+    }
+    #expect(refusal.contains("leave one out"))
+  }
+
   @Test("Its issuer does not confirm it, and a recipient who cannot calculate it is told so")
   func confirming() async throws {
     try await pay()
