@@ -140,11 +140,17 @@ import Testing
     #expect(try bureau.claimsBetweenProvinces().map(\.state.status) == [.refused, .assessed])
   }
 
-  private func play(_ events: [Event], _ seed: UInt64) async throws {
+  @Test("A renumbered settlement is paid while vouchers are reported")
+  func renumberedBesideVouchers() async throws {
+    try await play([.correction(.renumbering), .paperLater], 1, reportsVouchers: true)
+  }
+
+  private func play(_ events: [Event], _ seed: UInt64, reportsVouchers: Bool = false) async throws {
     var random = SeededGenerator(seed: seed)
     let matter = Matter(1, with: events, by: &random)
     if matter.hasPaper { matter.visit.paperCode = Visit.taxCode }
-    let play = try await Play.played(Plot(matters: [matter]), seed: seed)
+    let plot = Plot(matters: [matter], reportsVouchers: reportsVouchers)
+    let play = try await Play.played(plot, seed: seed)
     #expect(play.findings == [], "\(play.story)")
   }
 }

@@ -64,7 +64,8 @@ final class Play {
     _ plot: Plot, seed: UInt64 = 1, without change: RuleChange? = nil, planting plant: Plant? = nil
   ) async throws -> Play {
     let nation = try await Nation(
-      seed: seed, rules: plot.older, without: change, needsEnrolments: true
+      seed: seed, rules: plot.older, without: change, needsEnrolments: true,
+      reportsVouchers: plot.reportsVouchers
     ) { manifest in
       // This suite is the fastest. Every fourth history has those of the manifest.
       for index in manifest.chains.indices where seed % 4 != 0 {

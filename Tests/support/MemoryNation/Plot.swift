@@ -12,6 +12,7 @@ struct Plot {
   var absentee: String?
   /// Whether all programs read the whole log again in the end.
   var repeatsLog = false
+  var reportsVouchers = false
 }
 
 extension Plot {

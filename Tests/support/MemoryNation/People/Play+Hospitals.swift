@@ -136,23 +136,28 @@ extension Play {
     }
   }
 
-  /// The settler names the invoice of a settlement whose to-do asks for that.
+  /// The settler names the invoice of a settlement whose to-do or month asks for that.
   private func nameInvoice(of matter: Matter) async throws {
     let (settler, visit) = (nation["hainan"]["insurance"], matter.current)
-    for case let cause? in nation.desk("hainan/insurance").todos.map(\.failure)
-    where cause.code == "compare.unnamed"
-      && [visit, visit.renumbered].map(\.settlement.key).contains(cause.value)
-    {
-      try await attempt("the invoice of \(cause.value)") {
-        try await settler.submit(settler.link(settlement: cause.value, to: visit.invoice.key))
+    let todos = nation.desk("hainan/insurance").todos.compactMap(\.failure)
+    for asset in [visit, visit.renumbered].map(\.settlement) {
+      let (name, state) = (asset.key, try nation["hainan"].value(SettlementState.self, asset))
+      let stopsMonth =
+        state?.isInForce == true && state?.paidInvoice == ""
+        && nation.history.contains { $0.contains("refused: settlement \(name) has the person") }
+      guard
+        stopsMonth || todos.contains(where: { $0.code == "compare.unnamed" && $0.value == name })
+      else { continue }
+      try await attempt("the invoice of \(name)") {
+        try await settler.submit(settler.link(settlement: name, to: visit.invoice.key))
       }
       // Two people give an invoice a further settlement, once the first one's share is free.
-      guard refusals["the invoice of \(cause.value)"]?.cause == "invoice.settlement_ended" else {
+      guard refusals["the invoice of \(name)"]?.cause == "invoice.settlement_ended" else {
         continue
       }
       try await nation.settle()
-      try await attempt("the pair of \(cause.value)") {
-        try await bureau("hainan").decide(.accept, cause.value, invoice: visit.invoice.key)
+      try await attempt("the pair of \(name)") {
+        try await bureau("hainan").decide(.accept, name, invoice: visit.invoice.key)
       }
     }
   }
