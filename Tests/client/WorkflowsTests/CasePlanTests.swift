@@ -17,6 +17,7 @@ private let faulty: [(Int, String, String)] = [
   (0, terms + "310,100,95%,0.5,2,100%,,4,,,", "偏差乘系数"),
   (0, terms + "310,100,95%,0.5,2,100%,是,4,42000,,", "结余留用"),
   (0, terms + "310,0.1234567891,95%,0.5,2,100%,是,4,,,", "点值"), (1, "医疗机构,系数\nA,110", "系数"),
+  (0, terms + "310,100%,95%,0.5,2,100%,是,4,,,", "点值"),
   (0, "险种,点值,预付比例\n310,100,95%", "低倍率"),
   (1, "医疗机构,系数\nA,1\nA,1", "line 3"), (1, "医疗机构,系数,调整金额\nA,1,-500", "line 2"),
   (1, "医疗机构,系数,预算\nA,1,500", "预算"), (1, "医疗机构,系数,考核分\nA,1,95", "column C"),
@@ -82,6 +83,12 @@ private let faulty: [(Int, String, String)] = [
       2: "病组编码,基准点数,次均费用\nG1,999.999999999,33333.333333333",
     ])
     #expect(points(plan, 987_654_321, factor: "1.000000007") == "590533.737176625")
+  }
+
+  @Test("Limits and coefficients may be percentages")
+  func percentages() throws {
+    let plan = try plan([0: terms + "310,100,95%,50%,200％,100%,是,4,,,", 1: "医疗机构,系数\nA,110%"])
+    #expect([400_000, 2_600_000].map { points(plan, $0) } == ["44", "176"])
   }
 
   @Test("The first matching row of a group counts")

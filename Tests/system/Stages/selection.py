@@ -90,7 +90,7 @@ SWIFT = {
     "nation-debts": suites(
         "Flows",
         "BankWord BouncedCorrection ClearedYear FreedRoom OwedTreatment ProvinceMonth CaseTable"
-        " PointChange",
+        " PointChange PointBatch",
     ),
     "nation-authors": suites(
         "Flows",

@@ -40,6 +40,9 @@ package enum CaseColumn {
     "序号", "备注", "说明", "名称", "病组名称", "病种名称", "机构名称", "医疗机构名称",
   ]
 
+  /// The figures that may be written as percentages.
+  static let ratios: [TableColumn] = [low, high, coefficient, factor]
+
   private static let yesOrNo: [String] = ["是", "否"]
 
   static let terms: [FormColumn] = [

@@ -6,6 +6,10 @@ internal import Wording
 
 /// A reviewer's own calculation of an adjustment, a clearing, or a recovery on a case table (CL27).
 struct DueCheck: Sendable {
+  static var needsKey: Objection {
+    Objection("the amount is not calculated again: act as a member who has the chain's index key")
+  }
+
   /// Why the claim cannot pass.
   private(set) var refusal: Words?
   /// Whether it needs other figures for that.
@@ -54,8 +58,7 @@ struct DueCheck: Sendable {
       if case .failure(let objection) = read {
         refusal = objection.reason
       } else if facts.isAdjustment || facts.basisRecord != nil {
-        refusal =
-          "the amount is not calculated again: act as a member who has the chain's index key"
+        refusal = Self.needsKey.reason
       }
       return
     }
@@ -224,11 +227,9 @@ extension CaseBooks {
       if let year = zip(named, read).first(where: { $0.0 == party })?.1 { return year }
       guard party.institution.isEmpty || !plans.listing(party.institution, party.insurance).isEmpty
       else { return nil }
-      let reason: Words =
-        party.institution.isEmpty
-        ? "its basis is that of an institution's adjustment: give it another"
-        : "the amount is not calculated again: act as a member who has the chain's index key"
-      return .failure(Objection(reason))
+      guard party.institution.isEmpty else { return .failure(DueCheck.needsKey) }
+      return .failure(
+        Objection("its basis is that of an institution's adjustment: give it another"))
     }
   }
 }

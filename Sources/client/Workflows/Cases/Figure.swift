@@ -12,9 +12,9 @@ package struct Figure: Hashable, Comparable, Codable, Sendable, CustomStringConv
 
   init(_ whole: Int32) { billionths = Int64(whole) * Self.scale }
 
-  init?(_ text: String) {
+  init?(_ text: String, isPercent: Bool = false) {
     // `DecimalNumber` keeps millionths, so the exponent moves the point for it.
-    guard let fine = DecimalNumber(text + "E6")?.millionths, fine % 1_000 == 0,
+    guard let fine = DecimalNumber(text + (isPercent ? "E4" : "E6"))?.millionths, fine % 1_000 == 0,
       let billionths = Int64(exactly: fine / 1_000), billionths >= 0
     else { return nil }
     self.billionths = billionths
@@ -62,7 +62,10 @@ package struct Figure: Hashable, Comparable, Codable, Sendable, CustomStringConv
 extension HeadedRow {
   func figure(_ column: TableColumn, atMost most: Int32) throws(DocumentFault) -> Figure? {
     guard let text = try text(column) else { return nil }
-    guard let figure = Figure(text), figure <= Figure(most) else {
+    let isPercent = CaseColumn.ratios.contains(column) && text.last.map("%％".contains) == true
+    guard let figure = Figure(isPercent ? String(text.dropLast()) : text, isPercent: isPercent),
+      figure <= Figure(most)
+    else {
       throw unknown(text, in: column, accepted: "a number from 0 to \(most), with up to 9 decimals")
     }
     return figure

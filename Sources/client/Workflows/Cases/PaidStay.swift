@@ -29,7 +29,7 @@ package struct PaidStay: Encodable, Sendable {
   /// From the pooled fund, before deductions.
   package internal(set) var dueFen: Int64
   package private(set) var findings: [Finding] = []
-  /// By fund: the findings, as far as the fund owes anything.
+  /// By fund: the findings, as far as the fund owes anything, and the member can tell.
   package private(set) var deductedFen: [String: Int64] = [:]
 
   /// - Parameter settlements: At least one.
@@ -63,14 +63,24 @@ package struct PaidStay: Encodable, Sendable {
     }
   }
 
+  /// For a member without the index key, who cannot read the other funds' shares.
+  mutating func forgetOtherFunds() {
+    deductedFen = deductedFen.filter { $0.key == "\(RecordFund.pooled)" }
+  }
+
   /// One line for each fund with findings.
   package var deductionWords: [Words] {
     RecordFund.allCases.compactMap { fund in
       let own = findings.filter { $0.fund == "\(fund)" }
       guard !own.isEmpty else { return nil }
-      return
-        "\(Fen(rawValue: deductedFen(of: fund))) yuan of \(fund.label) are deducted, for findings "
-        + "of \(Fen(rawValue: own.map(\.fen).sum)) under \(own.map(\.rule).joined(separator: ", "))"
+      let (found, rules) = (
+        Fen(rawValue: own.map(\.fen).sum), own.map(\.rule).joined(separator: ", ")
+      )
+      guard let fen = deductedFen["\(fund)"] else {
+        return "findings of \(found) yuan under \(rules) take at most the share of \(fund.label)"
+      }
+      return "\(Fen(rawValue: fen)) yuan of \(fund.label) are deducted, for findings of \(found) "
+        + "under \(rules)"
     }
   }
 

@@ -133,7 +133,7 @@ extension RemoteLedger {
 
 extension Session {
   /// Refuses a faulty plan for points, and says how a sound one is read.
-  func checkPlan(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]]) throws {
+  func checkPlan(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]]) async throws {
     guard let published = try PublishedPlan(name, facts, documents: documents) else {
       guard facts.sort == .plan, documents.contains(where: CasePlan.hasGroups) else { return }
       return notify(
@@ -151,6 +151,20 @@ extension Session {
         "it changes the year of \(code) by \(Fen(rawValue: institution.assessedFen)): \(reason)")
     }
     for note in plan.notes { notify("note: \(Words(note: note))") }
+    let limits = [terms.high] + plan.groups.values.joined().compactMap(\.high)
+    if let high = limits.max(), high >= Figure(100) {
+      notify(
+        "warning: a 高倍率 is \("\(high)") times the 次均费用: if that is a percentage, write its sign")
+    }
+    for other in try await PublishedPlans(of: published.year, on: ledger).all
+    where other.name != name && other.plan.terms.insurance == terms.insurance {
+      let shared = plan.institutions.keys.filter { plan.sharesGroup(with: other.plan, at: $0) }
+      guard !shared.isEmpty else { continue }
+      let names = InstitutionYear.some(of: shared.sorted())
+      notify(
+        "warning: \(other.name) has the same groups for \(names). These institutions get no "
+          + "adjustment or clearing until one plan is withdrawn")
+    }
   }
 
   /// The approver reads a plan again, and calculates a value again.
@@ -159,7 +173,7 @@ extension Session {
     guard state.facts.sort == .plan, state.status == .proposed else { return }
     let documents = try await ledger.documents(of: Publications.asset(name), state.draft.head)
     guard let value = PlanValue(documents: documents) else {
-      return try checkPlan(name, state.draft.facts, documents: documents)
+      return try await checkPlan(name, state.draft.facts, documents: documents)
     }
     guard dryRun == nil else { return notify("a dry run opens no table, and so checks no value") }
     try await check(value, named: name, by: person)

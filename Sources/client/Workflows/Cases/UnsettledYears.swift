@@ -17,6 +17,11 @@ enum CaseCause {
     "stays get no points, because two plans have their group, or their plan or its value is "
       + "withdrawn: withdraw one of the two, publish a successor, or run 'yilian publication value'"
   )
+  static let unadjusted: Refusal.Code = Refusal.Code(
+    "fund.unadjusted",
+    "the named payments go without a deduction, or their plan gives no due any more: use 'fund "
+      + "stop' for them, run 'month claim' again, and put the institution's open months and "
+      + "adjustments into one batch with 'fund pick'. A clearing waits until they are paid")
 }
 
 extension Session {
@@ -105,7 +110,7 @@ extension Session {
 }
 
 extension CasePlan {
-  fileprivate func sharesGroup(with other: CasePlan, at institution: String) -> Bool {
+  func sharesGroup(with other: CasePlan, at institution: String) -> Bool {
     groups.keys.contains {
       group($0, at: institution) != nil && other.group($0, at: institution) != nil
     }

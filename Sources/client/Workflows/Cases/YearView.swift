@@ -76,6 +76,7 @@ extension WholeMonth {
       if !isKeeper { own.expectNoRows() }
       var view = YearView(own, month: isYear ? nil : period)
       view.stays = Array(view.stays.prefix(most))
+      for place in view.stays.indices where !isKeeper { view.stays[place].forgetOtherFunds() }
       return view
     }
   }

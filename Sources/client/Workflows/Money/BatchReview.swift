@@ -32,6 +32,7 @@ package struct BatchReview: Sendable {
   package let unnumbered: Int
   /// The claims of `lines`.
   let claims: [ProvenValue]
+  let overpayments: Overpayments
 }
 
 extension Session {
@@ -57,8 +58,9 @@ extension Session {
             + "\(batch.head.owner) must run 'fund add-reader', or return the batch")
       }
       if step == "approve" {
-        try await BackdatedClaims(of: WholeBatch(name, on: ledger), in: self)
-          .checkAmounts(by: decision.person)
+        let whole = try await WholeBatch(name, on: ledger)
+        try await BackdatedClaims(of: whole, in: self).checkAmounts(by: decision.person)
+        try await Overpayments(in: whole, by: decision.person, in: self).check()
       }
       show(batch, named: name)
       notify("the payees were not checked: \(identity.member) can open no payee table of \(name)")
@@ -66,6 +68,7 @@ extension Session {
       let review = try await inspect(batch: name, for: "fund \(step)", by: decision.person)
       if step == "approve" {
         try await BackdatedClaims(among: review.claims, in: self).checkAmounts(by: decision.person)
+        try review.overpayments.check()
       }
       (batch, claims) = (review.state, review.claims)
       show(review)
@@ -114,7 +117,9 @@ extension Session {
     }
     let overclaimed = try await ledger.overclaimed(among: claims)
     let dueLess = try await dueLess(among: values)
-    let unadjusted = try await unadjusted(among: claims, by: person)
+    let paid = Set(live.filter { $0.0.amount > .zero }.flatMap(\.1.state.facts.claims))
+    let overpayments = try await Overpayments(
+      among: claims.filter { paid.contains($0.key) }, by: person, in: self)
     let changed = try await ledger.withChangedPayee(among: claims)
       .union(withChangedAccount(outward.map { ($0, $1.value) }, claims))
     let outdated = try await outdatedPayees(among: outward.map { ($0, $1.value) })
@@ -133,7 +138,7 @@ extension Session {
         .suspended: state.suspended, .outOfRange: state.outOfRange,
         .overclaimed: state.facts.claims.contains(where: overclaimed.contains),
         .dueLess: state.facts.claims.contains(where: dueLess.contains),
-        .unadjusted: row.amount > .zero && state.facts.claims.contains(where: unadjusted.contains),
+        .unadjusted: state.facts.claims.contains(where: overpayments.contains),
         .changedPayee: state.facts.claims.contains(where: changed.contains),
         .formerPayee: outdated[row.payment] == .formerPayee,
         .bouncedPayee: outdated[row.payment] == .bouncedPayee,
@@ -145,7 +150,7 @@ extension Session {
     return BatchReview(
       name: name, state: batch.state, lines: lines.sorted { $0.marks.count > $1.marks.count },
       unnumbered: claims.values.count { $0.workers.contains { $0.reviews && $0.staff.isEmpty } },
-      claims: values)
+      claims: values, overpayments: overpayments)
   }
 
   /// Compares each row's name with the invoices and settlements of its claims that the member can
@@ -215,6 +220,10 @@ extension Session {
     notify(
       batch.account.isEmpty
         ? "the batch names no paying account" : "the paying account is \(batch.account)")
+    if batch.facts.date / 100 != today.number / 100 {
+      notify(
+        "the batch is dated \(batch.facts.date), so budgets and reports count it in that month")
+    }
   }
 
   private func show(_ review: BatchReview) {
@@ -275,7 +284,7 @@ extension BatchReview.Mark {
     case .outOfRange: "amount out of range"
     case .overclaimed: "settlements revoked or held back since the approval"
     case .dueLess: "due less by the patient's year"
-    case .unadjusted: "a deduction is not in this payment: see 'month show --stays'"
+    case .unadjusted: "a deduction may be missing: see 'month show --stays'"
     case .changedPayee: "payee changed"
     case .formerPayee: "standing payee changed or ended since"
     case .bouncedPayee: "a payment to this standing payee came back"

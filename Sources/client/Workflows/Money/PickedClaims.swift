@@ -70,17 +70,18 @@ extension Session {
   }
 
   /// The claims of each payment. A month's claims share one if one of them takes money back, so
-  /// that the bank gets only the balance. So do a province's months, if money goes both ways, and
-  /// a month and its adjustment.
+  /// that the bank gets only the balance. So do a month and its adjustment. All months of a
+  /// province or an adjusted institution share one, if money goes both ways.
   private static func netted(_ names: [String], _ claims: [String: ClaimState]) -> [[String]] {
-    let provinces = Dictionary(grouping: claims.values, by: \.facts.debtor).filter { debtor, own in
-      debtor.isProvince && Set(own.map { $0.grantedFen < 0 }).count > 1
+    let joined = Dictionary(grouping: claims.values, by: \.facts.debtor).filter { debtor, own in
+      (debtor.isProvince || own.contains(where: \.facts.isAdjustment))
+        && Set(own.map { $0.grantedFen < 0 }).count > 1
     }
     func month(_ name: String) -> ClaimFacts? {
       guard let facts = claims[name]?.facts, facts.isMonthly || facts.isAdjustment else {
         return nil
       }
-      return facts.debtor.month(provinces[facts.debtor] == nil ? facts.period : 0)
+      return facts.debtor.month(joined[facts.debtor] == nil ? facts.period : 0)
     }
     let months = Dictionary(grouping: names, by: month).filter { month, own in
       month != nil

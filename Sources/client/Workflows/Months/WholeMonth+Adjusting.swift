@@ -90,8 +90,17 @@ extension WholeMonth {
   /// The agency's institutions that have case tables of the year. Their owner shares them with
   /// staff who are new.
   func partiesWithTables(of agency: String) async throws -> [YearParty] {
-    let standing = try await ledger.standing()
-    guard standing.settings.has(.benefits) else { return [] }
+    let registers = try await ledger.standing().registers
+    let tables = try await caseTables().filter {
+      $1.facts.party.month.debtor.isOf(agency, registers) == true
+    }
+    try await ledger.share(tables: tables, by: session.identity)
+    return Set(tables.map(\.value.facts.party)).sorted()
+  }
+
+  /// The year's case tables, whichever agency issued them.
+  func caseTables() async throws -> Named<StatementState> {
+    guard try await ledger.standing().settings.has(.benefits) else { return [] }
     var names: Set<String> = []
     let years = year...max(year, min(year + 10, session.today.number / 10_000))
     let lists = Statements.list(of: "recipient").namespace
@@ -99,13 +108,8 @@ extension WholeMonth {
       guard let name = RecordListed(stored: event.details)?.record else { return }
       if CaseRecord(naming: name)?.isTable == true, name.contains("-\(year)") { names.insert(name) }
     }
-    let tables = try await ledger.read(StatementState.self, names.sorted().map(Statements.asset))
-      .filter { _, table in
-        table.isCaseTable && table.facts.party.year == year && isWanted(table.facts.party)
-          && table.facts.party.month.debtor.isOf(agency, standing.registers) == true
-      }
-    try await ledger.share(tables: tables, by: session.identity)
-    return Set(tables.map(\.value.facts.party)).sorted()
+    return try await ledger.read(StatementState.self, names.sorted().map(Statements.asset))
+      .filter { $1.isCaseTable && $1.facts.party.year == year && isWanted($1.facts.party) }
   }
 
   /// Makes the month's adjustment for each of these institutions and its funds.

@@ -54,7 +54,7 @@ extension Session {
   package func publish(
     _ name: String, _ facts: PublicationFacts, documents: [[UInt8]], by person: String = ""
   ) async throws -> Plan {
-    try checkPlan(name, facts, documents: documents)
+    try await checkPlan(name, facts, documents: documents)
     try await RightsTable.check(name, facts, documents, in: self)
     let known = try await ledger.record(Publications.asset(name)).record
     var put = PublicationPut()

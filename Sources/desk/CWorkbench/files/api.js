@@ -204,6 +204,12 @@ export function forClerks({ code, field, value, remedy }) {
     case 'fund.due_less':
       return [t(`目录或政策修改后，这些报销不能按原金额支付：${value}。`,
         `After a change of policy or catalogue, these amounts do not hold: ${value}.`), remedy];
+    case 'fund.unadjusted':
+      return [t(`这些进账单未扣减应扣款项，或其金额已无法计算：${value}。`,
+        `These payments go without a deduction, or their amount cannot be calculated: ${value}.`),
+      t('请出纳止付，由受理岗重新申报该月或该年度，再把该机构未结清的月结和调整放入同一批次。清算须等它们结清。',
+        'Stop them, claim the month or year again, and put the open months and adjustments into one batch. '
+          + 'A clearing waits until they are paid.')];
     case 'fund.older_review':
       return [t(`${value} 在本批复核之后有追溯修改。`, `${value} has changed since the last review.`), remedy];
     case 'claim.year_changed':

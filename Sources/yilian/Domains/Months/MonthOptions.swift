@@ -91,6 +91,8 @@ struct MonthOptions: ParsableArguments {
       }
       if let refusal = row.refusal {
         Terminal.print("refused", "\(party): \(refusal)")
+      } else if row.isStale, row.sort != nil {
+        Terminal.print("differ", "\(party): its due has changed since the claim was made")
       } else if row.isStale {
         Terminal.print("differ", "\(party): its settlements have changed since the claim was made")
       } else if listsAll, row.isShort {

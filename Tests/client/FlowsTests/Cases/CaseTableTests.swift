@@ -4,6 +4,7 @@ import Foundation
 import LedgerClient
 import LedgerModel
 import SwiftProtobuf
+import Synchronization
 import Testing
 import Wire
 import Wording
@@ -74,6 +75,31 @@ import Wording
       of: table.sortedJSON(), in: Statements.asset("1"), reader: FileReader())
     guard case .list(let rows) = outline?["rows"] else { throw Objection("no rows") }
     #expect(rows.map { $0.entries.map(\.value.words) } == [[stay, "460000:R7", "统筹", "0.50"]])
+  }
+
+  @Test("A plan's publisher is warned of a rival plan, and of a limit that may be a percentage")
+  func planWarnings() async throws {
+    let story = try await PointStory()
+    var session = story.chain["insurance"]
+    let notes = Mutex("")
+    session.notify = { note in notes.withLock { $0 += "\(note)\n" } }
+    let sheets = PointStory.sheets.map { Array($0.replacing("0.5,2,", with: "0.5,250,").utf8) }
+    let facts = PublicationFacts(.plan, title: "方案", document: "", from: 20_250_101, until: 0)
+    _ = try await session.publish("460100:DIP", facts, documents: sheets)
+    let shown = notes.withLock { $0 }
+    #expect(shown.contains("460100:DRG has the same groups for \(PointStory.a), \(PointStory.b)"))
+    #expect(shown.contains("a 高倍率 is 250 times"))
+  }
+
+  @Test("A hospital is told no deduction from a share that it cannot read")
+  func otherFunds() async throws {
+    let story = try await PointStory(sheets: nil)
+    let stay = try await story.settle(10_000, 8_000) { $0.funds["330100"] = 50_000 }
+    try await story.find("\(stay),R7,统筹,100", "\(stay),R7,大病,900")
+    let (own, agency) = try await (story.view(as: "a"), story.view(as: "review-1"))
+    #expect(agency.stays.map(\.deductedFen) == [["pooled": 10_000, "serious": 50_000]])
+    #expect(own.stays.map(\.deductedFen) == [["pooled": 10_000]])
+    #expect("\(own.stays.flatMap(\.deductionWords))".contains("at most the share"))
   }
 
   @Test("A table that only its issuer confirmed does not count, nor does a hospital's own plan")

@@ -23,9 +23,6 @@ import Wording
     return (story, stay)
   }
 
-  private static let withoutBudget =
-    ["\(PointStory.terms)\n310,100,95%,0.5,2,100%,是,4,,,"] + PointStory.sheets.dropFirst()
-
   @Test("The next adjustment has a regrouped, a late and a refunded stay")
   func changes() async throws {
     let (story, stay) = try await begin()
@@ -45,7 +42,7 @@ import Wording
 
   @Test("A row of two settlements counts once, and lapses whole")
   func twoSettlements() async throws {
-    let story = try await PointStory(sheets: Self.withoutBudget)
+    let story = try await PointStory(sheets: PointStory.withoutBudget)
     let first = try await story.settle(4_000, 2_800)
     let second = try await story.settle(5_000, 3_500) {
       ($0.person, $0.day) = (Visit(1).person, 20_251_010)
@@ -91,7 +88,7 @@ import Wording
 
   @Test("A typed recovery on a table is an earlier adjustment, and other typed claims stay")
   func typedClaims() async throws {
-    let (story, stay) = try await begin(sheets: Self.withoutBudget)
+    let (story, stay) = try await begin(sheets: PointStory.withoutBudget)
     try await story.find("\(stay),R7,统筹,500")
     let table = try #require(story.statements(.confirmed).last).name
     try await story.pass(story.type("RECOVERY", -20_000, basis: "statement/\(table)"))
@@ -106,7 +103,7 @@ import Wording
 
   @Test("After the clearing a finding needs a further one, and other funds are still adjusted")
   func afterClearing() async throws {
-    let story = try await PointStory(sheets: Self.withoutBudget)
+    let story = try await PointStory(sheets: PointStory.withoutBudget)
     let stay = try await story.settle(9_000, 6_300) { $0.funds["330100"] = 50_000 }
     try await story.group("\(stay),G1,,")
     #expect(try await story.claim(2_025).refusals.first?.contains("202509 are not claimed") == true)
@@ -125,7 +122,7 @@ import Wording
 
   @Test("A change before the approval stops an adjustment and a clearing")
   func changeBeforeApproval() async throws {
-    let (story, stay) = try await begin(sheets: Self.withoutBudget)
+    let (story, stay) = try await begin(sheets: PointStory.withoutBudget)
     try await story.group("\(stay),G2,,")
     try await story.claim(10)
     try await story.find("\(stay),R7,统筹,100")
@@ -159,36 +156,10 @@ import Wording
     #expect(try await story.pay() == [931_000])
   }
 
-  @Test(
-    "A batch's review marks a month that goes without its deduction",
-    arguments: ["together", "left out", "not claimed", "plan withdrawn"])
-  func unadjusted(way: String) async throws {
-    let story = try await PointStory()
-    try await story.group("\(story.settle(26_000, 18_200)),G1,,")
-    if way == "plan withdrawn" { try await story.withdraw(PointStory.plan) }
-    let names = try await story.claim().rows.compactMap(\.claimName)
-    if way == "not claimed" {
-      try await story.bureau.step("refuse", Claims.asset(names[1]), as: "review-1")
-    }
-    try await story.namePayees(9)
-    for step in [WholeMonth.Step.review, .approve] { try await story.decide(step) }
-    let marks = try await story.marks(paying: way == "together" ? names : [names[0]])
-    #expect(marks.contains(.unadjusted) == (way != "together"))
-  }
-
-  @Test("It marks a clearing that a finding has followed", arguments: [false, true])
-  func staleClearing(hasFinding: Bool) async throws {
-    let (story, stay) = try await begin(sheets: Self.withoutBudget)
-    #expect(try await story.clear() == ["A clearing 415.00"])
-    if hasFinding { try await story.find("\(stay),R7,统筹,300") }
-    let marks = try await story.marks(paying: ["460000:NQ-2025-310-\(PointStory.a)-1"])
-    #expect(marks.contains(.unadjusted) == hasFinding)
-  }
-
   @Test("Two plans for a group, and a withdrawn plan or value, stop the institution")
   func unclearPlans() async throws {
     let (story, _) = try await begin()
-    try await story.bureau.publishPlan("460100:DIP", Self.withoutBudget)
+    try await story.bureau.publishPlan("460100:DIP", PointStory.withoutBudget)
     #expect(try await story.todos() == ["publication.plan_unclear"])
     #expect(try await story.claim(10).refusals.first?.contains("withdraw all but one") == true)
     try await story.withdraw("460100:DIP")
@@ -205,7 +176,7 @@ import Wording
     try await story.withdraw(PointStory.plan)
     #expect(try await story.todos() == ["publication.plan_unclear"])
     #expect(try await story.claim(2_025).refusals.first?.contains("no plan in force") == true)
-    try await story.bureau.publishPlan("460100:DRG2", Self.withoutBudget)
+    try await story.bureau.publishPlan("460100:DRG2", PointStory.withoutBudget)
     #expect(try await story.todos() == [])
     #expect(try await story.clear() == ["A clearing 415.00"])
   }
@@ -226,7 +197,7 @@ import Wording
 
   @Test("A stay that is held back is named, and one of the next year counts there")
   func leftOut() async throws {
-    let (story, _) = try await begin(sheets: Self.withoutBudget)
+    let (story, _) = try await begin(sheets: PointStory.withoutBudget)
     let held = try await story.settle(4_000, 2_800) {
       $0.edits = [">2800.00<": ">2700.00<", ">1200.00<": ">1300.00<"]
     }

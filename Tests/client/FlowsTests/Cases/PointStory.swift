@@ -25,6 +25,7 @@ struct PointStory {
     "医疗机构,等级,系数\n\(a),三级,1.1\n\(b),二级,0.9",
     "病组编码,基准点数,次均费用,按床日\nG1,100,10000,\nG2,200,20000,\nKF,5,,是",
   ]
+  static let withoutBudget = ["\(terms)\n310,100,95%,0.5,2,100%,是,4,,,"] + sheets.dropFirst()
 
   let nation: Nation
   let bureau: Bureau
@@ -201,18 +202,28 @@ struct PointStory {
     _ = try await steps(period, as: "treasurer").pay(
       batch: batch,
       BatchTerms(bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer")))
+    return try await finish(batch)
+  }
+
+  /// Takes a batch up to the bank's answer.
+  func finish(_ batch: String) async throws -> [Int64] {
     try await nation.settle()
     while try await bureau.carryOn() { try await nation.settle() }
     return try chain.records(FundPaymentState.self, Payments.name).map(\.state)
       .filter { $0.facts.batch == batch && $0.status == .paid }.map(\.facts.amountFen).sorted()
   }
 
-  /// The marks that a reviewer sees on a batch of these claims.
-  func marks(paying claims: [String]) async throws -> [BatchReview.Mark] {
+  /// Takes a batch of these claims through its reviews.
+  /// - Returns: The marks that a reviewer sees, and the cause of the last review's refusal.
+  func review(paying claims: [String]) async throws -> (marks: [BatchReview.Mark], refusal: String?)
+  {
     let batch = try await bureau.pick(claims)
     try await nation.settle()
-    return try await chain["review-2"].inspect(batch: batch, for: "初审", by: nil).lines
-      .flatMap(\.marks)
+    let lines = try await chain["review-2"].inspect(batch: batch, for: "初审", by: nil).lines
+    try await bureau.review(batch, "review", as: "review-1")
+    try await bureau.review(batch, "recheck", as: "review-2")
+    let refusal = await code { try await bureau.review(batch, "approve", as: "review-3") }
+    return (lines.flatMap(\.marks), refusal)
   }
 
   /// A typed claim of hospital A, assessed.

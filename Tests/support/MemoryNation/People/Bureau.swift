@@ -198,7 +198,7 @@ final class Bureau {
     try await decide(name)
   }
 
-  private func review(_ batch: String, _ step: String, as member: String) async throws {
+  func review(_ batch: String, _ step: String, as member: String) async throws {
     try await chain[member].submit(chain[member].review(batch: batch, step: step, .of(member)))
   }
 

@@ -26,7 +26,7 @@ const MARKS = {
   changedPayee: ['收款账户改过', 'Payee changed'],
   formerPayee: ['发放账户已变更或终止', 'Standing payee changed or ended since'],
   bouncedPayee: ['此发放账户发生过退票', 'A payment to this standing payee came back'],
-  unadjusted: ['本笔支付未扣减应扣款项，请查看逐例明细', 'A deduction is not in this payment: see the stays'],
+  unadjusted: ['本笔支付可能漏扣款项，请查看逐例明细', 'A deduction may be missing: see the stays'],
   otherHolder: ['户名不是本人', 'Holder is not the patient'],
   uncomparedHolder: ['户名未与票据核对', 'Holder not compared with the invoice'],
   overclaimed: ['终审后有结算撤销或暂缓', 'Settlements revoked or held back since the approval'],
