@@ -116,7 +116,7 @@ import Wording
     }
     let known: Set = [
       "CatalogueReader", "ClaimTable", "EnrolmentTable", "MeaningTable", "PaperTable", "PayeeTable",
-      "PaymentTable", "CaseImport", "CasePlan+Reading", "MoveTable", "RightsTable",
+      "PaymentTable", "CaseRows", "CasePlan+Reading", "MoveTable", "RightsTable",
       "PolicyTable", "RecordTable", "SettlementLine", "WholeMonth+Paying",
     ]
     let names = found.map { URL(filePath: $0).deletingPathExtension().lastPathComponent }

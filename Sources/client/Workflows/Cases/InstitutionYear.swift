@@ -230,12 +230,13 @@ extension InstitutionYear {
   var clearingStop: Words? {
     if let stop { return stop }
     if isUnderPlan, let lack = lackOfRows(through: party.month.period) { return lack }
-    for published in plans
-    where published.plan.terms.budget != nil && published.published?.through != party.month.period
-      && stays.contains(where: { $0.plan == published.name })
+    // As a loop with `where`, this crashes the optimiser of Swift 6.3.1.
+    let december = party.month.period
+    let unvalued = plans.filter { $0.plan.terms.budget != nil && $0.published?.through != december }
+    if let name = unvalued.map(\.name).first(where: { name in stays.contains { $0.plan == name } })
     {
-      return "\(published.name) has a budget, and no value for the whole year: run 'publication "
-        + "value \(published.name) --through \(party.month.period)', and have it approved"
+      return "\(name) has a budget, and no value for the whole year: run 'publication value "
+        + "\(name) --through \(december)', and have it approved"
     }
     guard !isCleared, let open = months.first(where: { $0.unclaimedFen > 0 }) else { return nil }
     return "\(Fen(rawValue: open.unclaimedFen)) yuan of \(open.period) are not claimed: claim and "
