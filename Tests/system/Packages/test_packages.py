@@ -166,10 +166,8 @@ class Clients(Installed):
         programs = self.folder / ".build/debug"
         self.tool("swift", "build", "--product", "VerifyOnly", **source)
         built = {module.stem for module in programs.glob("Modules/*.swiftmodule")}
-        needed = (
-            "SwiftProtobuf Wire SM2Curve Cryptography Merkle LedgerModel LightVerifier VerifyOnly"
-        )
-        self.assertEqual(built, set(needed.split()))
+        needed = "SwiftProtobuf Wire SM2Curve Waiting Cryptography Merkle LedgerModel LightVerifier"
+        self.assertEqual(built, {*needed.split(), "VerifyOnly"})
         self.tool("swift", "build", "--product", "QuickStart", **source)
         self.swift(programs)
 
