@@ -76,8 +76,17 @@ function comparison({ code, value = '' }) {
   return words.length > 0 && t(...words);
 }
 
+/** What waits on a chain that needs the upgrade, and the way on. */
+export const upgradeWords = () => [
+  t('本链需要升级：付款和依据授权的调阅暂停。',
+    'This chain needs an upgrade: payments and readings under a consent wait.'),
+  t('其他工作照常。请管理员运行 yilian chain upgrade',
+    'Other work goes on. Ask your administrator to run: yilian chain upgrade'),
+];
+
 // The desk's remedies for these are meant for programs and administrators.
-export function forClerks({ code, field, value, remedy }) {
+export function forClerks({ code, cause, field, value, remedy }) {
+  if ([code, cause].includes('chain.upgrade_needed')) return upgradeWords();
   const compared = comparison({ code, value });
   if (compared && code === 'invoice.same_treatment') return [compared, remedy];
   if (compared) return [compared, t('请核对金额后再办。', 'Check the amounts, then try again.')];

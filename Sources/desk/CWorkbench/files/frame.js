@@ -1,6 +1,6 @@
 // What stands around every page: search field, state of the chain, navigation, and the cover.
 
-import { desk, forgetLogin, hasRole, request } from './api.js';
+import { call, desk, forgetLogin, hasRole, request, upgradeWords } from './api.js';
 import { $, fill, h, joined } from './dom.js';
 import { showKeys } from './keys.js';
 import { organisation, personOf, pluralOf } from './kinds.js';
@@ -9,7 +9,7 @@ import { readHealth } from './Pages/health.js';
 import { passwordDialog } from './Pages/staff.js';
 import { readTasks } from './Pages/todo.js';
 import { drawTour } from './Pages/trial.js';
-import { attempt, button, chooseFiles, icon, link, note } from './parts.js';
+import { attempt, button, chooseFiles, icon, link, note, withCode } from './parts.js';
 import { isListed, postChoice } from './posts.js';
 import { redraw } from './router.js';
 import { t, time, word } from './words.js';
@@ -122,10 +122,26 @@ export function drawFrame() {
       link('/', icon('todo'), t('待办', 'To do')), link('/find', icon('find'), t('查询', 'Find')),
       button([icon('scan'), t('扫码', 'Scan')], photograph),
       h('button', { id: 'more', onclick }, icon('more'), t('更多', 'More'))));
+  drawUpgradeNotice();
   drawTour();
   markPlace();
   drawPulse();
   countTasks();
+}
+
+function drawUpgradeNotice() {
+  if (!desk.needsUpgrade) return;
+  const [what, remedy] = upgradeWords();
+  $('main').before(h('aside.upgrade', { 'aria-label': t('链的状态', 'State of the chain') },
+    h('strong', what), h('p', withCode(remedy))));
+}
+
+/** Governors may move the chain while this page is open. */
+async function checkUpgrade() {
+  if (!desk.needsUpgrade) return;
+  const { needsUpgrade, rulesVersion } = await call('GET', '/desk').catch(() => desk);
+  Object.assign(desk, { needsUpgrade, rulesVersion });
+  if (!needsUpgrade) $('.upgrade')?.remove();
 }
 
 const countTasks = () => desk.unit || readTasks().catch(() => fill($('.count'), '?'));
@@ -173,6 +189,7 @@ export function watchFrame() {
   }, PULSE_MS);
   systemIsDark.addEventListener('change', applyPreferences);
   addEventListener('arrival', markPlace);
+  addEventListener('arrival', checkUpgrade);
   addEventListener('step', countTasks);
   addEventListener('tasks', ({ detail }) => fill($('.count'), detail > 0 && detail));
   addEventListener('beforeprint', () => fill($('header .printed'),

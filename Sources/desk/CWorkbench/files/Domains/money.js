@@ -8,7 +8,7 @@ import * as claims from '../Money/claim.js';
 import { correctionButton } from '../Money/corrections.js';
 import { causesOf } from '../Money/debts.js';
 import { monthPage } from '../Money/month.js';
-import { guardsPayees, needsOf, needWords } from '../Money/needs.js';
+import { needsOf, needWords } from '../Money/needs.js';
 import { debtsPage, seesDebts } from '../Money/owed.js';
 import { paperPage } from '../Money/papers.js';
 import { payablePage } from '../Money/payable.js';
@@ -54,7 +54,7 @@ function claimTask(record) {
     : word(step === 'grant' && claims.isReturned(record) ? 'claim.update' : `claim.${step}`);
   // The first review confirms an entered payee.
   const needs = needsOf(record).filter((need) => need !== 'confirmation' || status !== 'ASSESSED');
-  return step && { stage, act, fen, address, lacks: guardsPayees() && needWords(needs) };
+  return step && { stage, act, fen, address, lacks: needWords(needs) };
 }
 
 /**
@@ -130,7 +130,7 @@ export const claim = {
   listActions: () => [
     seesDebts() && button(word('debts'), () => go('/debts')),
     ['handler', 'reviewer', 'treasurer'].some((role) => worksAs(role)) && button(word('month'), () => go('/month')),
-    desk.rulesVersion > 2 && worksAs('handler') && button(word('paper'), () => go('/paper')),
+    worksAs('handler') && button(word('paper'), () => go('/paper')),
     worksAs('handler')
       && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
   ],

@@ -128,5 +128,5 @@ export function differencesButton() {
             [linkTo({ kind: kindNamed('claim'), key: one.claim }), yuan(one.differenceFen)])));
     }), list);
   }
-  return worksAs('handler') && us.rulesVersion > 2 && button(title, open);
+  return worksAs('handler') && button(title, open);
 }

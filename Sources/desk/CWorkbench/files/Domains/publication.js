@@ -1,6 +1,6 @@
 // Policies and catalogues.
 
-import { desk, pathOf, Problem, request } from '../api.js';
+import { pathOf, Problem, request } from '../api.js';
 import { download } from '../dom.js';
 import { form } from '../forms.js';
 import { isTable } from '../Pages/tables.js';
@@ -13,7 +13,7 @@ import { changeSections, differencesButton, mayApprove } from './proposal.js';
 import { itemsControl, publishPage, publishTitle, rowSection, sendItems } from './publishing.js';
 
 const CHANGE = 'yilian.publications.v1.Change';
-const isPolicy = ({ value }) => value.facts.sort === 'POLICY' && desk.rulesVersion > 2;
+const isPolicy = ({ value }) => value.facts.sort === 'POLICY';
 const hasTable = ({ value }) => ['POLICY', 'CATALOGUE', 'CODES'].includes(value.facts.sort);
 const title = (record) =>
   (isPolicy(record) ? t('导入政策表', 'Import the table') : t('导入目录', 'Import a catalogue'));
@@ -58,8 +58,7 @@ export const publication = {
       : t('有修改待审核。审批之前仍按原来的数值报销。', 'A change waits for approval. Claims use the old values.'),
   } : undefined),
   waitsAs: ({ value }) => (value.proposal ? 'PROPOSED' : value.status),
-  waitingFor: () => (['publisher', 'reviewer'].some(worksAs)
-    ? ['PROPOSED', ...desk.rulesVersion > 3 ? ['IN_FORCE'] : []] : []),
+  waitingFor: () => (['publisher', 'reviewer'].some(worksAs) ? ['PROPOSED', 'IN_FORCE'] : []),
   taskOf: (record) => mayApprove(record) && { stage: 'review', act: t('审批', 'Approve') },
   offers: (step, record) => ({
     approve: record.value.proposal || !worksAs('publisher') ? mayApprove(record) : undefined,

@@ -28,7 +28,7 @@ import { statedControls } from './entries.js';
 import { evidenceOf, readVisible } from './evidence.js';
 import { gateMessages, gateVerdict, overrideControls } from './gate.js';
 import { BY_HAND, OPEN_FACTS, doubtControl, fundControls } from './grant.js';
-import { calculatedPeriod, guardsPayees, isMonthly, needsOf, needWords } from './needs.js';
+import { calculatedPeriod, isMonthly, needsOf, needWords } from './needs.js';
 import { debtButtons, readDebts } from './owed.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
@@ -69,12 +69,11 @@ export function dueStep(record) {
   if (isDecided(record)) {
     return handles && !us.rules.flows.includes('postings') ? 'post' : null;
   }
+  // Version 1 has no `decide`, and a chain of any version approves recoveries.
   if (status === 'REVIEWED' && reviews) return us.rulesVersion > 1 ? 'decide' : 'approve';
   if (status === 'APPROVED' && causesOf(record).length > 0) return reviews ? 'annulReview' : null;
   const needs = needsOf(record);
-  // Without the safeguard, the treasurer's table may name the payee.
-  const isWanted = needs.includes('entry') && (guardsPayees() || Boolean(facts.corrects));
-  if (isWanted && handles && status !== 'REVIEWED') return 'enterPayee';
+  if (needs.includes('entry') && handles && status !== 'REVIEWED') return 'enterPayee';
   // A reviewer of the claim may confirm a later payee, but nobody who made the claim.
   const isMaker = record.value.workers.some((/** @type {any} */ one) =>
     !one.reviews && (one.member === us.member || one.staff === us.person));
@@ -83,7 +82,7 @@ export function dueStep(record) {
   if (needs.includes('confirmation')) {
     return worksAs('reviewer') && !isMaker && payee.enteredBy !== us.member ? 'namePayee' : null;
   }
-  return worksAs('treasurer') && !isWanted && !needs.includes('basis') ? 'pay' : null;
+  return worksAs('treasurer') && needs.length === 0 ? 'pay' : null;
 }
 
 /** @param {Proven} record */
@@ -115,7 +114,7 @@ export function verdict(record) {
     return { tone: 'bad', answer: [sum, t('，已止付。', '; it is stopped.')], brief: t('已止付', 'Stopped') };
   }
   const [need] = status === 'APPROVED' ? needsOf(record) : [];
-  if (need && (need !== 'entry' || guardsPayees())) {
+  if (need) {
     const awaited = {
       entry: waits('录入收款账户', 'entry of the payee'), basis: waits('确认依据', 'confirmation of the basis'),
       confirmation: waits('确认收款账户', 'confirmation of the payee'),
@@ -150,7 +149,7 @@ function returnNote({ kind, value, events }) {
  */
 function needNote(record) {
   const needs = needsOf(record).filter((need) => need !== 'confirmation' || record.value.status !== 'ASSESSED');
-  return guardsPayees() && needs.length > 0 && causesOf(record).length === 0 && !record.value.head.origin && message('wait',
+  return needs.length > 0 && causesOf(record).length === 0 && !record.value.head.origin && message('wait',
     t(`还不能列入批次：${needWords(needs)}。该岗位的待办里有这一件。`,
       `No batch takes it yet: ${needWords(needs)}. It is in the queue of the position concerned.`));
 }
@@ -212,7 +211,7 @@ function dueButton(record, papers, gate, stated) {
       await take(record, 'namePayee', { version, ...payeeOf(typed) }, say);
       document.querySelector('dialog')?.close();
       await redraw();
-    }, { controls: payeeControls(true) }));
+    }, { controls: payeeControls() }));
   }
   if (step === 'decide' || step === 'approve') {
     const title = t('终审通过', 'Approve');
@@ -374,7 +373,7 @@ export async function claimPage(kind, visit) {
   const mayOpen = hasRole('opener') && (worksAs('handler') || worksAs('reviewer'));
   const opens = mayOpen && facts.invoices.length > 0
     && (state.opens || ['grant', 'review', 'decide', 'approve', 'namePayee'].includes(step ?? ''));
-  const isCalculated = us.rulesVersion > 2 && !head.origin && !facts.institution && facts.assessment
+  const isCalculated = !head.origin && !facts.institution && facts.assessment
     && (worksAs('handler') || worksAs('reviewer'));
   const [gate, invoices, evidence, debts, papers, stored] = await Promise.all([gateVerdict(record, step),
     readVisible(facts.invoices.map((/** @type {string} */ one) => `invoice/${one}`)), evidenceOf(record),

@@ -11,7 +11,6 @@ import { take } from '../steps.js';
 import { button } from '../typed.js';
 import { t, yuan } from '../words.js';
 import { doubtControl } from './grant.js';
-import { guardsPayees } from './needs.js';
 import { payeeControls, payeeOf } from './payee.js';
 import { refusal } from './refusals.js';
 import { sumsOf, sumWords } from './sums.js';
@@ -54,7 +53,7 @@ export async function proposeCorrection(key, title, typed = {}) {
   ];
   const [invoice, distinct] = facts;
   const isCalculated = () => !problem && invoice.read() === typed.invoice && distinct.read() === typed.distinct;
-  const payee = differenceFen > 0 && !problem ? payeeControls(guardsPayees()) : [];
+  const payee = differenceFen > 0 && !problem ? payeeControls() : [];
   const action = () => (isCalculated() ? t('确认', 'Confirm') : t('再试算', 'Calculate'));
   const box = ask(title, differenceWords(differenceFen), async (values, say) => {
     if (!isCalculated()) return proposeCorrection(key, title, valuesOf(facts));

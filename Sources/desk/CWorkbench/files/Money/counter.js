@@ -228,7 +228,7 @@ export function counterPage(kind, { state, query }, returned) {
     const missing = keys.find((key) => key === value) ?? keys.find((key) => !known.get(key)?.value);
     const [invoiceCode, number] = missing?.split(':') ?? [];
     return [
-      ['application.unknown_invoice', 'application.no_channel'].includes(code) && us.rulesVersion > 2
+      ['application.unknown_invoice', 'application.no_channel'].includes(code)
         && button(t('是纸质票据：照原件录入', 'It is on paper: enter it'),
           () => go('/paper', { typed: { code: invoiceCode, number, person, name }, back })),
       button(t('再试一次', 'Try again'), changed),
@@ -278,9 +278,8 @@ export function counterPage(kind, { state, query }, returned) {
       isOthers && message('wait', t('户名与票据上的交款人不同，审核岗会看到。交款人：',
         "The holder is not the invoice's payer, and reviewers will see that. Payer: "),
       joined([...new Set(payers)].map(recorded))),
-      calculation.grantedFen + calculation.setOffFen === 0 && message('wait', us.rulesVersion > 2
-        ? t('没有可报的金额。审核通过后计入本年起付线。', "Nothing is granted. Once approved, it counts towards the year's deductible.")
-        : t('没有可报的金额。送审后只能不予支付。', 'Nothing is granted, so a reviewer can only refuse this claim.')),
+      calculation.grantedFen + calculation.setOffFen === 0 && message('wait',
+        t('没有可报的金额。审核通过后计入本年起付线。', "Nothing is granted. Once approved, it counts towards the year's deductible.")),
     ];
   }
 

@@ -170,7 +170,7 @@ async function actionsOf(period, rows, state) {
     || (worksAs('reviewer') && lacking('confirmation'));
   const payeesFirst = claims ? !needsClaims && lacking('entry') : namesPayees && lacking('confirmation');
   return [
-    worksAs('handler') && [us.rulesVersion > 2 && !isYear && claimButton(period, 'clear', t('跨省清算', 'Clear with other provinces'), false),
+    worksAs('handler') && [!isYear && claimButton(period, 'clear', t('跨省清算', 'Clear with other provinces'), false),
       claimButton(period, 'claim', isYear ? t('年度清算', 'Clear the year') : t('一键月结', 'Claim the month'),
         claims && needsClaims)],
     worksAs('reviewer') && returnButton(period, rows),

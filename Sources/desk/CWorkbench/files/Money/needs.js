@@ -1,15 +1,11 @@
 // A claim's unmet needs for a batch. Queues, claims' pages and the treasurer's list all ask here.
 
-import { us } from '../typed.js';
 import { listed, t } from '../words.js';
 
 /**
  * @typedef {import('./work.js').Proven} Proven
  * @typedef {'entry' | 'confirmation' | 'basis'} Need
  */
-
-/** Whether every batch needs payees and bases that two people vouch for. */
-export const guardsPayees = () => us.safeguards.includes('payees');
 
 /** @param {Proven} record */
 export const isMonthly = ({ value }) => ['MONTH', 'BETWEEN'].includes(value.facts.business);
@@ -45,7 +41,7 @@ export function needsOf(record) {
   /** @type {[Need, unknown][]} */
   const all = [
     ['entry', !payee?.enteredBy], ['confirmation', payee?.enteredBy && !payee.confirmedBy],
-    ['basis', guardsPayees() && restsOnName(record) && !basisConfirmedBy],
+    ['basis', restsOnName(record) && !basisConfirmedBy],
   ];
   return all.filter(([, isLacking]) => isLacking).map(([need]) => need);
 }

@@ -54,13 +54,10 @@ function inClerksWords(problem) {
   return field ? Object.assign(problem.saying(what, remedy), { code, field, value: '' }) : problem;
 }
 
-/**
- * The fields of a handler's entry.
- * @param {boolean} required
- */
-export const payeeControls = (required) => [
-  ['holder', t('户名', 'Holder'), { required }],
-  ['account', t('收款账号', 'Account'), { required, attributes: { inputmode: 'numeric', pattern: '[\\d ]{10,39}' } }],
+/** The fields of a handler's entry. */
+export const payeeControls = () => [
+  ['holder', t('户名', 'Holder'), { required: true }],
+  ['account', t('收款账号', 'Account'), { required: true, attributes: { inputmode: 'numeric', pattern: '[\\d ]{10,39}' } }],
   ['bank', t('开户行', "Payee's bank")], ['city', t('开户地', "That bank's city")],
 ].map(([name, title, more = {}]) => control({ name, title, type: 'string', ...Object(more) }, undefined));
 

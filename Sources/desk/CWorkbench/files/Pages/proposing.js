@@ -9,18 +9,6 @@ import { redraw } from '../router.js';
 import { button, us } from '../typed.js';
 import { dayAt, t } from '../words.js';
 
-export const safeguards = () => ({
-  payees: t('只向经两人确认的收款人付款', 'only payees that two members confirmed are paid'),
-  custodians: t('保管单位自定审批级数', 'custodians set their levels of approval'),
-  registrars: t('只接受指定登记单位登记的授权', 'only consents of named registrars count'),
-  grounds: t('记录跨链须有依据或授权', 'records leave only under a sharing rule or a consent'),
-  listing: t('可查单条不等于可列出全部', 'the right to look up is no right to list'),
-  patients: t('申请和授权须由患者本人核验', 'applications and consents need the patient’s own act'),
-  staff: t('双人环节须记录工号', 'steps of two people need staff numbers'),
-  enrolments: t('报销须有链上的参保登记', 'a claim needs an enrolment that the ledger knows'),
-  authors: t('决定金额的数据须经第二人审批', 'a figure that decides money needs a second person'),
-});
-
 /** @param {string} title @param {Record<string, string>} choices Their texts are recorded names. */
 function choice(title, choices) {
   const select = /** @type {HTMLSelectElement} */ (h('select', { name: 'about', required: true },
@@ -34,7 +22,6 @@ const members = () => choice(t('成员', 'Member'), Object.fromEntries(
   Object.entries(us.members)
     .map(([id, of]) => [id, `${us.organisations[of]} · ${id}`])));
 const organisations = () => choice(t('单位', 'Organisation'), us.organisations);
-const safeguard = () => choice(t('保障措施', 'Safeguard'), safeguards());
 const seconds = () => control({
   name: 'about', type: 'uint32', required: true, attributes: { min: 1 },
   title: t('空闲时每几秒出一个区块', 'Seconds between idle blocks'),
@@ -48,9 +35,6 @@ const sorts = () => [
   [t('恢复成员', 'Reinstate a member'), members, (id) => ({ reinstateMember: id })],
   [t('暂停单位', 'Suspend an organisation'), organisations, (id) => ({ suspendOrganisation: id })],
   [t('恢复单位', 'Reinstate an organisation'), organisations, (id) => ({ reinstateOrganisation: id })],
-  [t('开启保障措施', 'Turn a safeguard on'), safeguard,
-    (name) => ({ setSettings: { safeguards: [name] } })],
-  [t('关闭保障措施', 'Turn a safeguard off'), safeguard, (name) => ({ setSettings: { lifted: [name] } })],
   [t('调整出块间隔', 'Change the heartbeat'), seconds,
     (count) => ({ setSettings: { heartbeatMs: 1000 * count } })],
 ];

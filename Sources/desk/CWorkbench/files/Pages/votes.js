@@ -11,7 +11,7 @@ import {
 import { confirm } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { counted, t, time, word } from '../words.js';
-import { proposeButton, safeguards } from './proposing.js';
+import { proposeButton } from './proposing.js';
 
 export const readProposals = () => call('GET', '/votes');
 
@@ -55,6 +55,18 @@ function decisionsSection(decisions) {
         time(one.proposedMs),
       ])));
 }
+
+const safeguards = () => ({
+  payees: t('只向经两人确认的收款人付款', 'only payees that two members confirmed are paid'),
+  custodians: t('保管单位自定审批级数', 'custodians set their levels of approval'),
+  registrars: t('只接受指定登记单位登记的授权', 'only consents of named registrars count'),
+  grounds: t('记录跨链须有依据或授权', 'records leave only under a sharing rule or a consent'),
+  listing: t('可查单条不等于可列出全部', 'the right to look up is no right to list'),
+  patients: t('申请和授权须由患者本人核验', 'applications and consents need the patient’s own act'),
+  staff: t('双人环节须记录工号', 'steps of two people need staff numbers'),
+  enrolments: t('报销须有链上的参保登记', 'a claim needs an enrolment that the ledger knows'),
+  authors: t('决定金额的数据须经第二人审批', 'a figure that decides money needs a second person'),
+});
 
 const settings = () => ({
   heartbeat_ms: t('空闲时的出块间隔（毫秒）', 'milliseconds between idle blocks'),
@@ -105,6 +117,9 @@ function voteDialog(proposal, approve) {
     form([textControl('opinion', t('意见', 'Opinion'))], answer, send));
 }
 
+const turnsSafeguardOff = ({ changes }) => Object.keys(safeguards())
+  .some((name) => changes.some((change) => change.includes(`${name}=off`)));
+
 function proposalSection(proposal, needed) {
   const side = (approve) => (voters(proposal, approve).length ? voters(proposal, approve) : '–');
   return section(proposalName(proposal), badge('reported'), pairs([
@@ -114,7 +129,9 @@ function proposalSection(proposal, needed) {
     [t('赞成', 'For'), [side(true), h('small', t(`需要 ${needed} 家`, `${needed} are needed`))]],
     [t('反对', 'Against'), side(false)],
     [t('截止', 'Deadline'), time(proposal.deadlineMs)],
-  ]), desk.votes && awaitsUs(proposal) && h('div.actions',
-    button(t('赞成', 'Vote for'), () => voteDialog(proposal, true)),
+  ]), turnsSafeguardOff(proposal) && message('bad',
+    t('这项提案要关闭保障措施，不能赞成。', 'This proposal turns a safeguard off, and cannot be approved.')),
+  desk.votes && awaitsUs(proposal) && h('div.actions',
+    !turnsSafeguardOff(proposal) && button(t('赞成', 'Vote for'), () => voteDialog(proposal, true)),
     button(t('反对', 'Vote against'), () => voteDialog(proposal, false))));
 }
