@@ -2,11 +2,10 @@
 
 import { call, desk, hasRole, Problem } from '../api.js';
 import { h } from '../dom.js';
-import { control, form } from '../forms.js';
+import { form, textControl } from '../forms.js';
 import { addressOf, kindNamed, organisation } from '../kinds.js';
 import { button, dialog, heading, message, note, pairs, recorded } from '../parts.js';
 import { read } from '../Proofs/ledger.js';
-import { fieldOf } from '../Proofs/schemas.js';
 import { take } from '../steps.js';
 import { day, listed, t, time, word } from '../words.js';
 import { checkOrigin, identityControl } from './account.js';
@@ -67,34 +66,54 @@ export async function consentPage(kind, { key, forward }) {
     handBack);
 }
 
-// The workbench checks nobody's face. It records the operator's word, so nothing is filled in.
+// A consent needs the person's own act: a code from an SMS that shows who asks, and why.
 function agree(record) {
-  const asked = (name) =>
-    control({ ...fieldOf('yilian.accounts.v1.IdentityCheck', name), required: true });
-  const title = t('我已核验，确是本人', 'I checked that this is the person');
-  const controls = [identityControl(), asked('means'), asked('provider'),
-    control({ name: 'checked', type: 'bool', required: true, title }), passwordControl()];
-  dialog(t('由经办人核验身份', 'The clerk checks the identity'),
-    form(controls, t('登记同意', 'Register consent'), async (values, say) => {
-      const { person, means, provider, password } = values;
-      await checkClerk(password);
-      const key = await accountOf(person);
-      const check = { purpose: record.key, means, provider, outcome: 'VERIFIED' };
-      await take({ kind: kindNamed('account'), key }, 'checkIdentity', { check }, say);
-      await take(record, 'accept', { person }, say)
-        .then(() => leave(addressOf(record)), (error) => unfitDays(record, error));
-    }));
+  const title = t('用短信核验身份', 'A check by SMS');
+  if (!desk.hasProvider) {
+    return dialog(title, message('wait', t(
+      '同意须由本人用短信验证码确认，本单位没有接入短信核验。请管理员接入核验机构。',
+      'A consent needs a code that the person gets by SMS, and this desk sends no SMS. '
+      + 'Ask your administrator to connect a provider.')));
+  }
+  const controls = [identityControl(), textControl('name', t('姓名', 'Name'), ''),
+    textControl('phone', t('本人实名的手机号', "The person's own phone"), '', { inputmode: 'tel' })];
+  return dialog(title, form(controls, t('发送验证码', 'Send a code'), async (typed) => {
+    const who = { ...typed, phone: typed.phone.replaceAll(' ', '') };
+    const { grantee, purpose } = record.value.facts;
+    const { challenge } = await call('POST', '/identity/codes', { ...who, grantee, purpose });
+    askForCode(record, { ...who, means: 'sms', challenge });
+  }));
+}
+
+function askForCode(record, evidence) {
+  const { person } = evidence;
+  const controls = [textControl('code', t('验证码', 'Code'), '', { inputmode: 'numeric' }),
+    passwordControl()];
+  async function register({ code, password }, say) {
+    await checkClerk(password);
+    await ensureAccount(person);
+    const { verified } =
+      await call('POST', '/identity/checks', { ...evidence, code, authorisation: record.key });
+    if (!verified) {
+      throw new Problem({ field: 'code', remedy: t('身份核验没有通过。请核对验证码、姓名和手机号。',
+        'The identity check failed. Check the code, the name and the phone.') });
+    }
+    await take(record, 'accept', { person }, say)
+      .then(() => leave(addressOf(record)), (error) => unfitDays(record, error));
+  }
+  dialog(t('输入短信里的验证码', 'The code from the SMS'),
+    form(controls, t('登记同意', 'Register consent'), register));
 }
 
 // A person whose records came first has no account yet. A slip of the hand must not open one.
-async function accountOf(person) {
+async function ensureAccount(person) {
   const { account: key, lists } = await call('POST', '/persons', { person });
-  if ((await read(kindNamed('account'), key)).value) return key;
+  if ((await read(kindNamed('account'), key)).value) return;
   if (lists.length === 0) {
     throw new Problem({ remedy: t('这个证件号名下没有账户，也没有记录。请核对号码。',
       'This number has neither an account nor a record. Check it.') });
   }
-  return (await call('POST', '/accounts', { person })).account;
+  await call('POST', '/accounts', { person });
 }
 
 // A consent names its records. Only a new request can have other days, so the asker must be told.
