@@ -1,7 +1,7 @@
 public import Foundation
 
 /// Several chains, the routers between them and the channels on which they exchange packets: the
-/// form of `network/three-chains.json` and of a folder's `manifest.json`.
+/// form of `genesis/three-chains.json` and of a folder's `manifest.json`.
 public struct ChainsManifest: Codable, Hashable, Sendable {
   public struct Chain: Codable, Hashable, Sendable {
     public var name: String

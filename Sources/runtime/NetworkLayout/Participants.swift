@@ -1,6 +1,6 @@
 public import Foundation
 
-/// Who takes part in a new chain: the form of `network/*.json`.
+/// Who takes part in a new chain: the form of `genesis/province.json`.
 public struct Participants: Codable, Hashable, Sendable {
   public struct Organisation: Codable, Hashable, Sendable {
     public var id: String
@@ -58,15 +58,16 @@ public struct Participants: Codable, Hashable, Sendable {
   /// Who records what. Of a kind that is not named here, one organisation records all; an empty
   /// list is of a chain on which nobody records anything.
   public var registers: [Register]?
-  /// The safeguards that are on from the start.
+  /// Means nothing: a new chain has all safeguards. A founder's signature covers the field.
   public var safeguards: [String]?
   public var custodians: [Custodian]?
   /// Whether the chain is a trial, on which a stand-in provider counts.
   public var trial: Bool?
 
-  public init(organisations: [Organisation], members: [Member]) {
+  public init(organisations: [Organisation], members: [Member], custodians: [Custodian]? = nil) {
     self.organisations = organisations
     self.members = members
+    self.custodians = custodians
   }
 
   /// Who records what from the start.
@@ -146,5 +147,9 @@ public struct Participants: Codable, Hashable, Sendable {
         Member(
           id: "\(name)-governor", organisation: organisation, roles: ["governor"], region: "",
           indexKey: false)
-      })
+      },
+    // The insurance bureau registers the consents under which finance releases invoices.
+    custodians: [
+      Custodian(organisation: "finance-bureau", levels: 1, registrars: ["insurance-bureau"])
+    ])
 }

@@ -21,10 +21,6 @@ package enum Profile: String, Codable, Sendable {
   /// The member of a province, and of the hub, who sends and receives for it.
   package static let speaker: String = "insurance"
 
-  private static let safeguards: [String] = [
-    "payees", "custodians", "registrars", "grounds", "listing",
-  ]
-
   private static let messageTypes: [String] = [
     "invoice.share", "invoice.refuse", "invoice.status", "invoice.request", "invoice.check",
     "invoice.lock", "invoice.unlock", "invoice.post", "invoice.unpost", "invoice.authorise",
@@ -102,7 +98,7 @@ package enum Profile: String, Codable, Sendable {
     participants.registers = (self == .province ? ranges : []).map {
       Participants.Register(kind: $0, prefix: $1, organisation: bureau.organisation)
     }
-    (participants.safeguards, participants.trial) = (Self.safeguards, bureau.trial)
+    participants.trial = bureau.trial
     return participants
   }
 

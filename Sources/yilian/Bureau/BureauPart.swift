@@ -96,7 +96,7 @@ struct BureauPart {
       suite: suite.name, timeMs: nowMs(), participants: participants, keys: keys,
       nodes: nodes.map(\.node),
       routers: bureau.profile == .province ? bureau.slots.map(createRouterKey) : [],
-      rulesVersion: rules.version, signedWith: nodes[0].key)
+      rules: rules, signedWith: nodes[0].key)
   }
 
   private func createNode(_ slot: BureauFile.Slot, backupKey: [UInt8]?) throws

@@ -32,6 +32,7 @@ struct Readiness {
     var gaps: [SafeguardGap] = []
     do {
       gaps = SafeguardGap.all(in: try await ledger.standing().settings)
+      all += try await trial(on: ledger)
       all += try await members(on: ledger)
       all += try await channels(on: ledger)
     } catch {
@@ -39,6 +40,15 @@ struct Readiness {
     }
     await ledger.connection.close()
     return (all, gaps)
+  }
+
+  /// A trial works as its founders meant it to, so its row counts as met.
+  private func trial(on ledger: RemoteLedger) async throws -> [Condition] {
+    guard try await ledger.standing().settings.providers.isTrial else { return [] }
+    let words: Words =
+      "the chain is a trial, on which a mock's identity checks count: for real claims, found "
+      + "another one without 'trial'"
+    return [Condition(true, words, else: words)]
   }
 
   private func backups() -> [Condition] {

@@ -119,8 +119,7 @@ extension FoundCommand {
           let part = try creation.createPart(named: organisation.id, host: host)
           try Files.encode(part, to: URL(filePath: out))
         }
-        // Under later versions, another founder's part may name the safeguards.
-        if creation.rules.version == 1 { creation.showNote() }
+        creation.showNote()
         Terminal.print("created \(dir) and \(out)")
         Terminal.print("send \(out) to the other founders; it holds nothing secret")
       } catch {
@@ -146,8 +145,8 @@ extension FoundCommand {
 
     @Option(
       help: """
-        The protocol version; all founders choose the same. (default: the lowest that a part \
-        names)
+        The protocol version; all founders choose the same. (default: the newest, unless a \
+        founder named an older one for its part)
         """)
     var rulesVersion: UInt64?
 

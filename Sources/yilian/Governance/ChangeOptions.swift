@@ -41,8 +41,8 @@ struct ChangeOptions: ParsableArguments {
   var setRoles: [String] = []
   @Option(
     help: """
-      NAME=VALUE of a setting, e.g. heartbeat_ms=5000. The safeguards payees, custodians, \
-      registrars, grounds, listing, patients and staff are on or off, e.g. payees=on.
+      NAME=VALUE of a setting, e.g. heartbeat_ms=5000. A safeguard that is off is turned on by \
+      its name, e.g. payees=on.
       """)
   var set: [String] = []
   @Option(

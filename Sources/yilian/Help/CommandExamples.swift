@@ -1,6 +1,6 @@
 /// The examples in the help of the daily commands.
 enum CommandExamples {
-  static let start: String = "yilian network trial --dir nation --all-safeguards --rules-version 4"
+  static let start: String = "yilian network trial --dir nation"
 
   private static let all: [String] = [
     start,

@@ -11,7 +11,6 @@ struct ChainsCreation {
   let basePort: Int
   /// The version of the chains for which the manifest names none.
   let rulesVersion: UInt64?
-  let allSafeguards: Bool
 
   func create() throws {
     let networks = try networks()
@@ -52,8 +51,7 @@ struct ChainsCreation {
         folder: folder.chain(chain.name), name: chain.name, suite: chain.suite, nodes: chain.nodes,
         observers: chain.observers ?? 0, basePort: port, participants: participants,
         rules: try StartingRules(
-          version: chain.rulesVersion ?? rulesVersion, participants: [participants],
-          allSafeguards: allSafeguards),
+          version: chain.rulesVersion ?? rulesVersion, participants: [participants]),
         desks: chain.desks ?? [], deskPort: deskPort,
         provider: manifest.standInProvider.map { _ in
           ProviderAccess(url: StandInHome.address(port: standInPort))

@@ -65,7 +65,7 @@ extension NetworkCommand {
         """)
     var rulesVersion: UInt64?
 
-    @Flag(help: "Turns on all safeguards on every new chain; authors needs --rules-version 4.")
+    @Flag(help: "Changes nothing: every new chain has all safeguards.")
     var allSafeguards: Bool = false
 
     func validate() throws {
@@ -74,8 +74,7 @@ extension NetworkCommand {
         || desks != nil
       guard manifest == nil || !isOfOneChain else {
         throw ValidationError(
-          "--manifest describes the chains: give only --base-port, --rules-version and "
-            + "--all-safeguards with it.")
+          "--manifest describes the chains: give only --base-port and --rules-version with it.")
       }
     }
 
@@ -92,7 +91,7 @@ extension NetworkCommand {
         if let manifest {
           try ChainsCreation(
             folder: ChainsFolder(dir), manifest: ChainsManifest(file: URL(filePath: manifest)),
-            basePort: basePort, rulesVersion: rulesVersion, allSafeguards: allSafeguards
+            basePort: basePort, rulesVersion: rulesVersion
           ).create()
         } else {
           let participants =
@@ -102,7 +101,7 @@ extension NetworkCommand {
             nodes: nodes ?? 4, observers: observers ?? 0, basePort: basePort,
             participants: participants,
             rules: try StartingRules(
-              version: rulesVersion, participants: [participants], allSafeguards: allSafeguards),
+              version: rulesVersion, participants: [participants]),
             desks: withDesks(of: participants))
           try creation.create()
           creation.showNote()

@@ -182,7 +182,7 @@ struct NetworkCreation {
     guard let signer else { throw Failure.usage("--nodes is 0: each founder runs at least one") }
     return try ChainPart(
       suite: suite, timeMs: nowMs(), participants: participants, keys: memberKeys, nodes: nodes,
-      rulesVersion: rules.version, signedWith: signer)
+      rules: rules, signedWith: signer)
   }
 
   /// Makes keys under a new passphrase, which is kept in a file.

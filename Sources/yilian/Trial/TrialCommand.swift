@@ -30,10 +30,10 @@ struct TrialCommand: AsyncParsableCommand {
   @Option(help: "The month's visits to hospitals: 25 to 5000.")
   var visits: Int = 200
 
-  @Option(help: "The protocol version of each new chain. (default: the newest)")
+  @Option(help: "The protocol version: a trial pays claims, so only the newest is accepted.")
   var rulesVersion: UInt64?
 
-  @Flag(help: "Turns on all safeguards on every new chain; authors needs --rules-version 4.")
+  @Flag(help: "Changes nothing: every new chain has all safeguards.")
   var allSafeguards: Bool = false
 
   var dir: String { folder.dir }
@@ -53,11 +53,10 @@ struct TrialCommand: AsyncParsableCommand {
         throw ValidationError(
           "There is no \(manifest): run this in the source folder, or give --manifest.")
       }
+      do { try requireNewestRules(in: manifest) } catch { throw Failure(error) }
       Terminal.progress("creating the chains and linking them")
-      let version = rulesVersion.map { "--rules-version \($0)" } ?? ""
-      let create = "network create \(version) \(allSafeguards ? "--all-safeguards" : "")"
       try await Terminal.quietly {
-        try await perform(create, "--manifest", manifest, "--base-port", "\(basePort)")
+        try await perform("network create", "--manifest", manifest, "--base-port", "\(basePort)")
       }
     }
     try await Terminal.quietly { try await perform("network start") }
@@ -75,6 +74,16 @@ struct TrialCommand: AsyncParsableCommand {
     Terminal.progress("")
     Terminal.print(summary ?? "Ready, with invented data.")
     try bureau.printWaysIn()
+  }
+
+  private func requireNewestRules(in manifest: String) throws {
+    let newest = BuiltinContracts.rules.newest
+    let chains = try ChainsManifest(file: URL(filePath: manifest)).chains
+    let named = [rulesVersion].compactMap(\.self) + chains.compactMap(\.rulesVersion)
+    guard let other = named.first(where: { $0 != newest }) else { return }
+    throw Failure.usage(
+      "the protocol version is \(other), and a trial pays claims, which needs version \(newest): "
+        + "leave out --rules-version, and rulesVersion in the manifest")
   }
 
   /// Writes the month's files to a folder, and hands them in.

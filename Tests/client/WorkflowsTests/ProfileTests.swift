@@ -24,7 +24,7 @@ import Testing
     let own = try Profile.province.participants(of: bureau(beijing), over: "beijing-national")
     let bank = try Profile.bank.participants(of: bureau(beijing.replacing("bureau", with: "bank")))
     #expect(Set(own.members.filter { $0.id != "router-2" } + bank.members) == Set(shipped.members))
-    #expect(own.registers == shipped.registers && own.safeguards == shipped.safeguards)
+    #expect(own.registers == shipped.registers)
     let channel = Profile.channel(
       from: "beijing", region: "110000", to: "national", others: ["460000"])
     #expect(nation.channels.contains(channel))

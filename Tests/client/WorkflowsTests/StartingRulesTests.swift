@@ -1,3 +1,5 @@
+import Clocks
+import Cryptography
 import Foundation
 import LedgerClient
 import LedgerModel
@@ -7,9 +9,9 @@ import TestSupport
 import Testing
 import Wire
 import Wording
-import Workflows
 
 @testable import MemoryNation
+@testable import Workflows
 
 @Suite("Safeguards in files and proposals")
 struct StartingRulesTests {
@@ -24,44 +26,87 @@ struct StartingRulesTests {
     return genesis
   }
 
-  @Test("A new chain has the newest version, and the safeguards that its file names")
-  func new() throws {
-    let settings = try ChainSettings(genesis(province()).settings)
-    #expect(settings.rulesVersion == TestRules.newest)
-    #expect(settings.safeguards.enabled == Safeguard.all(in: 2))
-    #expect(settings.safeguards.registrars(of: "finance-bureau").last == "insurance-bureau")
-    #expect(try StartingRules(version: 2, participants: [province()]).note(chain: "c") == nil)
-    for version in TestRules.all {
-      let all = try StartingRules(version: version, participants: [province()], allSafeguards: true)
-      #expect(try all.settings().safeguards.enabled == Safeguard.all(in: version))
-      #expect((all.note(chain: "c") == nil) == (version > 1))
+  @Test(
+    "A new chain has the newest version and all safeguards, whichever its file names",
+    arguments: [nil, [], ["payees"], ["payee"]] as [[String]?])
+  func new(named: [String]?) throws {
+    for var participants in [try province(), .province] {
+      participants.safeguards = named
+      let settings = try ChainSettings(genesis(participants).settings)
+      #expect(settings.rulesVersion == TestRules.newest)
+      #expect(settings.safeguards.enabled == Safeguard.allCases)
+      #expect(settings.safeguards.registrars(of: "finance-bureau").last == "insurance-bureau")
     }
-
-    let plain = try StartingRules(version: nil, participants: [.province])
-    #expect(try plain.settings().safeguards.enabled.isEmpty)
-    #expect(plain.note(chain: "c")?.description.contains("off on c: payees, custodians") == true)
   }
 
-  @Test("Without a version, all safeguards are the eight of version 3, and the ninth is named")
-  func releasedMeaning() throws {
-    let rules = try StartingRules(version: nil, participants: [.province], allSafeguards: true)
-    #expect(try rules.settings().safeguards.enabled == Safeguard.all(in: 3))
-    #expect(rules.note(chain: "c")?.description.contains("off on c: authors.") == true)
-    let gaps = SafeguardGap.all(in: try rules.settings())
-    #expect(gaps.map(\.safeguard) == [.authors])
-    #expect(gaps.first?.words.description.contains("Turn it on with") == true)
-  }
-
-  @Test("A safeguard that is off names the version that it needs", arguments: TestRules.all)
-  func gaps(version: UInt64) throws {
+  @Test("A version that is named has all safeguards that it knows", arguments: TestRules.all)
+  func named(version: UInt64) throws {
     let rules = try StartingRules(version: version, participants: [.province])
-    let gaps = SafeguardGap.all(in: try rules.settings())
-    #expect(gaps.map(\.safeguard) == Safeguard.allCases)
-    for gap in gaps {
-      let (words, since) = (gap.words.description, gap.safeguard.since)
-      #expect(words.contains("--set \(gap.safeguard.rawValue)=on"))
-      #expect(words.contains("Move to protocol version \(since)") == (version < since))
+    #expect(try rules.settings().safeguards.enabled == Safeguard.all(in: version))
+    let namesCommand = rules.note(chain: "c")?.description.contains("yilian chain upgrade") ?? false
+    #expect(namesCommand == (version < TestRules.newest))
+  }
+
+  @Test("Founders get an older version only if one of them names it")
+  func parts() throws {
+    let key = try SuiteID.intl.suite.generateSigningKey()
+    func part(version: UInt64?) throws -> ChainPart {
+      try ChainPart(
+        suite: "intl", timeMs: 0, participants: Participants(organisations: [], members: []),
+        keys: [:], nodes: [], rules: StartingRules(version: version, participants: []),
+        signedWith: key)
     }
+    let plain = try part(version: nil)
+    // An earlier release wrote its own newest version, and the first one wrote none.
+    for written: UInt64? in [nil, 2, 3] {
+      var earlier = plain
+      earlier.rulesVersion = written
+      let settings = try ChainPart.rules([plain, earlier], version: nil).settings()
+      #expect(settings.rulesVersion == TestRules.newest)
+      #expect(settings.safeguards.enabled == Safeguard.allCases)
+    }
+    #expect(try ChainPart.rules([plain, part(version: 2)], version: nil).version == 2)
+    #expect(try ChainPart.rules([plain], version: 3).version == 3)
+  }
+
+  @Test("Nobody proposes turning a safeguard off", arguments: Safeguard.allCases)
+  func proposingOff(safeguard: Safeguard) async throws {
+    let chain = try MemoryChain(rules: UInt64(TestRules.newest), safeguards: Safeguard.allCases)
+    let settings = try WireSettings.changing(["\(safeguard.rawValue)=off"], rulesVersion: nil)
+    let objection = await #expect(throws: Objection.self) {
+      try await chain["finance-governor"].propose(
+        "p", [WireChange(.setSettings(settings))], because: "", hours: 1, onStandstill: .warn
+      ) { _ in }
+    }
+    #expect(objection?.cause == "governance.safeguard_off")
+  }
+
+  @Test("Another program's proposal to turn a safeguard off gets no yes, and may get a no")
+  func votingOff() async throws {
+    let chain = try MemoryChain(rules: UInt64(TestRules.newest), safeguards: Safeguard.allCases)
+    let session = chain["finance-governor"]
+    var call = WirePropose()
+    call.proposal = "off"
+    call.reason = "for a day"
+    call.changes = [.with { $0.setSettings.lifted = ["payees"] }]
+    call.deadlineMs = session.clock.nowMs() + 3_600_000
+    try await session.submit(Plan(chain.ledger.prepareDecision("propose", call)))
+    let proposal = try #require(try await chain.ledger.proposal("off").state)
+    func vote(approves: Bool) async throws -> Plan {
+      try await session.vote(
+        on: "off", proposal, approves: approves, opinion: "seen", onStandstill: .warn
+      ) { nil }
+    }
+    let alone = await #expect(throws: Objection.self) { try await vote(approves: true) }
+    #expect(alone?.cause == "governance.safeguard_off")
+    let governor = Governor(member: try await session.member()) { session.identity }
+    let joint = JointDecision(on: chain.ledger, clock: session.clock) { _ in }
+    let jointly = await #expect(throws: Objection.self) {
+      try await joint.vote("off", by: [governor])
+    }
+    #expect(jointly?.cause == "governance.safeguard_off")
+    try await session.submit(vote(approves: false))
+    #expect(try await chain.ledger.proposal("off").state?.ballots.map(\.approve) == [false])
   }
 
   @Test("One decision moves a chain across several versions")
@@ -76,19 +121,14 @@ struct StartingRulesTests {
     #expect(try await chain.ledger.standing().settings.rulesVersion == 4)
   }
 
-  @Test("Version 1 writes no settings, and says that the safeguards are left out")
+  @Test("Version 1 writes no settings")
   func first() throws {
     #expect(try !genesis(province(), version: 1).hasSettings)
-    let note = try StartingRules(version: 1, participants: [province()]).note(chain: "c")
-    #expect(note?.description.contains("left out") == true)
   }
 
-  @Test("A misspelt safeguard or registrar, and an unknown version, are refused")
+  @Test("A misspelt registrar, and an unknown version, are refused")
   func misspelt() throws {
     var wrong = try province()
-    wrong.safeguards = ["payee"]
-    #expect(throws: ModelFault.self) { try genesis(wrong) }
-    wrong = try province()
     wrong.custodians?[0].registrars = ["insurance"]
     #expect(throws: Objection.self) { try genesis(wrong) }
     wrong.custodians?[0].organisation = "finance"
@@ -101,21 +141,15 @@ struct StartingRulesTests {
   }
 
   @Test(
-    "Each manifest of the manual is the released one with the safeguards of version 2",
-    arguments: ["bureau", "ministry", "reimbursement", "three-chains", "two-provinces"])
+    "Each chain of the manual's manifests begins with all safeguards",
+    arguments: ["bureau", "foreign", "ministry", "reimbursement", "three-chains", "two-provinces"])
   func manifests(name: String) throws {
-    func read(_ folder: String) throws -> ChainsManifest {
-      try Files.decode(
-        ChainsManifest.self, from: Checkout.root.appending(path: "\(folder)/\(name).json"))
+    let file = Checkout.root.appending(path: "genesis/\(name).json")
+    for chain in try Files.decode(ChainsManifest.self, from: file).chains {
+      let participants = try #require(chain.participants)
+      let settings = try ChainSettings(genesis(participants, version: chain.rulesVersion).settings)
+      #expect(settings.safeguards.enabled == Safeguard.allCases)
     }
-    var manifest = try read("genesis")
-    for index in manifest.chains.indices {
-      let settings = try genesis(#require(manifest.chains[index].participants)).settings
-      #expect(try ChainSettings(settings).safeguards.enabled == Safeguard.all(in: 2))
-      manifest.chains[index].participants?.safeguards = nil
-      manifest.chains[index].participants?.custodians = nil
-    }
-    #expect(try manifest == read("network"))
   }
 
   @Test("A proposal says every safeguard and custodian that it changes")

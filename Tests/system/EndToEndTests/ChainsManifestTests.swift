@@ -8,7 +8,7 @@ struct ChainsManifestTests {
   @Test("The manifest of the repository describes three chains that can all be joined")
   func threeChains() throws {
     let root = Samples.fixtures.deletingLastPathComponent().deletingLastPathComponent()
-    let manifest = try ChainsManifest(file: root.appending(path: "network/three-chains.json"))
+    let manifest = try ChainsManifest(file: root.appending(path: "genesis/three-chains.json"))
     #expect(manifest.chains.map(\.name) == ["province", "finance", "national"])
     #expect(manifest.chains.map(\.suite) == ["sm", "nist", "intl"])
     for channel in manifest.channels {
@@ -93,13 +93,13 @@ struct ChainsManifestTests {
   @Test("The repository's manifest with a system without a chain names who speaks for it")
   func place() throws {
     let root = Samples.fixtures.deletingLastPathComponent().deletingLastPathComponent()
-    let manifest = try ChainsManifest(file: root.appending(path: "network/bureau.json"))
+    let manifest = try ChainsManifest(file: root.appending(path: "genesis/bureau.json"))
     let router = try #require(manifest.routers.first)
     #expect(manifest.channels.map(\.gateway) == ["gateway"])
     #expect(manifest.channels(of: router).isEmpty && manifest.peers(of: router).isEmpty)
     #expect(
       router.gateways?.first?.systemKey
-        == root.appending(path: "network/finance-platform.key").standardizedFileURL.path)
+        == root.appending(path: "genesis/finance-platform.key").standardizedFileURL.path)
   }
 
   @Test(

@@ -10,7 +10,7 @@ extension EndToEnd {
     private static let fixtures = Samples.invoices.deletingLastPathComponent()
 
     private func with(_ manifest: String, _ body: (TwoChains) async throws -> Void) async throws {
-      let file = Self.fixtures.appending(path: "../../network/\(manifest).json")
+      let file = Self.fixtures.appending(path: "../../genesis/\(manifest).json")
       try await TwoChains.with(starting: true, manifest: file, body)
     }
 

@@ -14,7 +14,7 @@ import Testing
 import Wire
 
 extension EndToEnd {
-  /// `network/ministry.json`: two chains, their routers, and the platform behind REST servers.
+  /// `genesis/ministry.json`: two chains, their routers, and the platform behind REST servers.
   @Suite("The platform for cross-province reimbursement")
   struct Ministry {
     @Test("An invoice is collected, checked, locked, paid and compared; an outsider's lock wins")
@@ -128,7 +128,7 @@ extension EndToEnd {
   }
 }
 
-/// The network of `network/ministry.json`, and one platform behind a server for each province.
+/// The network of `genesis/ministry.json`, and one platform behind a server for each province.
 private final class MinistryWorld: Sendable {
   let chains: TwoChains
   let platform = Mutex(ReimbursementPlatform())
@@ -149,7 +149,7 @@ private final class MinistryWorld: Sendable {
       String(decoding: Files.read(keyFile), as: UTF8.self),
       passphrase: SecretBytes(copying: Files.passphrase(in: passphrase)))
     let port = try ValidatorNetwork.basePort() + 100
-    let example = try Files.read(Samples.fixtures.appending(path: "../../network/ministry.json"))
+    let example = try Files.read(Samples.fixtures.appending(path: "../../genesis/ministry.json"))
     let manifest = String(decoding: example, as: UTF8.self)
       .replacing(":8091", with: ":\(port)").replacing(":8092", with: ":\(port + 1)")
     let file = url.appending(path: "manifest.json")

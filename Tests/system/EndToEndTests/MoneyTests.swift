@@ -10,7 +10,7 @@ import Wire
 import Workflows
 
 extension EndToEnd {
-  /// Claims, batches and banks of one province: `network/fund.json`.
+  /// Claims, batches and banks of one province: `genesis/fund.json`.
   @Suite("Money")
   struct Money {
     private static let names = "进账单号,受理单号,收款人,收款账号,金额,原进账单号"

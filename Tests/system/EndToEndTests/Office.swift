@@ -10,7 +10,7 @@ struct Office {
   let chain: NetworkFolder
 
   static func manifest(_ name: String) -> URL {
-    fixtures.appending(path: "../../network/\(name).json")
+    fixtures.appending(path: "../../genesis/\(name).json")
   }
 
   func file(_ name: String) -> URL {

@@ -3,7 +3,7 @@ import NetworkLayout
 import Testing
 
 extension EndToEnd {
-  /// Non-local reimbursement (异地报销): `network/reimbursement.json`, as in
+  /// Non-local reimbursement (异地报销): `genesis/reimbursement.json`, as in
   /// Tests/system/Manual/walkthroughs/claim-by-hand.md.
   @Suite("Reimbursement")
   struct Reimbursement {

@@ -49,8 +49,10 @@ package struct ChainPart: Codable {
   /// Of the participants' members, by their ids.
   package var keys: [String: Keys]
   package var nodes: [Node]
-  /// The version of the rules that its founder begins with; 1 without this.
+  /// The newest version of the rules that its founder's programs know, or the one that it named.
   package var rulesVersion: UInt64?
+  /// Whether its founder named a version below the newest. Only then `rulesVersion` counts.
+  var namesOlderRules: Bool?
   /// Those of a founder who goes live from `bureau.json`.
   package var routers: [ChainCard.Router]?
   /// Of all the rest, by the key of the first node, in hexadecimal digits.
@@ -81,7 +83,7 @@ package struct ChainPart: Codable {
 
   package init(
     suite: String, timeMs: UInt64, participants: Participants, keys: [String: Keys],
-    nodes: [Node], routers: [ChainCard.Router]? = nil, rulesVersion: UInt64,
+    nodes: [Node], routers: [ChainCard.Router]? = nil, rules: StartingRules,
     signedWith key: PrivateKey
   ) throws {
     self.suite = suite
@@ -90,13 +92,8 @@ package struct ChainPart: Codable {
     self.keys = keys
     self.nodes = nodes
     self.routers = routers
-    if rulesVersion > 1 {
-      self.rulesVersion = rulesVersion
-    } else {
-      // Programs that know no other version must be able to read the part.
-      self.participants.safeguards = nil
-      self.participants.custodians = nil
-    }
+    rulesVersion = rules.version
+    namesOlderRules = rules.isOlder ? true : nil
     guard let suite = SuiteID(name: suite)?.suite else { return }
     signature = try suite.sign(try digest(suite).bytes.span, with: key).bytes.hex
   }
@@ -127,10 +124,11 @@ extension ChainPart {
   }
 
   /// The rules of these parts, the same in whatever order they are given.
-  /// - Parameter version: Without this, the lowest that a part names.
+  /// - Parameter version: Without this, the lowest that a founder named, or else the newest.
   package static func rules(_ parts: [ChainPart], version: UInt64?) throws -> StartingRules {
-    try StartingRules(
-      version: version ?? parts.map { $0.rulesVersion ?? 1 }.min(),
+    let named = parts.filter { $0.namesOlderRules == true }.compactMap(\.rulesVersion)
+    return try StartingRules(
+      version: version ?? named.min(),
       participants: parts.sorted { $0.signature < $1.signature }.map(\.participants))
   }
 
@@ -209,7 +207,6 @@ extension ChainPart {
       kinds.append(.setRegister(range))
     }
     kinds += nodeRecords.map { .addObserver($0) }
-    // The safeguards are the chain's choice, not a newcomer's.
     if let custodians = participants.custodians, !custodians.isEmpty {
       kinds.append(.setSettings(.with { $0.custodians = custodians.map(\.wire) }))
     }

@@ -18,16 +18,17 @@ extension Session {
     _ id: String, _ changes: [WireChange], because reason: String, hours: UInt64,
     onStandstill: Standstill, show: (WireChange) -> Void
   ) async throws -> Plan {
+    try changes.requireNoSafeguardOff()
     try await ledger.checkRules(of: changes)
     try await ledger.checkSafeguards(of: changes)
     let changes = try await ledger.skippedVersions(before: changes) + changes
     changes.forEach(show)
     try await check(changes, onStandstill)
-    return proposal(id, changes, because: reason, hours: hours)
+    return try proposal(id, changes, because: reason, hours: hours)
   }
 
   /// Casts the vote of the member's organisation on exactly the changes of this proposal. A yes is
-  /// refused if it would stop the chain or lose its persons.
+  /// refused if it would stop the chain, lose its persons or turn a safeguard off.
   /// - Parameter keeper: A member with the index key, who checks a new one; `nil` if there is none.
   package func vote(
     on id: String, _ proposal: WireProposal, approves: Bool, opinion: String,
@@ -47,7 +48,7 @@ extension Session {
         }
       }
     }
-    return ballot(id, proposal, approves: approves, opinion)
+    return try ballot(id, proposal, approves: approves, opinion)
   }
 
   package func withdraw(proposal id: String, because reason: String) -> Plan {
@@ -58,9 +59,10 @@ extension Session {
   }
 
   func proposal(_ id: String, _ changes: [WireChange], because reason: String, hours: UInt64)
-    -> Plan
+    throws -> Plan
   {
-    GovernanceMethods.propose {
+    try changes.requireNoSafeguardOff()
+    return GovernanceMethods.propose {
       $0.proposal = id
       $0.changes = changes
       $0.reason = reason
@@ -68,8 +70,11 @@ extension Session {
     }
   }
 
-  func ballot(_ id: String, _ proposal: WireProposal, approves: Bool, _ opinion: String) -> Plan {
-    GovernanceMethods.vote {
+  func ballot(_ id: String, _ proposal: WireProposal, approves: Bool, _ opinion: String) throws
+    -> Plan
+  {
+    if approves { try proposal.changes.requireNoSafeguardOff() }
+    return GovernanceMethods.vote {
       $0.proposal = id
       $0.changes = proposal.changes
       $0.approve = approves
@@ -93,5 +98,15 @@ extension Session {
         "\(reason). Add the node as an observer first (--add-observer), or use --force and start "
           + "it with that key at once")
     }
+  }
+}
+
+extension [WireChange] {
+  /// The contract allows turning a safeguard off, so no proposal or yes is made without this check.
+  fileprivate func requireNoSafeguardOff() throws {
+    guard let name = flatMap(\.setSettings.lifted).first else { return }
+    throw Objection(
+      "\(name)=off turns a safeguard off, and every chain keeps all of them: leave that change "
+        + "out, or vote no on a proposal that has it", cause: "governance.safeguard_off")
   }
 }

@@ -99,7 +99,7 @@ extension WireSettings {
       }
       guard parts.count == 2, let value = UInt64(parts[1]), value > 0 else {
         throw Objection.usage(
-          "--set is '\(word)': use NAME=NUMBER with a number of 1 or more, or NAME=on or NAME=off "
+          "--set is '\(word)': use NAME=NUMBER with a number of 1 or more, or NAME=on "
             + "for \(Safeguard.allCases.map(\.rawValue).joined(separator: ", "))")
       }
       switch parts[0] {
@@ -132,7 +132,7 @@ extension WireSettings {
     switch state {
     case "on": safeguards.append(name)
     case "off": lifted.append(name)
-    default: throw Objection.usage("--set \(name) is '\(state)': use on or off")
+    default: throw Objection.usage("--set \(name) is '\(state)': use on")
     }
   }
 }

@@ -5,27 +5,22 @@ internal import SwiftProtobuf
 package import Wire
 package import Wording
 
-/// The version of the rules and the safeguards that a new chain begins with.
+/// The rules that a new chain begins with: a version, and all safeguards that it has.
 package struct StartingRules {
   package let version: UInt64
-  private let safeguards: [String]
   private let custodians: [WireCustodian]
   /// No founder makes the chain a trial for the others.
   private let isTrial: Bool
 
   /// - Parameters:
   ///   - version: The newest without this.
-  ///   - participants: Of each founder. A safeguard is on if any of them names it.
-  ///   - allSafeguards: Turns on all that the named version has. Without one it means those of
-  ///     version 3, so that a script keeps working when a later version adds a safeguard.
-  package init(version: UInt64?, participants: [Participants], allSafeguards: Bool = false) throws {
+  ///   - participants: Of each founder.
+  package init(version: UInt64?, participants: [Participants]) throws {
     let newest = BuiltinContracts.rules.newest
     self.version = version ?? newest
     guard 1...newest ~= self.version else {
       throw Objection.usage("the protocol version is \(self.version): use 1 to \(newest)")
     }
-    let all = allSafeguards ? Safeguard.all(in: max(2, version ?? 3)).map(\.rawValue) : []
-    safeguards = participants.flatMap { $0.safeguards ?? [] } + all
     custodians = participants.flatMap { $0.custodians ?? [] }.map(\.wire)
     isTrial = !participants.isEmpty && participants.allSatisfy { $0.trial == true }
     let named = custodians.map(\.organisation)
@@ -35,17 +30,14 @@ package struct StartingRules {
     _ = try settings()
   }
 
-  /// A notice for the founders that names the safeguards which the chain does not get.
+  /// Whether the founders named a version below the newest.
+  package var isOlder: Bool { version < BuiltinContracts.rules.newest }
+
+  /// A notice for founders who named an older version.
   package func note(chain: String) -> Words? {
-    guard version > 1 else {
-      guard !safeguards.isEmpty || !custodians.isEmpty else { return nil }
-      return "note: \(chain) has protocol version 1: its safeguards and custodians are left out"
-    }
-    let off = Safeguard.all(in: version).map(\.rawValue).filter { !safeguards.contains($0) }
-    guard !off.isEmpty else { return nil }
-    return "note: safeguards that are off on \(chain): \(off.joined(separator: ", ")). Name them "
-      + "in a participants file, give --all-safeguards --rules-version \(version) to "
-      + "'network create', or turn them on by a decision"
+    guard isOlder else { return nil }
+    return "note: \(chain) has protocol version \(version): it pays no claim until 'yilian chain "
+      + "upgrade' has moved it"
   }
 
   /// Version 1 writes nothing, so that programs that know no other version read the document.
@@ -62,7 +54,7 @@ package struct StartingRules {
     var wire = ChainSettings.standard.wire
     wire.rulesVersion = version
     if version > 1 {
-      wire.safeguards = safeguards
+      wire.safeguards = Safeguard.all(in: version).map(\.rawValue)
       wire.custodians = custodians
       wire.trial = isTrial
     }
