@@ -14,6 +14,7 @@ extension RemoteLedger {
     for records: [String], under authorisation: String, because reason: AuthorisationReason,
     named name: String? = nil, by identity: Identity
   ) async throws(LedgerClientFault) -> String {
+    try await requireUpgraded()
     var use = AuthorisationUse()
     use.name = name ?? randomBytes(16).hex
     use.records = records
@@ -47,6 +48,7 @@ extension RemoteLedger {
     guard let state = try await message(AuthorisationUseState.self, of: use).message,
       state.status == .asked, state.owners.contains(identity.member)
     else { return false }
+    try await requireUpgraded()
     let reader = try await member(state.member)
     var answer = AuthorisationAnswer()
     answer.name = use.key

@@ -11,6 +11,12 @@ extension ClaimGate {
   /// A check submits nothing but the record of a reading. It makes no request for an ordinary
   /// monthly claim: `MonthRow` has those facts.
   static let table: [Row] = [
+    // A claim that only brings money back passes on any chain.
+    Row("chain.upgrade_needed", "CL28", at: ClaimStep.lastReviews, .refuses) {
+      guard $0.claim.coveredFen > 0 else { return [] }
+      return [try await $0.terms().settings.upgradeRefusal]
+    },
+
     // Patients' claims.
     Row("claim.exceeds_unfunded", "Z12", at: [.review], .refuses, files: .needed) {
       try await $0.session.checkFunds(of: $0.claim, named: $0.name, by: $0.person)

@@ -48,6 +48,8 @@ extension Session {
   package func act(
     _ act: InvoiceAct, on invoice: InvoiceNumber, over crossing: Crossing?
   ) async throws -> Plan {
+    let asset = InvoiceContract.asset(code: invoice.code, number: invoice.number)
+    if case .post(_, let posting) = act { try await requireUpgraded(toPost: posting, on: asset) }
     if let crossing { return try await cross(act, invoice, crossing) }
     switch act {
     case .lock(let purpose, let expiresMs):
@@ -61,7 +63,7 @@ extension Session {
         $0.amountFen = fen
         $0.postingID = posting
       }
-      plan.trail = InvoiceContract.asset(code: invoice.code, number: invoice.number)
+      plan.trail = asset
       return plan
     case .unpost(let posting): return InvoiceMethods.unpost(invoice) { $0.postingID = posting }
     }

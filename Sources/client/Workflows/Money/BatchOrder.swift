@@ -28,6 +28,7 @@ extension Session {
       throw LedgerClientFault.foreseen(
         "record.wrong_status", "status", isUnanswered ? batch.state.statusName : "answered")
     }
+    try await requireUpgraded(toPay: name)
     try await checkClaims(of: batch)
     let isTied = try await ledger.standing().settings.rulesVersion > 1
     let table = try await batch.table(for: "fund order", by: decision.person, in: self)
@@ -76,6 +77,7 @@ extension Session {
     let state = try await ledger.existing(FundState.self, Funds.asset(name))
     let member = try await member()
     if state.status == .approved, member.roles.contains(FundContract.treasurer) {
+      try await requireUpgraded(toPay: name)
       let batch = try await WholeBatch(name, on: ledger)
       try await checkClaims(of: batch)
       // Without the index key the member can only put on record that it checked nobody.
@@ -105,6 +107,7 @@ extension Session {
   package func order(
     batch name: String, _ batch: FundState, _ decision: Decision, needsOwner: Bool
   ) async throws -> Plan {
+    if batch.status == .approved { try await requireUpgraded(toPay: name) }
     var plan = FundMethods.order { decision.fill(&$0, name, batch.head) }
     guard batch.status == .approved, needsOwner || batch.head.owner == identity.member else {
       return plan

@@ -50,6 +50,7 @@ extension Session {
     guard isDue, isReviewer, !batch.head.hands.contains(identity.member) else {
       return self.step(step, with: asset, batch.head, decision)
     }
+    if step == "approve" { try await requireUpgraded(toPay: name) }
     var claims: [ProvenValue]?
     if batch.head.contents(readableBy: identity.member).isEmpty {
       guard batch.head.contents.isEmpty || !batch.custody.tied else {

@@ -74,6 +74,7 @@ package enum Funds: RecordDomain {
     in session: Session
   ) async throws -> Plan? {
     guard session.dryRun == nil else {
+      if ["approve", "order"].contains(step) { try await session.requireUpgraded(toPay: name) }
       var plan = session.step(step, with: asset(name), record.head, decision)
       // These checks open the payee table.
       if ["review", "recheck", "approve", "order"].contains(step) {

@@ -12,7 +12,12 @@ extension Step {
     var step = self
     step.fields += [("channel", .string), ("recipient", .string)]
     step.workflow = { [name = method.name] desk, call, asset in
-      guard call.fields["channel"] ?? call.fields["recipient"] != nil else { return nil }
+      guard call.fields["channel"] ?? call.fields["recipient"] != nil else {
+        if case .post(_, let posting) = try call.act(name) {
+          try await desk.session.requireUpgraded(toPost: posting, on: asset)
+        }
+        return nil
+      }
       try call.user.need([[RelayContract.sender]])
       return try await desk.cross(call.act(name), asset, call)
     }

@@ -33,7 +33,7 @@ extension Desk {
         "people": .shape([:]), "titles": .shape([:]), "memberRoles": .shape([:]),
         "posts": .array(.string), "allPosts": .array(.string), "hasProvider": .boolean,
         "kinds": .array(.shape([:])), "schemas": .shape([:]), "choices": .shape([:]),
-        "safeguards": .array(.string), "unit": .string,
+        "safeguards": .array(.string), "needsUpgrade": .boolean, "unit": .string,
       ])
     ) { try await $0.describe(to: $1.user, at: $0.post(of: $1.user, for: $1.request)) }.ofBureau,
     Route(
@@ -105,6 +105,7 @@ extension Desk {
       "posts": .texts(posts(of: user).map(\.identity.member)),
       "allPosts": .texts(allPosts.map(\.identity.member)),
       "safeguards": .texts(settings.safeguards.enabled.map { "\($0)" }),
+      "needsUpgrade": .flag(settings.needsUpgrade),
       "hasProvider": .flag(post.provider != nil), "choices": Self.choices,
       "kinds": .list(kinds.map { $0.declaration(for: user, of: member) }), "schemas": Self.schemas,
     ])
