@@ -17,7 +17,7 @@ struct FrozenRulesTests {
     let reason: String
   }
 
-  private static let frozen: [UInt64] = [1, 2, 3]
+  private static let frozen: [UInt64] = [1, 2, 3, 4]
   private static let recordings = ProcessInfo.processInfo.environment["YILIAN_FREEZE_CHAINS"]
 
   @Test("Stored chains replay to the same receipts and roots", arguments: frozen)

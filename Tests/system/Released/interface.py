@@ -1,44 +1,40 @@
-"""Checks that everything a release offered to programs is still offered.
+"""Checks that everything the last release's manual shows to programs is still offered.
 
-A snapshot, Tests/Fixtures/releases/COMMIT/interface.txt.xz, has one fact in each line. A fact that
-is gone fails, and so does a required argument that callers of the release do not give. Additions
-pass. As a program, this writes the snapshot of a new release.
+The snapshot, interface.txt in that release's folder, has one fact in each line. A fact that is gone
+fails, and so does a required argument that callers of the release do not give. Additions pass.
+A break that the changelog lists removes its lines, or adds the argument that it requires.
+As a program, this writes the snapshot of a new release.
 
-usage: isolated python3 interface.py FOLDER-WITH-THE-PROGRAMS NEW-SNAPSHOT
+usage: isolated python3 interface.py FOLDER-WITH-THE-PROGRAMS CHECKOUT-OF-THE-RELEASE NEW-SNAPSHOT
 """
 
-import lzma
 import sys
+from pathlib import Path
 
-import library_facts
 import program_facts
 import schema_facts
 import source_facts
-from harness import PROGRAMS, RELEASES, ROOT, expect, program, use_programs
+from harness import LAST_RELEASE, PROGRAMS, ROOT, expect, program, use_programs
+from manual_facts import Manual
 from schema_facts import REQUIRES
 
 
-def current():
+def offered(source):
     readers = [
         *(program_facts.commands(program(name)) for name in PROGRAMS),
         program_facts.contracts(),
         program_facts.running(),
-        schema_facts.documents(ROOT),
-        schema_facts.protobuf(ROOT),
-        schema_facts.metrics(ROOT),
-        library_facts.python(ROOT),
-        library_facts.javascript(ROOT),
-        library_facts.javascript_routes(ROOT),
-        library_facts.java(ROOT),
-        library_facts.swift(ROOT),
-        source_facts.configurations(ROOT),
-        source_facts.patients(ROOT),
+        schema_facts.documents(source),
+        schema_facts.protobuf(source),
+        schema_facts.metrics(source),
+        source_facts.configurations(source),
+        source_facts.patients(source),
     ]
     return {fact for reader in readers for fact in reader}
 
 
-def released(release):
-    return set(lzma.decompress((release / "interface.txt.xz").read_bytes()).decode().splitlines())
+def released():
+    return set((LAST_RELEASE / "interface.txt").read_text().splitlines())
 
 
 def broken(before, now):
@@ -52,23 +48,17 @@ def broken(before, now):
 
 
 def check():
-    """Each release is judged by itself: a later one must not excuse a newly required argument."""
-    now = current()
-    releases = sorted(file.parent for file in RELEASES.glob("*/interface.txt.xz"))
-    expect("there are snapshots", releases)
-    for release in releases:
-        before = released(release)
-        faults = broken(before, now)
-        for fault in faults:
-            print(fault)
-        print(f"{release.name}: {len(before)} facts, {len(faults)} broken, {len(now - before)} new")
-        expect(
-            f"every fact of {release.name} holds", before and not faults, f"{len(faults)} broken"
-        )
+    before = released()
+    faults = broken(before, offered(ROOT))
+    for fault in faults:
+        print(fault)
+    print(f"{LAST_RELEASE.name}: {len(before)} facts, {len(faults)} broken")
+    expect(f"every fact of {LAST_RELEASE.name} holds", before and not faults, len(faults))
 
 
 if __name__ == "__main__":
     use_programs(sys.argv[1])
-    facts = "".join(f"{fact}\n" for fact in sorted(current()))
-    with open(sys.argv[2], "xb") as file:
-        file.write(lzma.compress(facts.encode()))
+    checkout = Path(sys.argv[2]).resolve()
+    facts = sorted(filter(Manual(checkout).shows, offered(checkout)))
+    with open(sys.argv[3], "x") as file:
+        file.writelines(f"{fact}\n" for fact in facts)

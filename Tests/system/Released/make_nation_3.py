@@ -68,24 +68,26 @@ from nation_3_steps import (
 from nation_answers import ask
 from nation_steps import bank_pays, chain_of, ends, reaches, settle
 
-COMMIT = NATION_3_RELEASE.name
 REGIONS = {"hainan": "460000", "beijing": "110000"}
 PROFILE = {"format": "cmb", "BUSCOD": "N03020", "BUSMOD": "00001", "TRSTYP": "BYTF", "BBKNBR": "75"}
 
 claims = story.setdefault("claims", {})
 
 
-def create():
+def write_inputs(commit):
     for folder in "in", "answers", "proofs", "bank", "backups", "callers":
         Path(folder).mkdir()
     with tempfile.NamedTemporaryFile() as file:
-        output("git", "-C", ROOT, "archive", "-o", file.name, f"{COMMIT}:clients")
+        output("git", "-C", ROOT, "archive", "-o", file.name, f"{commit}:clients")
         output("tar", "-xf", file.name, "-C", "callers", "python", "javascript")
-    write("in/nation.json", output("git", "-C", ROOT, "show", f"{COMMIT}:network/nation.json"))
+    write("in/nation.json", output("git", "-C", ROOT, "show", f"{commit}:network/nation.json"))
     # The packets of flows then wait for 183 days.
     channels = [one | {"maxTimeoutHours": 8784} for one in read_json("in/nation.json")["channels"]]
     edit_json("in/nation.json", channels=channels)
     write_all()
+
+
+def create():
     must("network create --manifest in/nation.json --dir nation --base-port 22100")
     home = Path("nation/beijing/desk-insurance")
     for post in ".", *read_json(home / "desk.json")["posts"]:
@@ -346,7 +348,7 @@ def pack(archive):
     output("tar", "--sort=name", "--sparse", *anonymous, "-cJf", archive, *sorted(os.listdir()))
 
 
-STEPS = [
+WITH_ROUTERS = [
     create,
     keep_logins,
     start,
@@ -358,29 +360,35 @@ STEPS = [
     reverse_invoices,
     month_and_clearing,
     desk_states,
-    papers_without_routers,
-    record_desks,
-    record_ledgers,
-    record_files,
 ]
+RECORDING = [record_desks, record_ledgers, record_files]
 
 
-def main(archive):
+def make(commit, steps):
+    """Takes the steps in an empty folder, and packs that."""
+    use_programs(sys.argv[1])
+    archive = Path(sys.argv[2]).resolve()
     if archive.exists():
         sys.exit(f"{archive} exists: an archive is never written again")
-    if COMMIT[:7] not in must("--version"):
-        sys.exit(f"these are not the programs of {COMMIT}")
+    if not is_built_from(commit):
+        sys.exit(f"these are not the programs of {commit}")
     threading.Thread(target=webhook.serve_signed, daemon=True).start()
-    with postgresql.server([DATABASE]):
-        for step in STEPS:
-            print(step.__name__, flush=True)
-            step()
-    pack(archive)
+    with tempfile.TemporaryDirectory() as work:
+        os.chdir(work)
+        write_inputs(commit)
+        with postgresql.server([DATABASE]):
+            for step in steps:
+                print(step.__name__, flush=True)
+                step()
+        pack(archive)
+
+
+def is_built_from(commit):
+    """Another commit serves if it has the same sources."""
+    built = re.search(r"commit (\w+)", must("--version"))[1]
+    sources = ["Sources", "contracts", "Package.swift"]
+    return not output("git", "-C", ROOT, "diff", "--name-only", built, commit, "--", *sources)
 
 
 if __name__ == "__main__":
-    use_programs(sys.argv[1])
-    new_archive = Path(sys.argv[2]).resolve()
-    with tempfile.TemporaryDirectory() as work:
-        os.chdir(work)
-        main(new_archive)
+    make(NATION_3_RELEASE.name, [*WITH_ROUTERS, papers_without_routers, *RECORDING])

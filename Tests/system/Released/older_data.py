@@ -20,7 +20,7 @@ def posted():
 
 
 def check():
-    must(f"network create --dir net --manifest {ROOT}/network/reimbursement.json")
+    must(f"network create --dir net --manifest {ROOT}/genesis/reimbursement.json")
     must("network start --dir net")
     must(f"invoice import {next(ROOT.glob('Tests/Fixtures/invoices/0011-*'))} --dir net/finance")
     must(f"invoice request --from 0 {TO_FINANCE}")

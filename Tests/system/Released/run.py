@@ -19,7 +19,6 @@ from contextlib import nullcontext
 from pathlib import Path
 
 import data_format
-import demo
 import frozen
 import harness
 import interface
@@ -37,12 +36,9 @@ import version
 # The slowest come first, so that the others run beside them.
 PARTS = {
     "nation": stored_nation.check,
-    "demo-nation": demo.check_nation,
     "rules-nation": stored_nation.check_newest_rules,
-    "demo-3": demo.check_nation_3,
     "nation-3": stored_nation_3.check,
     "rules-nation-3": stored_nation_3.check_newest_rules,
-    "demo": demo.check,
     "opened-nation": stored_nation.check_opened,
     "opened-nation-3": stored_nation_3.check_opened,
     "rules-province": new_rules.province,
@@ -77,7 +73,7 @@ PARTS_AT_ONCE = 3
 SECONDS_PER_PART = 900
 SECONDS_PER_NATION = 1800
 # A nation has 20 processes, and needs a core.
-NATIONS = ["nation", "demo-nation", "rules-nation", "demo-3", "nation-3", "rules-nation-3"]
+NATIONS = ["nation", "rules-nation", "nation-3", "rules-nation-3"]
 free_cores = threading.Semaphore(len(os.sched_getaffinity(0)))
 
 

@@ -14,14 +14,14 @@ LIST = f"{RELEASE.relative_to(ROOT)}/SHA256SUMS"
 FIXTURES = [
     "Tests/Fixtures/releases/c3bef3d/chains.tar.xz",
     "Tests/Fixtures/releases/c3bef3d/desks.tar.xz",
-    "Tests/Fixtures/releases/c3bef3d/interface.txt.xz",
     "Tests/Fixtures/releases/36038563/nation.tar.xz",
     "Tests/Fixtures/releases/7b7eea7b/nation.tar.xz",
+    "Tests/Fixtures/releases/4491669e/nation.tar.xz",
+    "Tests/Fixtures/ledgers/rules-4.jsonl",
     "Tests/Fixtures/fuzz/arguments/golden-settlement-reserve",
     "Tests/Fixtures/ledgers/0.2.0-sm/data/000044.sst",
     "Tests/Fixtures/fuzz/arguments/golden-governance-vote",
     "docs/vectors/sm.json",
-    "network/three-chains.json",
 ]
 
 
@@ -60,9 +60,7 @@ def altered_fixtures():
 
 def renamed_flag():
     """ArgumentParser derives a flag from its property's name, which is altered in a copy."""
-    before = {
-        fact for fact in interface.released(RELEASE) if fact.startswith("command yilian-node ")
-    }
+    before = {fact for fact in interface.released() if fact.startswith("command yilian-node ")}
     renamed = Path("yilian-node").resolve()
     original = program("yilian-node")
     renamed.write_bytes(original.read_bytes().replace(b"home\0", b"base\0"))

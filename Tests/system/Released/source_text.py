@@ -10,28 +10,6 @@ def without_comments(text):
     return re.sub(pattern, lambda found: "" if found[0][0] == "/" else '""', text)
 
 
-def split(text):
-    """Splits at the commas that are in no brackets."""
-    parts, depth = [""], 0
-    for character in re.sub(r"[-=]>", "  ", text):
-        depth += (character in "([{<") - (character in ")]}>")
-        if character == "," and depth == 0:
-            parts.append("")
-        else:
-            parts[-1] += character
-    return [" ".join(part.split()) for part in parts if part.strip()]
-
-
-def bracketed(text, start):
-    """What stands between the bracket at `start` and its partner."""
-    depth = 0
-    for end in range(start, len(text)):
-        depth += (text[end] == "(") - (text[end] == ")")
-        if depth == 0:
-            return text[start + 1 : end]
-    return ""
-
-
 def scoped(text, types, members):
     """Yields each type and each direct member of a type, with the types around it."""
     scope, named = [], None
