@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>yilian</groupId>
   <artifactId>yilian</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <description>Verifies the proofs of a Yilian ledger, and calls a member's desk.</description>
   <properties>
     <maven.compiler.source>17</maven.compiler.source>
