@@ -294,7 +294,8 @@ let desk = area(
   [
     .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
     .systemLibrary(name: "CPostgreSQL", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
-    .target(name: "Projection", dependencies: ["CSQLite", "CPostgreSQL", "Waiting"]),
+    .target(
+      name: "Projection", dependencies: ["CSQLite", "CPostgreSQL", "NetworkLayout", "Waiting"]),
     .target(name: "CWorkbench", exclude: ["files"]),
     .target(
       name: "Desk",
@@ -340,7 +341,7 @@ let relay = area(
     .target(
       name: "RESTGateway",
       dependencies: [
-        "GatewayKit", "OutboundHTTP", "LedgerModel", "Wire", "Cryptography",
+        "GatewayKit", "OutboundHTTP", "NetworkLayout", "LedgerModel", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),

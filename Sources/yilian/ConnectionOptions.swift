@@ -177,6 +177,7 @@ struct NodeAddress {
   let url: String
   fileprivate let certificate: String?
   fileprivate var authorities: String?
+  fileprivate var protectedHosts: [String] = []
 
   /// A node anywhere, whose certificate an authority has signed.
   /// - Parameter authorities: A PEM file of those to trust instead of the system's.
@@ -190,12 +191,14 @@ struct NodeAddress {
   init(_ node: LocalNode) {
     url = node.url
     certificate = node.certificate
+    protectedHosts = node.protectedHosts
   }
 
-  func connection(timeout: Duration = .seconds(30)) throws(ClientFault) -> NodeConnection {
+  /// A connection for the node's health and status, which may be asked in the clear.
+  func healthConnection(timeout: Duration) throws(ClientFault) -> NodeConnection {
     try NodeConnection(
       url: url, trustRoots: authorities, ownCertificates: certificate.map { [$0] } ?? [],
-      timeout: timeout)
+      protectedHosts: [ProtectedHosts.host(of: url)], timeout: timeout)
   }
 }
 
@@ -208,7 +211,8 @@ extension NodeAddress {
     let genesis = try Genesis(file: document)
     guard let node = nodes.first else { throw Failure.usage("\(document.path): no node is named") }
     let first = try NodeConnection(
-      url: node.url, trustRoots: node.authorities, ownCertificates: nodes.compactMap(\.certificate))
+      url: node.url, trustRoots: node.authorities, ownCertificates: nodes.compactMap(\.certificate),
+      protectedHosts: nodes.flatMap(\.protectedHosts))
     do {
       let others = try nodes.dropFirst().map { try first.sibling(url: $0.url) }
       let ledger = RemoteLedger(

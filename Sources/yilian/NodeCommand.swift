@@ -112,6 +112,7 @@ extension NodeCommand {
           passphrase, to: home.appending(path: configuration.passphrase), isSecret: true)
         try configuration.write(home: home)
         Terminal.print("created \(dir)")
+        if let reason = configuration.confinement { Terminal.print(Words(finished: reason)) }
         Terminal.print("start it with: \(StartHint.command(home: dir))")
       } catch {
         throw Failure(error)

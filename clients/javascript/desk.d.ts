@@ -34,6 +34,11 @@ export interface Options {
   description?: object;
   /** Its province completes a bare number; by default the description's region. */
   region?: string;
+  /**
+   * Hosts that a proxy or a private line protects. Beyond loopback, `http://` to any other host
+   * throws a `RangeError`.
+   */
+  protectedHosts?: string[];
 }
 
 /** The fields that each method of `routes` takes, such as `Fields['claimMake']`. */

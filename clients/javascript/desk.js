@@ -1,6 +1,6 @@
 // A client of a desk (docs/guides/desk.md). desk.d.ts documents the interface.
 
-import { ask, lines, Refused, send, Unanswered } from './desk/connection.js';
+import { ask, checkAddress, lines, Refused, send, Unanswered } from './desk/connection.js';
 import { agrees, readValue } from './desk/description.js';
 import { Routes } from './desk/Generated/routes.js';
 import { completed } from './desk/keys.js';
@@ -36,7 +36,9 @@ export class Desk {
   #region;
   #logSize = 0n;
 
-  constructor(url, token, verifier, { ageMaxSeconds = 300, description, region } = {}) {
+  constructor(url, token, verifier, options = {}) {
+    const { ageMaxSeconds = 300, description, region, protectedHosts = [] } = options;
+    checkAddress(url, protectedHosts);
     const [root, bearer] = [`${url.replace(/\/$/, '')}/v1/`, { Authorization: `Bearer ${token}` }];
     this.#ask = (route, body = null, headers) => ask(root + route, body, { ...bearer, ...headers });
     this.routes = new Routes(caller(root, bearer));

@@ -148,6 +148,17 @@ groups:
           remedy: "Check the disk. The log says whether the data must be fetched again."
           remedy_zh: "检查磁盘。日志会说明是否需要重新同步数据（维护手册第 4.2 节）。"
 
+      - alert: YilianHistoryMissing
+        expr: yilian_held_from_height > 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks the history before block {{ $value | printf \"%.0f\" }}"
+          summary_zh: "{{ $labels.instance }} 缺少区块 {{ $value | printf \"%.0f\" }} 之前的历史"
+          description: "The node began from a snapshot, or runs without its archive. It votes, but has no older file, trail or receipt."
+          description_zh: "节点从快照启动，或未挂接其归档。它照常投票，但没有更早的文件、轨迹和回执。"
+          remedy: "Restore a backup that begins at block 1, with `yilian node restore`. If a peer has the history, you can instead stop the node, move its data directory away, and start it."
+          remedy_zh: "用 `yilian node restore` 恢复从区块 1 开始的备份。若其他节点有完整历史，也可以停止节点、移走数据目录后再启动。"
+
       - alert: YilianBucketFails
         expr: increase(yilian_bucket_failures_total[5m]) > 0
         for: 10m
@@ -205,6 +216,17 @@ groups:
           description_zh: "TLS 证书有效期不足 3 天或已过期。过期后客户端会拒绝连接。"
           remedy: "Replace the certificate and its key today, and send SIGHUP."
           remedy_zh: "当天替换证书和私钥文件，再发送 SIGHUP（维护手册第 4.5 节）。"
+
+      - alert: YilianAPIConfined
+        expr: yilian_api_confined == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} serves clients on loopback only"
+          summary_zh: "{{ $labels.instance }} 只在回环地址上服务客户端"
+          description: "Its `apiHost` would carry records in the clear. The node votes, but no other machine can use it."
+          description_zh: "其 `apiHost` 会以明文传输记录。节点照常投票，但其他主机无法使用它。"
+          remedy: "Name `tlsCertificate` and `tlsKey` in `node.json`, or list the host in `protectedHosts` if a proxy or a private line protects it. Then restart the node."
+          remedy_zh: "在 `node.json` 中指定 `tlsCertificate` 和 `tlsKey`；若有代理或专线保护，也可把该地址列入 `protectedHosts`。然后重启节点。"
 
       - alert: YilianConfigurationNotApplied
         expr: yilian_configuration_valid == 0 or yilian_configuration_restart_needed == 1

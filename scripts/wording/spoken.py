@@ -11,7 +11,7 @@ FUNCTIONS = {"ValidationError", "Code", "Self", "malformedPart", "Objection", "C
 SPEAKERS = set(
     """description words wordsForOperators why doing waitsFor votes names seconds lastResort
     notRegistered standstill sharedKeys clockFault damageInWords replaceData overdue
-    certificateFault mixedVersions""".split()
+    certificateFault mixedVersions confinement missingHistory missingBlockInWords""".split()
 )
 
 WORDS_NAME = re.compile(r"\b(?:(\w+) )?(\w+): [^=:,{()]*(?:\([^)]*\) -> )?\bWords\b")

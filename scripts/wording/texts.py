@@ -19,7 +19,7 @@ LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
     Sources/node/NodeAssembly Sources/node/NodeAPI Sources/node/NodeCore/NodeCoreFault+Words.swift
     Sources/node/NodeCore/Overview.swift Sources/node/NodeCore/Joining.swift
     Sources/node/NodeCore/Abstention.swift Sources/node/NodeCore/NodeCore+Inspection.swift
-    Sources/node/NodeCore/NodeCore+Signing.swift
+    Sources/node/NodeCore/NodeCore+Signing.swift Sources/node/NodeCore/NodeCore+History.swift
     Sources/foundation/Cryptography Sources/runtime/NetworkLayout Sources/foundation/Listening
     Sources/runtime/Buckets Sources/runtime/BackupStore Sources/node/BucketArchives
     Sources/node/Backup Sources/node/Succession Sources/desk Sources/documents/Layout

@@ -2,6 +2,7 @@ public import AsyncHTTPClient
 public import LedgerModel
 internal import NIOCore
 internal import NIOHTTP1
+internal import NetworkLayout
 internal import OutboundHTTP
 internal import SwiftProtobuf
 internal import Wire
@@ -23,6 +24,7 @@ public struct NodeConnection: Sendable {
   public private(set) var url: String
   let timeout: Duration
   private let client: WebClient
+  private let protected: ProtectedHosts
   /// Who asks, on which chain; without it a stranger.
   private var asker: (asker: Asker, genesis: Genesis)?
   private var responder: Responder?
@@ -45,12 +47,15 @@ public struct NodeConnection: Sendable {
   ///     the variable `SSL_CERT_FILE` may name one.
   ///   - ownCertificates: PEM files with certificates that are trusted besides the authorities.
   ///     A node that presents one of them as its own need not be named by it; any other must be.
+  ///   - protectedHosts: Hosts that may be asked over `http://`, because a proxy or a private line
+  ///     protects them. Loopback and those of the variable `YILIAN_PROTECTED_HOSTS` always may.
   ///   - timeout: Bounds each call from its start to the last byte of its answer.
   ///   - connections: How many may be open at once; further calls wait their turn.
-  /// - Throws: `ClientFault.unreachable` if the address or the file cannot be used.
+  /// - Throws: `ClientFault.unreachable` if the address or the file cannot be used, and
+  ///   `ClientFault.refused` if records would travel in the clear.
   public init(
     url: String, trustRoots: String? = nil, ownCertificates: [String] = [],
-    timeout: Duration = .seconds(30), connections: Int = 8
+    protectedHosts: [String] = [], timeout: Duration = .seconds(30), connections: Int = 8
   ) throws(ClientFault) {
     var trust: ServerTrust
     do throws(ServerTrust.Unreadable) {
@@ -59,7 +64,8 @@ public struct NodeConnection: Sendable {
     } catch {
       throw .unreachable(url: url, reason: "\(error.path): \(error.reason)")
     }
-    self.url = try Self.checked(url)
+    protected = ProtectedHosts(environmentAnd: protectedHosts)
+    self.url = try Self.checked(url, protected)
     self.timeout = timeout
     client = WebClient(
       trust: trust, timeout: timeout, silence: max(timeout, Self.silence), connections: connections)
@@ -71,11 +77,18 @@ public struct NodeConnection: Sendable {
   /// its write timeout above 30 s, for which a stream may be silent.
   /// - Throws: `ClientFault.unreachable` if the address cannot be used.
   public init(
-    url: String, client: HTTPClient, timeout: Duration = .seconds(30)
+    url: String, client: HTTPClient, protectedHosts: [String] = [],
+    timeout: Duration = .seconds(30)
   ) throws(ClientFault) {
-    self.url = try Self.checked(url)
+    protected = ProtectedHosts(environmentAnd: protectedHosts)
+    self.url = try Self.checked(url, protected)
     self.timeout = timeout
     self.client = WebClient(borrowing: client)
+  }
+
+  /// A connection for a program's health and status, which may be asked in the clear.
+  package init(healthAt url: String, timeout: Duration) throws(ClientFault) {
+    try self.init(url: url, protectedHosts: [ProtectedHosts.host(of: url)], timeout: timeout)
   }
 
   /// A connection to a chain in memory: questions reach no socket.
@@ -83,6 +96,7 @@ public struct NodeConnection: Sendable {
     url = "memory"
     timeout = .zero
     client = Self.unusedClient
+    protected = ProtectedHosts([])
     self.responder = responder
   }
 
@@ -90,7 +104,7 @@ public struct NodeConnection: Sendable {
   /// - Throws: `ClientFault.unreachable` if the address cannot be used.
   public func sibling(url: String) throws(ClientFault) -> NodeConnection {
     var sibling = self
-    sibling.url = try Self.checked(url)
+    sibling.url = try Self.checked(url, protected)
     return sibling
   }
 
@@ -104,12 +118,21 @@ public struct NodeConnection: Sendable {
   /// Ends all connections; calls in progress fail.
   public func close() async { await client.close() }
 
-  private static func checked(_ url: String) throws(ClientFault) -> String {
+  private static func checked(
+    _ url: String, _ protected: ProtectedHosts
+  ) throws(ClientFault) -> String {
     let host = ["http://", "https://"].compactMap { scheme in
       url.hasPrefix(scheme) ? url.dropFirst(scheme.count) : nil
     }.first
     guard let host, !host.isEmpty, !host.contains("/"), !host.contains("?") else {
       throw .unreachable(url: url, reason: "not of the form http://host:port or https://host:port")
+    }
+    guard protected.allow(url) else {
+      throw .refused(
+        ProblemReport(
+          code: "connection.not_encrypted", status: 400, field: "url", value: url,
+          remedy: "use https://, or list the host in YILIAN_PROTECTED_HOSTS if a proxy or a "
+            + "private line protects it", retryAfter: nil))
     }
     return url
   }

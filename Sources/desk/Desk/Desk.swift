@@ -86,6 +86,7 @@ public final class Desk: Service {
     invoices = InvoiceParser(
       dialects: try (configuration.dialects ?? []).map { try Dialect(file: home.resolving($0)) })
     for hook in configuration.webhooks ?? [] { try hook.check(home: home) }
+    try configuration.checkAddresses(home: home)
     do { try configuration.rules.check() } catch {
       throw LayoutFault.malformed(path: "rules.\(error.field)", reason: error.remedy)
     }
@@ -111,9 +112,6 @@ public final class Desk: Service {
     self.identity = identity
     let (database, schema) = try configuration.projection(
       of: identity.member, home: home, inheriting: bureau?.postgresql)
-    if schema == nil, database.isUnverified {
-      logger.warning("PostgreSQL is not authenticated: add sslmode=verify-full to 'postgresql'")
-    }
     projection = try Projection(
       database, source: "\(genesis.lineageID.hex):\(identity.member)",
       tables: Self.projectedTables, inSchema: schema)
@@ -122,7 +120,8 @@ public final class Desk: Service {
     attempts = Attempts(state)
     let first = try NodeConnection(
       url: configuration.nodes[0],
-      ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path })
+      ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path },
+      protectedHosts: configuration.protectedHosts ?? [])
     var freshness = Freshness(maxAgeMs: 300_000, nowMs: nowMs)
     freshness.takesNodeTime = true
     let nodes = RemoteLedger(

@@ -34,14 +34,13 @@ final class PostgreSQLConnection: Connection {
   private var patience: Duration = Access.searching.statementTime
 
   init(_ connection: String) throws(ProjectionFault) {
-    let options = Self.defaults + [("dbname", connection)]
-    let keys = options.map { UnsafePointer<CChar>(strdup($0.0)) }
-    let values = options.map { UnsafePointer<CChar>(strdup($0.1)) }
-    defer { for copy in keys + values { free(UnsafeMutablePointer(mutating: copy)) } }
-    handle = PQconnectdbParams(keys + [nil], values + [nil], 1)
+    let parsed = ConnectionString(connection)
+    var parameters = Self.defaults + [("dbname", connection)]
+    if let mode = parsed?.impliedMode { parameters.append(("sslmode", mode)) }
+    handle = ConnectionString.withParameters(parameters) { PQconnectdbParams($0, $1, 1) }
     guard PQstatus(handle) == CONNECTION_OK, PQsetnonblocking(handle, 1) == 0 else {
       let message = String(cString: PQerrorMessage(handle))
-      throw ConnectionString(connection)?.fault(ofLogin: message) ?? .malformed
+      throw parsed?.fault(ofLogin: message) ?? .malformed
     }
     PQsetNoticeProcessor(handle, { _, _ in }, nil)
   }

@@ -54,6 +54,14 @@ final class AllowedPeers: Sendable {
     }
   }
 
+  /// The configured peers whose keys are known.
+  var dialled: Set<PeerID> {
+    keys.withLock { keys in
+      let known = keys.configured.compactMap { $0.key ?? keys.registered[$0.name] }
+      return Set(known.map { PeerID(key: $0.bytes) })
+    }
+  }
+
   /// What operators call a peer: its registered name, or else its key.
   func name(of peer: Overview.Peer) -> String {
     guard peer.name.isEmpty else { return peer.name }

@@ -43,6 +43,9 @@ extension LedgerService {
     page.gauge(
       "yilian_configuration_restart_needed", "1 if changed fields wait for a restart.",
       configuration.needsRestart)
+    page.gauge(
+      "yilian_api_confined", "1 if clients are served on loopback only, for lack of TLS.",
+      confinement != nil)
     page.addBackup(seconds: configuration.backup?.seconds)
     if let expiry = configuration.certificateExpiry {
       page.gauge(
@@ -91,15 +94,6 @@ extension LedgerService {
     page.counter(
       "yilian_stage_cpu_seconds_total", "CPU time by stage.",
       nanoseconds.mapValues { Duration.nanoseconds($0) }.samples(by: "stage"))
-    page.counter(
-      "yilian_stage_cpu_nanoseconds_total", "Legacy form of yilian_stage_cpu_seconds_total.",
-      nanoseconds.samples(by: "stage"))
-    page.counter(
-      "yilian_cpu_milliseconds_total", "Legacy form of process_cpu_seconds_total.",
-      ProcessUsage.cpuMs)
-    page.gauge(
-      "yilian_resident_bytes", "Legacy name of process_resident_memory_bytes.",
-      ProcessUsage.residentBytes)
   }
 
   private func addStore(_ status: WireStatusResponse, to page: inout Exposition) {
@@ -107,7 +101,9 @@ extension LedgerService {
     page.gauge(
       "yilian_disk_free_bytes", "Bytes free on the database's device; below 1 GiB writing ends.",
       status.diskFreeBytes)
-    page.gauge("yilian_held_from_height", "Oldest block whose content is here.", status.heldFrom)
+    page.gauge(
+      "yilian_held_from_height", "Oldest block whose content is here; above 1, history is missing.",
+      status.heldFrom)
     page.gauge("yilian_archived_height", "Newest block in the archive.", status.archivedTo)
     page.counter(
       "yilian_bucket_failures_total", "Failed reads and writes of the archive's bucket.",
@@ -128,8 +124,6 @@ extension LedgerService {
     page.gauge(
       "yilian_view_age_seconds", "Time in the current view.",
       Duration.milliseconds(overview.viewAgeMs))
-    page.gauge(
-      "yilian_view_age_milliseconds", "Legacy form of yilian_view_age_seconds.", overview.viewAgeMs)
     page.gauge("yilian_quorum", "Votes that make a certificate.", overview.quorum)
     page.gauge(
       "yilian_validators_reachable", "Validators linked, this one counted.", overview.reachable)

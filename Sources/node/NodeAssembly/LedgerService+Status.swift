@@ -98,7 +98,7 @@ extension LedgerService {
     return [
       doing(count: count, newestMs: newestMs), sharedKeys, overview?.abstention, overview?.damage,
       clockFault(overview?.clockBehindMs ?? 0), proposedRules.words(atMs: newestMs),
-      certificateFault, mixedVersions,
+      certificateFault, confinement, missingHistory, mixedVersions,
     ].compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: "; ")
   }
 
@@ -116,6 +116,13 @@ extension LedgerService {
     return days < 0
       ? "the certificate has expired: replace it and send SIGHUP"
       : "the certificate expires within \(days + 1) days: replace it and send SIGHUP"
+  }
+
+  private var missingHistory: String? {
+    let height = ledger.heldFrom
+    guard height > 1 else { return nil }
+    return "this node lacks the history before block \(height): restore a backup that has it with "
+      + "'yilian node restore', or rebuild the node while a peer has it"
   }
 
   private var mixedVersions: String? {
@@ -149,6 +156,7 @@ extension LedgerService {
     let ageSeconds = (max(clock(), newestMs) - newestMs) / 1_000
     if let overview = watch.overview {
       if !overview.joining.isEmpty { return overview.joining }
+      if !overview.missingBlock.isEmpty { return overview.missingBlock }
       if let height = overview.catchingUpTo {
         return "catching up: height \(overview.height) of \(height)"
       }

@@ -40,6 +40,8 @@ struct LedgerService: NodeService {
   /// Whether this node's own key is one that others link.
   let isRegistered: @Sendable () -> Bool
   let name: String
+  /// Why clients are served on loopback only, against `apiHost`; `nil` if they are not.
+  let confinement: String?
   let failure: Failure
   let clock: @Sendable () -> UInt64
   let gaps: LogGaps = LogGaps()

@@ -74,6 +74,9 @@ public final class Node: Service {
     }
     let parts = try NodeParts(home: home, logger: logger)
     setLogLevel(parts.configuration.level)
+    if let reason = parts.configuration.confinement {
+      logger.error("client API confined to loopback", metadata: ["reason": "\(reason)"])
+    }
     if !parts.isValidator {
       logger.notice(
         "this key is not a validator's: the node follows as an observer, if the chain registers it",
@@ -150,7 +153,7 @@ public final class Node: Service {
       batchBytes: 2 * parts.configuration.poolBytes,
       // One more than can run: a core does not wait for the ordering thread then.
       checksAtOnce: ProcessInfo.processInfo.activeProcessorCount + 1,
-      snapshotDistance: parts.snapshotDistance)
+      dialledPeers: allowed.dialled)
     ordering = { [execution, links] in
       let core: NodeCore
       do throws(NodeCoreFault) {
@@ -194,7 +197,8 @@ public final class Node: Service {
       mailbox: mailbox, watch: watch, proven: proven, logged: logged, workers: workers,
       stages: stages, links: links, proposedRules: proposedRules, allowed: allowed,
       isRegistered: isRegistered,
-      name: parts.configuration.name, failure: failure,
+      name: parts.configuration.name, confinement: parts.configuration.confinement,
+      failure: failure,
       clock: { Clock.now().wallMs }, reader: Reader(stranger: ledger))
     do {
       api = try APIServer(
@@ -228,15 +232,18 @@ public final class Node: Service {
 
   /// Reads the files of a home as a start would, without writing its data or taking its ports.
   /// - Throws: `NodeFault` that says what is wrong and where.
-  /// - Returns: What the operator should know before the next start, if anything.
+  /// - Returns: What the operator should know before the next start.
   @discardableResult
-  public static func check(home: URL) throws(NodeFault) -> String? {
+  public static func check(home: URL) throws(NodeFault) -> [String] {
     let (configuration, genesis, _, _) = try NodeParts.read(home)
     _ = try Reloadable(home: home, suite: genesis.suite)
     _ = try NodeParts.bucket(configuration, home: home)
-    guard try NodeParts.checkFormat(configuration, home: home) else { return nil }
-    return "the next start migrates the data directory from format 1 to format 2. "
+    let notes = [configuration.confinement].compactMap(\.self)
+    guard try NodeParts.checkFormat(configuration, home: home) else { return notes }
+    let migration =
+      "the next start migrates the data directory from format 1 to format 2. "
       + IndexNotice.noWayBack
+    return notes + [migration]
   }
 
   /// Applies what can be reloaded of `node.json` and the certificate, and logs the outcome.

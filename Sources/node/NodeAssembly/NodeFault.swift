@@ -54,8 +54,7 @@ extension NodeFault {
   static let replaceData: String =
     "move the data directory away and start the node without one: it fetches everything from the "
     + "other nodes, and votes again once that contradicts nothing. Do not put an older copy back. "
-    + "If there is no other node, keep the directory: only its newest copy can replace it. "
-    + "Set snapshotDistance to 0 in node.json first, or the node leaves the old history to others"
+    + "If there is no other node, keep the directory: only its newest copy can replace it"
 }
 
 extension LedgerFault {

@@ -182,7 +182,7 @@ struct NodeParts {
     _ configuration: NodeConfiguration
   ) -> (api: ListeningAddress, links: ListeningAddress) {
     (
-      ListeningAddress(host: configuration.apiHost, port: configuration.apiPort),
+      ListeningAddress(host: configuration.servedHost, port: configuration.apiPort),
       ListeningAddress(host: configuration.linkHost, port: configuration.linkPort)
     )
   }
@@ -192,12 +192,6 @@ struct NodeParts {
     configuration.operatorPort.map {
       ListeningAddress(host: configuration.operatorHost ?? "127.0.0.1", port: $0)
     }
-  }
-
-  /// Blocks from which on this node, if it has none, takes over a state instead of executing them.
-  var snapshotDistance: UInt64 {
-    let distance = configuration.snapshotDistance ?? 1_000
-    return distance == 0 ? .max : UInt64(distance)
   }
 
   /// How peers know this node.
@@ -224,7 +218,7 @@ struct NodeParts {
   /// - Parameter connections: Those for which the process may open files.
   func apiConfiguration(connections: Int) -> APIConfiguration {
     var api = APIConfiguration(
-      host: configuration.apiHost, port: configuration.apiPort,
+      host: configuration.servedHost, port: configuration.apiPort,
       hostNames: configuration.hostNames ?? [])
     api.limits.connections = connections
     api.limits.eventStreams = configuration.eventStreams ?? api.limits.eventStreams

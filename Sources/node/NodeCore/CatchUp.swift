@@ -22,6 +22,9 @@ struct CatchUp {
 
   func isAsked(_ peer: PeerID) -> Bool { requests.contains { $0.peer == peer } }
 
+  /// The first block that a peer is asked for.
+  func height(askedOf peer: PeerID) -> UInt64? { requests.first { $0.peer == peer }?.from }
+
   /// When time alone may bring about another request.
   var dueMs: [UInt64] {
     requests.flatMap { $0.isJudged ? [] : [$0.patienceMs, $0.deadlineMs] }

@@ -154,8 +154,11 @@ extension NodeCore {
     guard best > height else { return }
     let isFarBehind = best > height + Bound.blocksBehind
     guard replica == nil || lacksFinalBlocks || isFarBehind || isStuck else { return }
+    // The only peer that has the block may also be the one that is furthest ahead.
+    let highest = search.isMissed(height + 1) ? .max : best
     let ahead = told.filter {
-      height < $0.height && $0.height <= best && $0.peer != inspection.peers.request?.peer
+      height < $0.height && $0.height <= highest && $0.peer != inspection.peers.request?.peer
+        && !isDeadEnd($0.peer, executedHeight: $0.height, agreedHeight: agreed)
     }
     if let peer = catchUp.next(
       from: height + 1, peers: ahead, nowMs: now.steadyMs,
@@ -178,9 +181,8 @@ extension NodeCore {
   ) throws(NodeCoreFault) {
     switch result {
     case .failure(let fault):
-      // Nothing yet proves the newest block of an honest peer.
       if fault == .empty {
-        catchUp.fail(peer, .nothingYet, nowMs: now.steadyMs)
+        answeredWithoutBlocks(peer)
       } else {
         actions.append(.note(.refused(peer, reason: "catch-up: \(fault)")))
         catchUp.fail(peer, nowMs: now.steadyMs)

@@ -2,12 +2,12 @@ internal import Consensus
 internal import LedgerModel
 internal import LedgerStore
 
-// N10: a node without blocks takes over the newest state from its peers, instead of executing all
-// that led to it, and goes on from there with them.
+// N10: a node that no peer can give the first block takes over the newest state, and goes on from
+// there with its peers.
 extension NodeCore {
   /// Asks peers for what is missing, each for something else.
   mutating func join() throws(NodeCoreFault) {
-    guard joining != nil || isWorthJoining else { return }
+    if joining == nil, !needsSnapshot() { return }
     var joining = joining ?? Joining()
     self.joining = joining
     guard !joining.isEnding else { return }
@@ -16,8 +16,8 @@ extension NodeCore {
     // What is being judged may be a state: once it is in the store, blocks are of no use.
     if !peers.isEmpty, !joining.isJudging, joining.without.isSuperset(of: peers.keys) {
       if joining.snapshot == nil, !hasBegunJoining {
-        // Nobody has a state to give: then blocks.
-        joinsBySnapshot = false
+        // Nobody has a state to give: the search for blocks begins again.
+        search.forgetLacks()
         self.joining = nil
         return
       }
@@ -50,12 +50,6 @@ extension NodeCore {
 
   /// Whether parts of a state are in the store already: then blocks cannot be executed any more.
   private var hasBegunJoining: Bool { (try? ledger.snapshotBegun()) != nil }
-
-  /// Whether this node has nothing, and the others so much that executing it all would take long.
-  private var isWorthJoining: Bool {
-    joinsBySnapshot && finalised == nil && bytesInExecution.isEmpty
-      && toldByMost(\.executedHeight) >= settings.snapshotDistance
-  }
 
   /// Has an answer to a request of this node judged.
   mutating func joinWith(_ answer: [UInt8], isPart: Bool, from peer: PeerID) {

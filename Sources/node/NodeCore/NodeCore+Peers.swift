@@ -60,6 +60,7 @@ extension NodeCore {
   mutating func linkDown(_ peer: PeerID) {
     links[peer] = nil
     clocks.forget(peer)
+    search.lose(peer)
     // Only a validator is missed.
     if isValidator(peer) {
       lostAtMs[peer] = now.steadyMs
@@ -130,6 +131,7 @@ extension NodeCore {
       links[peer]?.status = status
       links[peer]?.statusAtMs = now.steadyMs
       abstention?.hear(status, from: peer)
+      if finalised == nil { search.hear(peer, executedHeight: status.executedHeight) }
     case .clockRequest(let askedMs):
       if mayAsk(peer) { send(.clock(askedMs: askedMs, wallMs: now.wallMs), to: [peer]) }
     case .clock(let askedMs, let wallMs):

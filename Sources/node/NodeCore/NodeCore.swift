@@ -20,7 +20,7 @@ public import LedgerStore
 /// - N7. Stored blocks are looked through for damage, and damaged ones fetched from peers.
 /// - N8. A node that may have forgotten its votes votes only in views above those.
 /// - N9. A lie of a validator that this node can prove is reported to the ledger.
-/// - N10. A node without blocks takes over the newest state, and goes on from there.
+/// - N10. A node executes every block. It takes a snapshot only if no peer has the first one.
 /// - N11. Certificates and requests for batches wait a moment, in which most become needless.
 ///
 /// - Source: docs/spec/17-peers.md.
@@ -244,8 +244,7 @@ public struct NodeCore {
   var catchUp = CatchUp()
   /// Set while this node takes over a state.
   var joining: Joining?
-  /// Whether that may still be better than executing every block.
-  var joinsBySnapshot = true
+  var search: BlockSearch
   var inspection: InspectionState
   /// Set while this node may have forgotten votes of its own.
   var abstention: Abstention?
@@ -311,6 +310,7 @@ public struct NodeCore {
     self.intake = intake
     self.settings = settings
     networkDelayMs = settings.networkDelayMs
+    search = BlockSearch(patienceMs: settings.historyPatienceMs)
     held = HeldBatches(bytes: settings.batchBytes)
     waiting = CheckQueue(bytes: settings.batchBytes, runningMax: settings.checksAtOnce)
     epoch = ledger.epoch

@@ -41,6 +41,8 @@ public struct Overview: Sendable {
   public let catchingUpTo: UInt64?
   /// What it takes over from the others, in words; empty if nothing.
   public let joining: String
+  /// That peers lack the block that it needs next, in words; empty if none is known to.
+  public let missingBlock: String
   /// What ordering waits for, in words; empty if for nothing but work.
   public let waitsFor: String
   /// Lies of validators that this node holds proof of.
@@ -75,7 +77,7 @@ extension NodeCore {
       blockAgeMs: now.steadyMs - min(now.steadyMs, lastBlockMs), batches: held.count,
       batchBytes: held.byteCount, quorum: epoch.validators.quorum, reachable: reachable,
       peers: peers, catchingUpTo: best > height + Bound.blocksBehind ? best : nil,
-      joining: joining?.words ?? "", waitsFor: waitsFor,
+      joining: joining?.words ?? "", missingBlock: missingBlockInWords, waitsFor: waitsFor,
       evidence: evidence.count, damage: damageInWords,
       abstention: me == nil || mayVote
         ? signingOutage?.words ?? ""

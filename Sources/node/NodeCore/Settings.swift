@@ -9,20 +9,22 @@ extension NodeCore {
     public var batchBytes: Int
     /// Batches that are read or checked at the same time.
     public var checksAtOnce: Int
-    /// Blocks from which on a node without any takes over the newest state instead of executing
-    /// them all; `.max` for one that shall hold everything.
-    public var snapshotDistance: UInt64
+    /// The peers that the operator names: each may have the oldest blocks, as each validator may.
+    public var dialledPeers: Set<PeerID>
+    /// How long a node without blocks waits for a peer that may have the oldest ones, before it
+    /// takes a snapshot: longer than the restart of a machine.
+    package var historyPatienceMs: UInt64 = 10 * 60 * 1_000
     /// Only tests of tests set it.
     package var sabotage: Sabotage?
 
     public init(
       networkDelayMs: Int = 500, batchBytes: Int = 128 * 1_024 * 1_024, checksAtOnce: Int = 4,
-      snapshotDistance: UInt64 = 1_000
+      dialledPeers: Set<PeerID> = []
     ) {
       self.networkDelayMs = networkDelayMs
       self.batchBytes = batchBytes
       self.checksAtOnce = checksAtOnce
-      self.snapshotDistance = snapshotDistance
+      self.dialledPeers = dialledPeers
     }
   }
 

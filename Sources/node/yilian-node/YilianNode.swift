@@ -64,7 +64,8 @@ struct Check: ParsableCommand {
   func run() throws {
     let folder = URL(filePath: home, directoryHint: .isDirectory)
     try HomeOwner(ofForeign: folder)?.become()
-    guard let note = try Node.check(home: folder) else { return }
-    FileHandle.standardError.write(Data("yilian-node: \(note)\n".utf8))
+    for note in try Node.check(home: folder) {
+      FileHandle.standardError.write(Data("yilian-node: \(note)\n".utf8))
+    }
   }
 }

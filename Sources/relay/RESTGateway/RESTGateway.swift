@@ -105,8 +105,9 @@ public struct RESTGateway: Gateway {
     let sent = try believing { () throws(EnvelopeFault) in
       try SealedEnvelope(sealing: JSONForm.encode(request), with: keys)
     }
+    let key = question.idempotencyKey.map { connection.namesDocuments ? $0 : sent.digest.hex }
     let received = try await connection.post(
-      sent.bytes, to: question.operation.path, idempotencyKey: question.idempotencyKey,
+      sent.bytes, to: question.operation.path, idempotencyKey: key,
       limit: SealedEnvelope.bytesMax)
     let answer = try believing { () throws(EnvelopeFault) in
       let opened = try SealedEnvelope(opening: received, answering: sent.digest, with: keys)

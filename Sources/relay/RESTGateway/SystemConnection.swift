@@ -2,6 +2,7 @@ internal import AsyncHTTPClient
 internal import GatewayKit
 internal import NIOCore
 internal import NIOHTTP1
+internal import NetworkLayout
 internal import OutboundHTTP
 
 /// Posts envelopes to one system over HTTP, each once.
@@ -11,6 +12,8 @@ struct SystemConnection: Sendable {
   let url: String
   private let timeout: Duration
   private let client: WebClient
+  /// Whether a header may name a document: only the envelope is encrypted without TLS.
+  let namesDocuments: Bool
 
   init(url: String, trustRoots: String?, timeout: Duration) throws(AddressFault) {
     let host = ["http://", "https://"].compactMap { scheme in
@@ -27,6 +30,7 @@ struct SystemConnection: Sendable {
     }
     self.url = url
     self.timeout = timeout
+    namesDocuments = ProtectedHosts([]).allow(url)
     client = WebClient(trust: trust, timeout: timeout)
   }
 

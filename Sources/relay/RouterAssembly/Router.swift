@@ -114,6 +114,7 @@ public final class Router: Service {
     status = StatusServer(
       host: parts.configuration.statusHost, port: parts.configuration.statusPort,
       hostNames: parts.configuration.hostNames ?? [],
+      protected: ProtectedHosts(parts.configuration.protectedHosts),
       name: parts.configuration.name, chain: parts.configuration.chain, watch: watch,
       ledger: chain.ledger, shared: sharers.keys.sorted(), bridges: bridges, logger: logger)
     retryRequest = RouterConfiguration.retryRequest(in: home)

@@ -85,6 +85,7 @@ struct RouterParts {
     self.sharers = sharers
     let urls: [String]
     do throws(LayoutFault) {
+      try configuration.checkAddresses(home: home)
       urls = try configuration.nodeURLs(home: home)
     } catch {
       throw .layout(error)
@@ -93,7 +94,10 @@ struct RouterParts {
     var nodes: [NodeConnection] = []
     for url in urls {
       do throws(ClientFault) {
-        nodes.append(try NodeConnection(url: url, ownCertificates: certificates))
+        // `checkAddresses` has judged the hosts.
+        let judged = [ProtectedHosts.host(of: url)]
+        nodes.append(
+          try NodeConnection(url: url, ownCertificates: certificates, protectedHosts: judged))
       } catch {
         throw .node(url: url, reason: "\(error)")
       }

@@ -2,15 +2,19 @@ internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
 internal import Logging
+internal import NetworkLayout
 internal import RouterCore
 internal import Telemetry
 
-/// Tells operators how the router stands, over plain HTTP on its own machine: `/healthz`,
-/// `/readyz`, `/v1/status` (JSON), `/metrics` (Prometheus).
+/// Tells operators how the router stands, over plain HTTP: `/healthz`, `/readyz`, `/v1/status`
+/// (JSON), `/metrics` (Prometheus).
+///
+/// The status and the obstacles name records, so other machines need a protected line for them.
 struct StatusServer: Sendable {
   let host: String
   let port: Int
   let hostNames: [String]
+  let protected: ProtectedHosts
   let name: String
   let chain: String
   let watch: RouterWatch
@@ -60,10 +64,11 @@ struct StatusServer: Sendable {
   func run() async throws {
     var configuration = APIConfiguration(host: host, port: port, hostNames: hostNames)
     configuration.limits.connections = Self.connectionsMax
+    let isProtected = protected.allowPlainText(at: host)
     let pages = [
       Page("/healthz", contentType: "text/plain; charset=utf-8") { Array("ok\n".utf8) },
-      Page(readiness: "/readyz") { obstacles },
-      Page("/v1/status", contentType: "application/json") {
+      Page(readiness: "/readyz", isLocal: !isProtected) { obstacles },
+      Page("/v1/status", contentType: "application/json", isLocal: !isProtected) {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         // Texts and whole numbers: nothing that JSON cannot hold.

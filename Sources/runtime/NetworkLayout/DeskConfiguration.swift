@@ -66,6 +66,9 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   public var tlsKey: String?
   /// Names with a dot under which a proxy on this machine passes requests on.
   public var hostNames: [String]?
+  /// Hosts of nodes, webhooks and PostgreSQL that need no TLS, because a proxy or a private line
+  /// protects them.
+  public var protectedHosts: [String]?
   /// A connection string of PostgreSQL for the projection; without it SQLite in the home.
   public var postgresql: String?
   /// A folder with styles for layout files that replace the built-in ones.
@@ -108,8 +111,16 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
     }
   }
 
+  /// Refuses nodes and webhooks that would get records or tokens in the clear.
+  package func checkAddresses(home: URL) throws(LayoutFault) {
+    let file = home.appending(path: Self.fileName).path
+    let protected = ProtectedHosts(protectedHosts)
+    try protected.check(nodes, field: "nodes", file: file)
+    try protected.check((webhooks ?? []).map(\.url), field: "webhooks", file: file)
+  }
+
   /// Whether only its own machine can reach it.
-  package var isOnLoopback: Bool { ["127.0.0.1", "::1", "localhost"].contains(host) }
+  package var isOnLoopback: Bool { ProtectedHosts.isLoopback(host) }
 
   /// Where a browser on the desk's own machine reaches it.
   public var url: String {

@@ -8,6 +8,8 @@ public struct LocalNode: Hashable, Sendable {
   public let url: String
   /// Path of its certificate in PEM, if it serves HTTPS.
   public let certificate: String?
+  /// The hosts at which it may be asked without TLS, besides loopback.
+  public let protectedHosts: [String]
 
   /// Reads the `node.json` of a home.
   public init(home: URL) throws(LayoutFault) {
@@ -15,6 +17,7 @@ public struct LocalNode: Hashable, Sendable {
     name = configuration.name
     self.home = home
     url = configuration.apiURL
+    protectedHosts = configuration.protectedHosts ?? []
     certificate = configuration.tlsCertificate.map { path in
       path.hasPrefix("/") ? path : home.appending(path: path).path
     }

@@ -40,12 +40,14 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
   /// The time in which a message between two working nodes arrives, in milliseconds. It decides
   /// how long a silent leader is waited for, and nothing about safety.
   public var networkDelayMs: Int
-  /// PEM files for HTTPS; plain HTTP without them, for loopback and behind a TLS proxy only.
+  /// PEM files for HTTPS, which any `apiHost` needs but loopback and those of `protectedHosts`.
   public var tlsCertificate: String?
   public var tlsKey: String?
   /// Names with a dot under which clients reach the API over plain HTTP, besides `apiHost`.
   /// Requests for others are refused, because web pages can make such.
   public var hostNames: [String]?
+  /// Values of `apiHost` at which a proxy or a private line protects plain HTTP.
+  public var protectedHosts: [String]?
   /// Bytes of transactions that may wait to be ordered; of each member, what the chain's settings
   /// say.
   public var poolBytes: Int
@@ -53,9 +55,8 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
   public var eventStreams: Int?
   /// The least severe messages to log; what the command line says unless said here.
   public var logLevel: String?
-  /// Blocks from which on a node without any takes over the newest state from the others, and holds
-  /// the ledger from there; 0: never, it executes and holds every block. 1,000 unless said.
-  public var snapshotDistance: Int?
+  /// Has no effect. Stored files have this field, and an unknown one would be refused.
+  private var snapshotDistance: Int?
   /// Where the content of old blocks is kept, if not with the rest.
   public var archive: Archive?
   /// Whether SM2 verifies, signs and wraps by tables, as it does unless said; `false` leaves all
@@ -98,9 +99,25 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
     poolBytes = 64 * 1_024 * 1_024
   }
 
+  /// Whether `apiHost` would serve records in the clear beyond this machine.
+  private var isExposed: Bool {
+    tlsKey == nil && !ProtectedHosts(protectedHosts).allowPlainText(at: apiHost)
+  }
+
+  /// Where the client API listens. An exposed one is not refused, because the chain needs the vote.
+  package var servedHost: String { isExposed ? "127.0.0.1" : apiHost }
+
+  /// Why `servedHost` is not `apiHost`, and the way on; `nil` if it is.
+  package var confinement: String? {
+    guard isExposed else { return nil }
+    return "clients are served on loopback only, because apiHost \(apiHost) has no certificate: "
+      + "name tlsCertificate and tlsKey in node.json, or list that host in protectedHosts if a "
+      + "proxy or a private line protects it"
+  }
+
   /// Where a client on the node's own machine reaches its API.
   public var apiURL: String {
-    "\(tlsKey == nil ? "http" : "https")://\(LocalAddress.host(apiHost)):\(apiPort)"
+    "\(tlsKey == nil ? "http" : "https")://\(LocalAddress.host(servedHost)):\(apiPort)"
   }
 
   /// Reads the `node.json` of a home.
@@ -130,9 +147,6 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
     where !(1...limit ~= value) {
       return "\(field) is \(value): use 1 to \(limit)"
     }
-    if let distance = snapshotDistance, distance < 0 {
-      return "snapshotDistance is \(distance): use 0 or more"
-    }
     if let archive, archive.keepBlocks < Archive.keepBlocksMin {
       return "archive.keepBlocks is \(archive.keepBlocks): use \(Archive.keepBlocksMin) or more"
     }
@@ -150,7 +164,7 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
 
   /// The fields that differ from those a node started with, and that no reload applies.
   public func fieldsNeedingRestart(since started: NodeConfiguration) -> [String] {
-    var reloadable = ["peers", "poolBytes", "eventStreams", "logLevel"]
+    var reloadable = ["peers", "poolBytes", "eventStreams", "logLevel", "snapshotDistance"]
     // A listener speaks HTTPS or does not for as long as it listens.
     if tlsKey != nil, started.tlsKey != nil { reloadable += ["tlsCertificate", "tlsKey"] }
     return zip(Mirror(reflecting: self).children, Mirror(reflecting: started).children)

@@ -38,7 +38,7 @@ public struct PatientPageConfiguration: Codable, Hashable, Sendable {
     guard port.map({ 1...65_535 ~= $0 }) ?? (url != nil) else {
       throw fault("port", "name a port from 1 to 65535, or only the url of another desk's page")
     }
-    let isLocal = ["127.0.0.1", "::1", "localhost"].contains(host ?? "localhost")
+    let isLocal = ProtectedHosts.isLoopback(host ?? "localhost")
     guard (tlsCertificate == nil) == (tlsKey == nil), isLocal || tlsKey != nil else {
       throw fault(
         "tlsKey",

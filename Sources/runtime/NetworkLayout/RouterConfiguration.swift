@@ -122,6 +122,9 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
   public var statusPort: Int
   /// Names with a dot under which that is read, besides `statusHost`.
   public var hostNames: [String]?
+  /// Hosts of nodes and foreign chains, and a `statusHost`, that need no TLS, because a proxy or a
+  /// private line protects them.
+  public var protectedHosts: [String]?
   /// Ids of the channels to serve.
   public var channels: [String]
   /// Whom to dial. A router that is not named here may dial us, if a channel's terms have its keys.
@@ -171,6 +174,20 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
       }
     }
     return urls
+  }
+
+  /// Refuses nodes, also of foreign chains, that would get records in the clear. A system without a
+  /// chain gets only encrypted envelopes, and a node's home has been judged by its own settings.
+  package func checkAddresses(home: URL) throws(LayoutFault) {
+    let file = home.appending(path: Self.fileName).path
+    let protected = ProtectedHosts(protectedHosts)
+    try protected.check(nodes.filter { $0.contains("://") }, field: "nodes", file: file)
+    for gateway in gateways ?? [] {
+      guard let foreign = gateway.foreign else { continue }
+      // An address without a scheme has a refusal of its own.
+      let urls = ([gateway.url] + (foreign.witnesses ?? [])).filter { $0.contains("://") }
+      try protected.check(urls, field: "gateways", file: file)
+    }
   }
 
   /// Where a client on the router's own machine reaches its state.

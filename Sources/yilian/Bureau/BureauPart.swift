@@ -107,7 +107,7 @@ struct BureauPart {
       name: slot.node, apiHost: slot.apiHost, apiPort: slot.apiPort, linkHost: slot.host.address,
       linkPort: slot.linkPort)
     (configuration.genesis, configuration.passphrase) = ("genesis.json", "passphrase")
-    (configuration.operatorPort, configuration.snapshotDistance) = (slot.operatorPort, 0)
+    configuration.operatorPort = slot.operatorPort
     let key = try KeyMaker(suite, newPassphraseIn: home.appending(path: configuration.passphrase))
       .pair(slot.node, to: home.appending(path: configuration.key)).signing
     if let certificate = slot.host.certificate, let key = slot.host.key,

@@ -71,6 +71,7 @@ struct Readiness {
         Condition(
           node.ready && !hasWarning, "node \(node.name) is ready, with its clock and certificate",
           else: "node \(node.name): \(Words(finished: node.why))"))
+      if let missing = node.missingHistory { all.append(Condition(false, "", else: missing)) }
     }
     for (home, router) in homes.routers {
       let status = try await RouterStatus(of: router)

@@ -94,6 +94,8 @@ struct NodeStatus: Encodable {
   var rulesVersion: UInt64?
   /// Newest version that the node's program has.
   var rulesKnown: UInt64?
+  /// The oldest block whose content it has: 1, unless it lacks history.
+  var heldFrom: UInt64?
   var why: String
 
   static func all(in folder: NetworkFolder) async throws -> [NodeStatus] {
@@ -106,7 +108,7 @@ struct NodeStatus: Encodable {
 
   /// - Parameter name: As the node itself says without this.
   fileprivate init(of node: NodeAddress, name: String? = nil) async throws {
-    let connection = try node.connection(timeout: .seconds(5))
+    let connection = try node.healthConnection(timeout: .seconds(5))
     self.name = name ?? ""
     url = node.url
     do {
@@ -123,6 +125,7 @@ struct NodeStatus: Encodable {
       version = status.version
       rulesVersion = status.rulesVersion
       rulesKnown = status.rulesKnown
+      heldFrom = status.heldFrom
       why = status.why
       ready = try await connection.obstacle(within: .seconds(5)).isEmpty
     } catch {
@@ -146,9 +149,20 @@ struct NodeStatus: Encodable {
       return ["\(row.name)", state] + numbers + sizes + program + ["\(row.url)"]
     }
     Terminal.print(table: [header] + lines)
-    if why {
-      for row in rows { Terminal.print("\(row.name): \(Words(finished: row.why))") }
+    for row in rows {
+      if why {
+        Terminal.print("\(row.name): \(Words(finished: row.why))")
+      } else if let missing = row.missingHistory {
+        Terminal.print(missing)
+      }
     }
+  }
+
+  /// That the node lacks history, and the way on; `nil` if it has all, or does not answer.
+  var missingHistory: Words? {
+    guard let heldFrom, heldFrom > 1 else { return nil }
+    return "node \(name) lacks the history before block \(heldFrom): restore a backup that has it "
+      + "with 'yilian node restore', or rebuild the node while a peer has it"
   }
 
   /// The version in force of those that the program has.

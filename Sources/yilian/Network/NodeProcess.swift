@@ -30,7 +30,7 @@ struct NodeProcess {
   /// - Returns: What it then waits for, in its own words.
   func waitUntilUp(forOthers patience: Duration) async throws -> Words? {
     let chainID = try Genesis(document: Files.read(folder.genesis)).chainID
-    let connection = try NodeAddress(node).connection(timeout: .seconds(2))
+    let connection = try NodeAddress(node).healthConnection(timeout: .seconds(2))
     var status: WireStatusResponse?
     var answersSince: ContinuousClock.Instant?
     var stuckSince: ContinuousClock.Instant?

@@ -40,7 +40,7 @@ struct RouterProcess {
   /// - Returns: Where it tells how it does.
   func waitUntilUp() async throws -> String {
     let url = try configuration().statusURL
-    let connection = try NodeConnection(url: url, timeout: .seconds(2))
+    let connection = try NodeConnection(healthAt: url, timeout: .seconds(2))
     var isUp = false
     await process.wait {
       isUp = await connection.isHealthy()

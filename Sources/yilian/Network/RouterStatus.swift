@@ -68,7 +68,7 @@ struct RouterStatus: Codable {
     name = configuration.name
     chain = configuration.chain
     url = configuration.statusURL
-    let connection = try NodeConnection(url: url, timeout: .seconds(5))
+    let connection = try NodeConnection(healthAt: url, timeout: .seconds(5))
     do {
       let report = try await connection.routerReport()
       let told = try JSONDecoder().decode(Report.self, from: Data(report))

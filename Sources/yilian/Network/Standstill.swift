@@ -35,7 +35,7 @@ struct Standstill {
     var silent: [(home: URL, header: BlockHeader)] = []
     var quorum = Int.max
     for node in nodes {
-      let connection = try NodeAddress(node).connection(timeout: .seconds(2))
+      let connection = try NodeAddress(node).healthConnection(timeout: .seconds(2))
       if let status = try? await connection.status(), status.isValidator, status.view == 0,
         let header = try? await RemoteLedger(connection: connection, genesis: genesis)
           .newestHeader()

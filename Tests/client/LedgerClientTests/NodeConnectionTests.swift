@@ -256,6 +256,24 @@ struct NodeConnectionTests {
     #expect(throws: ClientFault.self) { try NodeConnection(url: url) }
   }
 
+  @Test("Plain HTTP to another machine is refused, unless the caller says that it is protected")
+  func plainText() async throws {
+    func isRefused(_ fault: ClientFault?) -> Bool {
+      guard case .refused(let report) = fault else { return false }
+      return report.code == "connection.not_encrypted"
+    }
+    let url = "http://node.example:7100"
+    let first = #expect(throws: ClientFault.self) { try NodeConnection(url: url) }
+    #expect(isRefused(first))
+
+    let node = try NodeConnection(url: url, protectedHosts: ["node.example"])
+    let other = "http://other.example:7100"
+    let fault = #expect(throws: ClientFault.self) { try node.sibling(url: other) }
+    await node.close()
+
+    #expect(isRefused(fault))
+  }
+
   @Test(
     "What answers without being a node is a protocol violation",
     arguments: [

@@ -152,13 +152,25 @@ private func run(_ database: TestDatabase, _ statement: String) throws -> [[Proj
     #expect(parsed.fault(ofLogin: message) == .unreachable)
   }
 
-  @Test("Only a remote server without verify-full counts as unverified")
+  @Test("Only a remote server whose sslmode is not verify-full counts as unverified")
   func verification() {
     let texts = [
       "host=db.example sslmode=prefer", "host=localhost,db.example sslmode=require",
-      "postgres://db.example/a?sslmode=verify-full", "host=127.0.0.1", "host=/run/postgresql",
+      "host=localhost hostaddr=192.0.2.1 sslmode=disable",
+      "host=db.example,localhost hostaddr=,127.0.0.1 sslmode=verify-ca",
+      "postgres://db.example/a?sslmode=verify-full", "host=127.0.0.1 sslmode=disable",
+      "host=/run/postgresql sslmode=disable", "host=db.example",
     ]
-    let found = texts.map { Projection.Database.postgreSQL(connection: $0).isUnverified }
-    #expect(found == [true, true, false, false, false])
+    let found = texts.map { ConnectionString($0)?.unverifiedHosts }
+    let remote = ["db.example"]
+    #expect(found == [remote, remote, ["192.0.2.1"], remote, [], [], [], []])
+  }
+
+  @Test("A remote server without an sslmode gets verify-full")
+  func impliedMode() {
+    let remote = ["host=db.example", "postgres://db.example/a", "host=localhost,db.example"]
+    let others = ["", "host=127.0.0.1", "host=/run/postgresql", "host=db.example sslmode=disable"]
+    #expect(remote.allSatisfy { ConnectionString($0)?.impliedMode == "verify-full" })
+    #expect(others.allSatisfy { ConnectionString($0)?.impliedMode == nil })
   }
 }

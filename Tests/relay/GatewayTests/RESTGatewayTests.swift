@@ -64,6 +64,20 @@ struct RESTGatewayTests {
     }
   }
 
+  @Test("Without TLS, no header names a document to a system on another machine")
+  func unnamedDocuments() async throws {
+    try await RESTRig.with { rig in
+      // This short form reaches 127.0.0.1, and counts as another machine.
+      let client = try RESTGateway(url: "http://127.1:\(rig.server.port)", keys: rig.keys)
+      let outcome = try? await client.deliver(try sample(1))
+      await client.close()
+
+      #expect(outcome == .done)
+      let seen = try #require(rig.server.keysSeen.first)
+      #expect(seen.wholeMatch(of: #//v1/documents [0-9a-f]{64}/#) != nil)
+    }
+  }
+
   @Test("Calls with an effect carry the document's id as their idempotency key")
   func idempotencyKeys() async throws {
     try await RESTRig.with { rig in

@@ -31,8 +31,9 @@ extension Simulation {
       node.ledger = ledger
       try recount(ledger, node)
       var settings = NodeCore.Settings(
-        networkDelayMs: Int(options.networkDelayMs), batchBytes: 32_768,
-        snapshotDistance: options.snapshotDistance)
+        networkDelayMs: Int(options.networkDelayMs), batchBytes: 32_768)
+      // A run ends long before a real node would stop waiting for a dead validator.
+      if options.historyLostAt < .max { settings.historyPatienceMs = 6_000 }
       if node.isHonest { settings.sabotage = options.sabotage }
       node.machine = .init(
         try NodeCore(
@@ -159,7 +160,9 @@ extension Simulation {
         guard let ledger = node.ledger else { return }
         let packages = try ledger.blocks(
           from: height, byteLimit: CatchUpCheck.responseBytesWanted)
-        let answer = CatchUpCheck.encode(packages, from: height)
+        let provenHeight = try ledger.certified(atOrBelow: .max)?.header.executed.height ?? 0
+        let isLost = height == 1 && provenHeight >= options.historyLostAt
+        let answer = CatchUpCheck.encode(isLost ? [] : packages, from: height)
         send(.catchUp(answer), from: node, to: [peer])
         tell(node, .served(answer.count, to: peer))
       }
@@ -302,7 +305,11 @@ extension Simulation {
       if node.isHonest {
         checker.fault("K4: node \(node.number) finds that it forgot its vote of view \(view)")
       }
-    case .joining(let height): self.note(node.number, "takes over the state of height \(height)")
+    case .joining(let height):
+      self.note(node.number, "takes over the state of height \(height)")
+      if node.isHonest, options.historyLostAt == .max {
+        checker.fault("K4: node \(node.number) takes a snapshot, though its peers have every block")
+      }
     case .joined(let height):
       self.note(node.number, "goes on from height \(height)")
       joined += 1

@@ -46,8 +46,9 @@ package struct SimulationOptions: Hashable, Sendable {
   package var hasAbsurdClocks = false
   /// Of nodes, those that start later, with nothing.
   package var latePercent = 0
-  /// Blocks from which on a node without any takes over a state instead of executing them.
-  package var snapshotDistance: UInt64 = .max
+  /// The proven height from which a node gives the first block to nobody, as if it had lost it. A
+  /// node without blocks must then take a snapshot.
+  package var historyLostAt: UInt64 = .max
   /// Changes of the validators and of a member's key.
   package var changes: [SimulatedWorld.Change] = []
   /// Whether and how the nodes get a release with other rules.
@@ -86,7 +87,7 @@ package struct SimulationOptions: Hashable, Sendable {
     // After all others, so that what earlier seeds are like does not change.
     defer {
       chooseSlowness(&generator)
-      if latePercent > 0 { snapshotDistance = generator.pick([1, 3, 9, .max]) }
+      if latePercent > 0 { historyLostAt = generator.pick([1, 3, 9, .max]) }
     }
     if generator.chance(percent: 30) { chooseChanges(&generator) }
     if generator.chance(percent: 15) {

@@ -32,7 +32,9 @@ struct Crowd: Sendable {
       [put.call], attachments: put.attachments, by: recorder.identity)
     #expect(receipts.map(\.isDone) == [true])
     // Last, as nobody would close them if a line above failed.
-    connections = try network.urls.map { try NodeConnection(url: $0, timeout: .seconds(3)) }
+    connections = try network.urls.map {
+      try NodeConnection(url: $0, protectedHosts: network.protectedHosts, timeout: .seconds(3))
+    }
   }
 
   /// Runs a story with a crowd, whose connections are closed however the story ends.
@@ -144,7 +146,8 @@ struct Crowd: Sendable {
     var transactions: [Transaction] = []
     for _ in 0..<count { transactions.append(try await printing()) }
     let crowded = try NodeConnection(
-      url: network.urls[node], timeout: .seconds(3), connections: count)
+      url: network.urls[node], protectedHosts: network.protectedHosts, timeout: .seconds(3),
+      connections: count)
     let problems = await withTaskGroup { tasks in
       for transaction in transactions {
         tasks.addTask { () -> ProblemReport? in
@@ -169,7 +172,8 @@ struct Crowd: Sendable {
     let bytes = try await printing().encoded()
     let clients = 128
     let hasty = try NodeConnection(
-      url: network.urls[node], timeout: .milliseconds(300), connections: clients)
+      url: network.urls[node], protectedHosts: network.protectedHosts,
+      timeout: .milliseconds(300), connections: clients)
     await withTaskGroup { tasks in
       for _ in 0..<clients {
         tasks.addTask {

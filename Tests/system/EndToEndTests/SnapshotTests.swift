@@ -99,27 +99,84 @@ extension EndToEnd {
     }
   }
 
-  /// Nodes that begin with the newest state instead of the first block.
-  @Suite("Joining by snapshot")
+  /// Nodes that begin without blocks.
+  @Suite("Rebuilding a node")
   struct Snapshot {
-    @Test("An emptied validator takes over the state, votes again, and sends who asks for more on")
+    @Test("Nodes that get new disks in turn keep every file and trail")
+    func rebuiltInTurn() async throws {
+      try await ValidatorNetwork.with(isolated: false) { network in
+        try await network.start()
+        let (code, number) = try await network.record("0000")
+        try await network.yilian("bench", "--singles", "1300", "--clients", "1", "--batched", "0")
+        #expect(try await network.status(0).height > 1_000)
+        // A stored file may still ask for a snapshot.
+        let file = network.folder.home(0).appending(path: NodeConfiguration.fileName)
+        try Files.write(
+          Array(#"{"snapshotDistance": 2,"#.utf8) + Files.read(file).dropFirst(), to: file)
+
+        for node in ValidatorNetwork.all {
+          await network.stop(node)
+          try FileManager.default.removeItem(at: network.data(node))
+          try network.launch(node)
+          try await network.eventually("node \(node) votes again", within: .seconds(150)) {
+            let status = try await network.status(node)
+            return status.height > 1_000 && status.why.wholeMatch(of: #/idle: [^;]*/#) != nil
+          }
+          #expect(try await network.status(node).heldFrom == 1)
+        }
+
+        let original = network.folder.url.appending(path: "original.xml")
+        try await network.yilian(
+          "invoice", "show", code, number, "--as", "finance", "--original", original.path)
+        #expect(try Files.read(original) == Samples.bytes("0000"))
+        let trail = try await network.yilian("invoice", "trail", code, number)
+        #expect(trail.output.contains("putBlue"), "\(trail)")
+      }
+    }
+
+    /// Moves the oldest blocks of these nodes to archives, and starts the nodes without those.
+    private func loseHistory(of nodes: [Int], in network: ValidatorNetwork) async throws {
+      // The newest 256 records stay, and the newest 100 blocks.
+      try await network.yilian("bench", "--singles", "400", "--clients", "1", "--batched", "0")
+      for node in nodes {
+        let home = network.folder.home(node)
+        var configuration = try NodeConfiguration(home: home)
+        for archive in [NodeConfiguration.Archive(folder: "old", keepBlocks: 100), nil] {
+          await network.stop(node)
+          configuration.archive = archive
+          try configuration.write(home: home)
+          try network.launch(node)
+          try await network.eventually("node \(node) has moved or lost old blocks") {
+            let status = try await network.status(node)
+            return archive == nil ? status.heldFrom > 1 : status.archivedTo > 0
+          }
+        }
+      }
+    }
+
+    @Test("Where no peer has the oldest blocks, a validator takes a snapshot, votes, and says so")
     func joins() async throws {
       try await ValidatorNetwork.with(isolated: false) { network in
         try await network.start()
+        try await loseHistory(of: [0, 1, 2], in: network)
         let (code, number) = try await network.record("0000")
         for sample in ["0001", "0002", "0003"] { try await network.record(sample) }
         await network.stop(3)
         try FileManager.default.removeItem(at: network.data(3))
-        var configuration = try NodeConfiguration(home: network.folder.home(3))
-        configuration.snapshotDistance = 2
-        try configuration.write(home: network.folder.home(3))
 
         try network.launch(3)
 
         try await network.eventually("it has taken over a state") {
           network.logText(3).contains("joined: this node holds the ledger from")
         }
-        #expect(try await network.status(3).heldFrom > 2)
+        let heldFrom = try await network.status(3).heldFrom
+        #expect(heldFrom > 2)
+        let lack = "lacks the history before block \(heldFrom): restore a backup"
+        #expect(try await network.status(3).why.contains(lack))
+        let status = try await network.yilian("network", "status")
+        #expect(status.output.contains("node node-3 \(lack)"), "\(status)")
+        let check = try await network.run(["network", "check"])
+        #expect(check.output.contains("UNMET  node node-3 \(lack)"), "\(check)")
         try await network.eventually("it votes again") {
           try await !network.status(3).why.contains("does not vote")
         }

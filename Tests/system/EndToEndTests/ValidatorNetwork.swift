@@ -19,6 +19,8 @@ final class ValidatorNetwork: Sendable {
   /// Where each runs; `nil` for loopback.
   let islands: Islands?
   let urls: [String]
+  /// The ends of the wires between the test and its islands.
+  let protectedHosts: [String]
   /// One for each node, with more patience than a view without leader takes.
   let connections: [NodeConnection]
   private let nodes = Mutex<[Int: ChildProcess]>([:])
@@ -32,8 +34,11 @@ final class ValidatorNetwork: Sendable {
     // Observers follow the validators, and no test starts them by number.
     urls = try folder.firstNodes().nodes.filter { $0.name.hasPrefix("node-") }.map(\.url)
     let (asker, genesis) = (folder.asker, genesis)
+    let protectedHosts = try folder.firstNodes().nodes.flatMap(\.protectedHosts)
+    self.protectedHosts = protectedHosts
     connections = try urls.map {
-      try NodeConnection(url: $0, timeout: .seconds(30)).asked(by: asker, on: genesis)
+      try NodeConnection(url: $0, protectedHosts: protectedHosts, timeout: .seconds(30))
+        .asked(by: asker, on: genesis)
     }
   }
 
@@ -80,6 +85,7 @@ final class ValidatorNetwork: Sendable {
     for node in all {
       var configuration = try NodeConfiguration(home: folder.home(node))
       configuration.apiHost = islands.apiHost(node)
+      configuration.protectedHosts = [configuration.apiHost]
       configuration.linkHost = islands.linkHost(node)
       for (index, peer) in all.filter({ $0 != node }).enumerated() {
         configuration.peers[index].host = islands.linkHost(peer)

@@ -191,10 +191,5 @@ class Case(unittest.TestCase):
         status, text = get(program.port, "/metrics")
         self.assertEqual(status, 200)
         done = subprocess.run(["promtool", "check", "metrics"], input=text, capture_output=True, text=True)
-        # These names are a release's, so their units stay.
-        legacy = {
-            "yilian_cpu_milliseconds_total": "milliseconds", "yilian_stage_cpu_nanoseconds_total": "nanoseconds",
-            "yilian_view_age_milliseconds": "milliseconds"}
-        remarks = [f'{name} use base unit "seconds" instead of "{unit}"' for name, unit in legacy.items() if name in text]
-        self.assertEqual((done.returncode, (done.stdout + done.stderr).splitlines()), (3 if remarks else 0, remarks))
+        self.assertEqual((done.returncode, done.stdout + done.stderr), (0, ""))
         return text

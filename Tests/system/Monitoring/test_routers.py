@@ -71,7 +71,7 @@ class Routers(Watched):
 
     def start_chains(self, environment):
         """Two chains of one node each, of which the second has a gateway. Gives their routers."""
-        manifest = json.loads((ROOT / "network/three-chains.json").read_text("utf-8"))
+        manifest = json.loads((ROOT / "genesis/three-chains.json").read_text("utf-8"))
         del manifest["chains"][0], manifest["routers"][0], manifest["channels"][:2], manifest["routers"][0]["shares"][0]
         manifest["routers"][1]["gateways"] = [
             {"channel": "bureau", "url": f"http://127.0.0.1:{self.base + 202}", "systemKey": "bureau.key"}]

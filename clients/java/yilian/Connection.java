@@ -16,7 +16,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -31,15 +33,31 @@ final class Connection {
   /** All pauses together outlast the ten seconds of the desk's rate limit. */
   private static final long FIRST_PAUSE_MS = 750;
   private static final long TIMEOUT_SECONDS = 120;
+  private static final String LOOPBACK =
+      "localhost|::1|127(\\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}";
 
   private final String root;
   private final String token;
   private final HttpClient http;
 
-  Connection(String url, String token, HttpClient http) {
+  Connection(String url, String token, HttpClient http, Set<String> protectedHosts) {
+    checkAddress(URI.create(url), protectedHosts);
     root = url.replaceFirst("/$", "") + "/v1/";
     this.token = token;
     this.http = http;
+  }
+
+  private static void checkAddress(URI address, Set<String> protectedHosts) {
+    String host = bare(address.getHost() == null ? "" : address.getHost());
+    if ("https".equalsIgnoreCase(address.getScheme()) || host.matches(LOOPBACK)) return;
+    if (protectedHosts.stream().map(Connection::bare).anyMatch(host::equals)) return;
+    throw new IllegalArgumentException(
+        "the token would reach '" + host + "' without TLS: use https://, or list the host in "
+            + "protectedHosts if a proxy or a private line protects it");
+  }
+
+  private static String bare(String host) {
+    return host.replaceAll("^\\[|\\]$", "").toLowerCase(Locale.ROOT);
   }
 
   /** What may name a person stays out of the address. */

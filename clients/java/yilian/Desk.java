@@ -27,8 +27,18 @@ import java.util.concurrent.atomic.AtomicLong;
  * proves, and what not.
  */
 public final class Desk {
-  /** The description is a trusted answer to {@code GET /v1/desk}; if null, this desk is asked. */
-  public record Options(Duration ageMax, JsonObject description, HttpClient http) {}
+  /**
+   * The description is a trusted answer to {@code GET /v1/desk}; if null, this desk is asked.
+   * A proxy or a private line protects the protected hosts. Beyond loopback, {@code http://} to any
+   * other host throws an {@link IllegalArgumentException}.
+   */
+  public record Options(
+      Duration ageMax, JsonObject description, HttpClient http, Set<String> protectedHosts) {
+    /** Without protected hosts. */
+    public Options(Duration ageMax, JsonObject description, HttpClient http) {
+      this(ageMax, description, http, Set.of());
+    }
+  }
 
   /** A proven record. Only a trail has events, oldest first: all of them if complete. */
   public record ProvenRecord(
@@ -95,7 +105,7 @@ public final class Desk {
   /** The region's province completes a bare number; if null, that of the description does. */
   public Desk(String url, String token, Verifier verifier, Options options, String region) {
     this.region = region;
-    connection = new Connection(url, token, options.http);
+    connection = new Connection(url, token, options.http, options.protectedHosts);
     this.verifier = verifier;
     ageMax = options.ageMax;
     description = options.description == null ? null : new Description(options.description);

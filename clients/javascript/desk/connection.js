@@ -6,6 +6,7 @@ const ANSWER_BYTES_MAX = 128 << 20;
 const ATTEMPTS = 5;
 const FIRST_PAUSE_MS = 750; // All pauses together outlast the ten seconds of the desk's rate limit.
 const TIMEOUT_MS = 120_000;
+const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/;
 
 export class Refused extends Error {
   constructor(status, answer) {
@@ -21,6 +22,18 @@ export class Unanswered extends Error {
 }
 
 const isAway = (status) => status === 408 || status === 429 || status >= 500;
+
+/** Throws unless the address has TLS, is on loopback, or has a protected host. */
+export function checkAddress(url, protectedHosts) {
+  const bare = (name) => name.replace(/^\[|\]$/g, '').toLowerCase();
+  // In a browser, the address may be relative to the page.
+  const { protocol, hostname } = new URL(url, globalThis.location?.href);
+  const host = bare(hostname);
+  if (protocol === 'https:' || LOOPBACK.test(host)) return;
+  if (protectedHosts.map(bare).includes(host)) return;
+  throw new RangeError(`the token would reach '${host}' without TLS: use https://, or list the host `
+    + 'in protectedHosts if a proxy or a private line protects it');
+}
 
 /** Returns the JSON of a success. */
 export async function ask(url, body, headers) {

@@ -1,6 +1,7 @@
 """Requests to a desk. Nothing here is proven."""
 
 import json
+import re
 import time
 from contextlib import closing, contextmanager
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
@@ -12,6 +13,7 @@ ANSWER_BYTES_MAX = 128 << 20
 ATTEMPTS = 5
 FIRST_PAUSE_SECONDS = 0.75  # All pauses together outlast the ten seconds of the desk's rate limit.
 TIMEOUT_SECONDS = 120
+LOOPBACK = re.compile(r"localhost|::1|127(\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}")
 
 
 class Refused(Exception):
@@ -34,8 +36,14 @@ class Unanswered(Exception):
 class Connection:
     """Follows no redirection, so that the token goes nowhere else."""
 
-    def __init__(self, url, token, tls):
+    def __init__(self, url, token, tls, protected_hosts=()):
         self._url, self._token, self._tls = urlsplit(url.rstrip("/")), token, tls
+        host = self._url.hostname or ""
+        protected = {name.strip("[]").lower() for name in protected_hosts}
+        if self._url.scheme == "http" and not LOOPBACK.fullmatch(host) and host not in protected:
+            raise ValueError(
+                f"the token would reach '{host}' without TLS: use https://, or list the host in "
+                "protected_hosts if a proxy or a private line protects it")
 
     def ask(self, path, body=None, headers=None):
         """Returns the JSON of a success."""

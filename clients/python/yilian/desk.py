@@ -3,6 +3,7 @@
 import json
 import time
 from base64 import b64decode
+from collections.abc import Collection
 from contextlib import contextmanager
 from dataclasses import dataclass
 from ssl import SSLContext
@@ -85,12 +86,13 @@ class Desk:
     def __init__(
             self, url: str, token: str, verifier: Verifier, *, age_max_seconds: float = 300,
             description: dict | None = None, tls: SSLContext | None = None,
-            region: str | None = None):
+            region: str | None = None, protected_hosts: Collection[str] = ()):
         """`description` is a trusted answer to `GET /v1/desk`; without it this desk is asked.
 
         A bare number is completed with the province of `region`, or else of the description's.
+        Beyond loopback, `http://` raises `ValueError` unless `protected_hosts` has its host.
         """
-        connection = Connection(url, token, tls)
+        connection = Connection(url, token, tls, protected_hosts)
         self.routes = Routes(_Caller(connection))
         self._ask = connection.ask
         self._verifier = verifier

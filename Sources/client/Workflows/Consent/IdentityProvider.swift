@@ -44,7 +44,7 @@ package struct IdentityProvider: Sendable {
       path.hasPrefix("/") ? URL(filePath: path) : home.appending(path: path)
     }
     let address = URLComponents(string: access.url)
-    let isLocal = ["127.0.0.1", "[::1]", "localhost"].contains(address?.host)
+    let isLocal = ProtectedHosts.isLoopback(address?.host ?? "")
     guard address?.host?.isEmpty == false, address?.user == nil, address?.query == nil,
       address?.scheme == "https" || address?.scheme == "http" && isLocal
     else {

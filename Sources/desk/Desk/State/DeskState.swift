@@ -36,6 +36,7 @@ final class DeskState: Sendable {
     home: URL, _ configuration: DeskConfiguration, orIn connection: String? = nil,
     forCommand: Bool = false
   ) throws {
+    if configuration.postgresql != connection { try configuration.checkDatabase(home: home) }
     let server = try (configuration.postgresql ?? connection).map {
       try StateStore(
         .postgreSQL(connection: $0), owner: Self.owner(of: configuration, in: home), hasCopies: true

@@ -13,8 +13,26 @@ extension DeskConfiguration {
   init(home: URL, inheriting bureau: String?) throws {
     try self.init(home: home)
     guard let bureau, let own = postgresql else { return }
+    if ConnectionString(own)?.target == ConnectionString(bureau)?.target {
+      postgresql = bureau
+      return
+    }
+    try checkDatabase(home: home)
     let member = try PublicIdentity(file: home.resolving(key)).name
     if try Self.means(bureau, own, of: member) { postgresql = bureau }
+  }
+
+  /// Refuses a `postgresql` that asks for less than a verified certificate on another machine.
+  func checkDatabase(home: URL) throws(LayoutFault) {
+    let protected = ProtectedHosts(protectedHosts)
+    let unverified = postgresql.flatMap(ConnectionString.init)?.unverifiedHosts ?? []
+    guard !unverified.allSatisfy(protected.allowPlainText) else { return }
+    // No host is quoted: a password with a stray character is read as one.
+    throw .malformed(
+      path: home.appending(path: Self.fileName).path,
+      reason: "postgresql names another machine, and its sslmode is not verify-full: write "
+        + "sslmode=verify-full sslrootcert=FILE, or list the host in protectedHosts if a proxy or "
+        + "a private line protects it")
   }
 
   /// The database and the schema of the member's projection. Blocks.
@@ -34,7 +52,6 @@ extension DeskConfiguration {
   }
 
   private static func means(_ bureau: String, _ own: String, of member: String) throws -> Bool {
-    if ConnectionString(own)?.target == ConnectionString(bureau)?.target { return true }
     do {
       if let source = try Projection.source(at: own) { return !source.hasSuffix(":\(member)") }
       return false

@@ -1,0 +1,64 @@
+internal import LedgerModel
+
+// N10: a node executes every block, and takes a snapshot only if no peer has the first one.
+extension NodeCore {
+  private var nextHeight: UInt64 { (finalised?.height ?? 0) + 1 }
+
+  /// Whether this node has no block, and no peer will give it the first one.
+  mutating func needsSnapshot() -> Bool {
+    guard finalised == nil, search.isMissed(1) else { return false }
+    var witnesses = epoch.validators.maxFaulty + 1
+    // An observer may be allowed to reach only a few nodes.
+    if me == nil, !settings.dialledPeers.isEmpty {
+      witnesses = min(witnesses, settings.dialledPeers.count)
+    }
+    return search.isInVain(undecided: possibleHolders, witnesses: witnesses, nowMs: now.steadyMs)
+  }
+
+  /// The peers, linked or not, that may have the next block.
+  private var possibleHolders: Set<PeerID> {
+    let known = settings.dialledPeers.union(office).union(links.keys).union(search.heardPeers)
+    return known.subtracting(search.peers(lacking: nextHeight)).filter { peer in
+      peer != identity.id && links[peer]?.status?.executedHeight ?? .max >= nextHeight
+    }
+  }
+
+  /// Whether a node without blocks must not begin with this peer's. The peer is stuck far behind,
+  /// perhaps before blocks that nobody has, and a node with blocks can take no snapshot.
+  func isDeadEnd(_ peer: PeerID, executedHeight: UInt64, agreedHeight: UInt64) -> Bool {
+    finalised == nil && agreedHeight - min(agreedHeight, executedHeight) > Bound.blocksBehind
+      && !search.hasAdvanced(peer, to: executedHeight)
+  }
+
+  /// A peer has answered without blocks.
+  mutating func answeredWithoutBlocks(_ peer: PeerID) {
+    let told = links[peer]?.status?.executedHeight ?? 0
+    if told >= nextHeight, catchUp.height(askedOf: peer) == nextHeight {
+      search.noteLack(of: nextHeight, at: peer, nowMs: now.steadyMs)
+    }
+    // Nothing yet proves the newest block of an honest peer, so it is soon asked again. A peer that
+    // lacks old blocks rests longer, or two of them would take every turn from one that has them.
+    let lacksOldBlocks =
+      told > nextHeight + Bound.blocksBehind || search.peers(lacking: nextHeight).contains(peer)
+    catchUp.fail(peer, lacksOldBlocks ? .answer : .nothingYet, nowMs: now.steadyMs)
+  }
+
+  /// That peers lack the next block, and the way on; empty if none is known to lack it.
+  var missingBlockInWords: String {
+    guard joining == nil, !search.peers(lacking: nextHeight).isEmpty else { return "" }
+    guard finalised == nil else {
+      return "no peer has given block \(nextHeight): start a node that has it, or restore a backup "
+        + "that has it with 'yilian node restore'"
+    }
+    let names = possibleHolders.map(name).sorted().joined(separator: ", ")
+    guard let remainingMs = search.remainingMs(nowMs: now.steadyMs) else {
+      return "no peer has given the first block: waiting for \(names)"
+    }
+    return "no peer has given the first block: waiting for \(names), and taking a snapshot "
+      + "without the history in \(remainingMs / 1_000) s"
+  }
+
+  private func name(of peer: PeerID) -> String {
+    office.firstIndex(of: peer).map { epoch.validators.validators[$0].name } ?? "\(peer)"
+  }
+}
