@@ -100,15 +100,15 @@ import Wire
   @Test("A check of earlier files does not cover the present ones")
   func unchecked() async throws {
     let chain = try MemoryChain()
-    func warnings() async throws -> [String] {
-      try await chain["insurance"].transfer(
-        archive: Self.name, to: "finance", statement: "460000:H", Decision()
-      ).warnings.map(\.cause)
+    func transfer() async throws {
+      _ = try await chain["insurance"].transfer(
+        archive: Self.name, to: "finance", statement: "460000:H", Decision())
     }
     try await file(withDocument: true, on: chain)
-    #expect(try await warnings() == [])
+    try await transfer()
     try await file(withDocument: false, updates: true, checks: false, on: chain)
-    #expect(try await warnings() == ["archive.unchecked"])
+    let objection = await #expect(throws: Objection.self) { try await transfer() }
+    #expect(objection?.cause == "archive.unchecked")
   }
 
   private func file(

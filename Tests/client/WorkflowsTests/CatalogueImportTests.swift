@@ -96,6 +96,22 @@ import Workflows
     return try await chain.ledger.terms(of: [code], in: name, on: day).terms[0]?.charge
   }
 
+  @Test("No share of class B is assumed")
+  func missingShare() async throws {
+    let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID())")
+    defer { try? FileManager.default.removeItem(at: file) }
+    try Data("目录编码,甲乙类,自付比例\nA1,甲,\nB1,乙,\n".utf8).write(to: file)
+    let height = chain.height
+    let objection = await #expect(throws: Objection.self) {
+      _ = try await run(file, classBPercent: nil)
+    }
+    #expect(objection?.cause == "table.no_share")
+    #expect(chain.height == height)
+    try Data("目录编码,甲乙类,自付比例\nA1,甲,\nB1,乙,10%\n".utf8).write(to: file)
+    _ = try await run(file, classBPercent: nil)
+    #expect(chain.height > height)
+  }
+
   private func run(_ text: String, grade: String? = nil) async throws {
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID())")
     defer { try? FileManager.default.removeItem(at: file) }
@@ -104,10 +120,13 @@ import Workflows
   }
 
   /// - Returns: The import's notes.
-  private func run(_ file: URL, grade: String? = nil) async throws -> [String] {
+  private func run(_ file: URL, grade: String? = nil, classBPercent: UInt32? = 0) async throws
+    -> [String]
+  {
     var notes: [String] = []
     var catalogue = CatalogueImport(
-      into: name, from: day, classBPercent: 0, on: chain.ledger, by: chain["insurance"].identity)
+      into: name, from: day, classBPercent: classBPercent, on: chain.ledger,
+      by: chain["insurance"].identity)
     catalogue.grade = grade
     catalogue.noted = { notes.append("\($0)") }
     _ = try await catalogue.run(FileList([file.path]))

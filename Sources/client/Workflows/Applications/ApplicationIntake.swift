@@ -73,7 +73,7 @@ package struct ApplicationIntake: Sendable {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     guard try awaits(application, claim, named: name) else { return }
     assessing.decide(by: person, basedOn: claim.head.version, own: own)
-    try await session.submit(assessing.withFallbacks { try await $0.prepare(in: session).plan })
+    try await session.submit(assessing.prepare(in: session).plan)
   }
 
   /// Whether a claim awaits its intake. An application speaks only for its own invoices, and a
@@ -186,16 +186,17 @@ package struct ApplicationIntake: Sendable {
     let choice = try await PublicationChoice(among: publications(), in: region, on: ledger)
     let invoices = try await ledger.invoices(of: .with { $0.facts = facts })
     var assessing = AssessClaim(name)
-    assessing.costs = .catalogues(
-      choice.catalogues, codes: choice.codes(of: invoices.map(\.facts.institution)))
-    assessing.policies = stated.policy.map { [$0] } ?? choice.policies(for: facts.insurance)
-    let lacksCatalogue = choice.catalogues.isEmpty && stated.deductions == nil
-    assessing.withoutPolicy =
-      lacksCatalogue
-      ? LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", facts.insurance)
-      : LedgerClientFault(ApplicationCause.noPolicy, "policy", facts.insurance)
-    if let parts = stated.deductions {
-      assessing.costs = parts
+    assessing.costs = stated.deductions ?? .whole
+    assessing.policies = stated.policy.map { [$0] } ?? []
+    assessing.choose(by: choice, for: invoices, of: facts)
+    // Nobody has looked at the papers' own figures, so they do not stand in for a catalogue.
+    if case .whole = assessing.costs {
+      assessing.costs = .catalogues([], codes: [])
+      assessing.choosesCatalogues = true
+      assessing.withoutPolicy = LedgerClientFault(
+        ApplicationCause.noCatalogue, "catalogue", facts.insurance)
+    }
+    if stated.deductions != nil {
       let eligibleFen = assessing.typedParts(of: facts.totalFen).eligibleFen
       guard eligibleFen >= 0 else {
         throw LedgerClientFault.foreseen(
@@ -206,8 +207,8 @@ package struct ApplicationIntake: Sendable {
     (assessing.parser, assessing.use, assessing.items) = (release.parser, use, stated.items)
     // A correction also opens the corrected claim's invoices, which this use does not cover.
     if !facts.corrects.isEmpty { (assessing.use, assessing.decision) = (nil, Decision(by: person)) }
-    (assessing.choosingFor, assessing.namesPolicy) = (region, stated.policy != nil)
     assessing.careDate = stated.careDate
+    assessing.admissionDate = stated.admissionDate
     (assessing.care, assessing.grade, assessing.distinct) = (
       stated.care, stated.grade, stated.distinct
     )
@@ -221,6 +222,8 @@ package struct StatedFacts: Sendable {
   package var grade: String = ""
   /// As yyyymmdd, for an invoice whose day of care is unreadable; 0 for none.
   package var careDate: UInt32 = 0
+  /// As yyyymmdd, for a stay whose invoice states no admission; 0 for none.
+  package var admissionDate: UInt32 = 0
   /// The reason why bills that nothing tells apart are different ones.
   package var distinct: String = ""
   /// One of several policies that fit equally, as PLACE:NUMBER/CODE.
@@ -242,21 +245,6 @@ extension AssessClaim {
   ) {
     typedFen = own?.fen
     decision = Decision(reason: own?.reason, by: person, basedOn: version)
-  }
-
-  /// Does some work with the assessment. A typed amount goes on without the policies or the
-  /// catalogues that stop its calculation.
-  func withFallbacks<Value>(_ work: (AssessClaim) async throws -> Value) async throws -> Value {
-    var (noPolicies, noCatalogues) = (self, self)
-    noPolicies.policies = []
-    if case .catalogues = costs { noCatalogues.costs = .whole }
-    var neither = noCatalogues
-    neither.policies = []
-    guard typedFen != nil else { return try await work(self) }
-    for attempt in [self, noPolicies, noCatalogues] {
-      do { return try await work(attempt) } catch  where error.stopsCalculation { continue }
-    }
-    return try await work(neither)
   }
 }
 

@@ -97,7 +97,7 @@ extension Session {
     return try await ledger.files(of: asset, under: use, by: identity, timeMs: clock.nowMs())
   }
 
-  /// Gives an archive a new owner (移交), unless its newest check failed.
+  /// Gives an archive a new owner (移交), if its present files have passed a check.
   /// - Parameter statement: The confirmed statement that counts it.
   package func transfer(
     archive: String, to owner: String, statement: String, _ decision: Decision
@@ -111,19 +111,18 @@ extension Session {
     }
     let newest = try await ledger.events(of: asset, since: 0)
       .last { ["put", "update", "check"].contains($0.operation) }
+    guard newest?.operation == "check" else {
+      throw Objection(
+        "archive.unchecked: nobody has checked the present files of \(archive): run 'archive "
+          + "check' first")
+    }
     // The new owner gets the keys that a reader would.
     let reader = try await ledger.prepareReader(owner, of: asset, by: identity).call
-    var plan = try ArchiveMethods.transfer {
+    return try ArchiveMethods.transfer {
       decision.fill(&$0, archive, state.head)
       $0.statement = statement
       $0.owner = owner
       $0.keys = try RecordAddReader(strict: reader.arguments, limit: Limits.argumentBytes).keys
     }
-    guard newest?.operation != "check" else { return plan }
-    let text: Words =
-      "nobody has checked the present files of \(archive): run 'archive check' first"
-    notify("warning: \(text)")
-    plan.warnings = [StepWarning(cause: "archive.unchecked", text: text, overridden: false)]
-    return plan
   }
 }

@@ -61,6 +61,9 @@ extension AssessClaim {
     }
     result.notes += outcome.notes
     result.openFacts += grants.openFacts(of: papers.bills, outcome)
+    for word in outcome.unreadWords.sorted() where typedFen == nil {
+      result.openFacts.append(OpenFact(OpenFact.unreadCondition, "word", word))
+    }
     if result.calculation.catalogues.isEmpty, setting.root == nil, typedFen == nil {
       let yuan = "\(Fen(rawValue: result.assessment.eligibleFen))"
       result.notes.append(LedgerClientFault(BenefitCause.undivided, "eligible", yuan))
@@ -105,10 +108,10 @@ extension AssessClaim {
       let before =
         stored.flatMap { $0.policies.dropFirst(max(1, Int(bill.policy)) - 1).first?.name }
         ?? setting.books.year.line(of: bill.invoice)?.policy ?? ""
-      let isKept = choosingFor == nil && policies.contains(before)
+      let isKept = !choosesPolicies && policies.contains(before)
       papers.bills[place].policies = isKept ? [before] : policies
-      papers.bills[place].isPolicyNamed = choosingFor == nil || namesPolicy
-      if choosingFor == nil, policies.count == 1, read[policies[0], on: bill.careDate] == nil,
+      papers.bills[place].isPolicyNamed = !choosesPolicies
+      if !choosesPolicies, policies.count == 1, read[policies[0], on: bill.careDate] == nil,
         let day = CalendarDate(number: bill.careDate)
       {
         throw try await ledger.absence(of: policies[0], on: day)

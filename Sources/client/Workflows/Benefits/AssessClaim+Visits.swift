@@ -48,6 +48,16 @@ extension AssessClaim {
     if !policies.isEmpty {
       try await applyPolicies(to: &papers, facts, &setting, into: &result, in: session)
     }
+    // Nothing stops a correction that only brings money back.
+    let paysOut = setting.root == nil || result.calculatedFen > 0
+    if paysOut {
+      if let fault = result.missingAdmission { throw fault }
+      let used = result.calculation.catalogues
+      let fact = try await otherCatalogue(of: papers, dividedBy: used, in: session)
+      result.openFacts += [fact].compactMap(\.self)
+    } else {
+      result.openFacts.removeAll { $0.cause.name == OpenFact.unreadCondition.name }
+    }
     try await closeFacts(of: &result, setting, in: session)
     let own = Array(papers.counted.prefix(facts.invoices.count))
     if let typedFen { try await type(typedFen, on: own, facts, into: &result, in: session) }
@@ -154,6 +164,7 @@ extension AssessClaim {
           return try await session.open(invoices, for: "claim/\(claim)", by: decision.person)
         }, parser, isNeeded: isNeeded)
       if !papers.isOpen, !policies.isEmpty {
+        try checkClosed(papers, setting)
         result.notes.append(
           LedgerClientFault(BenefitCause.notOpened, "member", session.identity.member))
       }
@@ -165,21 +176,24 @@ extension AssessClaim {
       supplies: stored == nil && !policies.isEmpty)
     let right = Entitlement(
       standings: setting.books.standings, insurance: facts.insurance, region: claim.placeOfRecord)
+    try papers.applyAdmissions(stated: admissionDate, recorded: admissions)
     for place in papers.bills.indices {
       var bill = papers.bills[place].stored
-      if let admitted = papers.admitted(bill.invoice) {
-        bill.admissionDate = admitted
-      } else if papers.isOpen {
-        bill.admissionDate = right.assumedAdmission(
-          of: bill, isTyped: papers.bills[place].invoice.hasTyped)
-      } else if bill.admissionDate == 0 {
+      if !papers.isOpen, bill.admissionDate == 0 {
         bill.admissionDate = try await right.admission(
           of: bill, statedIn: answering(setting), session)
+      }
+      if opens, bill.admissionDate == 0, papers.needsAdmission(papers.bills[place]),
+        let change = right.change(inYearBefore: bill)
+      {
+        let fault = LedgerClientFault(BenefitCause.noAdmission, bill.invoice, change)
+        if setting.root == nil { throw fault }
+        result.missingAdmission = fault
       }
       let day = right.day(of: bill)
       bill.region = right.home(on: day) ?? claim.placeOfRecord
       (papers.bills[place].stored, papers.bills[place].entitledDay) = (bill, day)
-      papers.bills[place].homeRegion = right.home(on: day) ?? choosingFor ?? claim.placeOfRecord
+      papers.bills[place].homeRegion = right.home(on: day) ?? choice?.region ?? claim.placeOfRecord
       result.openFacts += right.openFacts(of: bill)
       if let old = setting.replacements.invoices[bill.invoice] {
         papers.bills[place].stored.replaces = old
@@ -206,6 +220,18 @@ extension AssessClaim {
       LedgerClientFault(BenefitCause.otherInsurance, "insurance", calculation.insurance))
   }
 
+  /// Refuses a closed invoice that no calculation has read, or whose day of issue stood for its
+  /// day of care. A typed amount rests on neither.
+  private func checkClosed(_ papers: BilledInvoices, _ setting: Setting) throws {
+    for bill in papers.bills where typedFen == nil && !papers.isOpen(bill) {
+      let invoice = bill.invoice.asset.key
+      let known = setting.known.first { $0.invoice == invoice }
+      let isReviewed = stored != nil && setting.root == nil
+      guard known == nil || isReviewed && known?.source == .issue else { continue }
+      throw LedgerClientFault(BenefitCause.notOpened, "invoice", invoice)
+    }
+  }
+
   /// Gives each bill its eligible amount, and the assessment the parts of the claim's own invoices.
   private func divide(
     _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting,
@@ -214,12 +240,12 @@ extension AssessClaim {
     let own = 0..<facts.invoices.count
     if let (names, codes) = catalogues(setting) {
       if papers.isOpen {
-        let isNamed = choosingFor == nil && stored == nil && setting.root == nil
+        let isNamed = !choosesCatalogues && stored == nil && setting.root == nil
         var catalogues = try await Catalogues(
           names, codes: codes, isNamed: isNamed, on: session.ledger)
-        catalogues.isChosen = choosingFor != nil
+        catalogues.isChosen = choosesCatalogues
         try await catalogues.divide(&papers, own: own, into: &result)
-        guard choosingFor != nil, !result.isListed else { return }
+        guard choosesCatalogues, !result.isListed else { return }
         let day = papers.bills.map(\.stored.careDate).min() ?? 0
         throw LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", day.dayWords)
       }

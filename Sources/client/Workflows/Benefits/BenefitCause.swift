@@ -28,6 +28,14 @@ package enum BenefitCause {
     "claim.no_day",
     "the invoice's day of care is unreadable or missing: state the day of discharge or of the "
       + "visit with --care-date. If several invoices need different days, claim them separately")
+  static let noAdmission: Refusal.Code = Refusal.Code(
+    "claim.no_admission",
+    "the stay's invoice states no admission, and the patient's entitlement changed on the named "
+      + "day: assess the claim with the day of admission as --admitted")
+  static let otherAdmission: Refusal.Code = Refusal.Code(
+    "claim.other_admission",
+    "the stated admission must be a day up to the discharge: correct it. If several stays state "
+      + "no admission, claim them separately")
   static let otherDayUnread: Refusal.Code = Refusal.Code(
     "claim.other_day_unread",
     "the year of the patient's stay on the named invoice is unreadable: claim that invoice first, "
@@ -76,7 +84,7 @@ package enum BenefitCause {
   static let notOpened: Refusal.Code = Refusal.Code(
     "claim.not_opened",
     "this member cannot open the invoice, so its day of care and its lines are not checked: its "
-      + "owner can let the member read it")
+      + "owner lets the member read it with 'invoice authorise'")
   static let typed: Refusal.Code = Refusal.Code(
     "claim.typed", "the handler typed the amount, and the policy gives the named one")
   static let statedFact: Refusal.Code = Refusal.Code(
@@ -91,10 +99,10 @@ package enum BenefitCause {
     "claim.unconfirmed_entry",
     "one person made the named entry, and the policy's row depends on it: check it against its "
       + "papers, and confirm it with 'account confirm'")
-  static let unreadCondition: Refusal.Code = Refusal.Code(
-    "claim.unread_condition",
-    "a row of the policy has a word that is no grade or group, and may match nobody: check the "
-      + "claim's row, and have the table exported, corrected and imported again")
+  static let unreadFunds: Refusal.Code = Refusal.Code(
+    "claim.unread_funds",
+    "funds paid a part of the named invoice, and its file cannot be read for their sum: import "
+      + "its settlement, and link the two with 'settlement link'")
   static let unmatchedEntry: Refusal.Code = Refusal.Code(
     "claim.unmatched_entry",
     "no row of the policy has the named entry's word: if a row means it, correct the word in the "

@@ -26,6 +26,41 @@ extension BilledInvoices {
     }
   }
 
+  /// Whether a bill's care may have begun before its day of care.
+  func needsAdmission(_ bill: VisitGrants.Bill) -> Bool {
+    bill.stored.isStay || bill.stored.source == .discharge
+      || statedVisit(of: bill)?.hasUnreadAdmission == true
+  }
+
+  /// Gives each stay its day of admission: the file's, else the handler's, else an earlier word.
+  /// - Parameters:
+  ///   - stated: For the stays whose files state none, if they end on one day; 0 for none.
+  ///   - recorded: The days of the claim's recorded calculation, by invoice.
+  mutating func applyAdmissions(stated: UInt32, recorded: [String: UInt32]) throws {
+    var open: [Int] = []
+    for (place, bill) in bills.enumerated() {
+      if let day = statedVisit(of: bill)?.beginning {
+        bills[place].stored.admissionDate = day
+      } else if needsAdmission(bill) {
+        open.append(place)
+      }
+    }
+    if stated != 0, open.isEmpty {
+      notes.append(LedgerClientFault(BenefitCause.unusedOption, "admissionDate", stated.dayWords))
+    }
+    let isOneStay = Set(open.map { bills[$0].stored.careDate }).count == 1
+    for place in open {
+      let bill = bills[place].stored
+      if stated != 0, !isOneStay || CalendarDate(number: stated) == nil || stated > bill.careDate {
+        throw LedgerClientFault(BenefitCause.otherAdmission, bill.invoice, stated.dayWords)
+      }
+      let day = stated == 0 ? recorded[bill.invoice] ?? bill.admissionDate : stated
+      bills[place].stored.admissionDate = day
+      guard day != 0, stated != 0 || isOpen(bills[place]) else { continue }
+      notes.append(LedgerClientFault(BenefitCause.statedFact, "admissionDate", day.dayWords))
+    }
+  }
+
   /// The handler's kind of care goes before an invoice's, and after a settlement's. Where some
   /// bills have none, it is meant for those.
   private mutating func applyCare(_ stated: Statements, known: [ClaimBill]) {
@@ -63,5 +98,13 @@ extension BilledInvoices {
       else { throw LedgerClientFault(BenefitCause.noDay, bill.invoice, text) }
       (bills[place].stored.careDate, bills[place].stored.source) = (day, .handler)
     }
+  }
+}
+
+extension InvoiceVisit {
+  /// The day of admission, or a day of the visit that lies before the discharge.
+  fileprivate var beginning: UInt32? {
+    guard admitted == nil, !hasUnreadAdmission, let day, let discharged else { return admitted }
+    return day < discharged ? day : nil
   }
 }

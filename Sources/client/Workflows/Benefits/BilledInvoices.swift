@@ -81,16 +81,9 @@ struct BilledInvoices: Sendable {
     files[invoice].flatMap { PersonClues($0.invoice) }
   }
 
-  /// The day of admission; `nil` if the file is closed, or states none. An unreadable one may lie
-  /// anywhere in the year before the day of care.
-  func admitted(_ invoice: String) -> UInt32? {
-    guard let visit = files[invoice]?.visit else { return nil }
-    guard visit.hasUnreadAdmission else {
-      return visit.discharged == nil ? visit.admitted : visit.firstDay
-    }
-    let day = bills.first { $0.stored.invoice == invoice }?.stored.careDate
-    return day.flatMap(CalendarDate.init(number:))
-      .map { CalendarDate(daysSince1970: $0.daysSince1970 - 365).number }
+  /// The visit that a bill's file states; `nil` if the file is closed.
+  func statedVisit(of bill: VisitGrants.Bill) -> InvoiceVisit? {
+    files[bill.invoice.asset.key]?.visit
   }
 
   /// The eligible amount that a bill's papers state, if they exclude anything (CL25).
@@ -111,6 +104,8 @@ struct BilledInvoices: Sendable {
 
   /// Whether every invoice's file is at hand.
   var isOpen: Bool { files.count == bills.count }
+
+  func isOpen(_ bill: VisitGrants.Bill) -> Bool { files[bill.invoice.asset.key] != nil }
 
   /// The least that a claim can get of an invoice; 0 if its file, which may state funds, is closed.
   func certainRoomFen(at place: Int, for claim: String) -> Int64 {

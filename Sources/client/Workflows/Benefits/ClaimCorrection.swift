@@ -186,6 +186,7 @@ package struct ClaimCorrection: Sendable {
     )
     (work.care, work.grade, work.decision) = (assessing.care, assessing.grade, assessing.decision)
     work.careDate = assessing.careDate
+    work.admissionDate = assessing.admissionDate
     (work.opens, work.distinct) = (assessing.opens, assessing.distinct)
     guard work.policies.isEmpty else { return work }
     let lines = year.visits.flatMap(\.lines).filter { $0.root == root.name }

@@ -52,14 +52,16 @@ struct ClaimFunds {
     return year.takeBack(fen, from: facts.corrects, preferring: wanted).making(fen).negated
   }
 
-  /// A note if the items name no fund although several pay.
-  /// - Throws: If they name other amounts of the funds.
+  /// A note if money comes back to several funds, and the items name none.
+  /// - Throws: If they name other amounts of the funds, or none although several pay.
   func check() async throws -> LedgerClientFault? {
     guard let moved = try await moved() else { return nil }
     let yuan = moved.parts.map { "\(Fen(rawValue: $0))" }.joined(separator: " + ")
     let fault = LedgerClientFault(Self.otherFunds, "funds", yuan)
     guard let stated = claim.facts.assessment.items.funds else {
-      return moved.isPooled ? nil : fault
+      guard !moved.isPooled else { return nil }
+      guard claim.grantedFen <= 0 else { throw fault }
+      return fault
     }
     guard stated == moved else { throw fault }
     return nil

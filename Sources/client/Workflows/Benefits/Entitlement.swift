@@ -4,8 +4,7 @@ internal import LedgerModel
 
 /// A patient's right to an insurance on each day of a stay (CL25).
 struct Entitlement {
-  /// The length of a stay whose invoice states no admission.
-  private static let assumedDays: Int = 30
+  private static let daysOfYear: Int = 365
 
   let standings: Standings
   let insurance: String
@@ -35,15 +34,12 @@ struct Entitlement {
     }
   }
 
-  /// For an invoice that states no admission. If the patient had no right on the day of discharge,
-  /// only a typed paper, whose original the handler has, may have begun earlier.
-  /// - Returns: 0 unless the right begins or ends shortly before the discharge.
-  func assumedAdmission(of bill: ClaimBill, isTyped: Bool) -> UInt32 {
-    guard bill.isStay, isTyped || obstacle(on: bill.careDate) == nil else { return 0 }
+  /// The last day in the year before a discharge on which the right began, ended or moved, in
+  /// words. Only the day of admission tells whether that was within the stay.
+  func change(inYearBefore bill: ClaimBill) -> String? {
     var stay = bill
-    stay.admissionDate = Standings.day(bill.careDate, plus: -Self.assumedDays)
-    let isPart = openFacts(of: stay).contains { $0.cause.name == OpenFact.partOfStay.name }
-    return isPart ? stay.admissionDate : 0
+    stay.admissionDate = Standings.day(bill.careDate, plus: -Self.daysOfYear)
+    return openFacts(of: stay).last?.value
   }
 
   /// Version 3 of the rules keeps no day of admission. So without the file, a handler's reason for

@@ -20,12 +20,20 @@ struct OpenFact: Sendable {
       + "it, or give a --reason for the day of discharge or for a typed amount")
   static let aboveSettlement: Refusal.Code = Refusal.Code(
     "claim.above_settlement",
-    "the hospital's settlement found only the named yuan eligible: assess without a catalogue, "
-      + "or give a --reason for more. If it is paid, submit a RECOVERY")
+    "the hospital's settlement found only the named yuan eligible: assess with its deductions as "
+      + "--uncovered, or give a --reason for more. If it is paid, submit a RECOVERY")
   static let otherGroup: Refusal.Code = Refusal.Code(
     "claim.other_group",
     "the named settlement or invoice and the patient's entries differ on retirement (退休) or "
       + "medical aid: correct the entries with 'account set', or give a --reason")
+  static let otherCatalogue: Refusal.Code = Refusal.Code(
+    "claim.other_catalogue",
+    "the catalogues in force make the named yuan eligible: assess the claim by them, without "
+      + "--catalogue, figures or --granted, or give a --reason for another amount")
+  static let unreadCondition: Refusal.Code = Refusal.Code(
+    "claim.unread_condition",
+    "a row of the policy has a word that is no grade or group, and may match nobody: have the "
+      + "table exported, corrected and imported again, or check the row and give a --reason")
   static let statedReason: Refusal.Code = Refusal.Code(
     "claim.stated_reason", "the handler went on with the named reason: check it against the papers")
 

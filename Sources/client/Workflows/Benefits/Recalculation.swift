@@ -126,8 +126,8 @@ extension Session {
     }
   }
 
-  /// The approved claims that their patients' years now give less. Only those are calculated again
-  /// whose lists have got more than their own grant since the assessment.
+  /// The approved claims that their patients' years now give less, or no amount. Only those are
+  /// calculated again whose lists have got more than their own grant since the assessment.
   func dueLess(among values: [ProvenValue]) async throws -> Set<String> {
     var names: Set<String> = []
     for part in values.chunks(of: WholeMonth.claimsAtOnce) {
@@ -151,7 +151,7 @@ extension Session {
           let dueFen = try await work.calculate(claim.facts, in: self).coveredFen
           if dueFen < claim.coveredFen { names.insert(work.claim) }
         } catch  where error.stopsCalculation {
-          notify("warning: \(work.claim) is not compared: \("\(error)")")
+          names.insert(work.claim)
         }
       }
     }
@@ -209,6 +209,7 @@ extension Session {
     let mayOpen = invoices.allSatisfy { !$0.head.contents(readableBy: identity.member).isEmpty }
     let checksPayers = try await ledger.standing().settings.safeguards.contains(.authors) && opens
     work.opens = checksPayers || opens && (isCapped || !standings.isEmpty)
+    work.wasCalculated = !policies.isEmpty
     (work.policies, work.typedFen) = (isCapped ? policies : [], claim.coveredFen)
     let result: AssessedClaim
     do { result = try await calculateAgain(work, claim.facts) } catch let fault as LedgerClientFault

@@ -68,7 +68,7 @@ struct VisitGrants {
       [(BenefitCause.unconfirmedEntry, unconfirmed), (BenefitCause.unmatchedEntry, unmatched)]
         .flatMap { cause, entries in
           entries.map { LedgerClientFault(cause, "\($0.kind)", "\($0.number) \($0.scope)") }
-        } + unreadWords.sorted().map { LedgerClientFault(BenefitCause.unreadCondition, "word", $0) }
+        }
     }
   }
 

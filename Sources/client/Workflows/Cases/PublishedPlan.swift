@@ -141,6 +141,12 @@ extension Session {
           + "template plan' has the columns")
     }
     let (plan, terms) = (published.plan, published.plan.terms)
+    let limits = [terms.high] + plan.groups.values.joined().compactMap(\.high)
+    if let high = limits.max(), high >= Figure(100) {
+      throw Objection(
+        "table.unknown_value: a 高倍率 is \("\(high)") times the 次均费用: write a multiple below "
+          + "100, or a percentage with its sign")
+    }
     notify(
       "\(name) has \(plan.groups.count) groups for \(plan.institutions.count) institutions in "
         + "insurance \(terms.insurance), at \("\(terms.value)") yuan a point")
@@ -151,11 +157,6 @@ extension Session {
         "it changes the year of \(code) by \(Fen(rawValue: institution.assessedFen)): \(reason)")
     }
     for note in plan.notes { notify("note: \(Words(note: note))") }
-    let limits = [terms.high] + plan.groups.values.joined().compactMap(\.high)
-    if let high = limits.max(), high >= Figure(100) {
-      notify(
-        "warning: a 高倍率 is \("\(high)") times the 次均费用: if that is a percentage, write its sign")
-    }
     for other in try await PublishedPlans(of: published.year, on: ledger).all
     where other.name != name && other.plan.terms.insurance == terms.insurance {
       let shared = plan.institutions.keys.filter { plan.sharesGroup(with: other.plan, at: $0) }

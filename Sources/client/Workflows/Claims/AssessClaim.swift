@@ -27,6 +27,8 @@ package struct AssessedClaim: Sendable {
   var doubts: [TreatmentDoubt] = []
   /// The facts that do so too.
   var openFacts: [OpenFact] = []
+  /// The refusal of a correction's stay without a day of admission, should more be due.
+  var missingAdmission: LedgerClientFault?
   /// Whether a catalogue lists any of its codes.
   var isListed: Bool = false
   /// The patient's lists as they were read.
@@ -58,14 +60,16 @@ package struct AssessClaim: Sendable {
     /// The claim's invoices are opened and divided. `codes` translates the institution's own codes.
     case catalogues([String], codes: [String])
     case figures(overLimitFen: Int64, classBFen: Int64, uncoveredFen: Int64)
-    /// Only what the papers exclude is deducted. A correction keeps its claim's deductions.
+    /// The catalogues in force divide the invoices. Without any, only what the papers exclude is
+    /// deducted. A correction keeps its claim's deductions.
     case whole
   }
 
   let claim: String
   package var costs: Costs = .whole
   package var parser: InvoiceParser = InvoiceParser()
-  /// Each as PLACE:NUMBER/CODE. Of several, each visit takes the one that fits it.
+  /// Each as PLACE:NUMBER/CODE. Of several, each visit takes the one that fits it. If none is
+  /// named, those in force count.
   package var policies: [String] = []
   /// Replaces the policies' amount. A claim without invoices gets what it asks by default.
   package var typedFen: Int64?
@@ -74,15 +78,23 @@ package struct AssessClaim: Sendable {
   package var grade: String = ""
   /// As yyyymmdd, for an invoice whose day of care is unreadable; 0 for none.
   package var careDate: UInt32 = 0
+  /// As yyyymmdd, for a stay whose invoice states no admission; 0 for none.
+  package var admissionDate: UInt32 = 0
   /// The reason why bills that nothing tells apart are different ones.
   package var distinct: String = ""
   /// Parts of the grant, by item of the budget. The items `serious` and `aid` are those funds.
   package var items: [(item: String, fen: Int64)] = []
   package var decision: Decision = Decision()
-  /// The region of insurance, if catalogues and policies are candidates, and nobody's choice.
-  var choosingFor: String?
-  /// Whether the handler chose the policy nevertheless.
-  var namesPolicy: Bool = false
+  /// The publications in force, once they have filled in what the handler left out.
+  var choice: PublicationChoice?
+  /// Whether `costs` has all catalogues in force, and not a person's choice.
+  var choosesCatalogues: Bool = false
+  /// The same for `policies`.
+  var choosesPolicies: Bool = false
+  /// The days of admission of a recorded calculation, by invoice.
+  var admissions: [String: UInt32] = [:]
+  /// Whether `typedFen` is a policy's amount, of an assessment that keeps no calculation.
+  var wasCalculated: Bool = false
   /// The use under which the member has opened the invoices already.
   var use: AssetID?
   /// The calculation that is repeated; it changes nothing on the ledger.
@@ -98,8 +110,19 @@ package struct AssessClaim: Sendable {
 
   package func prepare(in session: Session) async throws -> (plan: Plan, result: AssessedClaim) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
+    return try await choosing(for: state.facts, in: session).withFallbacks {
+      try await $0.prepare(state, in: session)
+    }
+  }
+
+  private func prepare(_ state: ClaimState, in session: Session) async throws -> (
+    plan: Plan, result: AssessedClaim
+  ) {
     var result = try await calculate(state.facts, in: session)
     try check(result.openFacts)
+    if choosesCatalogues, let typedFen, typedFen > result.assessment.eligibleFen {
+      throw LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(typedFen)")
+    }
     try await book(&result, state.facts, in: session)
     let distinct = try result.doubts.check(
       distinct: distinct, typed: typedFen == nil ? nil : decision.reason)

@@ -115,7 +115,7 @@ extension Session {
         rooms[place].count(fundsOf: file)
       } catch  where !error.isOutage {
         if case .node? = error as? LedgerClientFault { throw error }
-        notify("warning: \(asset) could not be read: check what other funds paid of it")
+        throw LedgerClientFault(BenefitCause.unreadFunds, "invoice", asset.key)
       }
     }
   }

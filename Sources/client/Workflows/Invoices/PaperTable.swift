@@ -58,7 +58,7 @@ package struct PaperInvoice: Sendable {
     .init(column: lineAmount, content: .yuan, guidance: "元；各行连同税额之和等于金额"),
     .init(column: lineTax, content: .yuan, guidance: "元；税务发票的项目金额不含税时，填该行的税额"),
     .init(column: scan, guidance: "扫描件的文件名，与本表放在一起；由第二位录入人提供"),
-    .init(column: admission, content: .date, guidance: "住院票据照原件填写；不填则按住院 30 天核对参保"),
+    .init(column: admission, content: .date, guidance: "住院票据照原件填写；出院前一年内参保资格有变化的，没有入院日期不能核定"),
     .init(column: own, content: .yuan, guidance: "元；票面的个人自费（目录外），不是个人自付；没有则不填"),
   ]
 

@@ -21,7 +21,12 @@ extension Session {
     do {
       causes = try await stopCauses(in: batch)
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
-      return notify("warning: the claims' records are not checked: this member may not read them")
+      // An ordered batch finishes, and money that comes back needs no check.
+      guard batch.state.status == .approved, !batch.ordered.isEmpty else { return }
+      throw Objection(
+        "fund.unread_claims: \(identity.member) may not read the records of the claims of "
+          + "\(batch.name), so nothing shows that they are still due: order it as a treasurer who "
+          + "has the chain's index key")
     }
     if batch.state.status == .approved {
       try await BackdatedClaims(of: batch, in: self).checkReview(of: batch.name)

@@ -30,7 +30,9 @@ package struct CatalogueImport {
 
   private let publication: String
   private let first: CalendarDate
-  private let classBPercent: UInt32
+  /// `nil` if the person has not said what counts for class B without a share.
+  private let statedClassB: UInt32?
+  private var classBPercent: UInt32 { statedClassB ?? 0 }
   private let ledger: RemoteLedger
   private let identity: Identity
   private var items: [PublicationItem] = []
@@ -46,11 +48,14 @@ package struct CatalogueImport {
   /// - Parameters:
   ///   - first: The first day of entries that name none.
   ///   - classBPercent: What the person pays first of class B where entries do not say, 0 to 100.
+  ///     Without it such entries are refused.
   package init(
-    into publication: String, from first: CalendarDate, classBPercent: UInt32,
+    into publication: String, from first: CalendarDate, classBPercent: UInt32?,
     on ledger: RemoteLedger, by identity: Identity
   ) {
-    (self.publication, self.first, self.classBPercent) = (publication, first, classBPercent)
+    self.publication = publication
+    self.first = first
+    statedClassB = classBPercent
     (self.ledger, self.identity) = (ledger, identity)
   }
 
@@ -85,6 +90,7 @@ package struct CatalogueImport {
         try await options.meanings.known.merge(ledger.meanings(of: read.meanings.unknown)) { $1 }
         read = try ItemsFile(list.source(of: file), named: file.name, as: sorts, options)
       }
+      if case .catalogue(_, let survey) = read.content { try checkShare(of: survey.firstShareless) }
       for note in read.reading.lines { noted("\(file.name): \(note)") }
       // A drug that is left out would count as not covered.
       if let code = read.meanings.unknown.first { throw code.fault }
@@ -142,6 +148,14 @@ package struct CatalogueImport {
     Objection(
       "\(publication) is published already as “\(title)”: choose another number, "
         + "or import the table into that publication")
+  }
+
+  /// A share of 0 would make the whole charge eligible, so it is never assumed.
+  private func checkShare(of entry: String?) throws {
+    guard let entry, statedClassB == nil else { return }
+    throw Objection(
+      "table.no_share: \(entry) is of class B, and states no share that the person pays first: "
+        + "give it a 自付比例, or name the percentage for such entries with --class-b, 0 for none")
   }
 
   /// All calls take effect, or none.
@@ -245,6 +259,7 @@ package struct CatalogueImport {
         }
       }
     }
+    try checkShare(of: shareless.first)
     let assumed = CatalogueSurvey.notes(
       classless: (classless.count, classless.first ?? ""),
       shareless: (shareless.count, shareless.first ?? ""),

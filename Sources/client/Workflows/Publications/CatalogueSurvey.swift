@@ -51,6 +51,9 @@ struct CatalogueSurvey {
     if entry.priceLimit == .zero { limitless.add(place()) }
   }
 
+  /// The place of the first entry of class B that states no share.
+  var firstShareless: String? { shareless.count > 0 ? shareless.first : nil }
+
   /// Whether the entry at a position of the file counts.
   func counts(_ entry: CatalogueEntry, at position: Int) -> Bool {
     index.isNewest(entry, at: position) || periods.contains(position)

@@ -28,27 +28,14 @@ struct Catalogues: Sendable {
   func divide(_ papers: inout BilledInvoices, own: Range<Int>, into result: inout AssessedClaim)
     async throws
   {
-    let institutions = Set(papers.bills.map(\.invoice.facts.institution))
     var (sum, used) = (Deduction(), [String]())
     for (place, bill) in papers.bills.enumerated() {
-      let (day, charges) = (bill.stored.careDate, try await papers.charges(of: bill))
-      let holding = names.filter { holds($0, on: day) && applies($0, to: bill) }
-      let others = institutions.subtracting([bill.invoice.facts.institution])
-      let ownCodes = codes.filter {
-        (isNamed || holds($0, on: day)) && !others.contains($0.settlementNumber)
-      }
-      guard let date = CalendarDate(number: day), isNamed || !holding.isEmpty else {
-        throw LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", day.dayWords)
-      }
-      let divided = try await ledger.divide(
-        charges, by: isNamed ? names : holding, codes: ownCodes, on: date)
-      for (charge, line) in zip(charges, divided.lines) where charge.quantity == nil {
-        let one = Deduction(of: charge.amount.rawValue, quantity: 10_000, by: line.meaning)
-        guard one.overLimitFen > 0 else { continue }
-        throw LedgerClientFault(BenefitCause.noQuantity, bill.stored.invoice, line.code)
-      }
+      let charges = try await papers.charges(of: bill)
+      let divided = try await divide(charges, of: bill, in: papers)
+      let holding = holding(for: bill)
       let listing = divided.lines.map(\.catalogue).filter { !$0.isEmpty }
       guard !listing.isEmpty || !holding.isEmpty else {
+        let day = bill.stored.careDate
         throw LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", day.dayWords)
       }
       // A repeated calculation needs a catalogue for each day, also one that lists nothing.
@@ -73,6 +60,46 @@ struct Catalogues: Sendable {
     (result.assessment.uncoveredFen, result.assessment.eligibleFen) = (
       sum.uncoveredFen, sum.eligibleFen
     )
+  }
+
+  /// The parts of one bill; `nil` if its file is closed, or the catalogues cannot divide it.
+  func parts(of bill: VisitGrants.Bill, in papers: BilledInvoices) async throws -> Deduction? {
+    guard papers.isOpen(bill), hold(for: bill) else { return nil }
+    do {
+      let divided = try await divide(papers.charges(of: bill), of: bill, in: papers)
+      return divided.lines.allSatisfy(\.catalogue.isEmpty) ? nil : divided.sum
+    } catch  where error.stopsCalculation {
+      return nil
+    }
+  }
+
+  /// Whether any of them applies to a bill's day of care and its patient's region.
+  func hold(for bill: VisitGrants.Bill) -> Bool { !holding(for: bill).isEmpty }
+
+  private func holding(for bill: VisitGrants.Bill) -> [String] {
+    names.filter { holds($0, on: bill.stored.careDate) && applies($0, to: bill) }
+  }
+
+  private func divide(
+    _ charges: [HospitalCharge], of bill: VisitGrants.Bill, in papers: BilledInvoices
+  ) async throws -> DividedCharges {
+    let day = bill.stored.careDate
+    let institutions = Set(papers.bills.map(\.invoice.facts.institution))
+    let others = institutions.subtracting([bill.invoice.facts.institution])
+    let ownCodes = codes.filter {
+      (isNamed || holds($0, on: day)) && !others.contains($0.settlementNumber)
+    }
+    guard let date = CalendarDate(number: day), isNamed || hold(for: bill) else {
+      throw LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", day.dayWords)
+    }
+    let divided = try await ledger.divide(
+      charges, by: isNamed ? names : holding(for: bill), codes: ownCodes, on: date)
+    for (charge, line) in zip(charges, divided.lines) where charge.quantity == nil {
+      let one = Deduction(of: charge.amount.rawValue, quantity: 10_000, by: line.meaning)
+      guard one.overLimitFen > 0 else { continue }
+      throw LedgerClientFault(BenefitCause.noQuantity, bill.stored.invoice, line.code)
+    }
+    return divided
   }
 
   private func holds(_ name: String, on day: UInt32) -> Bool {

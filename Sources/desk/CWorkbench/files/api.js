@@ -191,6 +191,20 @@ export function forClerks({ code, cause, field, value, remedy }) {
       return [t(`医院结算时只有 ${value} 元计入政策范围内。`, `The hospital's settlement found only ${value} yuan eligible.`),
         t('请在“补充说明”里按结算单填各项扣除，或核定时写明理由。已支付的请办理追回。',
           'Type its deductions under "Further facts", or assess with a reason. If it is paid, recover the rest.')];
+    case 'claim.other_catalogue':
+      return [t(`按现行目录，政策范围内是 ${value} 元。`, `The catalogues in force make ${value} yuan eligible.`),
+        t('请受理岗按目录重新核定，或核定时写明理由。', 'A handler assesses the claim by them, or with a reason.')];
+    case 'claim.unread_condition':
+      return [t(`政策表中的“${value}”不是可识别的等级或人员类别，该行可能对谁都不适用。`,
+        `The policy's word "${value}" is no grade or group, so its row may match nobody.`),
+      t('请更正政策表，或由受理岗核对所用的行，核定时写明理由。',
+        "Have the table corrected, or a handler checks the claim's row and assesses with a reason.")];
+    case 'fund.year_changed':
+      return [t(`按患者本年度的累计，${value} 已不应付这么多。`, `The patient's year no longer gives ${value} its amount.`),
+        t('请止付，撤销该报销单的审核，再重新申报。', "Stop the payment, annul its claim's review, and make the claim again.")];
+    case 'fund.former_payee':
+      return [t(`${value} 的发放账户已变更或终止。`, `The standing payee of ${value} was changed or ended.`),
+        t('请止付，并为报销单换上现在的收款账户。', "Stop the payment, and give its claim today's payee.")];
     case 'claim.other_group':
       return [t('医院结算上的退休或救助身份与登记不符。', 'A settlement and the entries differ on retirement or medical aid.'),
         t('请更正登记，或由受理岗核定时写明理由。', 'Correct the entry, or a handler assesses with a reason.')];

@@ -109,7 +109,7 @@ extension Desk {
   private static let handlers: [[String]] = [["handler"]] + .only(.opener)
   private static let statedFields: JSON = [
     "care": .string, "grade": .string, "policy": .string, "overLimitFen": .whole,
-    "classBFen": .whole, "uncoveredFen": .whole, "careDate": .whole,
+    "classBFen": .whole, "uncoveredFen": .whole, "careDate": .whole, "admissionDate": .whole,
   ]
   private static let makeFields: JSON =
     applicationFields + grantFields + ["relation": Call.relation, "version": .whole]
@@ -147,6 +147,7 @@ extension Desk {
     )
     (stated.deductions, stated.relation) = try (call.deductions(), call.statedRelation())
     stated.careDate = try UInt32(clamping: call.fields.wholeNumber("careDate") ?? 0)
+    stated.admissionDate = try UInt32(clamping: call.fields.wholeNumber("admissionDate") ?? 0)
     stated.distinct = try call.fields.word("distinct") ?? ""
     stated.items = try call.typedFunds()
     return Counter(

@@ -45,10 +45,10 @@ struct AssessClaimCommand: AsyncParsableCommand {
     commandName: "assess",
     abstract: "Sets the granted amount (核定): from figures, or from fee details and a catalogue.",
     discussion: """
-      With --catalogue the claim's invoices are opened and divided as 'publication assess' does. \
-      With --policy each visit is calculated at its place in the patient's year, less the funds' \
-      earlier payments. With --granted as well, reviewers see both amounts. A claim without \
-      invoices is granted the requested amount, unless --granted says otherwise.
+      The claim's invoices are opened, and divided by the catalogues in force. Each visit is \
+      calculated by the policy in force, at its place in the patient's year, less the funds' \
+      earlier payments. With --granted, reviewers see both amounts. A claim without invoices is \
+      granted the requested amount, unless --granted says otherwise.
       """)
 
   @OptionGroup var name: RecordName<Claims>

@@ -6,35 +6,48 @@ internal import Workflows
 
 /// The publications and facts by which a claim is calculated.
 struct CalculationOptions: ParsableArguments {
-  @Option(help: "A catalogue of the enrolment region, as REGION:NUMBER; repeat it for several.")
+  @Option(help: "A catalogue in the place of those in force, as REGION:NUMBER; repeatable.")
   var catalogue: [String] = []
   @Option(help: "The publication with the meanings of the institution's own codes: REGION:NUMBER.")
   var codes: [String] = []
-  @Option(help: "The policy: REGION:NUMBER and the code of its benefit, separated by a slash.")
+  @Option(help: "A policy in the place of those in force, as REGION:NUMBER/CODE of its benefit.")
   var policy: [String] = []
   @Option(help: "The kind of care (医疗类别), in the place of the invoice's: 门诊, 住院, 慢特病, 购药 or 生育.")
   var care: String?
   @Option(help: "The day of discharge or of the visit, if the invoice's is unreadable or missing.")
   var careDate: String?
+  @Option(help: "The day of admission (入院日期), if a stay's invoice states none.")
+  var admitted: String?
   @Option(help: "The institution's grade (医院等级), if its licences leave it open.")
   var grade: String = ""
   @Option(help: "Why a bill is no duplicate of a like one. It is kept for ever: name no person.")
   var distinct: String = ""
   @OptionGroup var dialects: DialectOptions
 
+  func validate() throws {
+    guard codes.isEmpty || !catalogue.isEmpty else {
+      throw ValidationError("--codes needs --catalogue. Without both, those in force count.")
+    }
+  }
+
   func assessing(_ claim: String) throws -> AssessClaim {
     var work = AssessClaim(claim)
     if !catalogue.isEmpty { work.costs = .catalogues(catalogue, codes: codes) }
     (work.policies, work.grade, work.parser) = (policy, grade, try dialects.parser())
     work.care = try care.map(RecordCare.init(typed:)) ?? .unstated
-    if let careDate {
-      guard let day = WrittenDate(careDate) else {
-        throw Objection.usage("--care-date is '\(careDate)': write a day such as 2025-09-10")
-      }
-      work.careDate = day.date.number
-    }
+    work.careDate = try Self.day(careDate, of: "--care-date")
+    work.admissionDate = try Self.day(admitted, of: "--admitted")
     work.distinct = distinct
     return work
+  }
+
+  /// - Returns: The day as yyyymmdd; 0 if none is given.
+  private static func day(_ text: String?, of option: String) throws -> UInt32 {
+    guard let text else { return 0 }
+    guard let day = WrittenDate(text) else {
+      throw Objection.usage("\(option) is '\(text)': write a day such as 2025-09-10")
+    }
+    return day.date.number
   }
 }
 

@@ -81,7 +81,7 @@ struct SetPublicationItems: LedgerCommand {
     help: "The effective date of entries that give none, yyyymmdd. (default: the publication's)")
   var from: UInt32?
   @Option(help: "The person's first share of class B, in percent, for entries that give none.")
-  var classB: UInt32 = 0
+  var classB: UInt32?
   @Option(name: .customLong("class"), help: "The class of entries that give none: A, B or C.")
   var grade: String?
   @Option(help: "Takes only the rows of one group=, region=, limit-type= or share-type=.")
@@ -90,7 +90,7 @@ struct SetPublicationItems: LedgerCommand {
   @OptionGroup var staff: StaffOption
 
   func validate() throws {
-    guard classB <= 100 else { throw ValidationError("--class-b is \(classB): use 0 to 100.") }
+    if let classB, classB > 100 { throw ValidationError("--class-b is \(classB): use 0 to 100.") }
   }
 
   func run(on ledger: RemoteLedger) async throws {

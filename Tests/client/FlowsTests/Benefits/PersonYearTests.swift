@@ -76,6 +76,9 @@ import Testing
     let review = try await chain["review-1"].inspect(
       batch: bureau.pick(names), for: "test", by: nil)
     #expect(review.lines.map { $0.marks.contains(.dueLess) } == [true, true])
+    try await province.nation.settle()
+    #expect(await code { while try await bureau.carryOn() {} } == "fund.year_changed")
+    #expect(province.paidFen == 0)
   }
 
   @Test("Reviewers are told if no catalogue gave the eligible amount")

@@ -131,7 +131,9 @@ import Testing
     try await province.nation.approveChanges(of: "DY", in: "hainan")
     let bill = try await province.bill(1_000_000)
     try await province.bureau.enter(.licence, "三级甲等", for: .unit(bill.hospital))
-    let result = try await province.bureau.assess(province.bureau.submit(bill))
+    let name = try await province.bureau.submit(bill)
+    #expect(await province.stop(of: name) == "claim.unread_condition")
+    let result = try await province.bureau.assess(name)
     #expect(result.assessment.grantedFen == 700_000)
     #expect(result.notes.count { $0.refusalCode == "claim.unread_condition" } == 2)
   }

@@ -56,8 +56,14 @@ import Testing
       _ = try await bureau.chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
     }
     let name = try await bureau.submit(bill)
-    #expect(await province.stop(of: name) { $0.costs = .whole } == "claim.part_of_stay")
+    #expect(await province.stop(of: name) { $0.costs = .whole } == "claim.no_admission")
+    let stop = await province.stop(of: name) {
+      $0.costs = .whole
+      $0.admissionDate = 20_250_901
+    }
+    #expect(stop == "claim.part_of_stay")
     try await bureau.assess(name) {
+      $0.admissionDate = 20_250_901
       $0.costs = .figures(overLimitFen: 0, classBFen: 0, uncoveredFen: 500_000)
     }
     try await province.approve(name)

@@ -77,7 +77,8 @@ import Wording
     #expect(rows.map { $0.entries.map(\.value.words) } == [[stay, "460000:R7", "统筹", "0.50"]])
   }
 
-  @Test("A plan's publisher is warned of a rival plan, and of a limit that may be a percentage")
+  @Test(
+    "A plan's publisher is warned of a rival plan, and refused a limit that may be a percentage")
   func planWarnings() async throws {
     let story = try await PointStory()
     var session = story.chain["insurance"]
@@ -85,10 +86,15 @@ import Wording
     session.notify = { note in notes.withLock { $0 += "\(note)\n" } }
     let sheets = PointStory.sheets.map { Array($0.replacing("0.5,2,", with: "0.5,250,").utf8) }
     let facts = PublicationFacts(.plan, title: "方案", document: "", from: 20_250_101, until: 0)
-    _ = try await session.publish("460100:DIP", facts, documents: sheets)
+    let publisher = session
+    let objection = await #expect(throws: Objection.self) {
+      _ = try await publisher.publish("460100:DIP", facts, documents: sheets)
+    }
+    #expect(objection.map { "\($0)" }?.contains("a 高倍率 is 250 times") == true)
+    let sound = PointStory.sheets.map { Array($0.utf8) }
+    _ = try await session.publish("460100:DIP", facts, documents: sound)
     let shown = notes.withLock { $0 }
     #expect(shown.contains("460100:DRG has the same groups for \(PointStory.a), \(PointStory.b)"))
-    #expect(shown.contains("a 高倍率 is 250 times"))
   }
 
   @Test("A hospital is told no deduction from a share that it cannot read")

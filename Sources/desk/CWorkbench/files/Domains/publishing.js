@@ -29,7 +29,7 @@ export function itemsControl(sort, file, fromDate) {
     control({
       name: 'classBPercent', type: 'uint32', attributes: { max: 100 },
       title: t('乙类先自付（%），用于没有写明的条目', 'Paid first of class B (%), where entries do not say'),
-    }, 0),
+    }, undefined),
     control({
       name: 'only', type: 'string', attributes: { placeholder: 'group=310' },
       title: t('只取某一人员类别、区划或类型的行', 'Only the rows of one group, region or type'),

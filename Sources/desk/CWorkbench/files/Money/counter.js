@@ -30,7 +30,8 @@ const INVOICES_MAX = 32;
 const PAUSE_MS = 700;
 /** The refusals that a handler's statement ends. */
 const ASKS = ['claim.no_care', 'claim.no_grade', 'application.ambiguous', 'application.no_catalogue',
-  'claim.no_day', 'claim.no_quantity', 'claim.no_breakdown', 'claim.open_return'];
+  'claim.no_day', 'claim.no_quantity', 'claim.no_breakdown', 'claim.open_return', 'claim.no_admission',
+  'claim.other_admission'];
 /** @type {Record<string, string>} */
 const INPUTS = { 'applicant.identityNumber': 'person', payee: 'account' };
 

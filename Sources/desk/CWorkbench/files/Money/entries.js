@@ -23,6 +23,8 @@ export function statedControls(typed) {
       { choices: careChoices() }),
     careDate: field('careDate', t('出院或就诊日期（票据上缺失或无法识别时）', 'Day of care, if it is unreadable or missing'),
       { type: 'uint32' }),
+    admissionDate: field('admissionDate', t('入院日期（票据上没有时）', 'Day of admission, if the invoice states none'),
+      { type: 'uint32' }),
     grade: field('grade', t('医院等级（链上不明确时）', "Institution's grade, if the ledger leaves it open")),
     policy: field('policy', t('适用政策（有多个时）', 'Policy, if several fit')),
     overLimitFen: field('overLimitFen', t('按纸质清单：超限价', 'By the fee list: above price limits'), money),

@@ -77,8 +77,6 @@ export const noteMessages = (notes = []) => notes.map(({ code, field, value, rem
       `One person made the entry "${value}", on which the policy's row depends. Check its papers, and confirm it on the account's page.`),
     'claim.unmatched_entry': t(`政策表中没有一行写着登记“${value}”的用词。如果某一行指的就是它，请更正登记或政策表。`,
       `No row of the policy has the word of the entry "${value}". If a row means it, correct the entry or the table.`),
-    'claim.unread_condition': t(`政策表中的“${value}”不是可识别的等级或人员类别，该行可能对谁都不适用。请核对所用的行，并更正政策表。`,
-      `The policy's word "${value}" is no grade or group, so its row may match nobody. Check the claim's row, and have the table corrected.`),
     'claim.undivided': t(`没有按目录分解费用，${value} 元计入政策范围内。请对照材料。`,
       `No catalogue divided the bills, and ${value} yuan count as eligible. Check that against the papers.`),
     'claim.differs': t(`按现在的情况应差 ${value} 元，请受理岗重算差额。`,

@@ -22,6 +22,7 @@ const HOLDS = [
   'invoice.red_waits', 'invoice.paper_met', 'claim.differs', 'claim.year_changed',
   'publication.not_taken', 'publication.outdated',
   'claim.part_of_stay', 'claim.changed_in_stay', 'claim.above_settlement', 'claim.other_group',
+  'claim.other_catalogue', 'claim.unread_condition',
 ];
 
 /** The question of a job, and the words of its two buttons. */

@@ -1,0 +1,217 @@
+import BuiltinContracts
+import Documents
+import LedgerClient
+import LedgerModel
+import Testing
+
+@testable import MemoryNation
+@testable import Workflows
+
+/// CL25. A catalogue, a policy or a day that the handler leaves out decides no amount.
+@Suite(.judged) struct LeftOutTests {
+  private static let noFigures: AssessClaim.Costs = .figures(
+    overLimitFen: 0, classBFen: 0, uncoveredFen: 0)
+
+  @Test(
+    "The catalogue and the policy in force count without being named",
+    arguments: [[], ["460000:DY/310"]])
+  func chosen(policies: [String]) async throws {
+    let province = try await Province()
+    let name = try await province.claimWithUnlistedLine()
+    try await province.assessAsCommand(name) { $0.policies = policies }
+    try await province.approve(name)
+    try await province.bureau.pay([name], in: province.nation)
+    #expect(province.paidFen == 48_000)
+  }
+
+  @Test("A file of claims is calculated as each claim alone")
+  func file() async throws {
+    let province = try await Province()
+    let name = try await province.claimWithUnlistedLine()
+    let decision = Decision(by: Bureau.staff("insurance"))
+    let refusals = try await province.handler.step("assess", withClaims: [name], decision) { _, _ in
+    }
+    #expect(refusals == 0)
+    #expect(try province.state(name).grantedFen == 48_000)
+  }
+
+  @Test("Figures or a typed amount beyond the catalogue need a reason", arguments: [true, false])
+  func beyond(isTyped: Bool) async throws {
+    let province = try await Province()
+    let name = try await province.claimWithUnlistedLine()
+    func assess(reason: String?) async throws {
+      try await province.assessAsCommand(name, reason: reason) {
+        if isTyped { $0.typedFen = 80_000 } else { $0.costs = Self.noFigures }
+      }
+    }
+    #expect(await code { try await assess(reason: nil) } == "claim.other_catalogue")
+    try await assess(reason: "医院自编码")
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 80_000)
+  }
+
+  @Test("A named catalogue leaves no other one out", arguments: ["460000:FW", "460100:ML"])
+  func named(other: String) async throws {
+    let province = try await Province()
+    let row = other == "460000:FW" ? "X1,示例诊疗,甲,," : "A1,示例甲类,乙,50%,"
+    try await province.nation.publish(
+      .catalogue, other, in: "hainan", "目录编码,名称,甲乙类,自付比例,限价\n\(row)\n")
+    let name = try await province.claimWithUnlistedLine()
+    #expect(await province.stop(of: name) == "claim.other_catalogue")
+    try await province.assessAsCommand(name)
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == (other == "460000:FW" ? 80_000 : 24_000))
+  }
+
+  @Test("Reviews refuse a recorded assessment that ignores the catalogue")
+  func recorded() async throws {
+    let province = try await Province()
+    let name = try await province.claimWithUnlistedLine()
+    try await province.assessWithoutCatalogue(name)
+    #expect(try province.state(name).grantedFen == 80_000)
+    #expect(await province.refusal(at: "review", of: name) == "claim.other_catalogue")
+    try await province.bureau.step("review", Claims.asset(name), as: "review-1")
+    #expect(await province.refusal(at: "decide", of: name) == "claim.other_catalogue")
+    try await province.bureau.step("return", Claims.asset(name), as: "review-2")
+    try await province.bureau.step("accept", Claims.asset(name), as: "insurance")
+    try await province.assessAsCommand(name)
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 48_000)
+  }
+
+  @Test("A paper without lines needs figures where a catalogue is in force")
+  func withoutLines() async throws {
+    let province = try await Province()
+    let name = try await province.claimPaperStay()
+    #expect(await code { try await province.assessAsCommand(name) } == "claim.no_breakdown")
+    try await province.assessAsCommand(name) { $0.costs = Self.noFigures }
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 4_000_000)
+  }
+
+  @Test(
+    "A stay without an admission stops if the enrolment began within the year before",
+    arguments: [true, false], [20_250_801, 20_241_001] as [UInt32])
+  func admission(isPaper: Bool, enrolled: UInt32) async throws {
+    let province = try await Province(enrolledIn: nil)
+    try await province.bureau.enter(
+      .enrolment, "310", for: .person(province.person), from: enrolled)
+    let name =
+      if isPaper { try await province.claimPaperStay() } else {
+        try await province.bureau.submit(province.bill(5_000_000))
+      }
+    func stop(admitted: UInt32, typedFen: Int64? = nil) async -> String? {
+      await code {
+        try await province.assessAsCommand(name) {
+          $0.costs = Self.noFigures
+          $0.admissionDate = admitted
+          $0.typedFen = typedFen
+        }
+      }
+    }
+    #expect(await stop(admitted: 0) == "claim.no_admission")
+    #expect(await stop(admitted: 0, typedFen: 100) == "claim.no_admission")
+    let despite = await code { try await province.bureau.assess(name) }
+    #expect(despite == "claim.no_admission")
+    #expect(await stop(admitted: 20_250_911) == "claim.other_admission")
+    #expect(await stop(admitted: 20_240_901) == "claim.part_of_stay")
+    #expect(await stop(admitted: 20_250_901) == nil)
+    let claim = try province.state(name)
+    let plan = try await province.bureau.chain["review-1"].check(
+      claim, named: name, before: "review", by: Bureau.staff("review-1"))
+    #expect(plan?.warnings.contains { "\($0.text)".contains("2025-09-01") } == true)
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 4_000_000)
+  }
+
+  @Test("A missing admission stops a later review and a MAKE_UP, but no money that comes back")
+  func laterChange() async throws {
+    let province = try await Province()
+    let paid = try await province.pay(province.bill(1_000_000))
+    let waiting = try await province.bureau.submit(province.bill(50_000) { $0.day = 20_250_920 })
+    try await province.bureau.assess(waiting)
+    try await province.bureau.enter(
+      .suspension, "", for: .person(province.person), from: 20_250_601, until: 20_250_630)
+    #expect(await province.refusal(at: "review", of: waiting) == "claim.no_admission")
+    try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,90%"])
+    #expect(await code { _ = try await province.correct(paid) } == "claim.no_admission")
+    try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,70%"])
+    #expect(try await province.settleDifference(of: paid) == -100_000)
+  }
+
+  @Test("Nobody calculates or reviews an invoice that they cannot open without its catalogue")
+  func closed() async throws {
+    let province = try await Province()
+    let name = try await province.claimWithUnlistedLine()
+    var work = AssessClaim(name)
+    work.policies = ["460000:DY/310"]
+    let stranger = province.bureau.chain["review-3"]
+    #expect(await code { _ = try await work.prepare(in: stranger) } == "claim.not_opened")
+    work.costs = Self.noFigures
+    #expect(await code { _ = try await work.prepare(in: stranger) } == "claim.not_opened")
+
+    work.costs = .whole
+    work.decision = Decision(by: Bureau.staff("insurance"))
+    work.choice = try await PublicationChoice(among: [], in: "460000", on: stranger.ledger)
+    var plan = try await work.prepare(in: province.handler).plan
+    plan.forReviewers = []
+    try await province.handler.submit(plan)
+    #expect(await province.refusal(at: "review", of: name) == "claim.not_opened")
+  }
+
+  @Test("Items that leave a paying fund out are refused")
+  func items() async throws {
+    let province = try await Province(["统筹,310,,,,,每次,0,,,60%", "大病,310,,,,,每次,0,,,50%"])
+    let name = try await province.bureau.submit(province.bill(100_000))
+    #expect(await province.stop(of: name) { $0.items = [("stays", 80_000)] } == "claim.other_funds")
+    let result = try await province.assessAsCommand(name) { $0.typedFen = 70_000 }
+    #expect(result.calculation.granted.parts == [60_000, 10_000, 0])
+  }
+}
+
+extension Province {
+  /// An accepted claim of 1,000 yuan, of which the catalogue ML lists 600.
+  fileprivate func claimWithUnlistedLine() async throws -> String {
+    try await bureau.submit(bill(100_000) { $0.lines = [("A1", "1", "600"), ("X1", "1", "400")] })
+  }
+
+  /// An accepted claim for a stay of 50,000 yuan, typed without lines and without its admission.
+  fileprivate func claimPaperStay() async throws -> String {
+    let bill = Bill(1, of: person, fen: 5_000_000)
+    let papers = try PaperInvoice.all(in: bill.paperTable, today: handler.today)
+    for member in ["insurance", "review-1"] {
+      _ = try await bureau.chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
+    }
+    return try await bureau.submit(bill)
+  }
+
+  /// Assesses a claim with nothing but the given options.
+  @discardableResult
+  fileprivate func assessAsCommand(
+    _ name: String, reason: String? = nil, options: (inout AssessClaim) -> Void = { _ in }
+  ) async throws -> AssessedClaim {
+    var work = AssessClaim(name)
+    work.decision = Decision(reason: reason, by: Bureau.staff("insurance"))
+    options(&work)
+    let (plan, result) = try await work.prepare(in: handler)
+    try await handler.submit(plan)
+    return result
+  }
+
+  /// Records the assessment of a client that looks for no catalogue.
+  fileprivate func assessWithoutCatalogue(_ name: String) async throws {
+    let none = try await PublicationChoice(among: [], in: "460000", on: handler.ledger)
+    try await assessAsCommand(name) {
+      $0.choice = none
+      $0.policies = ["460000:DY/310"]
+    }
+  }
+
+  fileprivate func refusal(at step: String, of name: String) async -> String? {
+    let member = step == "review" ? "review-1" : "review-2"
+    return await code {
+      try await bureau.chain[member].check(
+        state(name), named: name, before: step, by: Bureau.staff(member))
+    }
+  }
+}
