@@ -24,14 +24,15 @@ extension Rule {
 extension FlowContext {
   /// A place under this name says that version 3 has given a paper's number to another chain.
   private static let earlierPapers: String = "earlier-papers"
-  /// A place under this name counts the other chains' ranges for which earlier records are entered.
+  /// A place under this name counts the other chains' ranges for which earlier records are entered,
+  /// and the types of reports that the ways to them carried.
   private static let enteredRanges: String = "entered-ranges"
 
   /// Follows the postings on papers, and the facts that meet the numbers which this chain gave.
   var followingPapers: Follower {
     let steps: Set = ["unpost", "recovery", "overpaid", "replace", "compensate"]
     let entries = InvoiceContract.paperEntries
-    let standing: Set = [ChainSettings.asset.namespace, Registers.asset.namespace]
+    let standing = Set([ChainSettings.asset, Registers.asset, Channel.asset("")].map(\.namespace))
     let bills = [entries, InvoiceContract.sharedNames, InvoiceContract.name]
     return follower("papers", of: standing.union(bills)) { events, log in
       for entry in try await givenNumbers(in: events) {
@@ -50,14 +51,18 @@ extension FlowContext {
     }
   }
 
-  /// I43, I44. After the move to version 4, and after each new link, brings earlier papers,
+  /// I43, I44. After the move to version 4, and after each new link or type, brings earlier papers,
   /// shares and repayments to the chains that compare them.
   private func enterEarlierRecords(in log: any LogSource) async throws {
     let standing = try await ledger.standing()
-    let ranges = UInt64(standing.registers.records.count { !$0.chain.isEmpty })
-    guard standing.settings.has(.billEntries),
-      try await places.place(of: Self.enteredRanges).position < ranges
-    else { return }
+    let ranges = standing.registers.records.count { !$0.chain.isEmpty }
+    guard standing.settings.has(.billEntries), ranges > 0 else { return }
+    let channels = try await ledger.messages(
+      WireChannelRecord.self, of: waysToPartners.map { Channel.asset($0.channel) }
+    ).compactMap(\.self)
+    let types = channels.count(where: \.carriesBills) + channels.count(where: \.carriesReservations)
+    let links = UInt64(ranges + types)
+    guard try await places.place(of: Self.enteredRanges).position < links else { return }
     let reports = BillReports(in: session, over: waysToPartners, insists: false)
     let end = try await log.mark(covering: ledger.provenLogSize).logSize
     var position: UInt64 = 0
@@ -79,7 +84,7 @@ extension FlowContext {
       }
       position = page.next
     }
-    try await places.store(LogPlace(position: ranges), of: Self.enteredRanges)
+    try await places.store(LogPlace(position: links), of: Self.enteredRanges)
   }
 
   /// CL22. Tells the origins of a claim's invoices that a part of its money has come back.

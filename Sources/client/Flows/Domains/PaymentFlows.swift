@@ -74,7 +74,8 @@ extension FlowContext {
       "overpaid", "recovery", "checkDebt",
     ]
     let sent = PacketNamespace.sent
-    return follower(Rule.postings.name, of: [Claims.name, sent]) { events in
+    let ways: Set = [InvoiceContract.paperEntries, Channel.asset("").namespace]
+    return follower(Rule.postings.name, of: ways.union([Claims.name, sent])) { events in
       let changed = events.filter {
         $0.event.asset.namespace == Claims.name && steps.contains($0.event.operation)
       }
@@ -91,6 +92,15 @@ extension FlowContext {
           }.values.flatMap(\.self)
         }
       }
+      // A bill's status, or a channel's new type, may let a waiting paper go on.
+      let mayGoOn = events.map(\.event).contains {
+        $0.asset.namespace == InvoiceContract.paperEntries
+          ? $0.operation == "receive" : ways.contains($0.asset.namespace)
+      }
+      answered += todos.all.filter {
+        mayGoOn && $0.job.rule == Rule.postings.name
+          && $0.failure?.code == InvoiceContract.paperWaits.name
+      }.flatMap(\.job.assets)
       var seen: Set<AssetID> = []
       for claim in changed.assets + answered where seen.insert(claim).inserted {
         try await follow(Job(.postings, [claim]))

@@ -19,6 +19,21 @@ extension RemoteLedger {
     return held
   }
 
+  /// On a chain that needs its upgrade, refuses a file that would leave by its owner's will alone.
+  /// No contract checks its ground or its consent there. An answer to a request goes on.
+  /// - Parameter kind: The record's kind, as grounds name it.
+  package func checkGround(
+    of packet: RelayPacket, kind: String, region: String, _ terms: WireChannelRecord
+  ) async throws(LedgerClientFault) {
+    let hasGround = terms.grounds.contains {
+      $0.kind == kind && $0.recipient == packet.recipient && $0.covers(region: region)
+    }
+    let needsApplication =
+      kind == InvoiceContract.name && terms.needsApplication(for: packet.recipient, region: region)
+    guard !hasGround || needsApplication, !OnApplication.namesRequest(packet.policy) else { return }
+    try await requireUpgraded()
+  }
+
   /// Refuses to pass on by hand a copy that came for an application.
   package func checkPassing(
     _ invoice: AssetID, in packet: RelayPacket, _ terms: WireChannelRecord

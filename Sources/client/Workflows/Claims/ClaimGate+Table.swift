@@ -16,6 +16,9 @@ extension ClaimGate {
       guard $0.claim.coveredFen > 0 else { return [] }
       return [try await $0.terms().settings.upgradeRefusal]
     },
+    Row("record.same_member", "CL10", at: ClaimStep.reviews, .refuses) {
+      [try await $0.earlierMaker()]
+    },
 
     // Patients' claims.
     Row("claim.exceeds_unfunded", "Z12", at: [.review], .refuses, files: .needed) {
@@ -65,6 +68,11 @@ extension ClaimGate {
     Row("claim.undivided", "CL20", at: ClaimStep.reviews, .warns) {
       $0.reasons + $0.recalculation.notes.filter { !$0.isUnconfirmedEntry && !$0.isOtherPayer }
     },
+    // A decided claim waits by itself, so only its approval is refused.
+    Row(
+      "invoice.paper_waits", "I45", at: ClaimStep.allCases, .refuses,
+      when: { ClaimStep.approvals.contains($0.step.rawValue) },
+      check: { try await $0.waitingPapers() }),
 
     // Institutions' corrections and clearings.
     Row("claim.cleared", "CL9", at: ClaimStep.reviews, .refuses) {
@@ -112,6 +120,9 @@ extension ClaimGate {
     Row(
       "claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses, when: { $0.checksShares },
       check: { [$0.month?.unknownShares] }),
+    Row(
+      "claim.care_waits", "CL30", at: ClaimStep.reviews, .refuses, when: { $0.step != .review },
+      check: { [$0.claim.clearsShares ? $0.month?.careWait?.words : nil] }),
     Row(
       "claim.debt_unclaimed", "CL19", at: ClaimStep.reviews, .refuses, when: { $0.step != .review },
       check: { [$0.month?.unclaimedDebt] }),

@@ -32,13 +32,21 @@ extension Session {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", claim.statusName)
     }
     let shares = try await unposted(claim, named: name)
-    guard !shares.isEmpty else { return try await report(claim, over: crossing) }
+    guard !shares.isEmpty else {
+      if try await report(claim, over: crossing) { return true }
+      let waits = try await paperWaits(of: name, among: ledger.invoices(of: claim))
+      if let wait = waits.first(where: { $0.cause != .unreported }) { throw wait.refusal }
+      return false
+    }
+    let earlierRefusal = try await olderOrigin(among: shares.map(\.invoice))
     let reservations = try await reservations(
       ofPapers: shares.map(\.invoice), over: [crossing].compactMap(\.self), insists: true)
     for plan in reservations ?? [] { try await self.submit(plan) }
     guard reservations == nil else {
+      if let earlierRefusal { throw earlierRefusal }
       throw Objection("a paper's number is being reserved: repeat this once the answer has come")
     }
+    if !claim.isGranted { try await checkComparable(shares.map(\.invoice)) }
     var chain: Data?
     if let crossing { chain = try await ledger.existingTerms(crossing.channel).remoteChain }
     var others: [String] = []
@@ -63,9 +71,18 @@ extension Session {
   /// - Returns: Whether a report was due.
   private func report(_ claim: ClaimState, over crossing: Crossing?) async throws -> Bool {
     let reports = BillReports(in: self, over: [crossing].compactMap(\.self), insists: true)
-    let plans = try await reports.plans(for: ledger.invoices(of: claim))
+    let plans = try await reports.plans(comparing: ledger.invoices(of: claim))
     for plan in plans { try await submit(plan) }
     return !plans.isEmpty
+  }
+
+  /// The refusal for the first of these papers whose last reservation met an older chain.
+  private func olderOrigin(among invoices: [InvoiceState]) async throws -> LedgerClientFault? {
+    let waiting = invoices.filter { $0.hasTyped && !$0.typed.reserved }
+    let entries = try await ledger.read(
+      InvoicePaperState.self, waiting.map { InvoiceContract.paper($0.asset.key) })
+    guard let (name, entry) = entries.first(where: { !$1.refusal.isEmpty }) else { return nil }
+    return try await olderOrigin(of: name, after: entry)
   }
 
   /// Approves a reviewed claim (终审). A reviewer who may post also posts this chain's invoices, in

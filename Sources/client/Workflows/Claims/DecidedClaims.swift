@@ -109,6 +109,9 @@ package struct DecidedClaim: Sendable {
       guard posting.place.status == .refused || posting.transfer == .overpaid else { return [] }
       throw Self.stopped("claim.not_posted", invoice.asset.key)
     }
+    let papers = postings.map(\.invoice).filter(\.needsComparison)
+    let due = try await reports.plans(comparing: papers)
+    guard due.isEmpty, try await !session.ledger.awaitsAnswer(about: papers) else { return due }
     return [try await ClaimGate.plan(.complete, with: claim, named: name, Decision(), in: session)]
   }
 
@@ -162,6 +165,7 @@ package struct DecidedClaim: Sendable {
     {
       return plans
     }
+    if claim.isDecided { try await session.checkComparable(open) }
     if let flushed = open.first(where: { $0.status == .reversed }) {
       throw Self.stopped("invoice.red_flushed", flushed.asset.key)
     }

@@ -34,7 +34,10 @@ extension Session {
     -> [String: Words]
   {
     guard !pairs.isEmpty, try await !member().wrappedIndexKey.isEmpty else { return [:] }
-    let debts = try await owedInvoices()
+    var debts = try await owedInvoices()
+    let listed = Set(debts.map(\.invoice.asset))
+    debts += try await earlierOwedInvoices(beside: kept).filter { !listed.contains($0.asset) }
+      .map { ($0, nil) }
     guard !debts.isEmpty else { return [:] }
     let paired = Dictionary(pairs.map { ($0.invoiceName, $0) }) { $1 }
     let institutions = Set(pairs.map(\.settlement.facts.institution))
@@ -96,6 +99,19 @@ extension Session {
       }
     }
     return found
+  }
+
+  /// The invoices of these settlements' persons for which another chain is owed money. Only version
+  /// 4 of the rules lists them as they are reversed.
+  private func earlierOwedInvoices(beside kept: [KeptSettlement]) async throws -> [InvoiceState] {
+    guard ledger.beganEarlier, try await ledger.standing().registers.areLinked else { return [] }
+    let persons = kept.map { settlement in
+      let tag = settlement.closed.subjects.first { $0.part == .person }?.tag.octets
+      return (tag: tag, day: settlement.state.facts.date)
+    }
+    var seen: Set<String> = []
+    return try await ledger.records(InvoiceState.self, of: InvoiceContract.name, near: persons)
+      .joined().filter { $1.isOwedElsewhere && seen.insert($0).inserted }.map(\.value)
   }
 
   /// Those of some settlements without open invoices that may be of an ended invoice's treatment.

@@ -80,7 +80,31 @@ package struct BillReports: Sendable {
     return plans
   }
 
-  private func plan(for invoice: InvoiceState, isRepaid: Bool = false) async throws -> Plan? {
+  /// I45. The same for a claim that waits for its approval. An e-invoice that was exchanged for
+  /// paper is reported too, because only that shows whether its origin compares papers.
+  func plans(comparing invoices: [InvoiceState]) async throws -> [Plan] {
+    var plans: [Plan] = []
+    for invoice in invoices where invoice.mayReport || invoice.needsComparison {
+      let isExchanged = invoice.needsComparison && !invoice.hasTyped
+      if let plan = try await plan(for: invoice, isExchanged: isExchanged) { plans.append(plan) }
+    }
+    return plans
+  }
+
+  /// I46. The report of an earlier paper; `nil` also if no way leads to its origin.
+  func earlierPlan(for invoice: InvoiceState) async throws -> Plan? {
+    do {
+      return try await plans(comparing: [invoice]).first
+    } catch let fault as LedgerClientFault
+      where fault.refusalCode == InvoiceContract.paperWaits.name
+    {
+      return nil
+    }
+  }
+
+  private func plan(for invoice: InvoiceState, isRepaid: Bool = false, isExchanged: Bool = false)
+    async throws -> Plan?
+  {
     let (ledger, name) = (session.ledger, invoice.asset.key)
     let standing = try await ledger.standing()
     guard standing.settings.has(.billEntries) else { return nil }
@@ -88,7 +112,9 @@ package struct BillReports: Sendable {
       try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name)).message
       ?? InvoicePaperState()
     let tellsRepayment = isRepaid && !entry.origins.contains(where: \.isOlder)
-    let due = invoice.dueReports(after: entry, standing.registers, isRepaid: tellsRepayment)
+    // The contract takes a copy's report wherever it would take one of a repayment.
+    let due = invoice.dueReports(
+      after: entry, standing.registers, isRepaid: tellsRepayment || isExchanged)
     guard !due.isEmpty else { return nil }
     // A number that was just reserved stays with its claim.
     if invoice.hasTyped, invoice.postings.isEmpty, !entry.hasReported,
@@ -102,7 +128,7 @@ package struct BillReports: Sendable {
         return try await plan(report, of: invoice, after: entry, over: way)
       }
       if invoice.hasTyped, report.origin.octets == giver {
-        throw LedgerClientFault.noWay(ofPaper: name)
+        throw try await session.noWay(ofPaper: name)
       }
     }
     return nil

@@ -39,6 +39,11 @@ extension Session {
           var packet = try await address(RemoteLedger.packet(share), crossing)
           let way = try await ledger.way(over: crossing.channel)
           if share.again == 0 { try await ledger.checkPassing(invoice, in: packet, way.terms) }
+          // A red invoice stops payments, so it always follows its blue one.
+          if share.again == 0, share.blueNumber.isEmpty {
+            try await ledger.checkGround(
+              of: packet, kind: InvoiceContract.name, region: share.facts.region, way.terms)
+          }
           let file = ledger.pack(files, into: &packet, over: way)
           return Plan(try ledger.prepareSend(packet, content: file, over: way, by: identity))
         }

@@ -200,15 +200,25 @@ extension Session {
       var body = InvoicePaperReservation()
       (body.name, body.origin, body.round) = (name, reserver.chain.data, entry.round + 1)
       if !entry.refusal.isEmpty, !insists, try await isJustRefused(name) {
-        throw LedgerClientFault(InvoiceContract.paperWaits, name, entry.refusal)
+        throw try await olderOrigin(of: name, after: entry)
+          ?? LedgerClientFault(InvoiceContract.paperWaits, name, entry.refusal)
       }
       let type = InvoiceContract.paperType
       guard let way = try await way(to: reserver.neighbour, among: ways, carrying: type) else {
-        throw LedgerClientFault.noWay(ofPaper: name)
+        throw try await noWay(ofPaper: name)
       }
       plans.append(try await packet(type, body, over: way))
     }
     return plans
+  }
+
+  /// The refusal for a paper whose reservation met a chain or channel that does not know its type.
+  func olderOrigin(of paper: String, after entry: InvoicePaperState) async throws
+    -> LedgerClientFault?
+  {
+    let unknownType = ["packet.\(RelayFailure.messageType)", "relay.message_type"]
+    guard unknownType.contains(entry.refusal) else { return nil }
+    return try await refusal(.older, byOriginOf: paper)
   }
 
   /// A packet that failed on its way is sent again after this time.
@@ -231,11 +241,10 @@ extension Session {
     }
     return nil
   }
-}
 
-extension LedgerClientFault {
-  static func noWay(ofPaper name: String) -> LedgerClientFault {
-    .refused(
+  func noWay(ofPaper name: String) async throws -> LedgerClientFault {
+    if let refusal = try await refusal(.unreported, byOriginOf: name) { return refusal }
+    return .refused(
       code: InvoiceContract.paperWaits.name, field: "invoice", value: name,
       remedy: "no channel with the type invoice.reserve or bill.report leads to the chain of its "
         + "number: add the type and the partner, or name --channel and --to")

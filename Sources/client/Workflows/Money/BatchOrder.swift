@@ -29,6 +29,8 @@ extension Session {
         "record.wrong_status", "status", isUnanswered ? batch.state.statusName : "answered")
     }
     try await requireUpgraded(toPay: name)
+    try await checkNeighbours(of: batch)
+    try await checkNotSentElsewhere(batch, over: crossing)
     try await checkClaims(of: batch)
     let isTied = try await ledger.standing().settings.rulesVersion > 1
     let table = try await batch.table(for: "fund order", by: decision.person, in: self)
@@ -79,6 +81,7 @@ extension Session {
     if state.status == .approved, member.roles.contains(FundContract.treasurer) {
       try await requireUpgraded(toPay: name)
       let batch = try await WholeBatch(name, on: ledger)
+      try await checkNeighbours(of: batch)
       try await checkClaims(of: batch)
       // Without the index key the member can only put on record that it checked nobody.
       try await checkPayees(

@@ -54,7 +54,7 @@ package struct ChainComparison {
   /// Holds money until every bank and every neighbour is compared.
   package func begin() async throws {
     try await session.holdBanks()
-    try await session.hold(channels(), as: \.channels)
+    try await session.hold(session.ledger.channelIDs(), as: \.channels)
   }
 
   /// Stops invoices: nothing more is posted on them, and their claims are not paid.
@@ -105,16 +105,6 @@ package struct ChainComparison {
     let annulment = try await decision.annul(
       state.record(of: hold), because: reason, hours: hours, by: governors)
     if let annulment { try await session.submit(annulment.plan) }
-  }
-
-  /// No asset lists the channels, but a decision opened each of them.
-  private func channels() async throws -> [String] {
-    let starts = try await session.ledger.trail(of: Registry.validators).fact?.events ?? []
-    let ids = try starts.filter { $0.operation == Governance.startEpoch }.flatMap {
-      try WireEpochStart(strict: $0.details, limit: Limits.valueBytes).proposals
-    }
-    return try await session.ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
-      .flatMap { $0?.changes ?? [] }.map(\.setChannel.id).filter { !$0.isEmpty }
   }
 }
 

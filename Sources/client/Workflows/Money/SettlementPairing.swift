@@ -11,6 +11,8 @@ struct SettlementPairing: Sendable {
   var invoice: InvoiceState?
   /// Whether it has no e-invoice here, and another chain must reserve its share or its number.
   var isOfOtherChain: Bool = false
+  /// Whether its copy states the share, and another province's settlement could rest on that too.
+  var isOnlyStated: Bool = false
 
   /// The invoice that it names or was compared with; empty if there is none.
   var invoiceName: String {
@@ -39,7 +41,7 @@ struct SettlementPairing: Sendable {
 
   /// Whether the invoice's own chain may still let others post the fund's share.
   var isUnknownAtOrigin: Bool {
-    settlement.pair.awaitsOrigin
+    settlement.pair.awaitsOrigin || isOnlyStated
       || (invoice?.head.hasOrigin == true || isOfOtherChain)
         && settlement.lacksReservation(
           of: settlement.uploadedFen, on: isOfOtherChain ? nil : invoice)
@@ -82,7 +84,30 @@ extension Books {
     }
     for (one, invoice) in zip(sought, found) { pairs[one.index].invoice = invoice }
     try await findOrigins(of: &pairs)
+    try await findStatedShares(among: &pairs)
     return pairs
+  }
+
+  /// Z15. A Yilian origin that takes no reservation still gives a share to the first upload. Where
+  /// no upload reaches it, only the invoice's own province counts the share.
+  private func findStatedShares(among pairs: inout [SettlementPairing]) async throws {
+    let unreserved = pairs.indices.filter { index in
+      let (settlement, invoice) = (pairs[index].settlement, pairs[index].invoice)
+      return invoice?.head.hasOrigin == true && invoice?.status == .recorded
+        && settlement.fundsFen > 0 && !settlement.pair.reservedAtOrigin && !settlement.pair.waived
+        && !pairs[index].isUnknownAtOrigin
+    }
+    guard !unreserved.isEmpty else { return }
+    let channels = unreserved.compactMap { pairs[$0].invoice?.head.origin.channel }
+    let terms = try await Dictionary(
+      uniqueKeysWithValues: read(WireChannelRecord.self, channels.map(Channel.asset)))
+    for index in unreserved {
+      guard let copy = pairs[index].invoice, let way = terms[copy.head.origin.channel],
+        !way.leadsToPlace
+      else { continue }
+      let isOfOtherProvince = copy.facts.region.province != pairs[index].name.province
+      pairs[index].isOnlyStated = isOfOtherProvince || way.carriesUploads(for: copy)
+    }
   }
 
   private func findOrigins(of pairs: inout [SettlementPairing]) async throws {
@@ -97,12 +122,9 @@ extension Books {
       guard let origin = standing.reserver(of: settlement) else { continue }
       let isInRange = registers.origin(of: settlement) != nil
       let neighbour = origin.source
-      // An older origin keeps no numbers, so only the institution's own province goes on.
-      let isAtHome = pairs[index].name.hasPrefix(origin.prefix.prefix(2))
       if isInRange, !settlement.paidInvoice.isEmpty, pairs[index].invoice == nil {
         pairs[index].isOfOtherChain = true
-      } else if pair.needsOrigin, !pair.numberReserved, !pair.olderOrigin || isInRange && !isAtHome
-      {
+      } else if pair.needsOrigin, !pair.numberReserved {
         if routed[neighbour] == nil {
           routed[neighbour] = try await sendsReservations(to: origin, registers)
         }
@@ -118,8 +140,10 @@ extension Books {
     // Until a desk has named the way, the channel to the hub shows whether the nation reserves.
     let hubs = registers.records.filter(\.namesHub).map(\.through)
     let channels = routes.isEmpty ? hubs : routes.map(\.value.channel)
-    return try await read(WireChannelRecord.self, channels.map(Channel.asset))
-      .contains(where: \.value.carriesReservations)
+    // A share also waits while the channel to a Yilian chain lacks the type.
+    return try await read(WireChannelRecord.self, channels.map(Channel.asset)).contains {
+      $1.carriesReservations || !$1.leadsToPlace && $1.remoteChain.octets == origin.source
+    }
   }
 
   private func invoices(_ names: [String]) async throws -> Named<InvoiceState> {

@@ -86,6 +86,10 @@ package struct MonthRow: Sendable {
   package internal(set) var undividedFen: Int64 = 0
   /// Between provinces: what the other side's claims ask; `nil` if none has arrived.
   package internal(set) var otherSideFen: Int64?
+  /// Between provinces: why a visitor's share might be paid although it should be held back.
+  var careWait: CareWait?
+  /// Whether it is the row of a province of care that leaves out every unreserved share.
+  var holdsShares: Bool = false
   /// Between provinces: the first settlements of this side.
   package internal(set) var listed: [String] = []
 
@@ -194,7 +198,8 @@ package struct MonthRow: Sendable {
     guard doubt == nil, let (count, first) = unreserved else { return doubt }
     return "the invoices' own chain does not know the fund's share of \(count) "
       + "settlements, such as \(first): wait for its answer, or run 'settlement upload'; "
-      + "if neither helps, two people waive or release it with 'settlement decide'"
+      + "if neither helps, two people waive or release it with 'settlement decide'. If a chain on "
+      + "the way needs 'yilian chain upgrade', run 'claim report-earlier' after that"
   }
 
   mutating func leaveOut(_ settlement: KeptSettlement, explaining reason: Words) {

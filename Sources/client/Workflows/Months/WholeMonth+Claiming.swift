@@ -58,6 +58,7 @@ extension WholeMonth {
           decision.fill(&$0, name, claim.head)
           $0.grant(row.dueFen(of: claim), of: claim.facts, owing: row.debts)
           $0.regions = row.regions ?? []
+          if row.holdsShares { $0.assessment.version = CareWait.holdingVersion }
         }
         return (name, plan)
       }

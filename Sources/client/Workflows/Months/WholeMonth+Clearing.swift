@@ -44,9 +44,11 @@ extension WholeMonth {
     }
   }
 
-  /// Gives each row between provinces the sum of the other side's claims that have arrived.
-  func readOtherSides(into rows: inout [MonthRow]) async throws {
+  /// Gives each row between provinces the sum of the other side's claims that have arrived, and the
+  /// cause for which its shares wait.
+  func readOtherSides(into rows: inout [MonthRow], _ standing: Standing) async throws {
     var open = rows.indices.filter { rows[$0].isBetween }
+    var arrived = Dictionary(uniqueKeysWithValues: open.map { ($0, [ClaimState]()) })
     for number in 1...Self.otherClaimsMax where !open.isEmpty {
       let others = open.map { rows[$0].month.facts.otherSide }
       let claims = try await ledger.messages(
@@ -56,8 +58,15 @@ extension WholeMonth {
           claim.isGranted || claim.isUnderWay
         else { continue }
         rows[place].otherSideFen = (rows[place].otherSideFen ?? 0) &+ claim.facts.askedFen
+        arrived[place]?.append(claim)
       }
       open = zip(open, claims).filter { $1 != nil }.map(\.0)
+    }
+    let provinces = Set(arrived.keys.map { rows[$0].institution })
+    let ways = try await ledger.ways(toProvinces: provinces, standing.registers)
+    for (place, claims) in arrived {
+      let way = ways[rows[place].institution]
+      rows[place].compare(with: claims, over: way, standing.settings)
     }
   }
 }

@@ -158,7 +158,8 @@ package struct WholeMonth: Sendable {
   /// One row for each party and fund that has money or claims.
   /// - Parameter comparingAgain: First does for all what `claim month` does for one institution.
   func rows(of parties: [Party], comparingAgain: Bool) async throws -> [MonthRow] {
-    let settings = try await ledger.standing().settings
+    let standing = try await ledger.standing()
+    let settings = standing.settings
     var (months, pooled, moved) = try await paired(
       parties, settings, comparingAgain: comparingAgain)
     if !moved.isEmpty {
@@ -171,7 +172,7 @@ package struct WholeMonth: Sendable {
       months.filter { fund ?? $0.facts.fund == $0.facts.fund }.map { row.of($0, isFurther: true) }
     }
     try await read(claims: parties.flatMap(\.claims), into: &all)
-    try await readOtherSides(into: &all)
+    try await readOtherSides(into: &all, standing)
     let closed = Set(
       pooled.filter { $0.month.isClaimedWithoutFunds && fund == nil }.map(\.month.facts))
     var (rows, seen) = ([MonthRow](), Set<ClaimFacts>())

@@ -12,15 +12,18 @@ extension Session {
   package func forward(_ asset: AssetID, over crossing: Crossing) async throws -> Plan? {
     // The other chain must learn of an annulled record too.
     let (value, _) = try await ledger.existingValue(asset)
-    let types = try await ledger.terms(crossing.channel).terms?.messageTypes ?? []
+    let terms = try await ledger.terms(crossing.channel).terms
     guard let record = BuiltinContracts.record(value, in: asset.namespace),
-      let route = RecordRoute(record, named: asset.key, over: types)
+      let route = RecordRoute(record, named: asset.key, over: terms?.messageTypes ?? [])
     else { return nil }
     var body = RecordForwarded()
     body.record = asset.key
     body.version = record.head.version
     var packet = try await address(RelayPacket(route.messageType, body), crossing)
     guard route.isInForce, !record.head.contents.isEmpty else { return try await plan(packet) }
+    if let terms, !asset.isPublic {
+      try await ledger.checkGround(of: packet, kind: asset.namespace, region: route.place, terms)
+    }
     repeat {
       body.copy += 1
       packet.body = body.encoded.data

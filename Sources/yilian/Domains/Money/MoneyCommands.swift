@@ -12,6 +12,7 @@ struct ClaimCommand: ParsableCommand {
       ClaimMonth.self, AssessClaimCommand.self, PostClaim.self, ApproveClaim.self,
       DecideClaim.self, FeedBackClaim.self, ListDebts.self, WriteOffDebt.self,
       StepClaims.self, NamePayee.self, NamePayees.self, ConfirmBasis.self, CorrectClaim.self,
+      ReportEarlierRecords.self,
     ], defaultSubcommand: StepRecord<Claims>.self)
 }
 

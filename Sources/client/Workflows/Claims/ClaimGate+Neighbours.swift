@@ -1,0 +1,36 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+
+// The gate's checks that concern other chains, and claims from before the chain's upgrade.
+
+extension ClaimGate.Candidate {
+  /// I45. Before the decision no posting is expected, so only an older chain is a finding.
+  func waitingPapers() async throws -> [LedgerClientFault] {
+    let assets = claim.postedInvoices.map(InvoiceRelease.asset)
+    let unread = assets.filter { asset in !compared.linked.contains { $0.asset == asset } }
+    let values = try await compared.linked + session.visible(unread).values
+    let invoices = values.filter { assets.contains($0.asset) }
+      .compactMap { InvoiceState(stored: $0.value) }
+    let approves = ClaimStep.approvals.contains(step.rawValue)
+    return try await session.paperWaits(of: name, among: invoices)
+      .filter { approves || $0.cause != .unreported }.map(\.refusal)
+  }
+
+  /// CL10. A claim that version 1 of the rules returned has forgotten its makers, but its trail
+  /// has them.
+  func earlierMaker() async throws -> LedgerClientFault? {
+    let member = session.identity.member
+    // Submitting, accepting and assessing give a claim that was never returned this version.
+    let plainVersion: UInt32 = 3
+    guard session.ledger.genesis.settings.rulesVersion == 1, claim.head.version > plainVersion,
+      !claim.isGranted, try await session.member().roles.contains(AccountContract.handler)
+    else { return nil }
+    let events = try await session.ledger.events(of: Claims.asset(name), since: 0)
+    let hasMade = events.contains {
+      $0.actor == member && ["submit", "update", "assess"].contains($0.operation)
+    }
+    return hasMade ? .foreseen("record.same_member", "member", member) : nil
+  }
+}
