@@ -32,14 +32,6 @@ extension Desk {
   }
 }
 
-extension DeskOperator {
-  /// A receipt names no record, so released client libraries prove a write by the whole trail.
-  var provesWritesByTrails: Bool {
-    let passive: [String] = [Role.reader, .opener, .manager].map(\.rawValue)
-    return isProgram && !roles.allSatisfy(passive.contains)
-  }
-}
-
 extension WireProofBundle {
   /// The same proof of values, without their trails.
   var withoutTrails: WireProofBundle {

@@ -79,8 +79,7 @@ extension Desk {
   fileprivate func trail(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.eventsMax)
     let hasAccess = answer.fact?.events.contains(where: \.isAccess) ?? false
-    let mayWithhold = hasAccess && !call.user.provesWritesByTrails
-    let withholds = mayWithhold ? try await !showsPurposes(to: call.user) : false
+    let withholds = hasAccess ? try await !showsPurposes(to: call.user) : false
     return response(answer, kind, call) { trail in
       var json =
         kind.json(trail.current) + [
