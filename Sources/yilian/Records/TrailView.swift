@@ -33,7 +33,9 @@ struct TrailOptions: ParsableArguments {
     changes: PublicationHistory? = nil
   ) async throws {
     let answer = try await ledger.trail(of: asset, most: most ?? .max)
-    if let bundle { try Files.write(answer.bundle.encoded, to: URL(filePath: bundle)) }
+    if let bundle {
+      try Files.write(answer.bundle.encoded, to: URL(filePath: bundle), isSecret: true)
+    }
     guard let trail = answer.fact else {
       if let bundle { Terminal.error("wrote the proof of absence to \(bundle)") }
       throw Failure.refused(

@@ -68,7 +68,7 @@ struct TracePacket: LedgerCommand {
     proof.source = source
     proof.destination = destination
     let bytes = proof.encoded
-    try Files.write(bytes, to: file)
+    try Files.write(bytes, to: file, isSecret: true)
     return bytes.count
   }
 }

@@ -12,8 +12,8 @@ extension ImportRow {
 
   /// Writes a line for each refused file: a workbook if the name ends with `.xlsx`, else CSV.
   static func writeReport(_ rows: [ImportRow], to file: URL) throws {
-    guard file.namesWorkbook else { return try Files.write(report(rows), to: file) }
+    guard file.namesWorkbook else { return try Files.write(report(rows), to: file, isSecret: true) }
     let sheet = Worksheet("\(title)", heads: heads.map(\.description), texts: refusals(rows))
-    try Files.write(WorkbookWriter.file([sheet]), to: file)
+    try Files.write(WorkbookWriter.file([sheet]), to: file, isSecret: true)
   }
 }

@@ -62,7 +62,7 @@ struct VoucherForInvoice: ParsableCommand {
           throw Failure.refused(
             "\(file) is of the kind “\(other.kind.label)”: give the invoice or its accounting form")
         }
-      try Files.write(written, to: URL(filePath: out))
+      try Files.write(written, to: URL(filePath: out), isSecret: true)
     } catch let fault as DocumentFault {
       throw Failure(fault)
     }

@@ -41,7 +41,9 @@ struct ShowBatchTrail: LedgerCommand {
     else { return try await trail.show(name.asset, called: "\(name.asset)", on: ledger) }
     try await connection.act(as: recipient) { session in
       let forwarded = try await session.forwardedTrail(of: name.record)
-      if let bundle = trail.bundle { try Files.write(forwarded.proof, to: URL(filePath: bundle)) }
+      if let bundle = trail.bundle {
+        try Files.write(forwarded.proof, to: URL(filePath: bundle), isSecret: true)
+      }
       let view = TrailView(forwarded.trail, header: forwarded.header, most: trail.most ?? .max)
       guard !trail.json else { return try Terminal.json(view) }
       Terminal.print("forwarded from chain \(forwarded.genesis.chainID.hex)")
