@@ -13,6 +13,17 @@ enum Terminal {
   /// Whether people watch standard error, so that progress is worth showing.
   static var isWatched: Bool { isatty(STDERR_FILENO) == 1 }
 
+  /// Whether a person sees a question, and can answer it.
+  static var canAsk: Bool { isWatched && isatty(STDIN_FILENO) == 1 && held == nil }
+
+  /// Asks on standard error. Any answer but yes is a no, and so is the end of the input.
+  @Sendable static func ask(_ question: Words) -> Bool {
+    let line: Words = "\(question) Type yes or no:"
+    try? FileHandle.standardError.write(contentsOf: Data("\("\(line)".plain) ".utf8))
+    let answer = readLine()?.trimmingCharacters(in: .whitespaces).lowercased() ?? ""
+    return ["y", "yes", "是"].contains(answer)
+  }
+
   /// One line on standard output.
   static func print(_ line: Words) { write("\(line)".plain) }
 

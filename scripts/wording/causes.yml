@@ -1,5 +1,17 @@
 # Codes whose messages the programs compose from the case at hand, so that no catalogue has one
 # remedy for them. scripts/generate-reference lists them with these texts, in English and Chinese.
+approval.declined:
+  - "the question was not answered with yes: check the figures, and repeat the command"
+  - 未对提问回答“是”：请核对数字后重新运行命令
+approval.no_total:
+  - "a step with many claims needs the sum that you checked: give it as --total, or at a desk as totalFen"
+  - 批量办理须给出已核对的合计金额：请用 --total 给出，在服务台则用 totalFen
+approval.no_version:
+  - "a review, approval or confirmation needs the version that you checked: run 'show', and give its version as --based-on, or at a desk as version"
+  - 审核、批准或确认须给出已核对的版本：请运行 'show'，并用 --based-on 给出其版本，在服务台则用 version
+approval.other_total:
+  - "the waiting claims make another sum than the one that you gave: look at them again"
+  - 待办申请的合计与所给金额不符：请重新查看
 archive.check_failed:
   - "the archive lacks a property: import its documents with --update, and check it again"
   - 档案未通过四性检测：请用 --update 补齐文件后重新检测
@@ -90,6 +102,9 @@ desk.not_proven:
 desk.objection:
   - "the desk refused the step itself: follow the answer's remedy, and look up its field 'cause' on this page"
   - 工作台自行拒绝了这一步：请按答复中的处理办法办理，并在本页查找 cause 字段的错误码
+fund.no_profile:
+  - "the format cmb needs a bank profile: give it with --profile, or have a manager store it at the desk"
+  - cmb 格式须有银行参数：请用 --profile 给出，或请管理岗在服务台保存
 fund.over_budget:
   - "a warning: the year's payments for a region's insured exceed that region's budget"
   - 提示：该地区参保人本年的拨付额已超出该地区的预算

@@ -21,6 +21,8 @@ package struct Plan: Sendable {
   var renew: (@Sendable () async throws -> Plan)?
   /// The member's records that its reviewers may read. Signing the plan gives them that right.
   var forReviewers: [AssetID] = []
+  /// The question that a person must answer before the plan is signed.
+  var approval: Approval?
   package internal(set) var warnings: [StepWarning] = []
   /// The causes that a dry run has not checked in full.
   package internal(set) var skipped: [String] = []
@@ -43,6 +45,7 @@ package struct Plan: Sendable {
     plan.calls += second.calls
     plan.attachments += second.attachments
     plan.forReviewers += second.forReviewers
+    plan.approval = first.approval ?? second.approval
     return plan
   }
 }

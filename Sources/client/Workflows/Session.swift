@@ -17,6 +17,8 @@ package struct Session: Sendable {
   package let clock: ProgramClock
   /// Receives notes for a person who watches: they are no part of a result.
   package var notify: @Sendable (Words) -> Void = { _ in }
+  /// Asks the person who watches for a yes. It is `nil` for a script, a route and a flow.
+  package var ask: (@Sendable (_ question: Words) async throws -> Bool)?
   /// `nil` unless `rehearsing` made the session.
   package internal(set) var dryRun: DryRun?
 
@@ -126,6 +128,7 @@ package struct Session: Sendable {
   /// Signs a plan, for a caller who keeps the transaction before submitting it.
   /// - Parameter key: The idempotency key on the ledger; a random one by default.
   package func sign(_ plan: Plan, under key: [UInt8]? = nil) async throws -> Transaction {
+    if let approval = plan.approval { try await obtain(approval) }
     try await ledger.letReviewersRead(plan.forReviewers, by: identity, since: 1)
     let height = min(try await ledger.recentHeight(), .max / 2)
     return try ledger.sign(

@@ -26,6 +26,8 @@ struct Kind: Sendable {
   var importer: Importer?
   /// Whether there is a style for its layout files.
   var hasLayout = false
+  /// The version that its steps name, if that is not the one in a record's head.
+  var version: (@Sendable (ProvenValue) -> UInt64)?
   /// Those that no declaration gives.
   var furtherRoutes: [Route] = []
 
@@ -79,6 +81,7 @@ struct Kind: Sendable {
       "kind": .text(name), "key": .text(value.asset.key),
       "value": JSON(value.value[...], as: message),
     ]
+    if let version { json["version"] = .number(version(value)) }
     let lacks = BuiltinContracts.record(value.value, in: assets.namespace)?.lackedContents ?? []
     if !lacks.isEmpty { json["lacks"] = .texts(lacks.map(\.hex)) }
     return json

@@ -58,7 +58,8 @@ struct CommandPath {
       let lines: [Words] = [
         "'approve' prints the changed cells, and puts all waiting changes in force.",
         "It needs a publisher or reviewer who made none of them.",
-        "Read them first with --rehearse; 'yilian publication discard' drops them.",
+        "A script gives the version of 'yilian publication show' as --based-on.",
+        "'yilian publication discard' drops the changes.",
         "After a change for past days, run 'yilian claim correct --year'.",
       ]
       parts.append(lines.map { "\($0)" }.joined(separator: "\n"))

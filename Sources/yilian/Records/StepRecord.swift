@@ -30,10 +30,25 @@ struct ReasonOptions: ParsableArguments {
 /// What every step says beside its record.
 struct StepOptions: ParsableArguments {
   @OptionGroup var why: ReasonOptions
-  @Option(help: "The version that the decision is based on. (default: the newest)")
-  var basedOn: UInt32?
+  @Option(help: .basedOn) var basedOn: UInt32?
 
   var value: Decision { Decision(reason: why.reason, by: why.person, basedOn: basedOn) }
+}
+
+extension ArgumentHelp {
+  static var basedOn: ArgumentHelp {
+    """
+    The version that you checked, as 'show' prints it. A review, approval or confirmation needs \
+    it, or else asks in a terminal.
+    """
+  }
+
+  static var total: ArgumentHelp {
+    """
+    The sum of the claims that you checked, in yuan. A review, approval or confirmation needs it, \
+    or else asks in a terminal.
+    """
+  }
 }
 
 /// Takes a step that a kind declares, such as `yilian settlement revoke 460100:S1`.

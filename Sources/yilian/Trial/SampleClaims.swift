@@ -119,15 +119,17 @@ struct SampleClaims: Sendable {
   ) async throws {
     let session = try session(member)
     let (record, _) = try await session.ledger.existingRecord(Kind.asset(name))
-    let decision = decision(by: session, reason)
+    let decision = decision(by: session, reason, basedOn: record.head.version)
     let plan = try await Kind.plan(step, with: name, record, decision, in: session)
     try await session.submit(
       plan ?? session.step(step, with: Kind.asset(name), record.head, decision))
   }
 
   /// Each post's login has its name as the staff number.
-  private func decision(by session: Session, _ reason: String? = nil) -> Decision {
-    Decision(reason: reason, by: "staff:\(session.identity.member)")
+  private func decision(
+    by session: Session, _ reason: String? = nil, basedOn version: UInt32? = nil
+  ) -> Decision {
+    Decision(reason: reason, by: "staff:\(session.identity.member)", basedOn: version)
   }
 
   private func session(_ member: String) throws -> Session {

@@ -153,11 +153,12 @@ struct TrialCommand: AsyncParsableCommand {
     let folder = URL(filePath: dir).appending(path: chain).path
     try await withLedger(ConnectionOptions.parse(["--dir", folder])) { ledger in
       // A later change is for the trial's users to decide.
-      guard try await ledger.record(Publications.asset(name)).record?.statusName == "proposed"
-      else {
-        return
-      }
-      try await perform("publication approve --as review-1 --operator staff:R1", name, on: chain)
+      guard let record = try await ledger.record(Publications.asset(name)).record,
+        record.statusName == "proposed"
+      else { return }
+      try await perform(
+        "publication approve --as review-1 --operator staff:R1 --based-on \(record.head.version)",
+        name, on: chain)
     }
   }
 

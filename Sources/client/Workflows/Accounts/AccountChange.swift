@@ -26,7 +26,10 @@ package enum AccountChange: Sendable {
 }
 
 extension Session {
-  package func change(accountOf owner: AccountOwner, _ change: AccountChange) async throws -> Plan {
+  /// - Parameter version: The account's version that a confirmation or a move is based on.
+  package func change(
+    accountOf owner: AccountOwner, _ change: AccountChange, basedOn version: UInt32? = nil
+  ) async throws -> Plan {
     switch change {
     case .open, .set, .confirm, .checkIdentity, .tag(_, _, ends: false): try owner.checkNumber()
     // An account that was opened under such a text can still be ended.
@@ -37,16 +40,6 @@ extension Session {
     default: break
     }
     let name = try await account(of: owner)
-    func step(
-      _ method: MethodHandle<AccountStandingStep>, _ entry: AccountChange.Entry, _ reason: String
-    ) -> Plan {
-      method {
-        $0.record = name
-        $0.kind = entry.kind
-        $0.number = entry.number
-        $0.reason = reason
-      }
-    }
     switch change {
     case .open(let region, let insurance, let ownerName):
       let call = AccountOpen.with {
@@ -90,9 +83,14 @@ extension Session {
         $0.standing.chosen = isChosen
       }
       return links.reduce(setting) { $1 + $0 }
-    case .confirm(let entry, let reason): return step(AccountMethods.confirmStanding, entry, reason)
-    case .end(let entry, let reason): return step(AccountMethods.endStanding, entry, reason)
-    case .move(let number): return step(AccountMethods.moveEnrolment, (.enrolment, number), "")
+    case .confirm(let entry, let reason):
+      let step = AccountStandingStep(entry, of: name, reason: reason)
+      return try await confirm(step, by: AccountMethods.confirmStanding, basedOn: version)
+    case .end(let entry, let reason):
+      return AccountMethods.endStanding { $0 = .init(entry, of: name, reason: reason) }
+    case .move(let number):
+      let step = AccountStandingStep((.enrolment, number), of: name, reason: "")
+      return try await confirm(step, by: AccountMethods.moveEnrolment, basedOn: version)
     }
   }
 
@@ -133,6 +131,16 @@ extension Session {
       $0.key = key
     }
     return (key, release + plan)
+  }
+}
+
+extension AccountStandingStep {
+  init(_ entry: AccountChange.Entry, of account: String, reason: String) {
+    self.init()
+    record = account
+    kind = entry.kind
+    number = entry.number
+    self.reason = reason
   }
 }
 

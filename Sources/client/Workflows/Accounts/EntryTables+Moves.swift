@@ -80,7 +80,8 @@ extension EntryTables {
       }
       if let next, next.status == .inForce, isOwn(old) || isOwn(next) { steps.append(step(.known)) }
       guard old.holds(from: today) else { continue }
-      if let next, next.status == .proposed {
+      // The receiver types no last day, so it completes only a move that keeps the old one.
+      if let next, next.status == .proposed, next.continues(old) {
         if isOwn(next), next.by != session.identity.member {
           let plan = AccountMethods.moveEnrolment {
             ($0.record, $0.kind, $0.number) = (name, .enrolment, number)
@@ -135,6 +136,11 @@ extension AccountStanding {
   fileprivate static let movePrefix: String = "ZY-"
 
   var isOfMove: Bool { number.hasPrefix(Self.movePrefix) }
+
+  /// Whether it insures on no day on which the old enrolment does not.
+  fileprivate func continues(_ old: AccountStanding) -> Bool {
+    old.fromDate <= fromDate && untilDate == old.untilDate
+  }
 }
 
 extension AccountState {

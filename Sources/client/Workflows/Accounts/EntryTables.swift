@@ -101,8 +101,12 @@ package struct EntryTables: Sendable {
     guard newest.status == .proposed || entry.kind.choosesRow else {
       return (Row(place: place, account: name, outcome: .known), nil)
     }
-    let change = AccountChange.confirm((entry.kind, entry.number), reason: reason)
-    let plan = try await session.change(accountOf: owner, change)
+    try owner.checkNumber()
+    try Session.checkNoPayee((entry.kind, entry.number))
+    // The row says what its confirmer saw, so the step needs no version.
+    let plan = AccountMethods.confirmStanding {
+      $0 = AccountStandingStep((entry.kind, entry.number), of: name, reason: reason)
+    }
     return (Row(place: place, account: name, outcome: .confirmed), plan)
   }
 

@@ -183,16 +183,25 @@ package struct Counter: Sendable {
     guard claim.status == .assessed else {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", claim.statusName)
     }
+    var decision = Decision(reason: reason, by: intake.person, basedOn: version)
+    try session.requireVersion(for: ClaimStep.review.rawValue, with: Claims.asset(name), decision)
     if let payee {
-      let decision = Decision(by: intake.person, basedOn: claim.head.version)
+      let typing = Decision(by: intake.person, basedOn: claim.head.version)
       // It refuses another payee than the claim's, also if that is confirmed already.
       let plan = try await session.namePayee(
-        payee, decision, replaces: false, parser: intake.release.parser
+        payee, typing, replaces: false, parser: intake.release.parser
       ).plan
       if claim.payee.confirmedBy.isEmpty { try await session.submit(plan) }
+      // The reviewer's own typing may give the claim a new version, and nothing else may.
+      let seen = claim
       claim = try await current(nil)
+      guard claim.facts == seen.facts,
+        !seen.hasPayee || claim.payee.commitment == seen.payee.commitment
+      else {
+        throw LedgerClientFault.foreseen("record.newer_version", "version", "\(claim.head.version)")
+      }
+      if version != nil { decision.basedOn = claim.head.version }
     }
-    let decision = Decision(reason: reason, by: intake.person, basedOn: claim.head.version)
     let plan = try await ClaimGate.plan(.review, with: claim, named: name, decision, in: session)
     try await session.submit(plan)
     return plan.warnings

@@ -148,6 +148,9 @@ struct ClaimGate {
     _ step: ClaimStep, with claim: ClaimState, named name: String, _ decision: Decision,
     isRepeatable: Bool = false, in session: Session
   ) async throws -> Plan {
+    if step.isDue(for: claim) {
+      try session.requireVersion(for: step.rawValue, with: Claims.asset(name), decision)
+    }
     if step != .complete { session.show(claim, named: name, decision) }
     var gate = try await ClaimGate(step, decision, claims: [(name, claim)], in: session)
     let verdict = try await gate.verdict(on: claim, named: name, isRepeatable: isRepeatable)

@@ -143,20 +143,31 @@ extension Session {
   }
 
   /// Says as a second handler that the claims' filings, tasks or payments are there.
+  /// The decision has the version of a single claim, or the sum of all.
   /// - Returns: The refused claims.
   @discardableResult
   package func confirmBasis(ofClaims names: [String], _ decision: Decision) async throws -> [(
     claim: String, outcome: ReceiptOutcome
   )] {
     _ = try await standingOfSecondRules()
+    guard decision.basedOn == nil || names.count == 1 else {
+      throw Objection.usage("--based-on is the version of one claim: give several their --total")
+    }
+    let step = ClaimMethods.confirmBasis.name
+    if names.count == 1, decision.totalFen == nil {
+      try requireVersion(for: step, with: Claims.asset(names[0]), decision)
+    }
+    let all = try await claims(named: names)
+    if decision.basedOn == nil || decision.totalFen != nil {
+      _ = try await checkTotal(of: all.amounts, for: step, decision)
+    }
     var refused: [(String, ReceiptOutcome)] = []
-    for names in names.chunks(of: Self.payeesAtOnce) {
-      let claims = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
-      let calls = zip(names, claims).flatMap { name, claim in
-        ClaimMethods.confirmBasis { decision.fill(&$0, name, claim?.head ?? RecordHead()) }.calls
+    for claims in all.chunks(of: Self.payeesAtOnce) {
+      let calls = claims.flatMap { name, claim in
+        ClaimMethods.confirmBasis { decision.fill(&$0, name, claim.head) }.calls
       }
       let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
-      refused += zip(names, outcomes).filter { !$1.done }
+      refused += zip(claims.map(\.name), outcomes).filter { !$1.done }
     }
     return refused
   }

@@ -48,6 +48,7 @@ extension Session {
   }
 
   /// Takes one step with each claim. `assess` grants what a claim asks; `approve` posts nothing.
+  /// A review needs the sum of all claims in its decision.
   /// - Returns: The number of refused claims.
   package func step(
     _ step: String, withClaims names: [String], _ decision: Decision,
@@ -62,15 +63,18 @@ extension Session {
         refused(step.name, outcome)
       }
     }
-    for names in names.chunks(of: Self.claimsAtOnce) {
-      let states = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
-      let claims: Named<ClaimState> = zip(names, states).map { ($0, $1 ?? ClaimState()) }
+    let all = try await claims(named: names)
+    var decision = decision
+    if Approval.steps.contains("\(Claims.name).\(step)") {
+      decision = try await checkTotal(of: all.amounts, for: step, decision)
+    }
+    for claims in all.chunks(of: Self.claimsAtOnce) {
       guard let gated = ClaimStep(rawValue: step) else {
         try await submit(plans(step, with: claims, decision))
         continue
       }
       let fen = Fen(rawValue: claims.map(\.value.grantedFen).sum)
-      if gated != .complete { notify("\(names.count) claims are granted \(fen) yuan") }
+      if gated != .complete { notify("\(claims.count) claims are granted \(fen) yuan") }
       var gate = try await ClaimGate(gated, decision, claims: claims, in: self)
       var ready: Named<Plan> = []
       for (name, claim) in claims {
@@ -93,6 +97,12 @@ extension Session {
       try await submit(ready)
     }
     return refusals
+  }
+
+  /// The claims of these names. An unknown one is empty, and the contract refuses its step.
+  func claims(named names: [String]) async throws -> Named<ClaimState> {
+    let states = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
+    return zip(names, states).map { ($0, $1 ?? ClaimState()) }
   }
 
   /// The calls of a step that needs no gate.
@@ -138,5 +148,13 @@ extension Session {
         claim: name, postings: postings, payment: claim.payment, status: payment.statusName,
         entry: payment.result.entry, timeMs: payment.result.timeMs))
     return try await document(Array(content), Feedback.messageType, key: name, over: crossing)
+  }
+}
+
+extension Named<ClaimState> {
+  /// Each claim's granted amount, or the requested one before its assessment.
+  var amounts: [(name: String, fen: Int64)] {
+    map { name, claim in (name, claim.facts.hasAssessment ? claim.grantedFen : claim.facts.askedFen)
+    }
   }
 }

@@ -242,6 +242,9 @@ extension WholeMonth {
     guard !names.isEmpty, try await session.member().roles.contains(AccountContract.handler) else {
       return
     }
+    // The gate calculates an adjustment again, so nobody takes its amount on trust.
+    var decision = decision
+    decision.isChecked = true
     _ = try await session.confirmBasis(ofClaims: names, decision)
   }
 }

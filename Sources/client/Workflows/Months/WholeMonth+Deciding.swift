@@ -15,7 +15,8 @@ extension WholeMonth {
   /// Unless institutions are named, `return` takes only the claims whose settlements have changed.
   /// - Parameters:
   ///   - despiteDifferences: Overrides the gate's refusals that allow it.
-  ///   - totalFen: The amount that the reviewer saw waiting. Another one refuses all.
+  ///   - totalFen: The amount that the reviewer saw waiting. Another one refuses all. A review and
+  ///     an approval need it, unless the reviewer is asked.
   package func decide(
     _ step: Step, _ decision: Decision, despiteDifferences: Bool, totalFen: Int64?
   ) async throws -> MonthReport {
@@ -25,15 +26,12 @@ extension WholeMonth {
     try await session.member(as: AccountContract.reviewer)
     var rows = try await report().rows
     if step == .return { try await markStale(&rows, by: decision.person) }
-    let waiting = rows.filter { waits($0, for: step) }
-    let fen = waiting.reduce(0) { $0 &+ $1.fen }
-    if let totalFen, totalFen != fen {
-      throw Objection(
-        "\(waiting.count) claims for \(Fen(rawValue: fen)) yuan wait for this step, not for "
-          + "\(Fen(rawValue: totalFen)): look at the month again")
-    }
     var decision = decision
     decision.despiteDifferences = despiteDifferences
+    decision.totalFen = totalFen
+    if totalFen != nil || ClaimStep(rawValue: step.rawValue) != nil {
+      decision = try await checkTotal(of: rows, for: step, decision)
+    }
     // A province's month waits for the claims of its debts, which this step may approve.
     let later = rows.indices.filter {
       step == .approve && rows[$0].isBetween && rows[$0].unclaimedDebt != nil
@@ -57,6 +55,28 @@ extension WholeMonth {
       session.notify("warning for \(all.count) claims: \(text)")
     }
     return MonthReport(shownPeriod, rows)
+  }
+
+  /// A repeated command has its first total, of which this member has decided a part since.
+  private func checkTotal(of rows: [MonthRow], for step: Step, _ decision: Decision) async throws
+    -> Decision
+  {
+    let waiting = rows.filter { waits($0, for: step) }
+    let decided = rows.filter { row in
+      guard let claim = row.claim?.value, claim.head.hands.last == session.identity.member else {
+        return false
+      }
+      return ClaimStep(rawValue: step.rawValue)?.isTaken(with: claim) ?? false
+    }
+    let waitingFen = waiting.map(\.fen).sum
+    let decidedFen = decided.map(\.fen).sum
+    var decision = decision
+    // A negative part would let more pass than the total says.
+    if decidedFen > 0, decision.totalFen == waitingFen &+ decidedFen {
+      decision.totalFen = waitingFen
+    }
+    let claims = waiting.map { row in ("\(row.institution) \(row.claimName ?? "")", row.fen) }
+    return try await session.checkTotal(of: claims, for: step.rawValue, decision)
   }
 
   private func take(_ step: Step, _ decision: Decision, with batch: inout [MonthRow]) async throws {

@@ -13,10 +13,12 @@ package enum Publications: RecordDomain {
     in session: Session
   ) async throws -> Plan? {
     guard step == "approve" else { return nil }
+    try session.requireVersion(for: step, with: asset(name), decision)
     if let state = record as? PublicationState {
       try await session.checkProposedPlan(name, state, by: decision.person)
     }
-    for line in try await ProposedChanges(of: name, on: session.ledger)?.lines ?? [] {
+    let most = session.asks(about: decision) ? .max : ProposedChanges.pageCodes
+    for line in try await ProposedChanges(of: name, most: most, on: session.ledger)?.lines ?? [] {
       session.notify(line)
     }
     return nil

@@ -11,13 +11,18 @@ internal import Wire
 package struct Decision: Sendable {
   let reason: String
   package let person: String?
-  let basedOn: UInt32?
+  var basedOn: UInt32?
+  /// The sum that the person has checked, for a step with many claims.
+  package var totalFen: Int64?
+  /// Whether the figures are compared already, so that the steps need no version from the person.
+  var isChecked: Bool = false
   /// Whether the last reviewer accepts the differences that may be overridden (CL24).
   package var despiteDifferences: Bool = false
 
   /// - Parameters:
   ///   - person: A staff number or a desk.
-  ///   - basedOn: The record's version that the decision is based on; `nil` for the newest.
+  ///   - basedOn: The record's version that the decision is based on. Without it a step takes the
+  ///     newest, and an `Approval` asks first.
   package init(reason: String? = nil, by person: String? = nil, basedOn: UInt32? = nil) {
     self.reason = reason ?? ""
     self.person = person
@@ -56,7 +61,7 @@ extension RecordStep: StepArguments {}
 
 extension AssetID {
   /// The contract that keeps it. A public record's namespace is not its contract's name.
-  fileprivate var contract: String {
+  var contract: String {
     BuiltinContracts.all.first { $0.assets.contains { $0.namespace == namespace } }?.name
       ?? namespace
   }
@@ -87,14 +92,17 @@ extension Session {
     if names.contains("operator"), !(method.arguments is any LateOperator.Type) {
       fields["operator"] = decision.person
     }
+    var version = decision.basedOn
     if names.contains("version") {
-      var version = decision.basedOn
       if version == nil { version = try await ledger.record(asset).record?.head.version }
       fields["version"] = "\(version ?? 0)"
     }
     var arguments = try method.arguments.init(jsonUTF8Data: JSONEncoder().encode(fields))
     try arguments.merge(serializedBytes: given)
-    return Plan(contract, method.name, arguments)
+    var plan = Plan(contract, method.name, arguments)
+    // The contract refuses a step with a record that is not there.
+    plan.approval = version.flatMap { Approval(method.name, of: asset, version: $0, decision) }
+    return plan
   }
 
   /// Takes a step that needs nothing but a reason.
@@ -103,7 +111,9 @@ extension Session {
     isTaken: Bool = false
   ) -> Plan {
     let call = RecordStep.with { decision.fill(&$0, record.key, head, isTaken: isTaken) }
-    return Plan(record.contract, method, call)
+    var plan = Plan(record.contract, method, call)
+    if !isTaken { plan.approval = Approval(method, of: record, version: call.version, decision) }
+    return plan
   }
 
   /// Whether the member's own step gave the record the status that this method gives.

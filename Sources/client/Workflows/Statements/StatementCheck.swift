@@ -91,7 +91,8 @@ extension Session {
     }
   }
 
-  /// Confirms or upholds a statement. A derived one must follow from its inputs.
+  /// Confirms or upholds a statement. A derived one must follow from its inputs, and then needs no
+  /// version: the member has calculated its figures.
   fileprivate func agree(
     _ step: String, with name: String, _ state: StatementState, _ decision: Decision
   ) async throws -> Plan {
@@ -100,6 +101,7 @@ extension Session {
     guard Statements.contract.method(step)?.transition?.from.contains(state.statusName) == true
     else { return plan }
     let isCalculated = try await isCalculated(name, state)
+    if !isCalculated { try requireVersion(for: step, with: Statements.asset(name), decision) }
     if isCalculated || state.isCaseTable, step == "confirm" {
       try await checkIsNotIssuer(of: name, state.head, decision.person ?? "")
     }
@@ -109,17 +111,28 @@ extension Session {
     }
     let check = try await check(statement: name, by: decision.person)
     switch check.verdict {
-    case .agree: return plan
+    case .agree:
+      plan.approval = nil
+      return plan
     case .differ:
       throw Objection(
         "statement.other_figures: \(check.text): dispute it, and let its issuer issue it again")
     case .unreadable where step == "uphold":
       throw Objection("\(check.text): let a reviewer with the index key uphold it")
     case .typed, .unreadable:
+      if asks(about: decision) { show(state, named: name) }
       notify("note: \(check.text)")
       let cause = check.verdict == .typed ? "statement.typed" : "statement.not_calculated"
       plan.warnings = [StepWarning(cause: cause, text: check.text, overridden: false)]
       return plan
+    }
+  }
+
+  private func show(_ statement: StatementState, named name: String) {
+    let facts = statement.facts
+    notify("\(name), version \(statement.head.version): for \(facts.recipient), \(facts.period)")
+    for line in facts.lines {
+      notify("'\(line.item)' is \(line.count) for \(Fen(rawValue: line.fen)) yuan")
     }
   }
 

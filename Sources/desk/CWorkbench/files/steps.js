@@ -150,6 +150,7 @@ export function stepDialog(record, step, given) {
   }
   async function check(body, say) {
     if (fieldOf(step.arguments, 'version')) body.version = record.value.head.version;
+    else if (step.fields.includes('version')) body.version = record.kind.versionOf(record);
     if (!money) return send(body, say);
     await rehearse(record, step.name, body);
     // Read anew: somebody may have paid since the page was drawn.

@@ -16,7 +16,8 @@ extension Kind {
     switch name {
     case Accounts.name:
       (kind.importer, kind.roles) = (Importer(withTables: Accounts.self), .only(.keeper))
-      kind.steps = steps.map(\.takingPhone.sparingPayees)
+      kind.steps = steps.map(\.takingPhone.comparingEntry.sparingPayees)
+      kind.version = Accounts.version
       kind.furtherRoutes += Desk.accountRoutes + Desk.entryRoutes + [Desk.standingPayeeRoute]
     case Archives.name:
       (kind.importer, kind.hasLayout) = (.archives, true)

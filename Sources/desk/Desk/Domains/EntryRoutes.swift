@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import Documents
 internal import HTTPServer
 internal import LedgerClient
+internal import LedgerModel
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -67,6 +68,22 @@ extension Desk {
     ]
     guard let fault = report.rows.compactMap(\.fault).first else { return WebResponse(answer) }
     return WebResponse(problem: Problem(fault: fault), answer)
+  }
+}
+
+extension Step {
+  /// A step that confirms an entry, with the account's version that the confirmer saw.
+  var comparingEntry: Step {
+    let methods = [AccountMethods.confirmStanding, AccountMethods.moveEnrolment]
+    guard let handle = methods.first(where: { $0.name == method.name }) else { return self }
+    var step = self
+    step.fields.append(("version", .whole))
+    step.workflow = { desk, call, asset in
+      var arguments = try call.read(AccountStandingStep.self)
+      arguments.record = asset.key
+      return try await desk.session.confirm(arguments, by: handle, basedOn: call.version())
+    }
+    return step
   }
 }
 

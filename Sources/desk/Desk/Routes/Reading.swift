@@ -13,9 +13,10 @@ internal import Workflows
 // Records, their trails, lists and searches. The desk has checked every proof that it passes on.
 extension Kind {
   var readingRoutes: [Route] {
-    let record: JSON = [
+    var record: JSON = [
       "kind": .string, "key": .string, "value": .schema(of: message), "lacks": .array(.string),
     ]
+    if version != nil { record["version"] = .whole }
     let proven = record + ["height": .whole, "proof": .file]
     let many: JSON = [
       "records": .array(.shape(record)), "proofs": .array(.file), "complete": .boolean,

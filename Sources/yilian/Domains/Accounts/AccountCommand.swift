@@ -119,16 +119,33 @@ struct ShowAccount: RegistrarCommand {
   @Flag(name: .customLong("name"), help: "Also open the owner's sealed name. That is an event.")
   var showsName = false
 
+  /// The account's fields, and its version beside them.
+  private struct View: Encodable {
+    private enum Key: CodingKey { case version }
+
+    let outline: Outline
+    let version: UInt64
+
+    func encode(to encoder: any Encoder) throws {
+      try outline.encode(to: encoder)
+      var fields = encoder.container(keyedBy: Key.self)
+      try fields.encode(version, forKey: .version)
+    }
+  }
+
   func validate() throws {
     guard !json || !showsName else { throw ValidationError("Give either --json or --name.") }
   }
 
   func run(in session: Session) async throws {
     let name = try await session.account(of: owner.value)
+    // It is read before the entries, so its confirmation takes no change that they lack.
+    let version =
+      try await session.ledger.value(of: Accounts.asset(name)).fact.map(Accounts.version) ?? 0
     let (record, header) = try await session.ledger.existingRecord(Accounts.asset(name))
     let outline = try Outline(record, json ? .json : .people, without: ["head"])
-    if json { return try Terminal.json(outline) }
-    Terminal.print("account", "\(name)")
+    if json { return try Terminal.json(View(outline: outline, version: version)) }
+    Terminal.print("account", "\(name), version \(version)")
     if showsName {
       let reason = AuthorisationReason("account show", by: session.identity.member)
       let holder = try await session.profiles(of: [name], because: reason)[name]?.name

@@ -15,6 +15,12 @@ struct EntryTableOptions: ParsableArguments {
   @OptionGroup var options: CallOptions
   @OptionGroup var staff: StaffOption
   @OptionGroup var reading: TableOptions
+  @Option(
+    help: """
+      The version that you checked, as 'account show' prints it. An entry that was set more than \
+      once needs it, or else asks in a terminal.
+      """)
+  var basedOn: UInt32?
 
   var owner: AccountOwner? { person.map(AccountOwner.person) ?? unit.map(AccountOwner.unit) }
 
@@ -34,7 +40,8 @@ struct EntryTableOptions: ParsableArguments {
   func run(_ change: AccountChange, of owner: AccountOwner, in session: Session, done: Words)
     async throws
   {
-    let plan = try await session.naming(staff.person, in: session.change(accountOf: owner, change))
+    let step = try await session.change(accountOf: owner, change, basedOn: basedOn)
+    let plan = try await session.naming(staff.person, in: step)
     try await options.run(plan, in: session, done: done)
   }
 
@@ -42,6 +49,9 @@ struct EntryTableOptions: ParsableArguments {
   func run(in session: Session, _ work: (EntryTables) async throws -> EntryTables.Report)
     async throws
   {
+    guard basedOn == nil else {
+      throw Failure.usage("--based-on is the version of one account: leave it out for many")
+    }
     var tables = EntryTables(in: session, by: staff.person)
     tables.rehearses = options.rehearse
     let report: EntryTables.Report

@@ -123,14 +123,17 @@ struct ConfirmBasis: AsyncParsableCommand {
   var file: String?
   @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
-  @OptionGroup var why: ReasonOptions
+  @OptionGroup var step: StepOptions
+  @Option(parsing: .unconditional, help: .total) var total: Yuan?
 
   func run() async throws {
     let claims = try names + (file.map(table.claimNames) ?? [])
     guard !claims.isEmpty else { throw Failure.usage("name the claims, or give --file") }
+    var decision = step.value
+    decision.totalFen = total?.fen
     var refusals = 0
     try await connection.act(as: Claims.recorder) { session in
-      for (name, outcome) in try await session.confirmBasis(ofClaims: claims, why.value) {
+      for (name, outcome) in try await session.confirmBasis(ofClaims: claims, decision) {
         refusals += 1
         Terminal.print("refused", "\(name): \(outcome.sentence)")
       }

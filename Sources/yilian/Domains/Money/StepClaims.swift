@@ -21,12 +21,14 @@ struct StepClaims: AsyncParsableCommand {
   @OptionGroup var table: TableOptions
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var why: ReasonOptions
+  @Option(parsing: .unconditional, help: .total) var total: Yuan?
   @OptionGroup var differences: DifferencesOption
 
   func run() async throws {
     _ = try choice(step, "STEP", of: Claims.steps.map(\.name) + ["assess"])
     let names = try table.claimNames(in: file)
-    let decision = differences.added(to: why.value)
+    var decision = differences.added(to: why.value)
+    decision.totalFen = total?.fen
     var refusals = 0
     try await connection.act(as: Claims.recorder) { session in
       refusals = try await session.step(step, withClaims: names, decision) { name, outcome in

@@ -113,9 +113,7 @@ struct DecideWholeMonth: AsyncParsableCommand {
       """
   )
   var despiteDifferences: Bool = false
-  @Option(
-    parsing: .unconditional, help: "Decide only if the waiting claims make this amount, in yuan.")
-  var total: Yuan?
+  @Option(parsing: .unconditional, help: .total) var total: Yuan?
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {

@@ -134,13 +134,15 @@ final class MemoryChain: Sendable {
 
   var height: UInt64 { node.state.withLock { $0.chain.height } }
 
-  /// The session of a member.
+  /// The session of a member at a terminal, who answers each question with yes.
   subscript(member: String) -> Session {
     guard let plain = identities[member] else { preconditionFailure("no member \(member)") }
     let identity = Identity(
       member: member, signing: held(plain.signing), sealing: held(plain.sealing))
     let asker = Asker(nowMs: clock.nowMs) { identity }
-    return Session(ledger.asked(by: asker), as: identity, clock: clock)
+    var session = Session(ledger.asked(by: asker), as: identity, clock: clock)
+    session.ask = { _ in true }
+    return session
   }
 
   func held(_ key: PrivateKey) -> PrivateKey { device.value?.holding(key) ?? key }

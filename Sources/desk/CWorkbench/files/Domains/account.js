@@ -309,6 +309,7 @@ export const account = {
   addressOf: accountAddress,
   further: [],
   keys: { setStanding: 'S', confirmStanding: 'A' },
+  versionOf: ({ events }) => Number(events.at(-1).sequence) + 1,
   offers: (step, { key, value }) => ({
     endTag: value.tags.length > 0, adoptFiling: false,
     confirmStanding: isIdentified(key) && [...value.standings, ...value.changes].some(({ kind, status }) =>

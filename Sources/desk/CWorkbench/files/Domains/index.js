@@ -14,6 +14,7 @@
 //   keys                     the letter of each daily step
 //   offers(step, record)     whether a step makes sense now; undefined leaves it to the declaration
 //   proposes(step, record)   first values of a step's form; null hides a field
+//   versionOf(record)        the version for steps whose calls have none: the desk compares it
 //   waitingFor(), taskOf     the statuses that wait for this post, and a record's row in the queue
 //   queueFilter, furtherTasks  leaves records out of the queue; the tasks that stand for them
 //   whenAbsent(record)       buttons on the page of a record that the ledger lacks

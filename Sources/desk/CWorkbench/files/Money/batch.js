@@ -120,11 +120,13 @@ async function orderDialog(record, { out: { count, fen }, back }) {
   const { account, head, facts, status } = record.value;
   const { formats, profiles } = await readProfiles();
   const stored = profiles[facts.bank]?.format;
-  const format = formatControl(formats, stored ?? 'text');
+  // Without its profile, 招商银行 would take the file for salaries.
+  const offered = formats.filter(({ name }) => name !== 'cmb' || stored === name);
+  const format = formatControl(offered, stored ?? 'text');
   const warning = h('div', { 'aria-live': 'polite' });
   format.element.addEventListener('input', () => fill(warning, !['text', stored].includes(format.read())
-    && message('wait', t('这个格式没有银行参数，银行可能拒收或当作代发工资。管理岗在“规则”页保存参数。',
-      'This format has no bank profile: the bank may refuse the file, or take it for salaries. '
+    && message('wait', t('这个格式没有银行参数，银行可能拒收。管理岗在“规则”页保存参数。',
+      'This format has no bank profile: the bank may refuse the file. '
       + 'A manager stores one on the page Automation.'))));
   const controls = [
     !account && control({ name: 'account', type: 'string', required: true,
