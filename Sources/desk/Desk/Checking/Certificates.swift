@@ -50,8 +50,8 @@ extension Desk {
   ) async throws -> WebResponse {
     let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.certifiedEventsMax)
     guard let trail = answer.fact else { throw Problem.absent(call.key) }
-    let mayWithhold = trail.events.contains(where: \.isAccess) && !call.user.provesWritesByTrails
-    let withholds = mayWithhold ? try await !showsPurposes(to: call.user) : false
+    let hasAccess = trail.events.contains(where: \.isAccess)
+    let withholds = hasAccess ? try await !showsPurposes(to: call.user) : false
     let bundle = withholds ? answer.bundle.withoutTrails : answer.bundle
     let bytes = shown(bundle, to: call.user).encoded
     let events = withholds ? [] : trail.events
