@@ -6,7 +6,7 @@ import Testing
 
 extension EndToEnd {
   /// An auditor, a keeper and a thief, by the command line.
-  @Suite("Audit commands", .network(suite: "sm"))
+  @Suite("Audit commands", .network(suite: "sm", withProvider: true))
   struct AuditCommands {
     private let network: TestNetwork
 
@@ -76,10 +76,8 @@ extension EndToEnd {
     func person() async throws {
       let person = try #require(try Samples.invoice("0011").payer.identifier)
       try await done("account", "open", "--person", person, "--place", "460000")
-      let granted = try await done(
-        "authorisation", "grant", "--person", person, "--grantee", "commercial-insurer", "--kinds",
-        "invoice", "--from", "20250101", "--purpose", "核保", "--means", "sms", "--provider", "me")
-      let number = String(granted.output.split(separator: " ")[1])
+      let provider = try #require(StandInProvider.shared)
+      let number = try await provider.grant("--person \(person) --kinds invoice --purpose 核保")
       let owner = try ChildProcess(
         Programs.yilian, ["authorisation", "serve", "--as", "finance", "--dir", network.path],
         log: URL(filePath: path("serve.log")))

@@ -17,7 +17,7 @@ extension EndToEnd {
         try await approveBatch(office)
         let order =
           "fund order \(Self.batch) --account 9900000000000009 --channel \(BureauWorld.channel) "
-          + "--to cashier"
+          + "--to cashier \(Office.treasurer)"
         try await office.done("\(order) --out @order")
         try await office.done(order, says: "was sent before")
         try await world.quiet(offered: 0)
@@ -41,18 +41,13 @@ extension EndToEnd {
     }
 
     private func approveBatch(_ office: Office) async throws {
-      let claim = """
-        {"name": "110000:YD-1", "person": "X1", "facts": {"business": "ALLOWANCE", \
-        "agency": "bureau", "insurance": "310", "date": 20251009, "askedFen": 17097, \
-        "basis": "filing/110000:F1"}}
-        """
-      try office.write("claim.jsonl", [claim])
-      try await office.done("claim import @claim.jsonl")
-      for step in ["accept", "assess", "review --as review-1", "approve --as review-2"] {
-        try await office.done("claim \(step) 110000:YD-1")
-      }
+      let claim = "110000:YD-1"
+      try await office.assessAllowance(claim, by: "bureau", fen: 17_097)
+      try await office.namePayee(of: claim, "--name 周伟 --account 9900000000000201")
+      try await office.review(claim: claim)
       try await office.done(
-        "fund generate \(Self.batch) %money/payees.csv --bank bank --date 20251010")
+        "fund generate \(Self.batch) %money/payees.csv --bank bank --account 9900000000000009 "
+          + "--date 20251010")
       try await office.approve(batch: Self.batch)
     }
 

@@ -7,11 +7,15 @@ import Testing
 
 extension EndToEnd {
   /// A person, an insurer and who keeps the records, by the command line.
-  @Suite("Consents", .network(suite: "sm"))
+  @Suite("Consents", .network(suite: "sm", withProvider: true))
   struct Consents {
     private let network: TestNetwork
+    private let provider: StandInProvider
 
-    init() throws { network = try #require(TestNetwork.shared) }
+    init() throws {
+      network = try #require(TestNetwork.shared)
+      provider = try #require(StandInProvider.shared)
+    }
 
     /// Runs a command that must succeed.
     @discardableResult
@@ -44,9 +48,7 @@ extension EndToEnd {
       let early = try await network.run(
         ["authorisation", "accept", number] + patient)
       #expect(early.error.contains("authorisation.unverified"), "\(early)")
-      try await done(
-        "account", "check", patient[0], patient[1], "--means", "face", "--outcome", "verified",
-        "--provider", "公安", "--for", number)
+      try await provider.withCode("account check --person \(patient[1]) --for \(number)")
       let granted = try await done("authorisation", "accept", number, patient[0], patient[1])
       #expect(granted.contains("invoice/\(invoice.code):\(invoice.number)"))
       #expect(granted.contains("archive/460000:"), "\(granted)")
@@ -87,17 +89,14 @@ extension EndToEnd {
         """
       try Data(line.utf8).write(to: folder.appending(path: "a.jsonl"))
       try await done("archive", "import", folder.path + "/a.jsonl")
-      let granted = try await done(
-        "authorisation", "grant", "--person", "P3", "--grantee", "commercial-insurer", "--kinds",
-        "archive", "--from", "20250101", "--purpose", "-", "--means", "sms", "--provider", "me",
-        "--uses", "1")
+      let number = try await provider.grant("--person P3 --kinds archive --purpose - --uses 1")
       let owner = try ChildProcess(
         Programs.yilian, ["authorisation", "serve", "--as", "insurance", "--dir", network.path],
         log: folder.appending(path: "documents.log"))
       defer { owner.send(SIGKILL) }
       for attempt in ["first", "again"] {
         try await done(
-          "authorisation", "use", String(granted.split(separator: " ")[1]), "--as", "insurer",
+          "authorisation", "use", number, "--as", "insurer",
           "--files", "\(folder.path)/\(attempt)")
         #expect(
           try FileManager.default.contentsOfDirectory(atPath: "\(folder.path)/\(attempt)").count
@@ -109,9 +108,7 @@ extension EndToEnd {
     func untrusted() async throws {
       let person = try #require(try Samples.invoice("0011").payer.identifier)
       try await done("account", "open", "--person", person, "--place", "460200")
-      let granted = try await done(
-        "authorisation", "grant", "--person", person, "--grantee", "commercial-insurer", "--kinds",
-        "invoice", "--from", "20250101", "--purpose", "-", "--means", "sms", "--provider", "me")
+      let number = try await provider.grant("--person \(person) --kinds invoice --purpose -")
       let owner = try ChildProcess(
         Programs.yilian,
         [
@@ -120,7 +117,6 @@ extension EndToEnd {
         ],
         log: network.folder.url.appending(path: "wary.log"))
       defer { owner.send(SIGKILL) }
-      let number = String(granted.split(separator: " ")[1])
       let read = try await network.run(["authorisation", "use", number, "--as", "insurer"])
       #expect(read.error.contains("does not release"), "\(read)")
     }
@@ -176,11 +172,6 @@ extension EndToEnd {
     func assessed() async throws {
       let name = "460000:YP"
       let folder = network.folder.url
-      let published = try await network.run([
-        "publication", "publish", name, "--sort", "catalogue", "--title", "医保药品目录", "--from",
-        "20250101",
-      ])
-      #expect(published.status == 0, "\(published)")
       let catalogue = folder.appending(path: "1318.json")
       let entry = { (code: String, grade: String) in
         "{\"med_list_codg\": \"\(code)\", \"hilist_name\": \"药\", \"chrgitm_lv\": \"\(grade)\", "
@@ -191,9 +182,8 @@ extension EndToEnd {
         + [entry("XA01ABD075A002010100483", "01"), entry("ZA01BAL0184010100022", "02")]
         .joined(separator: ", ") + "]}}"
       try Data(page.utf8).write(to: catalogue)
-      let set = try await network.run(
-        ["publication", "items", name, catalogue.path, "--class-b", "10"])
-      #expect(set.status == 0, "\(set)")
+      try await Office(chain: network.folder).publish(
+        name, sort: "catalogue", items: "@1318.json --class-b 10", approver: "insurance-review")
 
       let file = try #require(
         FileManager.default.contentsOfDirectory(atPath: Samples.invoices.path)

@@ -4,7 +4,7 @@ import NetworkLayout
 import Testing
 
 extension EndToEnd {
-  /// Records that real routers forward by themselves, in the networks of the folder `network`.
+  /// Records that real routers forward by themselves, in the networks of the folder `genesis`.
   @Suite("Forwarding")
   struct Forwarding {
     private static let fixtures = Samples.invoices.deletingLastPathComponent()
@@ -29,23 +29,30 @@ extension EndToEnd {
         try FileManager.default.removeItem(
           at: chains.folder.home(ofRouter: "beijing-router").appending(path: "forwarding"))
         _ = try await chains.yilian("network", "start")
-        try await chains.done("beijing", "publication withdraw 110000:P")
+        try await changePolicy(chains, by: "withdraw 110000:P")
         try await chains.until("hainan", "publication lookup 110000:P C1", says: "withdrawn")
         #expect(try await chains.done("beijing", list).json()["sent"].all.count == before + 1)
       }
     }
 
+    /// Beijing's handler changes the policy, and a reviewer approves that.
+    private func changePolicy(_ chains: TwoChains, by command: String) async throws {
+      let office = Office(chain: chains.folder.chain("beijing"))
+      try await office.done("publication \(command) \(Office.handler)")
+      try await office.done(
+        office.seen("publication", "approve", "110000:P", by: "insurance-review"))
+    }
+
     private func policy(_ chains: TwoChains) async throws {
       let folder = chains.folder.url
-      for version in ["first", "second"] {
+      for (adoptions, version) in zip(1..., ["first", "second"]) {
         try Data(version.utf8).write(to: folder.appending(path: "policy"))
-        try await chains.done(
-          "beijing",
-          "publication publish 110000:P --sort policy --title 待遇 --from 20250101 --file "
+        try await changePolicy(
+          chains,
+          by: "publish 110000:P --sort policy --title 待遇 --from 20250101 --file "
             + "\(folder.path)/policy")
         try await chains.until(
-          "hainan", "publication trail 110000:P --most 1",
-          says: version == "first" ? "1 of 2 events" : "1 of 4 events")
+          "hainan", "publication trail 110000:P", says: " adopt ", times: adoptions)
         try await chains.done("hainan", "publication show 110000:P --files \(folder.path)/got")
         let got = try FileManager.default.contentsOfDirectory(
           at: folder.appending(path: "got"), includingPropertiesForKeys: nil)
@@ -60,10 +67,11 @@ extension EndToEnd {
         }
       }
       try Data(lines.joined(separator: "\n").utf8).write(to: folder.appending(path: "codes.jsonl"))
-      try await chains.done("beijing", "publication items 110000:P \(folder.path)/codes.jsonl")
+      try await changePolicy(chains, by: "items 110000:P \(folder.path)/codes.jsonl")
       try await chains.until("hainan", "publication lookup 110000:P C64", says: "3.00 %")
       try await chains.until(
-        "hainan", "publication items 110000:P \(folder.path)/codes.jsonl", says: "other_register")
+        "hainan", "publication items 110000:P \(folder.path)/codes.jsonl \(Office.handler)",
+        says: "other_register")
     }
 
     private func settlements(_ chains: TwoChains) async throws {
@@ -84,11 +92,9 @@ extension EndToEnd {
         "hainan", "settlement revoke \(visitor) --rehearse", says: "record.wrong_status")
       try await chains.until("beijing", year, says: "0 in force")
 
-      // What its owner sent without a ground ends there as well.
-      try await chains.done(
+      let ungrounded = try await chains.run(
         "hainan", "settlement forward \(local) --channel hainan-beijing --to insurance")
-      try await chains.done("hainan", "settlement void \(local)")
-      try await chains.until("beijing", "settlement show \(local)", says: "void, version 2")
+      #expect(ungrounded.error.contains("message.no_ground"), "\(ungrounded)")
     }
 
     /// The government's chain does not take archives at first.
@@ -114,7 +120,8 @@ extension EndToEnd {
       try Data("third".utf8).write(to: folder.appending(path: "policy"))
       try await chains.done("hainan", "archive import \(folder.path)/archive.jsonl --update")
       try await chains.until("government", "archive show 460000:A1", says: "filed, version 2")
-      try await chains.done("hainan", "archive revoke 460000:A1 --as insurance-review")
+      try await chains.done(
+        "hainan", "archive revoke 460000:A1 \(Office.staff("insurance-review"))")
       try await chains.until("government", "archive show 460000:A1", says: "revoked, version 3")
     }
 
@@ -122,7 +129,9 @@ extension EndToEnd {
     private func filing(_ chains: TwoChains) async throws {
       try await chains.done("hainan", "account tag --person P2 --phone 13800000000")
       try await chains.done(
-        "hainan", "account set filing F1 --person 13800000000 --place 460100 --from 20250101")
+        "hainan",
+        "account set filing F1 --person 13800000000 --place 460100 --from 20250101 "
+          + Office.handler)
       let sent = try await chains.done(
         "hainan",
         "account share filing F1 --person P2 --channel hainan-beijing --to insurance --json")
@@ -171,11 +180,11 @@ extension TwoChains {
   }
 
   /// Repeats a command until it says something.
-  func until(_ chain: String, _ command: String, says text: String) async throws {
+  func until(_ chain: String, _ command: String, says text: String, times: Int = 1) async throws {
     let end = ContinuousClock.now + .seconds(120)
     while true {
       let outcome = try await run(chain, command)
-      if (outcome.output + outcome.error).contains(text) { return }
+      if (outcome.output + outcome.error).ranges(of: text).count >= times { return }
       try #require(ContinuousClock.now < end, "\(command) never said '\(text)': \(outcome)")
       try await Task.sleep(for: .milliseconds(300))
     }

@@ -14,7 +14,8 @@ extension EndToEnd {
   @Suite("Money")
   struct Money {
     private static let names = "进账单号,受理单号,收款人,收款账号,金额,原进账单号"
-    private static let order = "--account 9900000000000000 --out @order"
+    private static let bank = "--bank bank --account 9900000000000000"
+    private static let order = "--account 9900000000000000 --out @order \(Office.treasurer)"
 
     private func with(_ body: (Office, TestNetwork) async throws -> Void) async throws {
       let participants = try String(contentsOf: Office.manifest("fund"), encoding: .utf8)
@@ -50,12 +51,25 @@ extension EndToEnd {
           """
         })
       try office.write("claims", (1...41).map { "460000:C\($0)" })
-      try await office.done("claim import @claims.jsonl", says: "41 recorded")
-      for step in ["accept", "assess", "review --as review-1", "review --as review-1"] {
-        try await office.done("claim each \(step) @claims", says: "41 done")
+      try await office.done("claim import @claims.jsonl \(Office.handler)", says: "41 recorded")
+      for step in ["accept", "assess"] {
+        try await office.done("claim each \(step) @claims \(Office.handler)", says: "41 done")
       }
-      try await office.refused("claim each approve @claims --as review-1", says: "same_member")
-      try await office.done("claim each approve @claims --as review-2")
+      // A table enters the payees, and the second member types each of them.
+      let reviewer = Office.staff("review-1")
+      try office.write("table", [Self.names] + (1...41).map(row))
+      try await office.done("claim payees @table --place 460000 \(Office.handler)")
+      for n in 1...41 {
+        try await office.done(
+          "claim payee 460000:C\(n) --name 示例人䶮 --account \(account(n)) \(reviewer)")
+      }
+      let all = "@claims --total 4961"
+      try await office.done("claim confirm-basis --file \(all) \(reviewer)")
+      for _ in 1...2 {
+        try await office.done("claim each review \(all) \(reviewer)", says: "41 done")
+      }
+      try await office.refused("claim each approve \(all) \(reviewer)", says: "same_member")
+      try await office.done("claim each approve \(all) \(Office.staff("review-2"))")
       try await office.done(
         "claim list --agency insurance-bureau --insurance 310 --from 20251009",
         says: "40 in force", "granted 4820.00")
@@ -64,18 +78,20 @@ extension EndToEnd {
     private func generate(_ office: Office) async throws {
       let rows = (1...40).map(row)
       for (bad, code) in [
-        (row(41), "fund.other_insurance"), ("P41,C40,甲,\(account(1)),0.01,", "fund.other_amount"),
+        (row(41), "fund.other_insurance"),
+        ("P41,C40,示例人䶮,\(account(40)),0.01,", "fund.other_amount"),
       ] {
         try office.write("table", [Self.names] + rows.dropLast() + [bad])
-        try await office.refused("fund generate 460000:B0 @table --bank bank", says: code)
+        try await office.refused("fund generate 460000:B0 @table \(Self.bank)", says: code)
       }
       // A returned batch frees the claims of all its portions.
       try office.write("table", [Self.names] + rows.map { "R\($0)" })
-      try await office.done("fund generate 460000:B0 @table --bank bank")
+      try await office.done("fund generate 460000:B0 @table \(Self.bank)")
       try office.write("table", [Self.names] + rows)
-      let generate = "fund generate 460000:B1 @table --bank bank --date 20251010"
+      let generate = "fund generate 460000:B1 @table \(Self.bank) --date 20251010"
       try await office.refused(generate, says: "fund.not_approved")
-      try await office.done("fund return 460000:B0 --as review-1", says: "40 for 4820.00")
+      try await office.done(
+        "fund return 460000:B0 \(Office.staff("review-1"))", says: "40 for 4820.00")
       try await office.done("fund budget 460000:2025-310-allowance --total 5000")
       for _ in 1...2 { try await office.done(generate, says: "waiting   40 for 4820.00") }
     }
@@ -84,7 +100,8 @@ extension EndToEnd {
       try await office.refused("fund order 460000:B1 \(Self.order)", says: "record.wrong_status")
       try await office.approve(batch: "460000:B1")
       try await office.done("account open --place 460000 --person Y1")
-      try await office.done("account set suspension S1 --place 460000 --from 20250101 --person Y1")
+      try await office.done(
+        "account set suspension S1 --place 460000 --from 20250101 --person Y1 \(Office.handler)")
       try await office.refused(
         "fund order 460000:B1 \(Self.order)", says: "fund.payee_suspended", "of 460000:P1 were")
       #expect(!FileManager.default.fileExists(atPath: office.file("order").path))
@@ -132,19 +149,25 @@ extension EndToEnd {
       try office.write("answer", [first])
       try await office.done(report, says: "paid      37 for 4512.00", "bounced   1 for 105.00")
 
-      let reconcile = "fund reconcile 460000:B1 --as treasurer-2 --unpaid-count 2 --unpaid 207"
+      let reconcile =
+        "fund reconcile 460000:B1 \(Office.staff("treasurer-2")) --unpaid-count 2 --unpaid 207"
       try await office.refused("\(reconcile) --paid-count 37 --paid 4513", says: "sums_differ")
       try await office.done("\(reconcile) --paid-count 37 --paid 4512")
     }
 
     private func replace(_ office: Office) async throws {
-      let generate = "fund generate 460000:B2 @table --bank bank --date 20251011"
-      try office.write("table", [Self.names, "N3,C3,甲,\(account(3)),103,"])
+      let generate = "fund generate 460000:B2 @table \(Self.bank) --date 20251011"
+      try office.write("table", [Self.names, "N3,C3,示例人䶮,\(account(3)),103,"])
       try await office.refused(generate, says: "fund.not_approved")
-      try office.write("table", [Self.names, "N2,C2,甲,\(account(52)),102,P2"])
+      try await office.namePayee(of: "460000:C2", "--name 甲 --account \(account(52)) --replace")
+      try office.write("table", ["\(Self.names),开户行,开户地", "N2,C2,甲,\(account(52)),102,P2,招商银行,海口"])
       try await office.done(generate)
       try await office.approve(batch: "460000:B2")
-      try await office.done("fund order 460000:B2 \(Self.order) --format cmb")
+      let profile = """
+        {"format": "cmb", "BUSCOD": "N03020", "BUSMOD": "00001", "TRSTYP": "BYTF", "BBKNBR": "75"}
+        """
+      try office.write("cmb.json", [profile])
+      try await office.done("fund order 460000:B2 \(Self.order) --format cmb --profile @cmb.json")
       try office.write("answer", ["B2|20251011|1|102.00", "000001|\(account(52))|甲|102.00|0000|"])
       try await office.done("fund report 460000:B2 @answer", says: "is answered")
       try await office.done("claim show 460000:C2", says: "paid", "460000:N2")
@@ -190,13 +213,15 @@ extension EndToEnd {
         let check = "statement check \(month)"
         try await office.done(check, says: "727.09 yuan are not claimed yet")
         try await office.done("claim month 460000:M \(month)", says: "727.09")
-        for step in ["accept", "assess", "review --as review-1", "approve --as review-2"] {
-          try await office.done("claim \(step) 460000:M")
+        for step in ["accept", "assess"] {
+          try await office.done("claim \(step) 460000:M \(Office.handler)")
         }
+        try await office.namePayee(of: "460000:M", "--name 医院 --account \(account(1))")
+        try await office.review(claim: "460000:M")
         try await issue(
           "L", "LEDGER", to: "H46010000077", in: 202_509, [("totalFen", 2, 1263)], office)
         try office.write("table", [Self.names, "P,M,医院,\(account(1)),727.09,"])
-        try await office.done("fund generate 460000:B @table --bank bank --date 20251010")
+        try await office.done("fund generate 460000:B @table \(Self.bank) --date 20251010")
         try await office.approve(batch: "460000:B")
         try await office.done("\(check) --records", says: "agree     statement", "727.09 reserved")
         try await tampered(network)
@@ -265,18 +290,25 @@ extension EndToEnd {
           """
         })
       try office.write("claims", ["460000:S", "460000:T"])
-      try await office.done("claim import @claims.jsonl")
-      try await office.done("claim each accept @claims")
+      for insured in [person, "X1"] {
+        try await office.enrol(insured, insurance: "390", place: "460100")
+      }
+      try await office.done("claim import @claims.jsonl \(Office.handler)")
+      try await office.done("claim each accept @claims \(Office.handler)")
       for name in ["S", "T"] {
-        let assess = "claim assess 460000:\(name) --uncovered 97.20 --granted 700"
+        let assess = "claim assess 460000:\(name) --uncovered 97.20 --granted 700 \(Office.handler)"
         try await office.refused(assess, says: "claim.like_invoice")
         try await office.done("\(assess) --distinct 两次就诊")
       }
-      try await office.done("claim each review @claims --as review-1")
+      try await office.refused(
+        "claim each review @claims --total 1400 \(Office.staff("review-1"))",
+        says: "1 done", "460000:T is left: claim.other_person")
       // Had its postings stayed, too little would be left for the right person.
-      try await office.refused("claim approve 460000:T --as review-2", says: "claim.other_person")
-      try await office.refused("claim approve 460000:S --as review-3", says: "claim.not_posted")
-      for _ in 1...2 { try await office.done("claim approve 460000:S --as review-2") }
+      try await office.refused(office.seen("claim", "approve", "460000:T", by: "review-2"))
+      try await office.refused(
+        office.seen("claim", "approve", "460000:S", by: "review-3"), says: "claim.not_posted")
+      let approve = try await office.seen("claim", "approve", "460000:S", by: "review-2")
+      for _ in 1...2 { try await office.done(approve) }
       try await office.done("invoice show 46060225 \(second)", says: "500.00")
     }
 
@@ -291,11 +323,12 @@ extension EndToEnd {
       try await office.done("archive import @archive.jsonl")
       try await issue(
         "H", "HAND_OVER", to: "finance-bureau", in: 202_510, [("archives", 1, 0)], office)
+      try await office.done("archive check 460000:A")
       let transfer = "archive transfer 460000:A --to finance --statement 460000:H"
       try await office.refused(transfer, says: "archive.not_accepted")
       try await office.done(
         "statement list --recipient finance-bureau --from 20251101", says: "460000:H")
-      try await office.done("statement confirm 460000:H --as finance")
+      try await office.done(office.seen("statement", "confirm", "460000:H", by: "finance"))
       try await office.done(transfer)
       try await office.done("archive show 460000:A --as finance --files @got")
     }

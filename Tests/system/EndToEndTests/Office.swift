@@ -42,14 +42,6 @@ struct Office {
     }
   }
 
-  /// Takes a generated batch through its three reviews.
-  func approve(batch: String) async throws {
-    try await done("fund accept \(batch)")
-    for (number, step) in zip(1..., ["review", "recheck", "approve"]) {
-      try await done("fund \(step) \(batch) --as review-\(number)")
-    }
-  }
-
   private func run(_ command: String, status: Int32, _ texts: [String]) async throws -> String {
     let outcome = try await run(command)
     try #require(outcome.status == status, "\(command): \(outcome)")

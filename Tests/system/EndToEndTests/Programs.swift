@@ -6,6 +6,7 @@ enum Programs {
   static let yilian = beside("yilian")
   static let node = beside("yilian-node")
   static let router = beside("yilian-router")
+  static let desk = beside("yilian-desk")
 
   private static func beside(_ name: String) -> URL {
     URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()

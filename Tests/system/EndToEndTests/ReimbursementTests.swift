@@ -31,12 +31,10 @@ extension EndToEnd {
       try await finance.done("invoice import %invoices/0005-blue-46060125-3361672518.xml")
       try await finance.done(
         "invoice share \(Self.invoice) --as finance --channel beijing-finance --to insurance")
-      try await beijing.done(
-        "publication publish 110000:ML --sort catalogue --title 目录 --from 20250101")
-      try await beijing.done("publication items 110000:ML %catalogue.json --class-b 10")
-      try await beijing.done(
-        "publication publish 110000:DY --sort policy --title 待遇 --from 20250101")
-      try await beijing.done("publication items 110000:DY %money/policy.jsonl")
+      try await beijing.publish(
+        "110000:ML", sort: "catalogue", items: "%catalogue.json --class-b 10")
+      try await beijing.publish("110000:DY", sort: "policy", items: "%money/policy.jsonl")
+      try await beijing.enrol("460106201101199865", insurance: "310", place: "110100")
       try await beijing.until(
         "packet open beijing-national:1 --as insurance --out @application", says: "wrote")
       try await beijing.until(
@@ -48,12 +46,14 @@ extension EndToEnd {
       for (command, status) in [
         ("import %money/claim.jsonl", "submitted"), ("accept 110000:YD-1", "accepted"),
         ("assess 110000:YD-1 --catalogue 110000:ML --policy 110000:DY/outpatient", "assessed"),
-        ("review 110000:YD-1 --as review-1", "reviewed"),
       ] {
-        try await beijing.done("claim \(command)")
+        try await beijing.done("claim \(command) \(Office.handler)")
         try await national.until("claim show 110000:YD-1", says: "\(status), version")
       }
-      let approve = "claim approve 110000:YD-1 --as review-2"
+      try await beijing.namePayee(of: "110000:YD-1", "--name 周伟 --account 9900000000000201")
+      try await beijing.done(beijing.seen("claim", "review", "110000:YD-1", by: "review-1"))
+      try await national.until("claim show 110000:YD-1", says: "reviewed, version")
+      let approve = try await beijing.seen("claim", "approve", "110000:YD-1", by: "review-2")
       try await beijing.refused(approve, says: "claim.not_posted")
       try await beijing.done("claim post 110000:YD-1 \(Self.toFinance)", says: "170.97")
       try await beijing.until(approve, says: "is approved")
@@ -65,10 +65,12 @@ extension EndToEnd {
     /// The national chain stands in for a bank that gets its orders as packets.
     private func pay(_ beijing: Office, _ finance: Office, _ national: Office) async throws {
       try await beijing.done(
-        "fund generate 110000:PC-1 %money/payees.csv --bank bank --date 20251010")
+        "fund generate 110000:PC-1 %money/payees.csv --bank bank --account 9900000000000009 "
+          + "--date 20251010")
       try await national.until("claim show 110000:YD-1", says: "paying, version")
       try await beijing.approve(batch: "110000:PC-1")
-      let order = "fund order 110000:PC-1 --account 9900000000000009 \(Self.toInsurance)"
+      let order =
+        "fund order 110000:PC-1 --account 9900000000000009 \(Self.toInsurance) " + Office.treasurer
       let sent = try await beijing.done("\(order) --out @order")
       try await beijing.done(order, says: "was sent before")
       let packet = try #require(sent.firstMatch(of: /beijing-national:\d+/)).0
