@@ -10,16 +10,16 @@ import time
 import zipfile
 
 from arguments import counts
-from world import ROOT, World
+from world import ROOT, World, by
 
 PAYER = ["--bank", "bank", "--account", "9900000000000009"]
 STEPS = {
-    "claim": ["claim", "--place", "460000"],
-    "claim again": ["claim", "--place", "460000"],
-    "payees": ["payees", "{payees}"],
-    "confirm payees": ["payees", "{payees}", "--as", "review-1"],
-    "review": ["review", "--as", "review-1"],
-    "approve": ["approve", "--as", "review-2"],
+    "claim": ["claim", "--place", "460000", *by("insurance")],
+    "claim again": ["claim", "--place", "460000", *by("insurance")],
+    "payees": ["payees", "{payees}", *by("insurance")],
+    "confirm payees": ["payees", "{payees}", *by("review-1")],
+    "review": ["review", "--total", "{total}", *by("review-1")],
+    "approve": ["approve", "--total", "{total}", *by("review-2")],
     "pay": ["pay", "460000:B{period}", "--fund", "pooled", *PAYER],
 }
 # Of 100 yuan the funds and the account pay 90. One yuan is of a fund without a field.
@@ -51,8 +51,9 @@ def main(institutions: int = 2_000, each: int = 10, months: int = 3) -> None:
                 for index in range(institutions * each):
                     archive.writestr(f"{index}.json", settlement(period, *divmod(index, each)))
             world.yilian("settlement", "import", file)
+            total = institutions * each * 90
             for name, (step, *options) in STEPS.items():
-                options = [one.format(payees=payees, period=period) for one in options]
+                options = [one.format(payees=payees, period=period, total=total) for one in options]
                 start = time.monotonic()
                 report = json.loads(world.yilian("month", step, period, *options, "--json"))
                 seconds[name].append(time.monotonic() - start)

@@ -9,12 +9,16 @@ import subprocess
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
+from decimal import Decimal
 from pathlib import Path
 
 from arguments import counts
-from world import PROGRAMS, ROOT, World
+from world import PROGRAMS, ROOT, World, by
 
 PLACE = ("--place", "460100")
+HANDLER = by("insurance")
+# The status in which claims wait for each review, and its member.
+REVIEWS = {"review": ("ASSESSED", "review-1"), "approve": ("REVIEWED", "review-2")}
 PLAN = "460100:DRG"
 GROUPS = 600
 
@@ -52,9 +56,19 @@ def measure(world: World, name: str, *arguments: object) -> None:
     print(f"{name}: {time.monotonic() - start:.1f} s, {usage.ru_maxrss // 1024} MiB", flush=True)
 
 
+def review(world: World, step: str, period: int) -> tuple[object, ...]:
+    """The command of a month's review, with the sum of the claims that wait for it."""
+    status, member = REVIEWS[step]
+    # `month show` ends with 1 while a claim is out of date, and still lists the claims.
+    command = [PROGRAMS / "yilian", "month", "show", str(period), "--json", "--dir", world.folder]
+    rows = json.loads(subprocess.run(command, capture_output=True).stdout)["rows"]
+    fen = sum(row["grantedFen"] for row in rows if row.get("status", "").upper() == status)
+    return "month", step, period, f"--total={Decimal(fen) / 100:.2f}", *by(member)
+
+
 def confirm(world: World, names: list[str]) -> None:
     def one(name: str) -> None:
-        world.yilian("statement", "confirm", name, "--as", "hospital")
+        world.vouch("statement", "confirm", name, "hospital")
 
     with ThreadPoolExecutor(8) as pool:
         list(pool.map(one, names))
@@ -67,15 +81,15 @@ def run(world: World, folder: Path, stays: int, hospitals: int) -> None:
 
     files = [f"--file={file(name, rows)}" for name, rows in sheets(stays, hospitals).items()]
     plan = ("--sort", "plan", "--title", "方案", "--from", 20250101)
-    world.yilian("publication", "publish", PLAN, *plan, *files)
-    world.yilian("publication", "approve", PLAN, "--as", "review-1")
+    world.yilian("publication", "publish", PLAN, *plan, *files, *HANDLER)
+    world.vouch("publication", "approve", PLAN, "review-1")
     for start in range(0, stays, 10_000):
         lines = [settlement(n, hospitals) for n in range(start, min(stays, start + 10_000))]
         world.yilian("settlement", "import", file("settlements.jsonl", lines))
     for period in range(202501, 202513):
-        world.yilian("month", "claim", period, *PLACE)
-        for step, member in (("review", "review-1"), ("approve", "review-2")):
-            world.yilian("month", step, period, "--as", member)
+        world.yilian("month", "claim", period, *PLACE, *HANDLER)
+        for step in REVIEWS:
+            world.yilian(*review(world, step, period))
 
     print(f"{stays} stays of {hospitals} hospitals")
     table = file("grouped.csv", ["结算ID,病组编码", *(f"S{n},G{n % GROUPS}" for n in range(stays))])
@@ -84,15 +98,15 @@ def run(world: World, folder: Path, stays: int, hospitals: int) -> None:
     confirm(
         world, [f"460100:BZ-{month}-{code}" for month in range(202501, 202513) for code in codes]
     )
-    measure(world, "December's adjustments", "month", "claim", 202512, *PLACE)
-    measure(world, "their review", "month", "review", 202512, "--as", "review-1")
-    world.yilian("month", "approve", 202512, "--as", "review-2")
-    measure(world, "the value", "publication", "value", PLAN, "--through", 202512)
-    world.yilian("publication", "approve", f"{PLAN}-DZ1", "--as", "review-1")
-    measure(world, "the year's statements", "month", "claim", 2025, *PLACE)
+    measure(world, "December's adjustments", "month", "claim", 202512, *PLACE, *HANDLER)
+    measure(world, "their review", *review(world, "review", 202512))
+    world.yilian(*review(world, "approve", 202512))
+    measure(world, "the value", "publication", "value", PLAN, "--through", 202512, *HANDLER)
+    world.vouch("publication", "approve", f"{PLAN}-DZ1", "review-1")
+    measure(world, "the year's statements", "month", "claim", 2025, *PLACE, *HANDLER)
     confirm(world, [f"460100:NQ-2025-{code}" for code in codes])
-    measure(world, "the clearings", "month", "claim", 2025, *PLACE)
-    measure(world, "their review", "month", "review", 2025, "--as", "review-1")
+    measure(world, "the clearings", "month", "claim", 2025, *PLACE, *HANDLER)
+    measure(world, "their review", *review(world, "review", 2025))
 
 
 def main(stays: int = 100_000, hospitals: int = 200) -> None:

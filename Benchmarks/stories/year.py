@@ -10,9 +10,10 @@ from collections.abc import Iterable
 
 from applicants import invoice_file, person
 from arguments import counts
-from world import ROOT, World
+from world import ROOT, World, by
 
 POLICY = "460000:DY"
+HANDLER = by("insurance")
 TABLE = "基金,险种,累计方式,起付线,年度限额,支付比例\n统筹,310,年度,1800,20000,70%\n"
 
 
@@ -36,9 +37,17 @@ def record(world: World, kind: str, lines: Iterable[object]) -> None:
     world.yilian(kind, "import", file)
 
 
+def enrol(world: World, patient: str) -> None:
+    table = world.folder.with_name("enrolments.csv")
+    table.write_text(f"身份证号,统筹区,险种,开始日期\n{patient},460100,310,2023-01-01\n", "utf-8")
+    world.yilian("account", "import", table, *HANDLER)
+    world.yilian("account", "confirm", table, *by("review-1"))
+
+
 def claim(world: World, index: int, visits: int) -> str:
     """An accepted claim of a new person who has so many settlements."""
     patient, number, name = person(index), 7_000_000_000 + index, f"460000:C{index}"
+    enrol(world, patient)
     record(world, "settlement", (settlement(patient, one) for one in range(visits)))
     file = world.folder.with_name("invoice.xml")
     file.write_bytes(invoice_file(patient, number))
@@ -51,7 +60,7 @@ def claim(world: World, index: int, visits: int) -> str:
     facts |= {"date": 20251009, "totalFen": 57780, "askedFen": 57780}
     facts |= {"invoices": [f"46060125:{number}"]}
     record(world, "claim", [{"name": name, "person": patient, "facts": facts}])
-    world.yilian("claim", "accept", name)
+    world.yilian("claim", "accept", name, *HANDLER)
     return name
 
 
@@ -59,7 +68,7 @@ def seconds(world: World, name: str) -> float:
     times = []
     for _ in range(5):
         start = time.monotonic()
-        world.yilian("claim", "assess", name, "--policy", f"{POLICY}/310")
+        world.yilian("claim", "assess", name, "--policy", f"{POLICY}/310", *HANDLER)
         times.append(time.monotonic() - start)
     return statistics.median(times)
 
@@ -69,10 +78,11 @@ def main(counts: list[int]) -> None:
     try:
         world.start()
         options = ["--sort", "policy", "--title", "待遇", "--from", 20250101]
-        world.yilian("publication", "publish", POLICY, *options)
+        world.yilian("publication", "publish", POLICY, *options, *HANDLER)
         table = world.folder.with_name("policy.csv")
         table.write_text(TABLE, "utf-8")
-        world.yilian("publication", "items", POLICY, table)
+        world.yilian("publication", "items", POLICY, table, *HANDLER)
+        world.vouch("publication", "approve", POLICY, "review-1")
         names = []
         for index, visits in enumerate(counts, 1):
             names.append(claim(world, index, visits))
