@@ -119,7 +119,8 @@ struct TwoChains: Sendable {
        "routers": [\(routers.joined(separator: ", "))],
        "channels": [{"id": "ab", "chains": ["a", "b"], "messageTypes": [\(types)], "window": 256,
                      "maxTimeoutHours": 24,
-                     "grounds": [{"chain": "a", "recipient": "clerk", "purpose": "claims"}]}]}
+                     "grounds": [{"chain": "a", "recipient": "clerk", "purpose": "claims"},
+                                 {"chain": "a", "recipient": "governor", "purpose": "audits"}]}]}
       """
   }
 
