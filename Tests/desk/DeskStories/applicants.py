@@ -5,8 +5,9 @@ import itertools
 import json
 import re
 
+from deciding import done
 from waiting import eventually
-from world import FIXTURES
+from world import FIXTURES, by
 
 CODE = "46060125"
 PROVINCES = {"beijing": "110000", "hainan": "460000"}
@@ -55,6 +56,7 @@ def publish_one(nation, chain, number, sort, content):
     options = ["--sort", sort, "--title", number, "--from", 20250101]
     nation.yilian(chain, "publication", "publish", name, *options)
     nation.yilian(chain, "publication", "items", name, file)
+    nation.approve(chain, name)
     return name
 
 
@@ -68,6 +70,16 @@ def publish(nation, chain, policy_number="DY"):
         publish_one(nation, chain, "YP", "catalogue", CATALOGUE),
         publish_one(nation, chain, policy_number, "policy", policy()),
     ]
+
+
+def enrol(nation, chain, *persons, insurance="310"):
+    """A registrar enters the enrolments in the province's first city, and a reviewer confirms them."""
+    city = f"{PROVINCES[chain][:2]}0100"
+    rows = [f"{person},{city},{insurance},2024-01-01" for person in persons]
+    file = nation.files / "enrolments.csv"
+    file.write_text("\n".join(["身份证号,统筹区,险种,开始日期", *rows]), "utf-8")
+    nation.yilian(chain, "account", "import", file, *by("insurance"))
+    nation.yilian(chain, "account", "confirm", file, *by("review-1"))
 
 
 def application(number, applicant, invoices, region="110100", **fields):
@@ -101,14 +113,24 @@ def digest(body):
     )
 
 
-def verifying(body):
+def code_by_sms(nation, body):
+    """The evidence of an applicant who got an SMS from the national desk's provider."""
+    applicant = body["applicant"]
+    phone = {"phone": "13800000000"}
+    asked = phone | {"person": applicant["identityNumber"], "name": applicant["name"]}
+    sent = done(nation.desk("national", "insurance"), "/v1/identity/codes", asked)
+    return phone | {"means": "sms", "challenge": sent["challenge"], "code": "123456"}
+
+
+def verifying(nation, body):
     """The national desk has its provider check the applicant."""
-    return body | {"verify": {"means": "carrier", "phone": "13800000000"}}
+    return body | {"verify": code_by_sms(nation, body)}
 
 
 def apply(nation, body):
     """Sends an application, and gives the name of its claim."""
-    return nation.desk("national", "insurance").done("/v1/applications", verifying(body))["claim"]
+    desk = nation.desk("national", "insurance")
+    return done(desk, "/v1/applications", verifying(nation, body))["claim"]
 
 
 def progress(nation, number, *statuses):

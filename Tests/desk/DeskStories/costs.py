@@ -163,6 +163,7 @@ class Meter:
             person = applicants.person(20_000 + number)
             names = [applicants.record_invoice(nation, person)]
             bodies.append(applicants.application(f"YD-{number}", person, names))
+        applicants.enrol(nation, "beijing", *(one["applicant"]["identityNumber"] for one in bodies))
         waiting = [body["number"] for body in bodies]
 
         def apply():

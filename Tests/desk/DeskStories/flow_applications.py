@@ -34,6 +34,9 @@ class Applications(Stories):
         )
         for name in applicants.PROVINCES:
             cls.withdraw_afterwards(name, *applicants.publish(cls.nation, name, "MZ"))
+        applicants.enrol(cls.nation, "hainan", person(2))
+        applicants.enrol(cls.nation, "beijing", person(11), insurance="390")
+        applicants.enrol(cls.nation, "beijing", person(13))
 
     def claim(self, desk, name, status="ASSESSED"):
         def reached():
@@ -68,14 +71,14 @@ class Applications(Stories):
     def checked(self, body):
         """The business system obtains the check itself."""
         applicant = body["applicant"]
-        evidence = {"means": "carrier", "phone": "13800000000", "name": applicant["name"]}
+        evidence = applicants.code_by_sms(self.nation, body) | {"name": applicant["name"]}
         binding = {"person": applicant["identityNumber"], "application": applicants.digest(body)}
         answer = self.national.done("/v1/identity/checks", evidence | binding)
         return body | {"check": answer["check"]}
 
     def test_the_province_of_the_invoices_takes_an_application_from_the_command(self):
         body = application("YD-200", person(2), [record_invoice(self.nation, person(2))], "460100")
-        file = self.file(verifying(body))
+        file = self.file(verifying(self.nation, body))
         sent = json.loads(self.nation.yilian("national", "application", "send", file, "--json"))
         claim = self.claim(self.hainan, sent["claim"])
         self.assertEqual(claim["facts"]["assessment"]["grantedFen"], applicants.GRANTED_FEN)
@@ -90,16 +93,16 @@ class Applications(Stories):
         self.assertEqual(eventually(lambda: found("YD-200")), ["YD-200"])
         self.assertEqual(found("YD-20"), [])
 
-        again = self.national.done(SEND, verifying(body))
+        again = self.national.done(SEND, verifying(self.nation, body))
         self.assertEqual((again["already"], again["claim"]), (True, sent["claim"]))
-        other = verifying(body | {"invoices": [applicants.invoice_name()]})
+        other = verifying(self.nation, body | {"invoices": [applicants.invoice_name()]})
         self.assertEqual(self.national.refusal(SEND, other), (409, "application.number_taken"))
         reviewer = self.nation.desk("hainan", "review-1")
         reviewer.done(f"/v1/claim/{sent['claim']}/refuse", {"reason": "不属于报销范围"})
         progress(self.nation, "YD-200", "refused")
 
     def test_the_desk_names_the_wrong_field_and_sends_nothing(self):
-        body = verifying(application("YD-400", person(4), ["46060125:1"]))
+        body = verifying(self.nation, application("YD-400", person(4), ["46060125:1"]))
         for change, field in [
             ({"number": "YD 400"}, "number"),
             ({"region": "北京"}, "region"),
@@ -140,7 +143,7 @@ class Applications(Stories):
         manager.done("/v1/rules", {"flows": flows})
         problem = self.todo(self.beijing, "YD-900", "application.ambiguous")["problem"]
         self.assertEqual(problem["value"], "110000:JM1/390, 110000:JM2/390")
-        self.nation.yilian("beijing", "publication", "withdraw", "110000:JM1", "--reason", "重复")
+        self.nation.withdraw("beijing", "110000:JM1")
         self.beijing.ask(f"/v1/todos/{todo['id']}/perform", {})
         self.claim(self.beijing, name)
 

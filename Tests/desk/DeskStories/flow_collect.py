@@ -130,7 +130,7 @@ class Collecting(Stories):
         self.collected(13, name="陈云", phone=phone, blue=10)
         eventually(lambda: self.numbers(who) == [10, 13])
 
-    def test_an_insured_code_leads_to_the_account_of_the_same_name(self):
+    def test_an_insured_code_leads_to_the_account_of_the_same_name_once_it_is_confirmed(self):
         who, code = person(20), "P03141225"
         self.open_account(who, "王芳", "--insured-code", code)
         files = [
@@ -141,10 +141,13 @@ class Collecting(Stories):
         said = self.hainan("settlement", "import", *files)
         self.collected(20, payer=code, name="王芳")
 
-        self.assertIn("460100:S21 is in no person's list", said)
         listed = self.hainan("settlement", "list", "--person", who, "--year", 2025)
-        self.assertEqual(("S20" in listed, "S21" in listed), (True, False))
-        eventually(lambda: self.numbers(who) == [20])
+        for number in ("S20", "S21"):
+            self.assertIn(f"460100:{number} is in no person's list", said)
+            self.assertNotIn(number, listed)
+        eventually(lambda: self.numbers(who, "unconfirmed") == [20])
+        self.nation.desk("hainan", "review-1").done(f"/v1/invoice/{key(20)}/confirmPayer", {})
+        self.assertEqual(self.numbers(who), [20])
 
     def test_a_number_of_zeros_names_nobody(self):
         self.collected(25, payer="0" * 18, name="甲")

@@ -9,7 +9,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from nation import chain, manifest, member
-from shared_nation import Stories
+from shared_nation import Stories, of_free_region
 from waiting import eventually
 from world import FIXTURES, PROGRAMS
 
@@ -90,6 +90,11 @@ class Hub(Stories):
             "--to",
             "insurance",
         )
+
+    def sample(self, file):
+        copy = self.nation.files / file.name
+        copy.write_text(of_free_region(file.read_text("utf-8")), "utf-8")
+        return copy
 
     def passed(self, file):
         """Finance records a sample and shares it with the hub, which passes it on to both provinces."""
@@ -232,6 +237,7 @@ class Hub(Stories):
             for file in FIXTURES.glob("invoices/*-blue-*")
             if file.stem.split("-")[3] in red.read_text("utf-8")
         )
+        blue = self.sample(blue)
         invoice = self.passed(blue)
         self.check_copy_shows_its_path_and_opens(invoice, blue)
         self.nation.kill("routers/finance-router")
@@ -256,7 +262,7 @@ class Hub(Stories):
         winner = self.assert_paid_once(invoice, amount)
         self.check_other_posts_after_a_revocation(invoice, amount, winner)
 
-        self.nation.yilian("finance", "invoice", "import", red, "--as", "finance")
+        self.nation.yilian("finance", "invoice", "import", self.sample(red), "--as", "finance")
         for name in PROVINCES:
             eventually(lambda: self.show(name, invoice)["redFlushed"])
 

@@ -67,7 +67,7 @@ class WholeJob(Stories):
 
     def apply(self, number, payer, invoice, region):
         body = applicants.application(number, payer, [invoice], region)
-        return done(self.national, "/v1/applications", applicants.verifying(body))["claim"]
+        return applicants.apply(self.nation, body)
 
     def status(self, number):
         return done(self.national, f"/v1/applications/{number}")["status"]
@@ -114,6 +114,7 @@ class WholeJob(Stories):
 
     def test_2_each_applicant_of_a_batch_learns_the_own_result(self):
         payers = {f"B-{n}": applicants.person(210 + n) for n in (1, 2, 3)}
+        applicants.enrol(self.nation, "beijing", *payers.values())
         claims = [self.apply(n, who, self.invoice(who), "110100") for n, who in payers.items()]
         for claim in claims:
             deciding.review_claim(self.nation, "beijing", claim)
@@ -122,6 +123,8 @@ class WholeJob(Stories):
 
     def test_3_two_provinces_claim_one_invoice_while_processes_are_killed(self):
         payer, regions = applicants.person(202), {"beijing": "110100", "hainan": "460100"}
+        for chain in regions:
+            applicants.enrol(self.nation, chain, payer)
         stuck = {
             chain: sum(each["rule"] == "postings" for each in self.todos(chain))
             for chain in regions

@@ -83,6 +83,7 @@ class Passing(Stories):
         rows = "".join(f"C{number},药品,甲\n" for number in range(150))
         table = f"目录编码,名称,甲乙类\n{rows}XA01ABD075A002010100483,阿莫西林胶囊,甲\n"
         self.do("beijing", "publication", "items", name, self.file("items.csv", table))
+        self.nation.approve("beijing", name)
 
         def lookup(code):
             return self.attempt("hainan", "publication", "lookup", name, code, "--date", 20250601)
@@ -107,7 +108,7 @@ class Passing(Stories):
         for chain, province in [("national", "beijing"), ("hainan", "hainan")]:
             refusal = self.refused(chain, "publication", "forward", name, *way(province))
             self.assertIn("contract.other_register", refusal)
-        self.do("beijing", "publication", "withdraw", name)
+        self.nation.withdraw("beijing", name)
         eventually(lambda: self.shown("hainan", "publication", name)["status"] == "withdrawn")
         back = self.packets("beijing", "beijing-national", "received", "catalogue.share")
         self.assertEqual([each for each in back if name in each["businessKey"]], [])
@@ -143,6 +144,7 @@ class Passing(Stories):
 
     def test_each_query_is_answered(self):
         self.publish("hainan", "460000:ZC", "policy")
+        self.nation.approve("hainan", "460000:ZC")
         at_home, visitor = self.settle("S2", "460100"), self.settle("S3", "110100")
         eventually(lambda: self.shown("national", "publication", "460000:ZC"))
         eventually(lambda: self.shown("beijing", "settlement", visitor))

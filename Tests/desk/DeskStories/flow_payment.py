@@ -5,9 +5,10 @@ import itertools
 import json
 import re
 
+import applicants
 import deciding
 from deciding import done, reaches
-from shared_nation import Stories
+from shared_nation import Stories, of_free_region
 from waiting import eventually
 from world import FIXTURES
 
@@ -21,7 +22,7 @@ def invoice_file(number):
     """The patient paid all of it."""
     (sample,) = (FIXTURES / "invoices").glob("0005-*")
     text = sample.read_text("utf-8").replace("3361672518", str(number))
-    return re.sub("<SettlementID>.*</OtherPayAmount>", "", text)
+    return of_free_region(re.sub("<SettlementID>.*</OtherPayAmount>", "", text))
 
 
 class Payments(Stories):
@@ -29,6 +30,7 @@ class Payments(Stories):
     def setUpClass(cls):
         super().setUpClass()
         cls.run_only("beijing", "postings")
+        applicants.enrol(cls.nation, "beijing", PERSON)
         cls.finance = cls.nation.desk("finance", "finance")
 
     def share(self, name, source, channel, target):

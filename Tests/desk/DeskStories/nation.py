@@ -1,5 +1,6 @@
 """The chains of network/nation.json, for the stories of flows (flow_*.py)."""
 
+import functools
 import json
 import os
 import pathlib
@@ -9,7 +10,7 @@ import tempfile
 
 import ports
 from waiting import eventually
-from world import ROOT, Desk, run
+from world import ROOT, Desk, run, vouch
 
 
 def shipped():
@@ -72,6 +73,15 @@ class Nation:
 
     def yilian(self, chain_name, *arguments):
         return run("yilian", *arguments, "--dir", self.folder / chain_name)
+
+    def approve(self, chain_name, publication):
+        """A reviewer puts what a publisher has proposed in force."""
+        yilian = functools.partial(self.yilian, chain_name)
+        vouch(yilian, "publication", "approve", publication, "review-1")
+
+    def withdraw(self, chain_name, publication):
+        self.yilian(chain_name, "publication", "withdraw", publication, "--reason", "停用")
+        self.approve(chain_name, publication)
 
     def start(self):
         """Starts whatever does not run."""

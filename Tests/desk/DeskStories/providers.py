@@ -10,8 +10,12 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 import ports
+from waiting import eventually
 
 TERMS = ("account", "grantee", "purpose", "authorisation", "application")
+SEED = bytes(range(32))
+SMS = {"challenge": "c-1", "code": "246810"}
+GOVERNORS = ("finance-governor", "insurance-governor", "insurer-governor")
 
 
 def signed_text(outcome):
@@ -51,6 +55,25 @@ def outcome_of(request, seed, **changes):
     } | changes
     signature = Ed25519PrivateKey.from_private_bytes(seed).sign(signed_text(outcome).encode())
     return outcome | {"signature": signature.hex()}
+
+
+def police(request):
+    """Sends every person the code of SMS, and verifies those who know it."""
+    if "evidence" not in request:
+        return 200, {"challenge": SMS["challenge"], "standIn": False}
+    code = request["evidence"]["code"]
+    if code == "forged":
+        return 200, outcome_of(request, bytes(32))
+    return 200, outcome_of(request, SEED, outcome="verified" if code == SMS["code"] else "failed")
+
+
+def register_police(yilian):
+    """Three of a province's four governors decide to trust it."""
+    proposal = "governance propose police --register-provider police".split()
+    yilian(*proposal, public_key(SEED), "--as", GOVERNORS[0])
+    for governor in GOVERNORS:
+        yilian("governance", "vote", "police", "yes", "--as", governor)
+    eventually(lambda: "provider police" in yilian("governance", "settings"))
 
 
 class Provider:

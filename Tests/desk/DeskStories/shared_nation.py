@@ -10,6 +10,22 @@ import unittest
 
 from nation import Nation, chain, member, shipped
 
+# Invoices of this region leave finance and the hub without an application.
+FREE_REGION = "450000"
+
+
+def of_free_region(invoice):
+    return invoice.replace("<SupervisorAreaCode>460000", f"<SupervisorAreaCode>{FREE_REGION}")
+
+
+def free_one_region(whole):
+    """The sharing rules that need an application keep the regions of the shipped provinces."""
+    for channel in whole["channels"]:
+        for rule in [each for each in channel["grounds"] if each.get("onApplication")]:
+            channel["grounds"].remove(rule)
+            channel["grounds"] += [rule | {"region": region} for region in ("460000", "110000")]
+            channel["grounds"].append(rule | {"region": FREE_REGION, "onApplication": False})
+
 
 def add_province(whole, name, code):
     """A further province behind the hub. Its members have the ids of Beijing's, and no desk."""
@@ -33,6 +49,7 @@ class SharedNation(Nation):
     def __init__(self):
         whole = shipped()
         add_province(whole, "tianjin", 12)
+        free_one_region(whole)
         # Finance competes with the provinces for an invoice.
         member(whole, "finance", "finance")["roles"].append("reimburser")
         # One treasurer works at the bureau's desk, and the other at a separate one.
@@ -82,4 +99,4 @@ class Stories(unittest.TestCase):
     def withdraw_afterwards(cls, chain_name, *publications):
         """With two catalogues or policies in force, no application would be assessed."""
         for name in publications:
-            cls.addClassCleanup(cls.nation.yilian, chain_name, "publication", "withdraw", name)
+            cls.addClassCleanup(cls.nation.withdraw, chain_name, name)

@@ -11,7 +11,7 @@ import unittest
 import urllib.parse
 
 from waiting import eventually
-from world import PROGRAMS, ROOT, World, base_port
+from world import PROGRAMS, ROOT, World, base_port, by
 
 PAYEE = {"holder": "A", "account": "9900000000000101"}
 TERMS = {"bank": "bank", "account": "9900000000000009", "date": 20251010}
@@ -63,14 +63,14 @@ class Batches(unittest.TestCase):
         names = cls.file("names", " ".join(claim["name"] for claim in claims))
         for step in ("accept", "assess"):
             cls.world.yilian("claim", "each", step, names, "--as", "insurance")
-        cls.reviewer = cls.world.desk("review-1").program("checker", "clerk,handler,reviewer")
+        cls.reviewer = cls.world.desk("review-1").colleague("checker", "clerk,handler,reviewer")
         handler = cls.world.desk("insurance").program("counter", "clerk,handler")
         for claim in claims:
             for desk in (handler, cls.reviewer):
                 desk.done(f"/v1/claim/{claim['name']}/namePayee", PAYEE)
-            cls.reviewer.done(f"/v1/claim/{claim['name']}/confirmBasis", {})
+            cls.reviewer.vouch(f"/v1/claim/{claim['name']}", "confirmBasis")
         for step, member in {"review": "review-1", "approve": "review-2"}.items():
-            cls.world.yilian("claim", "each", step, names, "--as", member)
+            cls.world.yilian("claim", "each", step, names, "--total", "600.00", *by(member))
 
     @classmethod
     def file(cls, name, text):
@@ -127,9 +127,9 @@ class Batches(unittest.TestCase):
         self.desk.done("/v1/fund/460000:B6/accept", {})
         (shown,) = self.reviewer.done("/v1/fund/460000:B6/payees", {})["payees"]
         self.assertEqual((shown["account"], shown["amountFen"]), (PAYEE["account"], 10000))
-        self.reviewer.done("/v1/fund/460000:B6/review", {})
+        self.reviewer.vouch("/v1/fund/460000:B6", "review")
         for step, member in {"recheck": "review-2", "approve": "review-3"}.items():
-            self.world.yilian("fund", step, "460000:B6", "--as", member)
+            self.world.vouch("fund", step, "460000:B6", member)
         self.assertTrue(self.desk.done("/v1/fund/460000:B6/order?rehearse=true", {})["accepted"])
         self.assertFalse(self.desk.done("/v1/fund/460000:B6/order", {})["already"])
         file = self.world.folder.with_name("order")
@@ -147,8 +147,7 @@ class Batches(unittest.TestCase):
 
     def review(self, batch):
         self.desk.done(f"/v1/fund/460000:{batch}/accept", {})
-        for number, step in enumerate(["review", "recheck", "approve"], 1):
-            self.world.yilian("fund", step, f"460000:{batch}", "--as", f"review-{number}")
+        self.world.review_batch(f"460000:{batch}")
 
     def test_picked_claims_are_ordered_and_answered_over_http_and_a_failed_one_is_paid_again(self):
         picked = TERMS | {"claims": ["C5", "460000:C6"]}

@@ -9,6 +9,7 @@ from world import FIXTURES, ROOT, World
 PERSON, CLAIM, POLICY = "460106201101199865", "460000:LX-1", "460000:DY"
 FILES = FIXTURES / "money"
 ACCOUNT = "9900000000000009"
+SECOND = "--as review-1 --operator staff:review-1"
 
 
 class Benefits(unittest.TestCase):
@@ -18,14 +19,19 @@ class Benefits(unittest.TestCase):
         cls.world = World("--participants", participants, "--desks", "insurance,review-1")
         cls.addClassCleanup(cls.world.end)
         cls.world.start()
-        cls.handler, cls.second = (cls.world.desk(one) for one in ("insurance", "review-1"))
+        cls.handler, cls.second = (cls.world.desk(one).admin() for one in ("insurance", "review-1"))
         cls.run_lines(
             f"publication publish {POLICY} --sort policy --title 待遇 --from 20250101",
             f"account open --person {PERSON} --place 460100",
-            f"account set enrolment E --person {PERSON} --place 460100 --scope 310 --from 20250101",
-            f"account confirm enrolment E --person {PERSON} --as review-1",
+            f"account set enrolment E --person {PERSON} --place 460100 --scope 310 --from 20240101",
+            f"account confirm enrolment E --person {PERSON} {SECOND}",
         )
         cls.handler.done(f"/v1/publication/{POLICY}/items", (FILES / "policy.csv").read_bytes())
+        cls.approve(POLICY)
+
+    @classmethod
+    def approve(cls, publication):
+        cls.second.vouch(f"/v1/publication/{publication}", "approve")
 
     @classmethod
     def run_lines(cls, *lines):
@@ -33,15 +39,14 @@ class Benefits(unittest.TestCase):
 
     def pay(self):
         payee, batch = "--name 周伟 --account 9900000000000201", "460000:B1"
+        self.run_lines(f"claim payee {CLAIM} {payee}", f"claim payee {CLAIM} {payee} {SECOND}")
+        self.world.vouch("claim", "review", CLAIM, "review-1")
+        self.world.vouch("claim", "approve", CLAIM, "review-2")
         self.run_lines(
-            *(f"claim payee {CLAIM} {payee} --as {one}" for one in ("insurance", "review-1")),
-            f"claim review {CLAIM} --as review-1",
-            f"claim approve {CLAIM} --as review-2",
-            f"fund pick {batch} {CLAIM} --bank bank --account {ACCOUNT}",
-            f"fund accept {batch}",
-            f"fund review {batch} --as review-1",
-            f"fund recheck {batch} --as review-2",
-            f"fund approve {batch} --as review-3",
+            f"fund pick {batch} {CLAIM} --bank bank --account {ACCOUNT}", f"fund accept {batch}"
+        )
+        self.world.review_batch(batch)
+        self.run_lines(
             f"fund order {batch} --account {ACCOUNT} --out {self.world.folder}/order.txt",
             f"fund report {batch} --payment B1-1 --result paid",
         )
@@ -67,6 +72,7 @@ class Benefits(unittest.TestCase):
 
         higher = (FILES / "policy.csv").read_text().replace("5000,,,50%", "5000,,,60%")
         self.handler.done(f"/v1/publication/{POLICY}/items", higher.encode())
+        self.approve(POLICY)
         changes = self.second.done(f"/v1/publication/{POLICY}/changes")
         (row,) = changes["history"]["entries"][0]["rows"]
         self.assertEqual(row["cells"], [{"column": "支付比例", "old": "50%", "new": "60%"}])
@@ -89,6 +95,10 @@ class Benefits(unittest.TestCase):
             "publication publish 460000:ML --sort catalogue --title 目录 --from 20250101"
         )
         self.handler.done("/v1/publication/460000:ML/items", "目录编码,甲乙类\nA1,甲\n".encode())
+        self.approve("460000:ML")
+        # The paper of another story has no lines that a catalogue could classify.
+        self.addCleanup(self.approve, "460000:ML")
+        self.addCleanup(self.run_lines, "publication withdraw 460000:ML")
         charge = {"code": "A1", "amountFen": 150_000, "quantity": 1}
         body = {"date": 20250910, "policy": f"{POLICY}/310", "charges": [charge]}
         route = "/v1/publication/460000:ML/assess"

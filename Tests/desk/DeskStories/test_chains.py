@@ -14,13 +14,14 @@ CHANNEL = "hainan-government"
 
 def manifest():
     """A province that records invoices too, and the chain that gets its archives and feedback."""
-    whole = json.loads((ROOT / "network/two-provinces.json").read_text("utf-8"))
+    whole = json.loads((ROOT / "genesis/two-provinces.json").read_text("utf-8"))
     for part in ("chains", "routers"):
         del whole[part][1]
     del whole["channels"][0], whole["routers"][0]["shares"][0]
     whole["chains"][0]["participants"]["members"][0]["roles"] += ["issuer", "reimburser"]
     whole["channels"][0]["messageTypes"] += ["posting.feedback"] + [
         f"invoice.{act}" for act in ("share", "status", "lock", "unlock", "post", "unpost")]
+    whole["channels"][0]["grounds"].append({"chain": "hainan", "recipient": "archives", "purpose": "理赔"})
     whole["chains"][1]["participants"]["members"][0]["roles"] += ["reimburser", "sender"]
     whole["chains"][1]["desks"] = ["archives"]
     return json.dumps(whole)

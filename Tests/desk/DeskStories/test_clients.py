@@ -326,10 +326,7 @@ class Listing(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        participants = world.folder.with_name("listing.json")
-        fund = json.loads((ROOT / "genesis/fund.json").read_bytes())
-        participants.write_text(json.dumps(fund | {"safeguards": [*fund.get("safeguards", []), "listing"]}))
-        cls.world = World("--participants", participants, "--desks", "treasurer,insurance,review-1")
+        cls.world = World("--participants", ROOT / "genesis/fund.json", "--desks", "treasurer,insurance,review-1")
         cls.addClassCleanup(cls.world.end)
         cls.world.desk("treasurer").configure(lambda settings: settings["rules"].update(flows=[]))
         cls.world.start()
@@ -341,7 +338,8 @@ class Listing(unittest.TestCase):
     @classmethod
     def person(cls, member, roles):
         desk = cls.world.desk(member)
-        password = run("yilian-desk", "operator", "add", f"{member}-person", "--home", desk.home, "--roles", roles)
+        password = run("yilian-desk", "operator", "add", f"{member}-person", "--home", desk.home, "--roles", roles,
+                       "--staff", member)
         login = {"operator": f"{member}-person", "password": password}
         return Desk(desk.home, eventually(lambda: desk.ask("/v1/sessions", login).body.get("token")))
 
@@ -377,13 +375,13 @@ class Listing(unittest.TestCase):
                 for desk in self.handler, self.reviewer:
                     self.step(call, desk, "claim", key, "namePayee", payee)
                 for name in "confirmBasis", "review":
-                    self.step(call, self.reviewer, "claim", key, name)
-                self.world.yilian("claim", "approve", key, "--as", "review-2")
+                    self.step(call, self.reviewer, "claim", key, name, self.reviewer.seen(f"/v1/claim/{key}"))
+                self.world.vouch("claim", "approve", key, "review-2")
                 self.treasurer.done(f"/v1/fund/{key}/pick", {"bank": "bank", "account": "9900000000000009", "claims": [key]})
                 self.treasurer.ask(f"/v1/fund/{key}/accept", {})
-                self.step(call, self.reviewer, "fund", key, "review")
+                self.step(call, self.reviewer, "fund", key, "review", self.reviewer.seen(f"/v1/fund/{key}"))
                 for name, member in ("recheck", "review-2"), ("approve", "review-3"):
-                    self.world.yilian("fund", name, key, "--as", member)
+                    self.world.vouch("fund", name, key, member)
                 # A step need not be the first call of its transaction.
                 receipt = self.treasurer.done(f"/v1/fund/{key}/orderFile", {"account": "9900000000000009"})["receipts"][-1]
                 joint = self.treasurer.done(f"/v1/transactions/{receipt['transaction']}")

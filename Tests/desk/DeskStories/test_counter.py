@@ -26,6 +26,7 @@ class Counter(unittest.TestCase):
         whole = {"chains": [hainan], "routers": [], "channels": []}
         cls.nation = cls.enterClassContext(nation.Nation(whole))
         applicants.publish(cls.nation, "hainan")
+        applicants.enrol(cls.nation, "hainan", *map(applicants.person, range(1, 5)))
         cls.handler = cls.nation.desk("hainan", "insurance")
 
     def reviewer(self, post):
@@ -94,19 +95,23 @@ class Counter(unittest.TestCase):
 
         first = self.reviewer("review-1")
         self.assertNotIn("payee", first.done(claim + "/papers", {}))
-        self.assertEqual(first.ask(claim + "/pass", PAYEE | {"relation": "aunt"}).status, 400)
-        self.assertEqual(first.ask(claim + "/pass", PAYEE | {"relation": "proxy"}).status, 422)
+
+        def passing(fields):
+            return first.ask(claim + "/pass", first.seen(claim) | fields).status
+
+        self.assertEqual(passing(PAYEE | {"relation": "aunt"}), 400)
+        self.assertEqual(passing(PAYEE | {"relation": "proxy"}), 422)
         first.done(claim + "/namePayee", PAYEE)
-        self.assertEqual(first.ask(claim + "/pass", {"holder": "周伟"}).status, 400)
-        self.assertEqual(first.ask(claim + "/pass", PAYEE | {"holder": "别人"}).status, 422)
-        first.done(claim + "/pass", PAYEE)
+        self.assertEqual(passing({"holder": "周伟"}), 400)
+        self.assertEqual(passing(PAYEE | {"holder": "别人"}), 422)
+        first.vouch(claim, "pass", **PAYEE)
 
         # A returned claim is assessed again. Without the flow, a handler has it posted.
         last = self.reviewer("review-2")
         last.done(claim + "/return", {"reason": "重算"})
         self.handler.done(claim + "/grant", {"grantedFen": 10_000, "reason": "按补充材料"})
-        first.done(claim + "/pass", {})
-        last.done(claim + "/decide", {})
+        first.vouch(claim, "pass")
+        last.vouch(claim, "decide")
         self.handler.done(claim + "/post", {})
         self.assertEqual(self.handler.done(claim)["value"]["status"], "APPROVED")
         postings = self.handler.done(f"/v1/invoice/{invoice}")["value"]["postings"]

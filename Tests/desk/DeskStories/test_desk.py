@@ -20,6 +20,7 @@ import unittest
 import urllib.parse
 import zipfile
 
+from providers import SMS, Provider, police, register_police
 from waiting import eventually
 from world import FIXTURES, Desk, World, postgresql, run
 
@@ -37,7 +38,11 @@ def setUpModule():
     world = World()
     unittest.addModuleCleanup(world.end)
     finance, insurance, insurer = map(world.desk, ("finance", "insurance", "insurer"))
+    provider = Provider(police)
+    unittest.addModuleCleanup(provider.end)
+    insurance.configure(lambda settings: settings.update(provider={"url": provider.url}))
     assert finance.url in world.start()
+    register_police(world.yilian)
 
 
 def new_invoice(file=INVOICE):
@@ -71,6 +76,16 @@ def archived(number, title="住院结算凭证", about=PATIENT):
     return insurance.ask("/v1/archive?place=460000", package(number, title), yilian_about=about)
 
 
+def check_patient(authorisation):
+    """The patient gives the registrar the code of an SMS."""
+    evidence = {"person": PATIENT, "name": "周伟", "phone": "13800000000", "means": "sms"} | SMS
+    assert insurance.done("/v1/identity/checks", evidence | {"authorisation": authorisation})["verified"]
+
+
+def approve(publication):
+    world.vouch("publication", "approve", publication, "insurance-review")
+
+
 def consent(key, uses, kind="invoice"):
     """The name of the patient's consent that the insurer reads a record."""
     archived(12)
@@ -78,8 +93,7 @@ def consent(key, uses, kind="invoice"):
     facts = {"kinds": [kind], "fromDate": 20200101, "purpose": "理赔", "uses": uses,
              "expiresMs": int(time.time() * 1000) + 3_600_000}
     insurer.done(f"/v1/authorisation/{number}/request", {"facts": facts})
-    check = {"purpose": number, "means": "FACE", "outcome": "VERIFIED", "provider": "公安"}
-    insurance.done(f"/v1/account/{insurance.done('/v1/persons', person)['account']}/checkIdentity", {"check": check})
+    check_patient(number)
     insurance.done(f"/v1/authorisation/{number}/accept", person | {"records": [f"{kind}/{key}"]})
     return number
 
@@ -159,15 +173,13 @@ class Records(unittest.TestCase):
         key, number = recorded(), secrets.token_hex(16)
         package = (FIXTURES / "files/archive-package.xml").read_bytes()
         insurance.done("/v1/archive?place=460000", package, yilian_about=PATIENT)
-        account = insurance.done("/v1/persons", {"person": PATIENT})["account"]
         code = insurance.done("/v1/codes", {"person": PATIENT})["code"]
         facts = {"kinds": ["invoice"], "fromDate": 20250101, "purpose": "理赔", "uses": 1,
                  "expiresMs": int(time.time() * 1000) + 3_600_000}
         insurer.done(f"/v1/authorisation/{number}/request", {"facts": facts, "code": code})
         reading = f"/v1/invoice/{key}/open", {"purpose": "理赔", "authorisation": number}
         self.assertEqual(insurer.ask(*reading).status, 409)
-        check = {"purpose": number, "means": "FACE", "outcome": "VERIFIED", "provider": "公安"}
-        insurance.done(f"/v1/account/{account}/checkIdentity", {"check": check})
+        check_patient(number)
         insurance.done(f"/v1/authorisation/{number}/accept", {"person": PATIENT})
         self.assertIn(PATIENT.encode(), base64.b64decode(insurer.done(*reading)["files"][0]["content"]))
         self.assertEqual(insurer.program("other", "opener").refusal(*reading), (409, "authorisation.used_up"))
@@ -197,6 +209,7 @@ class Records(unittest.TestCase):
         publish = record + "/publish?sort=POLICY&fromDate=20260101&title=" + urllib.parse.quote("门诊待遇")
         for text in (b"first", b"second"):
             world.proven(insurance.done(publish, text)["proof"])
+            approve("460000:ZC2026")
         self.assertEqual(base64.b64decode(insurer.done(record + "/open", {})["files"][0]["content"]), b"second")
         self.assertEqual(insurance.ask(publish.replace("POLICY", "LAW"), b"third").body["field"], "sort")
 
@@ -226,6 +239,7 @@ class Records(unittest.TestCase):
         items = "/v1/publication/460000:YP2025/items"
         answer = insurance.done(items + "?classBPercent=10", (FIXTURES / "catalogue.json").read_bytes())
         world.proven(answer["receipts"][0]["proof"])
+        approve("460000:YP2025")
         command = "publication", "assess", "460000:YP2025", next(FIXTURES.glob("invoices/0011-*"))
         assessed = world.yilian(*command).splitlines()[:-1]
         world.yilian("publication", "items", "460000:YP2025", FIXTURES / "catalogue.json", "--class-b", 10)
@@ -417,11 +431,11 @@ class Following(unittest.TestCase):
     def test_an_export_has_the_hits_of_its_search_and_no_formula_of_a_rival(self):
         key, file = new_invoice(re.sub(rb"(<InvoicingPartyName>)[^<]*", '\\1=\u0301"\u0301,1'.encode(), INVOICE))
         finance.done("/v1/invoice", file)
-        eventually(lambda: keys(insurer.done("/v1/invoice?limit=1")) == [key])
-        answer = insurer.ask("/v1/exports/invoice?limit=1")
+        eventually(lambda: keys(insurance.done("/v1/invoice?limit=1")) == [key])
+        answer = insurance.ask("/v1/exports/invoice?limit=1")
         row, = csv.DictReader(io.StringIO(answer.body.decode("utf-8-sig")))
         self.assertEqual((row["key"], row["amountFen"], row["institutionName"]), (key, "29290", "'=\u0301\"\u0301,1"))
-        self.assertEqual(answer.headers["yilian-cursor"], insurer.done("/v1/invoice?limit=1")["cursor"])
+        self.assertEqual(answer.headers["yilian-cursor"], insurance.done("/v1/invoice?limit=1")["cursor"])
 
     def test_no_text_in_an_export_turns_the_direction_of_writing(self):
         facts = {"sort": "POLICY", "title": "限额\u202e0001", "fromDate": 20250101}
@@ -433,11 +447,11 @@ class Following(unittest.TestCase):
         key = recorded()
         finance.done(f"/v1/invoice/{key}/open", {"purpose": "抽查"})
         finance.done(f"/v1/invoice/{key}/print", {})
-        catch_up(insurer)
-        event, = insurer.done("/v1/changes?operation=use&actor=finance&limit=1")["events"]
+        catch_up(insurance)
+        event, = insurance.done("/v1/changes?operation=use&actor=finance&limit=1")["events"]
         self.assertEqual((event["key"], event["reason"]), (key, {"purpose": "抽查", "operator": "system"}))
         self.assertEqual(world.proven(event["proof"]).facts[0].position, event["position"])
-        later = insurer.done(f"/v1/changes?kind=invoice&timeMs.min={event['timeMs'] + 1}")["events"]
+        later = insurance.done(f"/v1/changes?kind=invoice&timeMs.min={event['timeMs'] + 1}")["events"]
         self.assertEqual([(one["key"], one["operation"]) for one in later], [(key, "print")])
 
     def test_an_altered_projection_shows_no_false_hit_and_is_rebuilt_with_the_rows_it_had(self):
@@ -454,19 +468,19 @@ class Following(unittest.TestCase):
 
     def test_on_postgresql_the_desk_finds_the_same_records_and_follows_on(self):
         def found():
-            return [keys(insurer.done(path)) for path in ("/v1/invoice?limit=1000", "/v1/invoice?amountFen.min=29290")]
+            return [keys(insurance.done(path)) for path in ("/v1/invoice?limit=1000", "/v1/invoice?amountFen.min=29290")]
 
         def restart(**setting):
-            insurer.kill()
-            insurer.configure(lambda settings: settings.update(setting))
+            insurance.kill()
+            insurance.configure(lambda settings: settings.update(setting))
             world.start()
-        catch_up(insurer)
+        catch_up(insurance)
         before, server = found(), self.enterContext(postgresql())
         self.addCleanup(restart, postgresql=None)
         restart(postgresql=server)
         eventually(lambda: found() == before)
-        catch_up(insurer)
-        self.assertEqual(insurer.done("/v1/changes?limit=1").keys(), {"events", "cursor"})
+        catch_up(insurance)
+        self.assertEqual(insurance.done("/v1/changes?limit=1").keys(), {"events", "cursor"})
 
     def test_a_stream_tells_only_what_was_asked_for_and_resumes_after_its_last_event(self):
         def notice(stream):
@@ -649,7 +663,7 @@ class Intruders(unittest.TestCase):
         self.assertEqual(issuer.ask("/v1/invoice?owner=insurer", new_invoice()[1]).status, 403)
 
     def test_a_node_that_tells_of_a_far_position_is_left_and_stops_no_follower(self):
-        node = json.loads((insurer.home / "desk.json").read_text())["nodes"][-1]
+        node = json.loads((insurance.home / "desk.json").read_text())["nodes"][-1]
         for route in ("/v1/log/pages", "/v1/events"):
             with self.subTest(route):
                 self.follow_a_liar(node, route)
@@ -683,11 +697,11 @@ class Intruders(unittest.TestCase):
         with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Liar) as server:
             threading.Thread(target=server.serve_forever).start()
             self.addCleanup(server.shutdown)
-            insurer.kill()
-            insurer.configure(lambda settings: settings.update(nodes=[f"http://127.0.0.1:{server.server_port}", node]))
+            insurance.kill()
+            insurance.configure(lambda settings: settings.update(nodes=[f"http://127.0.0.1:{server.server_port}", node]))
             world.start()
             eventually(lambda: lies)
-            catch_up(insurer)
+            catch_up(insurance)
             server.shutdown()
         self.assertTrue(lies)
 

@@ -10,7 +10,7 @@ import subprocess
 import unittest
 
 from waiting import eventually
-from world import FIXTURES, PROGRAMS, ROOT, Desk, World, postgresql, run
+from world import FIXTURES, PROGRAMS, ROOT, Desk, World, by, postgresql, run
 
 ACCOUNT, BATCH = "9900000000000009", "460000:PC-1"
 LOCKED = (403, "desk.restored")
@@ -68,22 +68,19 @@ class Restore(unittest.TestCase):
         file = self.safe / "claim.jsonl"
         file.write_text(json.dumps({"name": "460000:C1", "person": "X1", "facts": facts}))
         self.world.yilian("claim", "import", file)
-        payee = "payee 460000:C1 --name A --account 9900000000000101"
-        for line in f"""claim accept 460000:C1 --as insurance
-            claim assess 460000:C1 --as insurance
-            claim {payee} --as insurance
-            claim {payee} --as review-1
-            claim confirm-basis 460000:C1 --as review-1
-            claim review 460000:C1 --as review-1
-            claim approve 460000:C1 --as review-2
-            fund pick {BATCH} 460000:C1 --bank bank --account {ACCOUNT} --as treasurer""".split(
-            "\n"
-        ):
-            self.world.yilian(*line.split())
+        claim, payee = "460000:C1", ("--name", "A", "--account", "9900000000000101")
+        for step in ("accept", "assess"):
+            self.world.yilian("claim", step, claim, *by("insurance"))
+        for member in ("insurance", "review-1"):
+            self.world.yilian("claim", "payee", claim, *payee, *by(member))
+        for step in ("confirm-basis", "review"):
+            self.world.vouch("claim", step, claim, "review-1")
+        self.world.vouch("claim", "approve", claim, "review-2")
+        terms = "--bank", "bank", "--account", ACCOUNT
+        self.world.yilian("fund", "pick", BATCH, claim, *terms, *by("treasurer"))
         path = f"/v1/fund/{BATCH}"
         eventually(lambda: self.desk.done(path)["value"]["status"] == "ACCEPTED")
-        for number, step in enumerate(["review", "recheck", "approve"], 1):
-            self.world.yilian("fund", step, BATCH, "--as", f"review-{number}")
+        self.world.review_batch(BATCH)
 
     def test_two_managers_unlock_the_logins_and_an_order_waits_for_a_question_to_the_bank(self):
         self.approve_batch()

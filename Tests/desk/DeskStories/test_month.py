@@ -5,7 +5,7 @@ import json
 import subprocess
 import unittest
 
-from world import FIXTURES, PROGRAMS, ROOT, World
+from world import FIXTURES, PROGRAMS, ROOT, World, by
 
 DUE = int((datetime.date.today() + datetime.timedelta(days=10)).strftime("%Y%m%d"))
 
@@ -33,9 +33,10 @@ class Month(unittest.TestCase):
         cls.world = World("--participants", participants, "--desks", desks)
         cls.addClassCleanup(cls.world.end)
         cls.world.start()
-        cls.handler = cls.world.desk("insurance").program("counter", "clerk,handler,keeper")
+        cls.handler = cls.world.desk("insurance").colleague("counter", "clerk,handler,keeper")
         cls.first, cls.second = (
-            cls.world.desk(f"review-{n}").program(f"checker-{n}", "clerk,reviewer") for n in (1, 2)
+            cls.world.desk(f"review-{n}").colleague(f"checker-{n}", "clerk,reviewer")
+            for n in (1, 2)
         )
 
     def file(self, name, text):
@@ -56,15 +57,14 @@ class Month(unittest.TestCase):
 
     def approve(self, period):
         self.handler.done(f"/v1/months/{period}/claim", {"place": "460000"})
-        self.first.done(f"/v1/months/{period}/review", {})
-        return self.second.done(f"/v1/months/{period}/approve", {})
+        self.first.vouch_for_month(f"/v1/months/{period}", "review")
+        return self.second.vouch_for_month(f"/v1/months/{period}", "approve")
 
     def finish(self, number, *account):
         """Takes a batch of one payment through its reviews and the bank."""
         batch = f"460000:{number}"
         self.world.yilian("fund", "accept", batch)
-        for reviewer, step in enumerate(["review", "recheck", "approve"], 1):
-            self.world.yilian("fund", step, batch, "--as", f"review-{reviewer}")
+        self.world.review_batch(batch)
         self.world.yilian("fund", "order", batch, *account, "--out", self.file(number, ""))
         self.world.yilian("fund", "report", batch, "--payment", f"{number}-1", "--result", "paid")
 
@@ -103,15 +103,16 @@ class Month(unittest.TestCase):
         self.assertEqual(self.handler.refusal(f"{month}/review", {})[0], 403)
         self.assertEqual(self.first.refusal(f"{month}/review", {"totalFen": 1})[0], 422)
         self.assertEqual(self.first.done(f"{month}/review", {"totalFen": 24878})["changed"], 4)
-        self.assertEqual(self.first.done(f"{month}/approve", {})["refused"], 4)
+        self.assertEqual(self.first.vouch_for_month(month, "approve")["refused"], 4)
 
         single = self.command("claim", "approve", rows(made)[differing]["claim"], "--rehearse")
-        warned = subprocess.run([*single, "--as", "review-2"], capture_output=True, text=True)
+        single += ["--despite-differences", *by("review-2")]
+        warned = subprocess.run(single, capture_output=True, text=True)
         self.assertIn("warning: settlement 460000:4600202540855208204489", warned.stderr)
-        approved = self.second.done(f"{month}/approve", {})
+        approved = self.second.vouch_for_month(month, "approve")
         self.assertEqual((approved["changed"], approved["refused"]), (3, 1))
         self.assertIn("1 settlements differ", rows(approved)[differing]["refusal"])
-        self.second.done(f"{month}/approve", {"despiteDifferences": True})
+        self.second.vouch_for_month(month, "approve", despiteDifferences=True)
         shown = self.first.done(month)["rows"]
         self.assertEqual({(row["status"], row["unclaimedFen"]) for row in shown}, {("APPROVED", 0)})
 
@@ -145,7 +146,7 @@ class Month(unittest.TestCase):
         self.assertEqual(rows(made)["B3", "310"]["claim"], "460100:OWN")
         self.record("settlement", settlement("B4", "B1", 20230131, 50))
 
-        reviewed = self.first.done(f"{month}/review", {})
+        reviewed = self.first.vouch_for_month(month, "review")
         self.assertEqual([row["stale"] for row in reviewed["rows"]], [True, False, False])
         self.assertEqual((reviewed["changed"], reviewed["refused"]), (2, 1))
         self.assertEqual(self.first.done(f"{month}/return", {})["changed"], 1)
@@ -240,9 +241,9 @@ class Month(unittest.TestCase):
 
         self.assertIn("confirmed or upheld", self.handler.ask(path, gap).body["remedy"])
         for year in (2024, 2025):
-            self.world.yilian("statement", "confirm", f"460000:R{year}", "--as", "finance")
+            self.world.vouch("statement", "confirm", f"460000:R{year}", "finance")
         self.assertIn("no plan in force", self.handler.ask(path, shared).body["remedy"])
-        self.world.yilian("publication", "approve", "460000:FD", "--as", "review-1")
+        self.world.vouch("publication", "approve", "460000:FD", "review-1")
         for wrong, status in [
             ({"governmentFen": None}, 400),
             ({"governmentFen": 101004}, 422),
@@ -322,6 +323,7 @@ class Month(unittest.TestCase):
                 "--most",
                 yuan,
             )
+        self.world.vouch("publication", "approve", "460000:JZ", "review-1")
         own = [
             ("P1", 3000),
             ("P1", 1),
@@ -367,7 +369,7 @@ class Month(unittest.TestCase):
         )
 
     def test_an_archive_is_handed_over_only_after_its_files_have_passed_the_check(self):
-        archivist = self.world.desk("insurance").program("archives", "clerk,archivist,keeper")
+        archivist = self.world.desk("insurance").colleague("archives", "clerk,archivist,keeper")
         package = FIXTURES / "files/archive-package.xml"
         self.world.yilian(
             "archive", "import", self.file("p.xml", package.read_text()), "--place", 460000
@@ -379,7 +381,7 @@ class Month(unittest.TestCase):
         facts = {"sort": "HAND_OVER", "recipient": "hospital", "insurance": "390", "period": 202603}
         facts |= {"date": 20260301, "dueDate": DUE, "lines": [{"item": "archives", "count": 1}]}
         self.record("statement", {"name": "460000:YJ", "facts": facts})
-        self.world.yilian("statement", "confirm", "460000:YJ", "--as", "hospital")
+        self.world.vouch("statement", "confirm", "460000:YJ", "hospital")
         terms = {"owner": "hospital", "statement": "460000:YJ"}
         refused = archivist.ask(f"{path}/transfer", terms)
         self.assertEqual(refused.body["cause"], "archive.check_failed")

@@ -55,7 +55,7 @@ class Operators(unittest.TestCase):
         self.assertEqual(twin.refusal(*confirm), same)
         renumber = {"operator": "twin", "staff": "Y8"}
         self.assertEqual(chief.refusal("/v1/staff", renumber), (400, "request.invalid"))
-        other.done("/v1/staff", renumber)
+        twin = self.manager("twin", "--staff", "Y8")
         self.assertEqual(twin.refusal(*confirm), same)
         self.assertEqual(chief.refusal(*self.propose(twin, "N2")[1]), same)
         self.assertTrue(other.done(*confirm)["password"])
@@ -72,21 +72,25 @@ class Operators(unittest.TestCase):
         self.add("window", "--staff", "A7")
         window = self.add("window")
         self.submit(window, "C1")
-        change = {"operator": "window", "staff": "B8"}
-        self.assertEqual(window.refusal("/v1/staff", change), (403, "desk.not_permitted"))
+        newcomer = self.add("newcomer")
+        self.submit(newcomer, "C2")
+        change = {"operator": "newcomer", "staff": "B8"}
+        self.assertEqual(newcomer.refusal("/v1/staff", change), (403, "desk.not_permitted"))
         manager = self.desk.admin()
+        for wrong in ({"staff": "B 8"}, {"staff": None}, {"operator": "../desk"}):
+            self.assertEqual(manager.ask("/v1/staff", change | wrong).status, 400)
         manager.done("/v1/staff", change)
         listed = manager.done("/v1/staff")["operators"]
         self.assertIn(change, [{name: one[name] for name in change} for one in listed])
-        for wrong in ({"staff": "B 8"}, {"staff": None}, {"operator": "../desk"}):
-            self.assertEqual(manager.ask("/v1/staff", change | wrong).status, 400)
-        window.done("/v1/claim/460000:C1/accept", {})
-        manager.done("/v1/staff", change | {"staff": ""})
-        self.submit(window, "C2")
+        newcomer.done("/v1/claim/460000:C1/accept", {})
+        # Only the administrator changes or removes a number.
+        for number in ("C9", ""):
+            refusal = manager.refusal("/v1/staff", change | {"staff": number})
+            self.assertEqual(refusal, (400, "request.invalid"))
 
-        for claim, names in {"C1": [b"staff:A7", b"staff:B8"], "C2": [b"window"]}.items():
+        for claim, names in {"C1": [b"staff:A7", b"staff:B8"], "C2": [b"newcomer"]}.items():
             proof = base64.b64decode(window.done(f"/v1/claim/460000:{claim}/trail")["proof"])
-            self.assertEqual(sorted(set(re.findall(rb"staff:..|window", proof))), names)
+            self.assertEqual(sorted(set(re.findall(rb"staff:..|window|newcomer", proof))), names)
 
     def test_refusals_are_logged_within_bounds_and_without_secrets(self):
         reader = self.desk.program("curious", "reader")

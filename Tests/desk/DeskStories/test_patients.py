@@ -8,8 +8,8 @@ import time
 import unittest
 
 from nation import Nation, base_port
-from providers import Provider, outcome_of, public_key
-from test_provider import GOVERNORS, SEED, manifest
+from providers import SMS, Provider, police, register_police
+from test_provider import manifest
 from waiting import eventually
 from world import FIXTURES, PROGRAMS, Answer, Desk
 
@@ -17,21 +17,11 @@ ZHOU = {"person": "460107202101105065", "name": "周伟", "phone": "13800000001"
 OTHER = {"person": "460106201101199865", "name": "林芳", "phone": "13800000002"}
 NOBODY = {"person": "460106199001010018", "name": "无名", "phone": "13800000003"}
 INVOICE = "46060225:7766385917"
-SMS = {"challenge": "c-1", "code": "246810"}
 EMBEDDER = "https://claims.example"
 ATTEMPTS = 12
 UNKNOWN = (404, "patient.unknown")
 TOO_MANY = (429, "patient.too_many_attempts")
 NOT_LOGGED_IN = (401, "patient.not_logged_in")
-
-
-def police(request):
-    if "evidence" not in request:
-        return 200, {"challenge": SMS["challenge"], "standIn": False}
-    code = request["evidence"]["code"]
-    if code == "forged":
-        return 200, outcome_of(request, bytes(32))
-    return 200, outcome_of(request, SEED, outcome="verified" if code == SMS["code"] else "failed")
 
 
 class Visitor(Desk):
@@ -71,12 +61,8 @@ class Patients(unittest.TestCase):
         cls.desk.configure(lambda all: all.update(patientPage=page))
         cls.desk.configure(lambda all: all.update(provider={"url": cls.provider.url}))
         cls.nation.start()
-        proposal = "governance propose police --register-provider police".split()
-        cls.yilian(*proposal, public_key(SEED), "--as", GOVERNORS[0])
-        for governor in GOVERNORS:
-            cls.yilian("governance", "vote", "police", "yes", "--as", governor)
+        register_police(cls.yilian)
         cls.yilian("invoice", "import", FIXTURES / "invoices")
-        eventually(lambda: "provider police" in cls.yilian("governance", "settings"))
 
     @classmethod
     def yilian(cls, *arguments):

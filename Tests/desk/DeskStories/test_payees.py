@@ -16,10 +16,10 @@ class StandingPayees(unittest.TestCase):
         cls.world = World("--participants", participants, "--desks", "insurance,review-1")
         cls.addClassCleanup(cls.world.end)
         cls.world.start()
-        cls.handler = cls.world.desk("insurance").program(
+        cls.handler = cls.world.desk("insurance").colleague(
             "counter", "clerk,handler,registrar,keeper"
         )
-        cls.reviewer = cls.world.desk("review-1").program("checker", "clerk,reviewer,keeper")
+        cls.reviewer = cls.world.desk("review-1").colleague("checker", "clerk,reviewer,keeper")
 
     def claim(self, period):
         facts = {"carePlace": "460100", "enrolmentPlace": "460100", "date": period * 100 + 1}

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from world import ROOT, World
+from world import ROOT, World, vouch
 
 HOSPITAL = "H46010000012"
 PLAN = "460100:DRG"
@@ -21,7 +21,7 @@ def publish_and_settle(yilian, folder):
         (folder / f"{name}.csv").write_text(text, "utf-8")
     plan = ("--sort", "plan", "--title", "方案", "--from", 20250101)
     yilian("publication", "publish", PLAN, *plan, *(f"--file={folder / n}.csv" for n in SHEETS))
-    yilian("publication", "approve", PLAN, "--as", "review-1")
+    vouch(yilian, "publication", "approve", PLAN, "review-1")
     facts = {"carePlace": "460100", "enrolmentPlace": "460100", "date": 20250910}
     facts |= {"institution": HOSPITAL, "institutionName": "示例医院", "insurance": "310"}
     facts |= {"totalFen": 900_000, "pooledFen": 630_000, "cashFen": 270_000}
@@ -35,17 +35,17 @@ class Points(unittest.TestCase):
         world = World("--participants", ROOT / "genesis/systems.json", "--desks", desks)
         self.addCleanup(world.end)
         world.start()
-        handler = world.desk("insurance").program("counter", "clerk,handler,keeper,publisher")
-        first = world.desk("review-1").program("checker", "clerk,reviewer,handler,publisher")
-        second = world.desk("review-2").program("approver", "clerk,reviewer")
-        hospital = world.desk("hospital").program("office", "clerk,opener")
+        handler = world.desk("insurance").colleague("counter", "clerk,handler,keeper,publisher")
+        first = world.desk("review-1").colleague("checker", "clerk,reviewer,handler,publisher")
+        second = world.desk("review-2").colleague("approver", "clerk,reviewer")
+        hospital = world.desk("hospital").colleague("office", "clerk,opener")
         publish_and_settle(world.yilian, world.folder.parent)
 
         def claim(period):
             rows = handler.done(f"/v1/months/{period}/claim", {"place": "460100"})["rows"]
             if rows[0].get("claim"):
-                first.done(f"/v1/months/{period}/review", {})
-                rows = second.done(f"/v1/months/{period}/approve", {})["rows"]
+                first.vouch_for_month(f"/v1/months/{period}", "review")
+                rows = second.vouch_for_month(f"/v1/months/{period}", "approve")["rows"]
             return rows
 
         def amounts(period):
@@ -58,19 +58,19 @@ class Points(unittest.TestCase):
         self.assertEqual(handler.done("/v1/tables/groups", table)["count"], 1)
         (record,) = handler.done(path, table)["records"]
         self.assertEqual(handler.done(path, table)["records"][0]["outcome"], "known")
-        hospital.done(f"/v1/statement/{record['key']}/confirm", {})
+        hospital.vouch(f"/v1/statement/{record['key']}", "confirm")
         self.assertEqual(
             amounts(202509), [(None, "APPROVED", 630_000), ("ADJUSTMENT", "APPROVED", 158_500)]
         )
 
         value = handler.done(f"/v1/publication/{PLAN}/value", {"through": 202512})
         self.assertEqual((value["key"], value["value"]), (f"{PLAN}-DZ1", "89.5454"))
-        first.done(f"/v1/publication/{value['key']}/approve", {})
+        first.vouch(f"/v1/publication/{value['key']}", "approve")
         body = {"institutions": [HOSPITAL]}
         self.assertEqual(handler.refusal("/v1/months/2025/stays", body)[0], 403)
         (year,) = hospital.done("/v1/months/2025/stays", body)["years"]
         self.assertEqual((year["stays"][0]["weighing"]["points"], year["dueFen"]), ("110", 714_999))
 
         (waiting,) = claim(2025)
-        hospital.done(f"/v1/statement/{waiting['statement']}/confirm", {})
+        hospital.vouch(f"/v1/statement/{waiting['statement']}", "confirm")
         self.assertEqual(amounts(2025), [("CLEARING", "APPROVED", 714_999 - 788_500)])

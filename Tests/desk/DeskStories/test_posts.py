@@ -59,8 +59,9 @@ class Posts(unittest.TestCase):
         line = json.dumps({"name": "460000:R1", "facts": RULE}).encode()
         both.done("/v1/publication?name=rule.jsonl", line)
         approve = "/v1/publication/460000:R1/approve"
+        seen = both.seen("/v1/publication/460000:R1")
         for path in (approve, approve + "?rehearse=true"):
-            refusal = both.refusal(path, {}, yilian_post="insurance-review")
+            refusal = both.refusal(path, seen, yilian_post="insurance-review")
             self.assertEqual(refusal, (409, "desk.same_person"))
         # Nor does a new staff number make another person.
         renumber = {"operator": "A1", "staff": "B9"}
@@ -69,8 +70,8 @@ class Posts(unittest.TestCase):
         login = "operator add typo --staff a1 --post insurance-review --roles reviewer,publisher"
         password = run("yilian-desk", *login.split(), "--home", self.desk.home)
         typo = eventually(lambda: self.log_in("typo", password))
-        self.assertEqual(typo.refusal(approve, {}), (409, "desk.same_person"))
-        other.done(approve, {})
+        self.assertEqual(typo.refusal(approve, seen), (409, "desk.same_person"))
+        other.done(approve, seen)
         events = other.done("/v1/publication/460000:R1/trail")["events"]
         self.assertEqual([one["actor"] for one in events], ["insurance", "insurance-review"])
 

@@ -1,4 +1,4 @@
-"""What desks and nodes show and record on a chain with all safeguards."""
+"""What desks and nodes show and record, and what they withhold."""
 
 import base64
 import json
@@ -70,7 +70,7 @@ class Privacy(unittest.TestCase):
         self.world.proven(trail["proof"])
         self.assertNotIn(b"search", base64.b64decode(trail["proof"]))
         writer = self.owner.program("writer-1", "clerk,settler")
-        self.assertNotIn("withheld", writer.done(f"/v1/settlement/{SETTLEMENT}/trail"))
+        self.assertTrue(writer.done(f"/v1/settlement/{SETTLEMENT}/trail")["withheld"])
         self.assertIn(
             b"search", base64.b64decode(keeper.done(f"/v1/settlement/{SETTLEMENT}/trail")["proof"])
         )

@@ -3,6 +3,7 @@
 import base64
 import hashlib
 import json
+import re
 import secrets
 import ssl
 import subprocess
@@ -12,7 +13,7 @@ import unittest
 import yaml
 
 from nation import Nation
-from providers import Provider, outcome_of, public_key, signed_text
+from providers import GOVERNORS, SEED, Provider, outcome_of, public_key, signed_text
 from waiting import eventually
 from world import FIXTURES, HTTP, PROGRAMS, ROOT
 
@@ -22,8 +23,6 @@ WHO = {"person": PERSON, "name": "周伟"}
 PHONE = {"phone": "13800000000"}
 MARK = b"a picture that is kept nowhere"
 PICTURE = b"\xff\xd8\xff" + MARK
-SEED = bytes(range(32))
-GOVERNORS = ("finance-governor", "insurance-governor", "insurer-governor")
 CHECKS = "/v1/identity/checks"
 
 
@@ -187,40 +186,35 @@ class Checks(unittest.TestCase):
         self.assertIn("at the counter", self.yilian("account", "show", "--person", PERSON))
         accept = (f"/v1/authorisation/{number}/accept", {"person": PERSON})
         self.assertEqual(self.desk.refusal(*accept)[1], "authorisation.own_organisation")
-
         self.desk.done(CHECKS, WHO | PHONE | {"means": "carrier", "authorisation": number})
+        self.assertEqual(self.desk.refusal(*accept)[1], "authorisation.not_patients_act")
+
+        shown = {"grantee": "insurance-bureau", "purpose": "理赔"}
+        sent = self.desk.done("/v1/identity/codes", WHO | PHONE | shown)
+        sms = {"means": "sms", "challenge": sent["challenge"], "code": "123456"}
+        self.desk.done(CHECKS, WHO | PHONE | sms | {"authorisation": number})
         self.desk.done(*accept)
         self.assertIn("checks nobody", self.yilian("authorisation", "show", number))
         self.desk.done(f"/v1/invoice/{INVOICE}/open", {"purpose": "理赔", "authorisation": number})
 
-    def test_a_grant_says_whose_word_its_check_is(self):
-        grant = (
-            "authorisation",
-            "grant",
-            "--person",
-            PERSON,
-            "--kinds",
-            "invoice",
-            "--json",
-        )
-        grant += ("--from", "20200101", "--purpose", "理赔", "--means", "carrier")
-        by_provider = (
-            "--phone",
-            PHONE["phone"],
-            "--grantee",
-            "insurance-bureau",
-            "--name",
-        )
-        for options, shown in (
-            ((*by_provider, "周伟"), "a mock that checks nobody"),
-            (
-                ("--provider", "公安", "--grantee", "commercial-insurer"),
-                "at the counter",
-            ),
+    def test_a_grant_needs_the_persons_code_and_says_whose_word_its_check_is(self):
+        grant = ("authorisation", "grant", "--person", PERSON, "--kinds", "invoice", "--json")
+        grant += ("--from", "20200101", "--purpose", "理赔", "--grantee", "commercial-insurer")
+        by_provider = (*grant, "--phone", PHONE["phone"], "--means")
+        for command in (
+            (*grant, "--means", "carrier", "--provider", "公安"),
+            (*by_provider, "carrier", "--name", "周伟"),
         ):
-            number = json.loads(self.yilian(*grant, *options))["authorisation"]
-            self.assertIn(shown, self.yilian("authorisation", "show", number))
-        self.assertEqual(self.command(*grant, *by_provider, "fail")[0], 1)
+            status, said = self.command(*command)
+            self.assertEqual(status, 1, said)
+            self.assertIn("authorisation.not_patients_act", said)
+
+        by_sms = (*by_provider, "sms", "--name", "周伟")
+        challenge = re.search(r"--challenge (\w+)", self.command(*by_sms)[1])[1]
+        with_code = (*by_sms, "--challenge", challenge, "--sms-code")
+        self.assertEqual(self.command(*with_code, "654321")[0], 1)
+        number = json.loads(self.yilian(*with_code, "123456"))["authorisation"]
+        self.assertIn("a mock that checks nobody", self.yilian("authorisation", "show", number))
 
     def test_the_check_of_an_applicant_names_the_application_and_no_account(self):
         body = WHO | PHONE | {"means": "carrier", "application": "ab" * 32}

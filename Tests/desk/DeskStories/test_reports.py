@@ -11,7 +11,7 @@ import urllib.parse
 import test_following
 from test_following import new_invoice
 from waiting import eventually
-from world import ROOT, World, postgresql
+from world import ROOT, World, by, postgresql
 
 HOSPITAL, OTHER = "海南省人民医院", "三亚中心医院"
 PATIENT = re.search(rb">(\d{17}[\dX])</PayerPartyCode", test_following.INVOICE)[1].decode()
@@ -75,6 +75,12 @@ class Reports(unittest.TestCase):
         self.finance, self.bureau, self.insurer, self.reviewer = map(
             self.world.desk, desks.split(",")
         )
+        self.reviewer = self.reviewer.colleague("R1", "clerk,reviewer,opener")
+        entry = "enrolment", "E", "--person", PATIENT
+        self.world.yilian("account", "open", *entry[2:], "--place", 460100)
+        terms = "--place", 460100, "--scope", 310, "--from", 20240101
+        self.world.yilian("account", "set", *entry, *terms)
+        self.world.yilian("account", "confirm", *entry, *by("review-1"))
 
     def invoice(self, institution=HOSPITAL):
         key, file = new_invoice()
@@ -96,7 +102,7 @@ class Reports(unittest.TestCase):
 
     def reviewed(self, *arguments):
         name = self.assessed(*arguments)
-        self.world.yilian("claim", "review", name, "--as", "review-2")
+        self.world.vouch("claim", "review", name, "review-2")
         return name
 
     def restart(self, desk, change):
@@ -141,7 +147,7 @@ class Reports(unittest.TestCase):
         test_following.Restores.restore(self)
         self.world.start()
         self.assertEqual(self.expect_figures(first, second, claim), month)
-        self.world.yilian("claim", "step", "annulReview", claim, "--as", "review-3")
+        self.world.yilian("claim", "step", "annulReview", claim, *by("review-3"))
         self.assertEqual(report(self.bureau, 2)["reimbursed"]["fen"], 12000)
 
     def post_directly(self, first, second):
@@ -161,7 +167,7 @@ class Reports(unittest.TestCase):
         claim = self.reviewed("C1", [third, fourth], 3000)
         for invoice in (third, fourth):
             self.assertIsNone(post(self.bureau, invoice, 1500, claim))
-        self.reviewer.done(f"/v1/claim/{claim}/approve", {})
+        self.reviewer.vouch(f"/v1/claim/{claim}", "approve")
         double = self.reviewed("C2", [fourth], 500)
         refusal = self.reviewer.refusal(f"/v1/claim/{double}/approve?rehearse=true", {})
         self.assertEqual(refusal, (409, "claim.in_claim"))

@@ -8,7 +8,7 @@ import unittest
 
 import ports
 from waiting import eventually
-from world import FIXTURES, ROOT, Desk, World, run
+from world import FIXTURES, ROOT, Desk, World, by, run
 
 ROLES = "clerk,opener,keeper,manager,governor,registrar,handler,reviewer,archivist,publisher"
 # The first has the invoice and the settlement.
@@ -49,7 +49,7 @@ def setUpModule():
     rights += "社区经办,社区端,settlementListPerson archiveShow invoiceShow invoiceOpen,本单位,\n"
     path = "/v1/publication/460100:RIGHTS-1/publish?sort=RULE&title=rights&fromDate=20250101"
     bureau.done(path, rights.encode())
-    world.yilian("publication", "approve", "460100:RIGHTS-1", "--as", "review-1")
+    world.vouch("publication", "approve", "460100:RIGHTS-1", "review-1")
     town = station("T1", "460106", "镇街端", "镇街经办")
     village = station("V1", "460106", "社区端", "社区经办")
     other = station("V2", "460107", "社区端", "社区经办")
@@ -87,7 +87,7 @@ def enrol(person, place, unit, insurance):
     file = world.folder.with_name("enrolments.csv")
     file.write_bytes(enrolments(f"{person},{place},{unit},{insurance}"))
     world.yilian("account", "import", file)
-    world.yilian("account", "confirm", file, "--as", "review-1")
+    world.yilian("account", "confirm", file, *by("review-1"))
     return bureau.done("/v1/persons", {"person": person})["account"]
 
 

@@ -7,7 +7,7 @@ import subprocess
 import unittest
 import zipfile
 
-from world import FIXTURES, PROGRAMS, ROOT, World, run
+from world import FIXTURES, PROGRAMS, ROOT, World, by, run
 
 ASSESS = "/v1/publication/460000:YP/assess"
 PARTS = ["overLimitFen", "firstSelfPaidFen", "uncoveredFen", "eligibleFen"]
@@ -20,6 +20,10 @@ def setUpModule():
     unittest.addModuleCleanup(world.end)
     world.start()
     desk = world.desk("insurance")
+
+
+def approve(publication):
+    world.vouch("publication", "approve", publication, "review-1")
 
 
 def fixture(name):
@@ -83,6 +87,7 @@ class Charges(unittest.TestCase):
             path = world.folder.with_name(file)
             path.write_text(text, "utf-8")
             world.yilian("publication", "items", f"460000:{name}", path)
+            approve(f"460000:{name}")
 
     def test_own_codes_are_classified_and_the_policy_is_applied(self):
         charges = [
@@ -275,7 +280,7 @@ class Lists(unittest.TestCase):
             "account", "open", *owner, "--place", place, *(["--name", name] if name else [])
         )
         world.yilian("account", "set", kind, "E-1", *owner, "--place", place, "--from", 20260101)
-        world.yilian("account", "confirm", kind, "E-1", *owner, "--as", "review-1")
+        world.yilian("account", "confirm", kind, "E-1", *owner, *by("review-1"))
         return desk.done("/v1/persons", {"person": person})["account"]
 
     def entries(self, key, **fields):
@@ -317,13 +322,13 @@ class Lists(unittest.TestCase):
         self.assertEqual(ends(), (0, 20271231))
         change(kind="white")
         self.assertEqual(ends(), (0, None))
-        command = "white", "E-1", "--person", person, "--as", "review-1"
-        world.yilian(
-            "account", "set", *command, "--place", 460200, "--from", 20260101, "--to", 20281231
-        )
+        named = "white", "E-1", "--person", person
+        days = "--from", 20260101, "--to", 20281231
+        world.yilian("account", "set", *named, "--place", 460200, *days, *by("review-1"))
+        confirm = "account", "confirm", *named, "--based-on", desk.seen(account)["version"]
         with self.assertRaisesRegex(AssertionError, "same_member"):
-            world.yilian("account", "confirm", *command)
-        world.yilian("account", "confirm", *command[:-1], "review-2")
+            world.yilian(*confirm, *by("review-1"))
+        world.yilian(*confirm, *by("review-2"))
         self.assertEqual(ends(), (20281231, None))
         change(untilDate=20291231)
         desk.done(account + "/endStanding", entry)

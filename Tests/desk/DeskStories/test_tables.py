@@ -90,12 +90,14 @@ class Tables(unittest.TestCase):
         self.assertIn("state no share", answer["notes"][-1])
         shown = self.desk.done("/v1/tables/catalogue", file)["notes"]
         self.assertEqual([f"body: {note}" for note in shown], answer["notes"])
+        self.world.vouch("publication", "approve", "460000:YP", "review-1")
         self.assertEqual(len(self.desk.done("/v1/publication/460000:YP/rows")["rows"]), 2)
 
     def test_a_long_catalogue_makes_its_publication_and_is_shown_in_part(self):
         file = "\n".join(["目录编码,名称,收费项目等级", *(f"X{n:05},药,甲" for n in range(4200))])
         path = "/v1/publication/460000:ML"
         self.desk.done(f"{path}/items?title=ML&sort=catalogue&fromDate=20250101", file.encode())
+        self.world.vouch("publication", "approve", "460000:ML", "review-1")
         self.assertEqual(len(self.desk.done(f"{path}/rows")["rows"]), 200)
         self.assertEqual(self.desk.done(f"{path}/rows?code=X00000")["rows"][0]["code"], "X00000")
 

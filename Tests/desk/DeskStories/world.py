@@ -32,6 +32,17 @@ def run(program, *arguments):
     return done.stdout.strip()
 
 
+def by(member):
+    """The options of a step by the member's one person, whose staff number is the member's name."""
+    return "--as", member, "--operator", f"staff:{member}"
+
+
+def vouch(yilian, kind, step, name, member):
+    """A second person looks at a record, and takes a step with the version that they saw."""
+    shown = json.loads(yilian(kind, "show", name, "--facts", "--json", "--as", member))
+    return yilian(kind, step, name, "--based-on", shown["version"], *by(member))
+
+
 def base_port():
     return ports.draw((0, 500, 1000), 16)
 
@@ -95,6 +106,24 @@ class Desk:
         eventually(lambda: other.ask("/v1/network").status == 200)
         return other
 
+    def colleague(self, name, roles):
+        """The same for an operator whose name is a staff number, as second persons need one."""
+        return self.program(name, roles, "--staff", name)
+
+    def seen(self, record):
+        """The field that names the present version of a record, such as `/v1/claim/460000:C1`."""
+        return {"version": self.done(record)["value"]["head"]["version"]}
+
+    def vouch(self, record, step, **fields):
+        return self.done(f"{record}/{step}", self.seen(record) | fields)
+
+    def vouch_for_month(self, month, step, **fields):
+        """Reviews or approves the claims that wait for it, for the sum that the month shows."""
+        status = {"review": "ASSESSED", "approve": "REVIEWED"}[step]
+        waiting = [row for row in self.done(month)["rows"] if row.get("status") == status]
+        total = sum(row["grantedFen"] for row in waiting)
+        return self.done(f"{month}/{step}", {"totalFen": total} | fields)
+
     def admin(self):
         """The same desk for the person whom `yilian network create` made."""
         login = {"operator": "admin", "password": (self.home / "first-password").read_text().strip()}
@@ -126,6 +155,13 @@ class World:
 
     def yilian(self, *arguments):
         return run("yilian", *arguments, "--dir", self.folder)
+
+    def vouch(self, kind, step, name, member):
+        return vouch(self.yilian, kind, step, name, member)
+
+    def review_batch(self, name):
+        for number, step in enumerate(["review", "recheck", "approve"], 1):
+            self.vouch("fund", step, name, f"review-{number}")
 
     def start(self):
         return self.yilian("network", "start")

@@ -35,14 +35,14 @@ def pay():
         f"claim import {FILES}/paper-claim.csv",
         f"claim accept {CLAIM}",
         f"claim assess {CLAIM} --policy {POLICY}/310",
-        *(f"claim payee {CLAIM} {payee} --as {one}" for one in ("insurance", "review-1")),
-        f"claim review {CLAIM} --as review-1",
-        f"claim approve {CLAIM} --as review-2",
-        f"fund pick {batch} {CLAIM} --bank bank {account}",
-        f"fund accept {batch}",
-        f"fund review {batch} --as review-1",
-        f"fund recheck {batch} --as review-2",
-        f"fund approve {batch} --as review-3",
+        f"claim payee {CLAIM} {payee}",
+        f"claim payee {CLAIM} {payee} --as review-1 --operator staff:review-1",
+    )
+    network.vouch("claim", "review", CLAIM, "review-1", HOME)
+    network.vouch("claim", "approve", CLAIM, "review-2", HOME)
+    yilian(f"fund pick {batch} {CLAIM} --bank bank {account}", f"fund accept {batch}")
+    network.review_batch(batch, HOME)
+    yilian(
         f"fund order {batch} {account} --out {HOME}/order.txt",
         f"fund report {batch} --payment B1-1 --result paid",
     )
@@ -56,6 +56,9 @@ class Office(Story):
         port = json.loads((home / "desk.json").read_text())["port"]
         clerk = self.clerk(f"http://127.0.0.1:{port}", language, width)
         return clerk.logs_in("/claim", password=(home / "first-password").read_text().strip())
+
+    def approve(self, publication):
+        network.vouch("publication", "approve", publication, "review-1", self.home)
 
     def imports_policy(self, clerk, text):
         clerk.page.goto(f"/publication/{POLICY}")
@@ -78,10 +81,8 @@ class Benefits(Office):
         yilian(
             "network start",
             f"publication publish {POLICY} --sort policy --title 待遇 --from 20250101",
-            f"account open --person {PERSON} --place 460100",
-            f"account set enrolment E --person {PERSON} --place 460100 --scope 310 --from 20250101",
-            f"account confirm enrolment E --person {PERSON} --as review-1",
         )
+        network.enrol(PERSON, HOME)
         super().setUpClass()
 
     def types_paper(self, clerk):
@@ -98,6 +99,7 @@ class Benefits(Office):
         )
         table = (FILES / "policy.csv").read_text()
         self.imports_policy(handler, table)
+        self.approve(POLICY)
         for clerk, outcome in ((handler, "已录入"), (second, "is recorded")):
             self.types_paper(clerk)
             clerk.sees(outcome)
@@ -115,6 +117,7 @@ class Benefits(Office):
             clerk.sees("57,605.00 / 100,000.00")
             clerk.inspect("year")
         self.imports_policy(handler, table.replace("5000,,,50%", "5000,,,60%"))
+        self.approve(POLICY)
         handler.page.goto(f"/claim/{CLAIM}")
         handler.sees("按现在的情况应差 260.50 元")
         handler.presses("重算差额")
@@ -184,13 +187,10 @@ class Proposals(Office):
 
     @classmethod
     def setUpClass(cls):
-        members = json.loads((FIXTURES / "../../genesis/fund.json").read_text())
-        file = network.FOLDER / "authors.json"
-        file.write_text(json.dumps(members | {"safeguards": [*members["safeguards"], "authors"]}))
         cls.addClassCleanup(yilian, "network stop", home=cls.home)
         yilian(
-            f"network create --nodes 1 --base-port {network.free_base()} --rules-version 4 "
-            f"--desks insurance,review-1 --participants {file}",
+            f"network create --nodes 1 --base-port {network.free_base()} --desks insurance,review-1 "
+            f"--participants {FIXTURES}/../../genesis/fund.json",
             "network start",
             home=cls.home,
         )
@@ -216,7 +216,7 @@ class Proposals(Office):
         clerk.inspect("publish")
         clerk.presses("发布")
         clerk.sees("海口市职工待遇", "待审核的修改")
-        yilian("publication approve 460100:P1 --as review-1", home=self.home)
+        self.approve("460100:P1")
         clerk.page.reload()
         expect(clerk.front.locator(".rows")).to_contain_text("85%")
         clerk.inspect("policy-rows")
@@ -232,7 +232,7 @@ class Proposals(Office):
         clerk.presses("Publish")
         clerk.sees("Changes that wait for approval")
         expect(clerk.page.locator("#news")).to_contain_text("Proven2 entries")
-        yilian("publication approve 460000:YP --as review-1", home=self.home)
+        self.approve("460000:YP")
         clerk.page.reload()
         rows = clerk.front.locator(".rows tbody tr")
         expect(rows).to_have_count(2)
@@ -245,9 +245,9 @@ class Proposals(Office):
         yilian(
             f"publication publish {POLICY} --sort policy --title 待遇 --from 20250101",
             f"publication items {POLICY} {FILES}/policy.csv",
-            f"publication approve {POLICY} --as review-1",
             home=self.home,
         )
+        self.approve(POLICY)
         author = self.person("insurance", "en", PHONE)
         changed = (FILES / "policy.csv").read_text().replace("85%", "95%")
         # Each insurance makes an event.

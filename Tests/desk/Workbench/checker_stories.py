@@ -30,7 +30,6 @@ SHORT_PROOF = """async (path) => {
 def setUpModule():
     """A network of its own, because these stories open and print records."""
     options = "--nodes", "1", "--suite", "sm", "--base-port", str(network.free_base())
-    # These participants have the safeguard under which desks withhold purposes.
     members = "--participants", network.FIXTURES / "../../genesis/province.json"
     network.yilian("network", "create", *options, *members, "--desks", "finance", home=HOME)
     network.yilian("network", "start", home=HOME)

@@ -128,6 +128,17 @@ class Clerk:
         self.page.locator("#search").fill(text)
         self.page.keyboard.press("Enter")
 
+    def asks_for_a_code(self, person):
+        """At the counter, the person agrees to a request and gets an SMS."""
+        self.presses("同意，去核验身份|Agree, and show who I am")
+        self.fills(person=person, name="周伟", phone="138 0000 0000")
+        self.inspect("consent-sms")
+        self.presses("发送验证码|Send a code")
+
+    def registers_consent(self, password, code=network.SMS_CODE):
+        self.fills(code=code, password=password)
+        self.presses("登记同意|Register consent")
+
     def closes(self):
         self.page.keyboard.press("Escape")
         expect(self.page.locator("dialog")).to_have_count(0)

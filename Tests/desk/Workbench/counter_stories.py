@@ -31,10 +31,13 @@ def yilian(*words):
     return network.yilian(*words, home=CHAIN)
 
 
-def person():
+def person(insurance="310"):
+    """A new person, who is enrolled."""
     digits = f"46019919800312{100 + next(NUMBERS)}"
     weighted = sum(int(one) * 2 ** (17 - at) for at, one in enumerate(digits))
-    return digits + "10X98765432"[weighted % 11]
+    number = digits + "10X98765432"[weighted % 11]
+    network.enrol(number, CHAIN, insurance)
+    return number
 
 
 def invoice(who, yuan, name="林海", has_lines=True, insurance="职工基本医疗保险"):
@@ -91,6 +94,7 @@ def start():
             "publication", "publish", name, "--sort", sort, "--title", "门诊", "--from", "20250101"
         )
         yilian("publication", "items", name, file)
+        network.vouch("publication", "approve", name, "review-1", CHAIN)
 
 
 def address():
@@ -107,9 +111,9 @@ def ask(path):
 
 def approve(claim, *payee):
     if payee:
-        yilian("claim", "payee", claim, *payee, "--as", "review-1")
-        yilian("claim", "review", claim, "--as", "review-1")
-    yilian("claim", "decide", claim, "--as", "review-2")
+        yilian("claim", "payee", claim, *payee, *network.by("review-1"))
+        network.vouch("claim", "review", claim, "review-1", CHAIN)
+    network.vouch("claim", "decide", claim, "review-2", CHAIN)
     eventually(lambda: json.loads(ask(f"/v1/claim/{claim}"))["value"]["status"] == "APPROVED")
 
 
@@ -149,7 +153,7 @@ class Counter(Story):
             clerk.front.locator(f'[name="{name}"]').select_option(value)
 
     def test_a_child_is_paid_to_its_guardian_in_each_format(self):
-        child, adult = person(), person()
+        child, adult = person("390"), person("390")
         key = invoice(child, 550, "陈小禾", insurance="城乡居民基本医疗保险")
         handler = self.at_counter(child, [key])
         handler.sees("300.00")
@@ -223,12 +227,7 @@ class Counter(Story):
         treasurer.presses("Confirm")
         treasurer.sees("1 payment, ¥300.00")
         treasurer.inspect("batch-stopped")
-        for step, member in (
-            ("review", "review-1"),
-            ("recheck", "review-2"),
-            ("approve", "review-3"),
-        ):
-            yilian("fund", step, batch, "--as", member)
+        network.review_batch(batch, CHAIN)
         marks = {"cmb": "<EACBNK>海南银行", "icbc": "<RecBankName>海南银行", "text": "|陈立|300.00"}
         for name in [one["name"] for one in json.loads(ask("/v1/bankProfiles"))["formats"]]:
             self.stores(manager, name)
@@ -258,7 +257,7 @@ class Counter(Story):
             who, [invoice(who, 600), invoice(who, 400)], language="en", width=PHONE
         )
         claim = self.sends(handler)
-        yilian("claim", "return", claim, "--as", "review-1", "--reason", "请移出<b>第一张")
+        yilian("claim", "return", claim, *network.by("review-1"), "--reason", "请移出<b>第一张")
         for clerk in (self.post("insurance", f"/claim/{claim}"), handler):
             clerk.page.goto(f"/claim/{claim}")
             clerk.presses("补正|Correct")

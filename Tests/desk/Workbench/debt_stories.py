@@ -11,11 +11,12 @@ from network import FIXTURES
 HOME = network.FOLDER / "debts"
 CLAIM, BATCH = "460000:C1", "460000:B1"
 CODE, NUMBER = "46060125", "3361672518"
+PERSON = "460106201101199865"
 (BLUE,) = (FIXTURES / "invoices").glob("0005-*")
 
 
 def yilian(line, *files, by=None):
-    signer = ("--as", by, "--operator", f"staff:{by}") if by else ()
+    signer = network.by(by) if by else ()
     return network.yilian(*line.split(), *files, *signer, home=HOME)
 
 
@@ -40,6 +41,11 @@ def red_invoice():
     )
 
 
+def review(claim):
+    network.vouch("claim", "review", claim, "review-1", HOME)
+    network.vouch("claim", "approve", claim, "review-2", HOME)
+
+
 def approve():
     facts = {
         "business": "SCATTERED",
@@ -50,34 +56,32 @@ def approve():
         "askedFen": 57780,
         "invoices": [f"{CODE}:{NUMBER}"],
     }
-    line = {"name": CLAIM, "person": "460106201101199865", "facts": facts}
+    line = {"name": CLAIM, "person": PERSON, "facts": facts}
     yilian("claim import --as insurance", written("claim.jsonl", json.dumps(line)))
     yilian(f"claim accept {CLAIM}", by="insurance")
     yilian(f"claim assess {CLAIM} --granted 400.00", by="insurance")
     for member in ("insurance", "review-1"):
         yilian(f"claim payee {CLAIM} --name 周伟 --account 9900000000000201", by=member)
-    yilian(f"claim review {CLAIM}", by="review-1")
-    yilian(f"claim approve {CLAIM}", by="review-2")
+    review(CLAIM)
 
 
 def approve_without_invoice(name, **facts):
     facts |= {"agency": "insurance-bureau", "insurance": "310", "date": 20251009}
-    line = {"name": name, "person": "460106201101199865", "facts": facts}
+    line = {"name": name, "person": PERSON, "facts": facts}
     yilian("claim import --as insurance", written("claim.jsonl", json.dumps(line)))
     payee = "payee --name 周伟 --account 9900000000000201"
     for step in ("accept", "assess", payee):
         yilian(f"claim {step} {name}", by="insurance")
-    for step in (payee, "confirm-basis", "review"):
-        yilian(f"claim {step} {name}", by="review-1")
-    yilian(f"claim approve {name}", by="review-2")
+    yilian(f"claim {payee} {name}", by="review-1")
+    network.vouch("claim", "confirm-basis", name, "review-1", HOME)
+    review(name)
 
 
 def pay(claim, batch):
     account, file = "--account 9900000000000009", HOME / f"{batch[7:]}.txt"
     yilian(f"fund pick {batch} {claim} --bank bank {account}")
     yilian(f"fund accept {batch}")
-    for number, step in enumerate(("review", "recheck", "approve"), 1):
-        yilian(f"fund {step} {batch}", by=f"review-{number}")
+    network.review_batch(batch, HOME)
     yilian(f"fund order {batch} {account} --out", file)
     file.write_bytes(file.read_bytes().rstrip() + b"|0000|\r\n")
     yilian(f"fund report {batch}", file)
@@ -93,6 +97,7 @@ class Debts(Story):
         )
         cls.addClassCleanup(yilian, "network stop")
         yilian("network start")
+        network.enrol(PERSON, HOME)
         issue(BLUE.read_text())
         approve()
         pay(CLAIM, BATCH)
@@ -140,7 +145,7 @@ class Debts(Story):
         pay(claim, batch)
         approve_without_invoice(recovery, business="RECOVERY", askedFen=-10000, corrects=claim)
         yilian(f"fund pick 460000:B3 {recovery} --bank bank --account 9900000000000009")
-        yilian(f"fund correct {batch} --payment {batch}-1 --result bounced")
+        yilian(f"fund correct {batch} --payment {batch}-1 --result bounced", by="bank")
 
         handler = self.person("insurance", "zh", WIDE)
         handler.page.goto("/")

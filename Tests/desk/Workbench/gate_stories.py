@@ -1,4 +1,4 @@
-"""Under the safeguard `authors`, a doubtful month or payer passes only despite differences."""
+"""A doubtful month or payer passes only despite differences."""
 
 import json
 import subprocess
@@ -14,7 +14,7 @@ DIFFERING = "460000:4600202540855208204489"
 
 
 def yilian(line, *files, by=None):
-    signer = ("--as", by, "--operator", f"staff:{by}") if by else ()
+    signer = network.by(by) if by else ()
     return network.yilian(*line.split(), *files, *signer, home=HOME)
 
 
@@ -28,7 +28,7 @@ def claim_month():
     yilian(f"claim month {CLAIM} --institution {HOSPITAL} --insurance 390 --period 202509")
     for step in ("accept", "assess"):
         yilian(f"claim {step} {CLAIM}", by="insurance")
-    yilian(f"claim review {CLAIM}", by="review-1")
+    network.vouch("claim", "review", CLAIM, "review-1", HOME)
 
 
 def claim_masked_invoice():
@@ -50,7 +50,7 @@ def claim_masked_invoice():
     yilian("claim import", HOME / "claim.csv", by="insurance")
     yilian(f"claim accept {claim}", by="insurance")
     yilian(f"claim assess {claim} --granted 100 --reason 无目录", by="insurance")
-    yilian(f"claim review {claim}", by="review-1")
+    network.vouch("claim", "review", claim, "review-1", HOME)
     return claim, invoice
 
 
@@ -62,8 +62,8 @@ class Gate(Story):
         participants["members"].append(participants["members"][0] | {"id": "finance-2"})
         (network.FOLDER / "gate.json").write_text(json.dumps(participants))
         yilian(
-            f"network create --nodes 1 --base-port {network.free_base()} --rules-version 4 "
-            "--all-safeguards --desks review-2 --participants",
+            f"network create --nodes 1 --base-port {network.free_base()} "
+            "--desks review-2 --participants",
             network.FOLDER / "gate.json",
         )
         cls.addClassCleanup(yilian, "network stop")
@@ -78,6 +78,8 @@ class Gate(Story):
 
     def test_command_route_and_page_approve_only_despite_differences(self):
         cause = "claim.settlements_differ"
+        claim = network.ask("review-2", f"/v1/claim/{CLAIM}", home=HOME)["value"]
+        seen = {"version": claim["head"]["version"]}
         for step in ("approve", "decide"):
             self.assertEqual(self.rehearsed(step), {"accepted": False, "code": cause})
             warnings = self.rehearsed(step, "--despite-differences")["warnings"]
@@ -87,9 +89,7 @@ class Gate(Story):
             )
             for query in ("", "?rehearse=true"):
                 with self.assertRaises(HTTPError) as refused:
-                    network.ask(
-                        "review-2", f"/v1/claim/{CLAIM}/{step}{query}", {"reason": "-"}, HOME
-                    )
+                    network.ask("review-2", f"/v1/claim/{CLAIM}/{step}{query}", seen, HOME)
                 problem = json.load(refused.exception)
                 self.assertEqual((problem["code"], problem["cause"]), ("desk.objection", cause))
 

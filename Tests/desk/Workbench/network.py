@@ -14,11 +14,12 @@ from waiting import eventually
 
 PROGRAMS = Path(os.environ["WORKBENCH_PROGRAMS"])
 FOLDER = Path(os.environ["WORKBENCH_FOLDER"])
-HOME = FOLDER / "network"
+HOME = FOLDER / "network/province"
 CHAINS = FOLDER / "chains"
 CHANNEL = "hainan-government"
 FIXTURES = Path(__file__).resolve().parents[2] / "Fixtures"
 PERSON = "460107202101105065"
+SMS_CODE = "123456"
 CONTACTS = {"audit-office": "值班室 0898-5550123"}
 
 
@@ -32,17 +33,60 @@ def yilian(*arguments, home=HOME):
     return run(PROGRAMS / "yilian", *arguments, "--dir", home)
 
 
+def by(member):
+    """The options of a step by the member's one person, whose staff number is the member's name."""
+    return "--as", member, "--operator", f"staff:{member}"
+
+
+def vouch(kind, step, name, member, home=HOME):
+    """A second person looks at a record, and takes a step with the version that they saw."""
+    shown = json.loads(yilian(kind, "show", name, "--facts", "--json", "--as", member, home=home))
+    return yilian(kind, step, name, "--based-on", str(shown["version"]), *by(member), home=home)
+
+
+def review_batch(name, home):
+    for number, step in enumerate(("review", "recheck", "approve"), 1):
+        vouch("fund", step, name, f"review-{number}", home)
+
+
+def enrol(person, home, insurance="310"):
+    """A registrar enters the enrolment in Haikou, and a reviewer confirms it."""
+    file = FOLDER / "enrolment.csv"
+    file.write_text(f"身份证号,统筹区,险种,开始日期\n{person},460100,{insurance},2024-01-01\n")
+    yilian("account", "import", file, *by("insurance"), home=home)
+    yilian("account", "confirm", file, *by("review-1"), home=home)
+
+
 def free_base():
-    # Desks listen 500 above the nodes, and links 1,000 above.
-    return ports.draw((0, 500, 1000), 8)
+    # Desks listen 500 above the nodes, patients' pages 750 above, and links 1,000 above.
+    return ports.draw((0, 500, 750, 1000), 8)
 
 
-def start_with_samples(home, nodes):
-    yilian("network", "create", "--nodes", str(nodes), "--suite", "sm",
+def create_with_provider(folder, base, participants):
+    """One chain in `folder`/province, with three desks and the stand-in provider."""
+    chain = {"name": "province", "suite": "sm", "nodes": 1}
+    chain["desks"] = ["finance", "insurance", "insurer"]
+    chain["participants"] = participants | {"trial": True}
+    manifest = {"standInProvider": "stand-in", "chains": [chain], "routers": [], "channels": []}
+    file = folder.with_suffix(".json")
+    file.write_text(json.dumps(manifest))
+    yilian("network", "create", "--manifest", file, "--base-port", str(base), home=folder)
+
+
+def province():
+    return json.loads((FIXTURES / "../../genesis/province.json").read_text("utf-8"))
+
+
+def start_validators(home):
+    yilian("network", "create", "--nodes", "4", "--suite", "sm",
            "--base-port", str(free_base()), home=home)
     file = desk_home("finance", home) / "desk.json"
     file.write_text(json.dumps(json.loads(file.read_text()) | {"contacts": CONTACTS}))
     yilian("network", "start", home=home)
+    record_samples(home)
+
+
+def record_samples(home):
     yilian("invoice", "import", FIXTURES / "invoices", home=home)
     yilian("settlement", "import", FIXTURES / "settlements", home=home)
     yilian("archive", "import", FIXTURES / "files/archive-package.xml",
@@ -53,7 +97,13 @@ def start_with_samples(home, nodes):
 
 @functools.cache
 def start():
-    start_with_samples(HOME, nodes=1)
+    participants = province()
+    # Flows would add their own steps to the histories that the stories read.
+    for member in participants["members"]:
+        member.pop("flows", None)
+    create_with_provider(HOME.parent, free_base(), participants)
+    yilian("network", "start", home=HOME.parent)
+    record_samples(HOME)
 
 
 def ask(member, path, body=None, home=HOME):
@@ -70,9 +120,10 @@ def consent(invoice):
     facts = {"kinds": ["invoice"], "fromDate": 20250101, "purpose": "意外险理赔", "uses": 1,
              "expiresMs": int(time.time() + 3600) * 1000}
     ask("insurer", f"/v1/authorisation/{number}/request", {"facts": facts})
-    account = ask("insurance", "/v1/persons", person)["account"]
-    check = {"purpose": number, "means": "FACE", "outcome": "VERIFIED", "provider": "公安"}
-    ask("insurance", f"/v1/account/{account}/checkIdentity", {"check": check})
+    who = person | {"name": "周伟", "phone": "13800000000"}
+    sent = ask("insurance", "/v1/identity/codes", who)
+    sms = {"means": "sms", "challenge": sent["challenge"], "code": SMS_CODE}
+    ask("insurance", "/v1/identity/checks", who | sms | {"authorisation": number})
     ask("insurance", f"/v1/authorisation/{number}/accept",
         person | {"records": [f"invoice/{invoice}"]})
     return number
@@ -80,7 +131,7 @@ def consent(invoice):
 
 def start_chains():
     """Two more chains of one node each. The desk `province` belongs to the first."""
-    manifest = json.loads((FIXTURES / "../../network/two-provinces.json").read_text())
+    manifest = json.loads((FIXTURES / "../../genesis/two-provinces.json").read_text())
     del manifest["chains"][1], manifest["routers"][1], manifest["channels"][0]
     del manifest["routers"][0]["shares"][0]
     manifest["chains"][1]["participants"]["members"][0]["roles"].append("sender")

@@ -1,4 +1,4 @@
-"""One bureau with the positions of network/nation.json, all safeguards, and invented patients.
+"""One bureau with the positions of network/nation.json, and invented patients.
 
 Its outside world is played here: finance records invoices, and hospitals report settlements.
 """
@@ -32,7 +32,7 @@ class Patient:
 
 
 def yilian(line, *files, by=None):
-    signer = ("--as", by, "--operator", f"staff:{by}") if by else ()
+    signer = network.by(by) if by else ()
     return network.yilian(*line.split(), *files, *signer, home=HOME)
 
 
@@ -59,7 +59,7 @@ def start():
     manifest = {"standInProvider": "stand-in", "chains": [chain], "routers": [], "channels": []}
     base = network.ports.draw((0, 500, 750, 1000), 8)
     network.yilian(
-        *f"network create --rules-version 4 --all-safeguards --base-port {base}".split(),
+        *f"network create --base-port {base}".split(),
         *("--manifest", written("office.json", json.dumps(manifest))),
         home=NETWORK,
     )
@@ -69,7 +69,7 @@ def start():
     facts = "--sort catalogue --title 医保目录 --from 20250101"
     yilian(f"publication publish 460000:ML {facts}", by="insurance")
     yilian("publication items 460000:ML", catalogue, by="insurance")
-    yilian("publication approve 460000:ML", by="review-1")
+    network.vouch("publication", "approve", "460000:ML", "review-1", HOME)
 
 
 def stop():

@@ -54,14 +54,7 @@ def request_consent(purpose, code=None):
 
 
 def create_network(base, embedder):
-    participants = json.loads((ROOT / "genesis/province.json").read_text("utf-8"))
-    chain = {"name": "province", "suite": "sm", "nodes": 1}
-    chain["desks"] = ["finance", "insurance", "insurer"]
-    chain["participants"] = participants | {"trial": True}
-    manifest = {"standInProvider": "stand-in", "chains": [chain], "routers": [], "channels": []}
-    file = network.FOLDER / "patients.json"
-    file.write_text(json.dumps(manifest))
-    network.yilian("network", "create", "--manifest", file, "--base-port", str(base), home=HOME)
+    network.create_with_provider(HOME, base, network.province())
     pages = {
         "insurance": {"port": base + 1003, "embedders": [embedder]},
         "insurer": {"url": f"http://127.0.0.1:{base + 1003}"},
@@ -221,11 +214,11 @@ class Patients(Story):
         clerk.was_answered(401)
         clerk.closes()
 
-        clerk.presses("同意，去核验身份")
-        clerk.fills(person=OTHER_PERSON, provider="公安", password=password)
-        clerk.front.get_by_role("combobox").select_option("FACE")
-        clerk.front.get_by_role("checkbox").check()
-        clerk.presses("登记同意")
+        clerk.asks_for_a_code(OTHER_PERSON)
+        clerk.registers_consent(password, code="654321")
+        clerk.sees("身份核验没有通过")
+        clerk.inspect("consent-wrong-code")
+        clerk.registers_consent(password)
         clerk.sees("已同意", "3361672518")
         clerk.finds(OTHER_PERSON)
         expect(clerk.page.get_by_role("heading", name="授权", exact=True)).to_be_visible()

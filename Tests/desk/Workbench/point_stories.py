@@ -46,12 +46,15 @@ class Points(Office):
         yilian(
             "network start",
             f"publication publish 460100:DRG --sort plan --title 方案 --from 20250101 {sheets}",
-            "publication approve 460100:DRG --as review-1",
-            f"settlement import {HOME}/s.jsonl",
-            f"statement import {HOME}/stays.csv --place 460100",
-            f"statement confirm 460100:BZ-202509-{PARTY} --as hospital",
             home=HOME,
         )
+        network.vouch("publication", "approve", "460100:DRG", "review-1", HOME)
+        yilian(
+            f"settlement import {HOME}/s.jsonl",
+            f"statement import {HOME}/stays.csv --place 460100",
+            home=HOME,
+        )
+        network.vouch("statement", "confirm", f"460100:BZ-202509-{PARTY}", "hospital", HOME)
         super().setUpClass()
 
     def claims(self, handler, period, button):
@@ -74,7 +77,10 @@ class Points(Office):
         reviewer.sees("High costs: 100 × 1.1 + ", "Case factor 1.05")
         reviewer.inspect("claim-stays")
 
-        yilian("month review 202509 --as review-1", "month approve 202509 --as review-2", home=HOME)
+        rows = network.ask("review-1", "/v1/months/202509", home=HOME)["rows"]
+        total = f"{sum(row['grantedFen'] for row in rows) / 100:.2f}"
+        for step, member in (("review", "review-1"), ("approve", "review-2")):
+            network.yilian("month", step, "202509", "--total", total, *network.by(member), home=HOME)
         self.claims(handler, 2025, "年度清算")
         handler.sees(f"NQ-2025-{PARTY}", "10680.00")
         handler.inspect("year")

@@ -21,18 +21,18 @@ class Stations(Story):
         yilian("network start")
         self.addCleanup(yilian, "network stop")
         yilian("settlement import", FIXTURES / "settlements")
-        rule, second = "460100:RIGHTS-1", "--as insurance-review"
+        rule = "460100:RIGHTS-1"
         yilian(
             f"publication publish {rule} --sort rule --title 权限 --from 20250101 --file",
             FIXTURES / "stations/rights.csv",
         )
-        yilian(f"publication approve {rule} {second}")
+        network.vouch("publication", "approve", rule, "insurance-review", HOME)
         yilian("account open --unit T1 --place 460107")
         entry = "--place 460107 --from 20250101 --scope"
         yilian(f"account set station S --unit T1 {entry} 镇街端")
         yilian(f"account set right R --unit T1 {entry} 镇街经办")
         yilian(f"account set enrolment E --person {PERSON} {entry} 390")
-        yilian(f"account confirm enrolment E --person {PERSON} {second}")
+        yilian(f"account confirm enrolment E --person {PERSON}", *network.by("insurance-review"))
 
         clerk = self.clerk(network.address("insurance", HOME), "zh")
         clerk.logs_in(operator="A7", password=password).sees("要看谁的账户")

@@ -37,11 +37,8 @@ class Stories(Story):
         self.play_consent(self.clerk("insurer", "en", PHONE), self.clerk("insurance", "zh", WIDE))
 
     def agree(self, registrar):
-        registrar.presses("同意，去核验身份|Agree, and show who I am")
-        registrar.fills(person=PERSON, provider="公安", password=network.password("insurance"))
-        registrar.front.get_by_role("combobox").select_option("FACE")
-        registrar.front.get_by_role("checkbox").check()
-        registrar.presses("登记同意|Register consent")
+        registrar.asks_for_a_code(PERSON)
+        registrar.registers_consent(network.password("insurance"))
 
     def play_consent(self, insurer, registrar):
         purpose = insurer.words("商保理赔|Claim review")
@@ -419,6 +416,20 @@ class Stories(Story):
         expect(clerk.page.locator("tr", has_text="密钥遗失")).to_contain_text("已撤回反对：财政厅")
         clerk.inspect("decisions")
 
+    def test_no_page_turns_a_safeguard_off(self):
+        """Programs of an earlier release can still propose that."""
+        proposal = {"id": "lift", "organisation": "audit-office", "reason": "赶工", "ballots": [],
+                    "changes": ["set heartbeat_ms=5000, payees=off"], "deadlineMs": 2 * 10**12}
+        votes = {"proposals": [proposal], "needed": 3}
+        clerk = self.clerk("finance")
+        clerk.page.route("**/v1/votes", lambda route: route.fulfill(json=votes))
+        clerk.logs_in("/votes").sees("turns a safeguard off, and cannot be approved")
+        clerk.inspect("vote-safeguard")
+        expect(clerk.front.locator("section button")).to_have_text(["Vote against"])
+        clerk.presses("Propose")
+        clerk.sees("Suspend a member")
+        clerk.does_not_see("safeguard")
+
     def test_four_eyes_strip_says_whose_turn_it_is(self):
         def publish(name, member):
             facts = {"sort": "RULE", "title": "住院天数上限", "fromDate": 20260101}
@@ -433,7 +444,7 @@ class Stories(Story):
         clerk.presses("审批")
         clerk.fills(reason="同意")
         clerk.presses("审批")
-        expect(clerk.page.locator(".eyes li").last).to_contain_text("admin")
+        expect(clerk.page.locator(".eyes li").last).to_contain_text("工号 insurance")
         phone = self.clerk("insurance", "en", PHONE).logs_in(publish("460000:R1", "insurance"))
         phone.sees("This member handled it; another one must take this step.")
         phone.inspect("eyes")
@@ -607,7 +618,7 @@ class FourValidators(Story):
     @classmethod
     def setUpClass(cls):
         cls.addClassCleanup(network.yilian, "network", "stop", home=cls.home)
-        network.start_with_samples(cls.home, nodes=4)
+        network.start_validators(cls.home)
         super().setUpClass()
 
     def admin(self, member, page="/"):
