@@ -28,7 +28,7 @@ public struct DeskOperator: Codable, Hashable, Sendable {
   public internal(set) var digest: String
   /// The number that a manager assigned to the person behind this login, who may have several.
   public internal(set) var staff: String?
-  /// Every number that managers gave this login or took from it, in lower case.
+  /// Every number that this login has had, in lower case.
   var numbers: [String]?
   /// The person's name, which only the desk knows.
   public var fullName: String?
@@ -77,6 +77,8 @@ public struct DeskOperator: Codable, Hashable, Sendable {
     user.fullName = former?.fullName
     user.posts = posts ?? former?.posts
     user.unit = former?.unit
+    // Another number must not make a manager the second manager of their own change.
+    user.numbers = former?.allNumbers.sorted()
     let secret = user.drawSecret()
     return (try user.with(staff: staff ?? former?.staff ?? ""), secret)
   }
