@@ -11,10 +11,7 @@ struct CheckNetwork: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "check",
     abstract: "Checks each condition of a bureau's work on this machine, and names its remedy.",
-    discussion: """
-      It sends a notice over each channel. The exit code is 1 if a condition is unmet. It also \
-      names each safeguard that is off, which does not change the exit code.
-      """)
+    discussion: "It sends a notice over each channel. The exit code is 1 if a condition is unmet.")
 
   @OptionGroup var folder: FolderOption
   @Flag(help: .json) var json: Bool = false
@@ -22,8 +19,6 @@ struct CheckNetwork: AsyncParsableCommand {
   private struct Row: Encodable {
     var met: Bool
     var condition: String
-    /// Each chain chooses its safeguards, so the row of one that is off counts as met.
-    var safeguardOff: String?
   }
 
   func run() async throws {
@@ -35,24 +30,17 @@ struct CheckNetwork: AsyncParsableCommand {
         ? try chains.readManifest().chains.map { ("\($0.name): ", chains.chain($0.name)) }
         : [("", NetworkFolder(folder.dir))]
       for (prefix, own) in folders {
-        let (conditions, gaps) = try await Readiness(own).check()
-        for condition in conditions {
+        for condition in try await Readiness(own).check() {
           rows.append(Row(met: condition.isMet, condition: "\(prefix)\(condition.words)"))
           guard !json else { continue }
           let line: Words = "\(prefix)\(condition.words)"
           Terminal.print(condition.isMet ? "ok     \(line)" : "UNMET  \(line)")
-        }
-        for gap in gaps {
-          let line: Words = "\(prefix)\(gap.words)"
-          rows.append(Row(met: true, condition: "\(line)", safeguardOff: gap.safeguard.rawValue))
-          if !json { Terminal.print("OFF    \(line)") }
         }
       }
       if json { try Terminal.json(rows) }
     } catch {
       throw Failure(error)
     }
-    rows.removeAll { $0.safeguardOff != nil }
     let unmet = rows.count { !$0.met }
     guard unmet == 0 else {
       throw Failure.refused("\(unmet) of \(rows.count) conditions are unmet")

@@ -24,14 +24,13 @@ struct Readiness {
     homes = try ChainHomes(folder)
   }
 
-  func check() async throws -> (conditions: [Condition], gaps: [SafeguardGap]) {
+  func check() async throws -> [Condition] {
     var all = try UnitAccess(folder, nodes, homes).conditions() + backups()
     all += try StrayHomes(folder: folder, posts: homes.desks.flatMap(\.posts)).conditions()
     all += try await programs()
     let ledger = try await folder.ledger()
-    var gaps: [SafeguardGap] = []
     do {
-      gaps = SafeguardGap.all(in: try await ledger.standing().settings)
+      all.append(try await upgrade(on: ledger))
       all += try await trial(on: ledger)
       all += try await members(on: ledger)
       all += try await channels(on: ledger)
@@ -39,7 +38,14 @@ struct Readiness {
       all.append(Condition(false, "", else: "the chain cannot be asked: \(Failure(error).reason)"))
     }
     await ledger.connection.close()
-    return (all, gaps)
+    return all
+  }
+
+  private func upgrade(on ledger: RemoteLedger) async throws -> Condition {
+    let refusal = try await ledger.standing().settings.upgradeRefusal
+    return Condition(
+      refusal == nil, "the chain has protocol version 4 and all safeguards",
+      else: refusal.map { Failure($0).reason } ?? "")
   }
 
   /// A trial works as its founders meant it to, so its row counts as met.

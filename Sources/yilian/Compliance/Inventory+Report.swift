@@ -37,14 +37,11 @@ extension Inventory {
     return rows
   }
 
-  private var rules: Words {
-    rulesVersion > 1
-      ? "version \(rulesVersion)"
-      : "version 1, which has no safeguards: move to version 2 by a decision"
-  }
+  private var rules: Words { "version \(rulesVersion)" }
 
   private var safeguards: Words {
-    safeguardsOff.isEmpty ? "all are on" : "off: \(safeguardsOff.joined(separator: ", "))"
+    guard !safeguardsOff.isEmpty else { return "all are on" }
+    return "off: \(safeguardsOff.joined(separator: ", ")); run 'yilian chain upgrade'"
   }
 
   private var modules: [[Words]] {

@@ -61,7 +61,7 @@ struct Inventory: Encodable {
     lies = try await ledger.evidence().0.count
     let settings = try await ledger.settings()
     rulesVersion = settings.rulesVersion
-    safeguardsOff = Safeguard.allCases.filter { !settings.safeguards.contains($0) }.map(\.rawValue)
+    safeguardsOff = settings.safeguardsOff.map(\.rawValue)
 
     let (members, roster) = (try await ledger.members(), try await ledger.roster())
     let isActive = { (member: Member) in

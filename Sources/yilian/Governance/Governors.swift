@@ -45,13 +45,21 @@ extension ConnectionOptions {
     let identity = try identity()
     if try await !ledger.member(identity.member).wrappedIndexKey.isEmpty { return identity }
     guard let dir else { return nil }
-    let folder = NetworkFolder(dir)
-    let (members, replaced) = (
-      try folder.readManifest().members, changes.map(\.replaceMemberKeys.member)
-    )
-    for id in members.filter({ !replaced.contains($0) }) + members.filter(replaced.contains)
-    where try await !ledger.member(id).wrappedIndexKey.isEmpty {
-      return try folder.identity(of: id, passphrase: folder.passphrase)
+    return try await NetworkFolder(dir).keeper(
+      on: ledger, sparing: changes.map(\.replaceMemberKeys.member))
+  }
+}
+
+extension NetworkFolder {
+  /// A member who has the chain's index key, and whose key file is here.
+  /// - Parameter spared: These members come last.
+  func keeper(on ledger: RemoteLedger, sparing spared: [String] = []) async throws -> Identity? {
+    let members = try readManifest().members
+    for id in members.filter({ !spared.contains($0) }) + members.filter(spared.contains)
+    where try await !ledger.member(id).wrappedIndexKey.isEmpty
+      && FileManager.default.fileExists(atPath: key(of: id).path)
+    {
+      return try identity(of: id, passphrase: passphrase)
     }
     return nil
   }

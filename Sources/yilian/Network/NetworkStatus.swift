@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import LedgerClient
+internal import LedgerModel
 internal import NetworkLayout
 internal import Wire
 internal import Wording
@@ -96,6 +97,8 @@ struct NodeStatus: Encodable {
   var rulesKnown: UInt64?
   /// The oldest block whose content it has: 1, unless it lacks history.
   var heldFrom: UInt64?
+  /// Whether its chain pays nothing before `yilian chain upgrade`.
+  var needsUpgrade: Bool?
   var why: String
 
   static func all(in folder: NetworkFolder) async throws -> [NodeStatus] {
@@ -128,11 +131,18 @@ struct NodeStatus: Encodable {
       heldFrom = status.heldFrom
       why = status.why
       ready = try await connection.obstacle(within: .seconds(5)).isEmpty
+      if ready { needsUpgrade = try? await Self.settings(at: connection).needsUpgrade }
     } catch {
       up = false
       why = "\(LedgerClientFault.node(error))"
     }
     await connection.close()
+  }
+
+  /// The node's own word, as the rest of its status is.
+  private static func settings(at connection: NodeConnection) async throws -> ChainSettings {
+    let genesis = try await Genesis(document: connection.genesis())
+    return try await RemoteLedger(connection: connection, genesis: genesis).settings()
   }
 
   /// - Parameter why: Whether to say of each node what it does or waits for.
@@ -156,6 +166,10 @@ struct NodeStatus: Encodable {
         Terminal.print(missing)
       }
     }
+    guard rows.contains(where: { $0.needsUpgrade == true }) else { return }
+    Terminal.print(
+      "payments and readings under a consent wait, because the chain lacks protocol version 4 or a "
+        + "safeguard: its governors run 'yilian chain upgrade'")
   }
 
   /// That the node lacks history, and the way on; `nil` if it has all, or does not answer.

@@ -10,8 +10,10 @@ internal import Workflows
 
 struct ChainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "chain", abstract: "Lets this chain trust another, or carries it over.",
-    subcommands: [LinkChain.self, InspectChain.self, SucceedChain.self, CompareChain.self])
+    commandName: "chain", abstract: "Upgrades this chain, lets it trust another, or carries it over.",
+    subcommands: [
+      UpgradeChain.self, LinkChain.self, InspectChain.self, SucceedChain.self, CompareChain.self,
+    ])
 }
 
 /// A joint decision to believe another chain's headers.

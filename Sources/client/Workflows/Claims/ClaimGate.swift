@@ -84,6 +84,8 @@ struct ClaimGate {
     let warnings: [StepWarning]
   }
 
+  /// The checks that this gate makes.
+  var rows: [Row] = ClaimGate.table
   private let session: Session
   private let step: ClaimStep
   private let decision: Decision
@@ -170,7 +172,7 @@ struct ClaimGate {
     defer { settings = candidate.settings }
     var (warnings, skipped) = ([StepWarning](), [String]())
     do {
-      for row in Self.table where row.steps.contains(step) && step.isDue(for: claim) {
+      for row in rows where row.steps.contains(step) && step.isDue(for: claim) {
         let opens =
           row.files == .tables
           ? claim.facts.needsDueCheck : row.files != .unused && step != .complete && claim.hasVisits

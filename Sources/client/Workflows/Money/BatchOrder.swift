@@ -28,10 +28,8 @@ extension Session {
       throw LedgerClientFault.foreseen(
         "record.wrong_status", "status", isUnanswered ? batch.state.statusName : "answered")
     }
-    try await requireUpgraded(toPay: name)
-    try await checkNeighbours(of: batch)
     try await checkNotSentElsewhere(batch, over: crossing)
-    try await checkClaims(of: batch)
+    try await checkOrder(of: batch, by: decision.person)
     let isTied = try await ledger.standing().settings.rulesVersion > 1
     let table = try await batch.table(for: "fund order", by: decision.person, in: self)
     let order = try batch.order(by: table, today: today)
@@ -79,10 +77,8 @@ extension Session {
     let state = try await ledger.existing(FundState.self, Funds.asset(name))
     let member = try await member()
     if state.status == .approved, member.roles.contains(FundContract.treasurer) {
-      try await requireUpgraded(toPay: name)
       let batch = try await WholeBatch(name, on: ledger)
-      try await checkNeighbours(of: batch)
-      try await checkClaims(of: batch)
+      try await checkOrder(of: batch, by: decision.person)
       // Without the index key the member can only put on record that it checked nobody.
       try await checkPayees(
         of: batch, decision, overrides: overrides || member.wrappedIndexKey.isEmpty)
@@ -125,6 +121,15 @@ extension Session {
       plan = try await addReader(member.id, to: Funds.asset(name)) + plan
     }
     return plan
+  }
+
+  /// The checks of a batch's claims, with or without a file.
+  private func checkOrder(of batch: WholeBatch, by person: String?) async throws {
+    try await requireUpgraded(toPay: batch.name)
+    try await checkNeighbours(of: batch)
+    try await checkClaims(of: batch)
+    guard batch.state.status == .approved else { return }
+    try await EarlierApprovals(inBatch: batch.name, in: self)?.checkOrder(by: person)
   }
 
   private func send(order content: [UInt8], of batch: String, isTied: Bool, over crossing: Crossing)

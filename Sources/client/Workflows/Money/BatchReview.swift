@@ -50,7 +50,10 @@ extension Session {
     guard isDue, isReviewer, !batch.head.hands.contains(identity.member) else {
       return self.step(step, with: asset, batch.head, decision)
     }
-    if step == "approve" { try await requireUpgraded(toPay: name) }
+    if step == "approve" {
+      try await requireUpgraded(toPay: name)
+      try await EarlierApprovals(inBatch: name, in: self)?.checkReview(by: decision.person)
+    }
     var claims: [ProvenValue]?
     if batch.head.contents(readableBy: identity.member).isEmpty {
       guard batch.head.contents.isEmpty || !batch.custody.tied else {
@@ -256,7 +259,7 @@ extension Session {
 }
 
 extension ClaimState {
-  fileprivate var isConfirmedByMaker: Bool {
+  var isConfirmedByMaker: Bool {
     workers.contains { !$0.reviews && $0.member == payee.confirmedBy }
   }
 

@@ -1,0 +1,127 @@
+internal import BuiltinContracts
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+/// A batch's claims whose last review is older than the chain's move. That review lacked checks, so
+/// they pass the gate again before they are paid.
+///
+/// - Source: docs/spec/35-claims.md, rule CL29.
+struct EarlierApprovals {
+  private static let code: String = "fund.earlier_approval"
+  private static let namedMax: Int = 5
+
+  private let session: Session
+  private let batch: WholeBatch
+  private let movedMs: UInt64
+  private let claims: Named<ClaimState>
+
+  /// - Returns: `nil` if the batch has no such claim.
+  init?(inBatch name: String, in session: Session) async throws {
+    guard let movedMs = try await session.ledger.timeOfMove() else { return nil }
+    let batch = try await WholeBatch(name, on: session.ledger)
+    // The bank has a missing order already, and its batch only puts it on record.
+    guard try await session.comparison().missingOrder(like: batch.state, named: name) == nil
+    else { return nil }
+    let paid = batch.ordered.flatMap(\.state.facts.claims).map(Claims.asset)
+    let reviewsMs = try await session.ledger.each(of: paid) { ledger, claim in
+      try await ledger.timeOfLastReview(of: claim)
+    }
+    let earlier = zip(paid, reviewsMs).filter { $1 <= movedMs }.map(\.0)
+    guard !earlier.isEmpty else { return nil }
+    self.session = session
+    self.batch = batch
+    self.movedMs = movedMs
+    claims = try await session.ledger.read(ClaimState.self, earlier)
+  }
+
+  /// The check of the batch's last reviewer, who opens the invoices.
+  func checkReview(by person: String?) async throws {
+    try await check(in: session, by: person)
+  }
+
+  /// The check of the treasurer, who tries the invoices only if no reviewer has since the move.
+  func checkOrder(by person: String?) async throws {
+    let reviewMs = try await session.ledger.timeOfLastReview(of: Funds.asset(batch.name))
+    let isReviewed = reviewMs > movedMs
+    do {
+      try await check(in: isReviewed ? session.rehearsing() : session, by: person)
+    } catch let fault as LedgerClientFault where fault.isNotPermitted {
+      guard isReviewed else { throw olderBatch }
+    }
+  }
+
+  private var olderBatch: LedgerClientFault {
+    .refused(
+      code: Self.code, field: "batch", value: batch.name,
+      remedy: "the batch is older than the chain's upgrade, and cannot be checked again: end it "
+        + "with 'fund revoke', and put its claims into a new batch")
+  }
+
+  private func check(in session: Session, by person: String?) async throws {
+    // Version 1 did not tie a batch's table to its claims' payees.
+    guard batch.state.custody.tied else { throw olderBatch }
+    var stopped: [String] = []
+    for part in claims.chunks(of: WholeMonth.claimsAtOnce) where stopped.count < Self.namedMax {
+      let refusals = try await ClaimGate.refusals(ofApproved: part, by: person, in: session)
+      for (name, claim) in part {
+        guard let cause = refusals[name] ?? claim.gapInPayee(named: name) else { continue }
+        stopped.append("\(name) (\(cause))")
+      }
+    }
+    guard !stopped.isEmpty else { return }
+    throw LedgerClientFault.refused(
+      code: Self.code, field: "claims", value: stopped.prefix(Self.namedMax).joined(separator: " "),
+      remedy: "these claims were approved before the chain's upgrade, and do not pass today's "
+        + "checks: remove the cause and repeat this step. Otherwise use 'fund stop' for their "
+        + "payments, and 'claim annulReview'; a claim that is due is then made again")
+  }
+}
+
+extension ClaimState {
+  /// The refusal of a payee that today's contract would not have taken; `nil` if there is none.
+  fileprivate func gapInPayee(named name: String) -> LedgerClientFault? {
+    guard grantedFen > 0 else { return nil }
+    do throws(Refusal) {
+      try checkPayable(named: name, underPayees: true, isPaid: true)
+    } catch {
+      return LedgerClientFault(Receipt.Refused(error))
+    }
+    guard isConfirmedByMaker else { return nil }
+    return .foreseen("record.same_member", "payee.confirmed_by", payee.confirmedBy)
+  }
+}
+
+extension RemoteLedger {
+  /// When the chain last got a protocol version or a safeguard that it needs; `nil` if it has had
+  /// them all from its beginning.
+  fileprivate func timeOfMove() async throws -> UInt64? {
+    guard try await value(of: ChainSettings.asset).fact?.leaf.sequence ?? 0 > 0 else { return nil }
+    return try await newestEvent(of: ChainSettings.asset) { event in
+      guard let change = WireAppliedChange(stored: event.details)?.change.setSettings else {
+        return false
+      }
+      return 1...ChainSettings.safeRulesVersion ~= change.rulesVersion || !change.safeguards.isEmpty
+    }?.timeMs
+  }
+
+  /// 0 if the trail of the claim or batch has none.
+  fileprivate func timeOfLastReview(of record: AssetID) async throws -> UInt64 {
+    let steps = ClaimStep.lastReviews.map(\.rawValue)
+    return try await newestEvent(of: record) { steps.contains($0.operation) }?.timeMs ?? 0
+  }
+
+  /// Reads no more of the trail than it must, since a node may lack the oldest history.
+  private func newestEvent(of asset: AssetID, where matches: (AssetEvent) -> Bool) async throws
+    -> AssetEvent?
+  {
+    var most = 1
+    while let events = try await trail(of: asset, most: most).fact?.events {
+      if let event = events.last(where: matches) { return event }
+      guard let oldest = events.first, oldest.sequence > 0 else { break }
+      most = events.count * 4
+    }
+    return nil
+  }
+}
