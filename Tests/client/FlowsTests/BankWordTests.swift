@@ -34,6 +34,7 @@ import Testing
     let office = try await repaid(rules: rules)
     let second = try await office.approve(visit.reissued)
     try await say(.bounced, of: Self.recovery, in: office)
+    try await office.nation.upgrade()
     #expect(await code { try await office.pay(second) } == "fund.not_approved")
     #expect(office.paid(to: visit.account) == Visit.benefitFen)
   }
@@ -60,6 +61,7 @@ import Testing
     later.person = visit.person
     let second = try await approve(later, on: isOtherDay ? 20_250_703 : 20_250_701)
     try await say(.bounced, of: Self.recovery, in: office)
+    try await office.nation.upgrade()
     let refusal = await code { try await office.pay(second) }
     #expect(refusal == (isOtherDay ? nil : "fund.not_approved"))
   }
@@ -77,6 +79,7 @@ import Testing
     let office = try await repaid(rules: 3)
     try await say(.bounced, of: Self.recovery, in: office)
     #expect(words(in: office) == ["-283.20"])
+    try await office.nation.upgrade()
     try await office.record(visit.reissued)
     let second = try await office.nation.apply(visit.reissued, in: "hainan")
     #expect(await code { try await office.approve(second) } == "claim.bank_word")
@@ -86,7 +89,6 @@ import Testing
     try await office.pay(second)
 
     // The money is back, so the repeated word makes no debt.
-    try office.nation.move("hainan", toRules: 4)
     try await say(.bounced, of: Self.recovery, in: office)
     #expect(try await office.debts().isEmpty && words(in: office).isEmpty)
   }
@@ -105,7 +107,8 @@ import Testing
     try await office.bureau.assessAsAsked(name)
     try await office.bureau.step("review", Claims.asset(name), as: "review-1")
     try await office.bureau.approve(name)
-    office.nation.pass(seconds: 600)
+    try await office.nation.upgrade()
+    
     #expect(await code { _ = try await office.approve(visit.reissued) } == "claim.bank_word")
     #expect(words(in: office).isEmpty)
   }
@@ -115,6 +118,7 @@ import Testing
   func settledAfterwards(rules: UInt64) async throws {
     let office = try await repaid(rules: rules)
     try await say(.bounced, of: Self.recovery, in: office)
+    try await office.nation.upgrade()
     let settled = Visit(1, isSettled: true).reissued
     try await office.record(settled)
     let refusal = await code { _ = try await office.bureau.approveMonth(of: settled) }
@@ -209,6 +213,7 @@ import Testing
     try await say(.bounced, of: Self.recovery, in: office)
     #expect(try await office.debts() == (rules == 4 ? [Visit.shareFen] : []))
     #expect(words(in: office) == (rules == 4 ? [] : ["-236.89"]))
+    try await office.nation.upgrade()
     #expect(await code { try await office.pay(further) } == "fund.not_approved")
     try await office.record(Visit(3, isSettled: true))
     let refusal = await code { try await office.bureau.approveMonth(of: visit) }

@@ -38,7 +38,8 @@ struct PaperStory {
   {
     let rules = Nation.everywhere(4).merging(older.map { ($0, 3) }) { $1 }
     nation = try await Nation(rules: rules, needsEnrolments: true, changing: change)
-    (beijing, hainan) = (Bureau(nation["beijing"]), Bureau(nation["hainan"]))
+    beijing = Bureau(nation["beijing"], hasEarlierRelease: true)
+    hainan = Bureau(nation["hainan"], hasEarlierRelease: true)
     for (bureau, region) in [(beijing, "110100"), (hainan, "460100")] {
       try await nation.publish(rows: ["统筹,310,,,,,每次,0,,,80%"], in: bureau.chain.name)
       try await bureau.enter(.enrolment, "310", for: .person(file.person), region: region)

@@ -21,34 +21,28 @@ import Testing
 
   @Test("Every way gives the table's verdict", arguments: ClaimGate.table.map(\.cause))
   func verdict(cause: String) async throws {
-    try await GateStory(cause, hasAuthors: true).play()
-  }
-
-  @Test(
-    "Without the safeguard authors, these causes only warn",
-    arguments: [
-      "claim.unconfirmed_entry", "claim.other_payer", "claim.recovery_undone",
-      "claim.settlements_differ",
-    ])
-  func withoutAuthors(cause: String) async throws {
-    try await GateStory(cause, hasAuthors: false).play()
+    try await GateStory(cause).play()
   }
 }
 
 /// Makes an assessed claim that meets one cause, and states the effect at each step.
 private struct GateStory {
+  /// The causes that only records of an older version meet.
+  private static let olderRules: [String: UInt64] = [
+    "chain.upgrade_needed": 3, "claim.exceeds_unfunded": 2, "claim.never_paid": 3,
+  ]
+
   let nation: Nation
   let bureau: Bureau
   let cause: String
-  let hasAuthors: Bool
+  
 
-  init(_ cause: String, hasAuthors: Bool) async throws {
-    // Later rules leave these to the contract.
-    let isOld = ["claim.exceeds_unfunded", "claim.debt_unclaimed"].contains(cause)
+  init(_ cause: String) async throws {
+    let rules = Self.olderRules[cause] ?? TestRules.version
     nation = try await Nation(
-      rules: Nation.everywhere(isOld ? 2 : cause == "claim.never_paid" ? 3 : 4),
+      rules: Nation.everywhere(rules),
       // A reviewer without the index key cannot confirm an enrolment.
-      lifting: (hasAuthors ? [] : [.authors]) + (cause == "claim.month_unread" ? [.enrolments] : [])
+      needsEnrolments: cause == "claim.month_unread"
     ) { manifest in
       guard cause == "claim.month_unread" else { return }
       for (index, member) in (manifest.chains[0].participants?.members ?? []).enumerated()
@@ -56,12 +50,16 @@ private struct GateStory {
         manifest.chains[0].participants?.members[index].indexKey = false
       }
     }
-    bureau = Bureau(nation[cause == "claim.other_sum" ? "beijing" : "hainan"])
-    (self.cause, self.hasAuthors) = (cause, hasAuthors)
+    let isAtHome = ["claim.other_sum", "claim.debt_unclaimed"].contains(cause)
+    bureau = Bureau(nation[isAtHome ? "beijing" : "hainan"], hasEarlierRelease: cause == "claim.never_paid")
+    self.cause = cause
   }
 
   func play() async throws {
     switch cause {
+    case "chain.upgrade_needed":
+      try await settle(1)
+      try await trial(claimMonth(), says: "yilian chain upgrade").expect(first: .silent, last: .refuses)
     case "claim.exceeds_unfunded":
       var bill = try await record(1)
       let name = try await assess(bill) {
@@ -69,7 +67,9 @@ private struct GateStory {
       }
       bill.funds = ["310100": 50_000, "330100": 30_000]
       try await nation.recordSettlement(of: bill)
-      try await trial(name).expect(first: .refuses, last: .silent)
+      var trial = trial(name)
+      trial.upgradesAfterReview = true
+      try await trial.expect(first: .refuses, last: .silent)
     case "claim.same_visit":
       try await publish()
       let first = try await assess(record(1))
@@ -109,8 +109,8 @@ private struct GateStory {
       let owner = AccountOwner.person(Visit(1).person)
       let number = try await bureau.enter(.aid, "低保", for: owner, confirms: false)
       let name = try await assess(record(1))
-      let effect: GateTrial.Effect = hasAuthors ? .refuses : .warns
-      try await trial(name).expect(first: effect, last: effect, completion: effect)
+      
+      try await trial(name).expect(first: .refuses, last: .refuses, completion: .refuses)
       try await bureau.confirm((.aid, number), of: owner)
       try await nation.settle()
       #expect(try bureau.claim(name)?.status == .approved)
@@ -124,7 +124,7 @@ private struct GateStory {
       try await handler.submit(
         handler.attribute(InvoiceRelease.asset(bill.key), to: .person(bill.person)))
       nation.absentee = nil
-      try await trial(assess(bill)).expect(first: .warns, last: hasAuthors ? .overridable : .warns)
+      try await trial(assess(bill)).expect(first: .warns, last: .overridable)
     case "claim.undivided":
       try await publish()
       let name = try await assess(record(1)) { $0.costs = .whole }
@@ -146,7 +146,7 @@ private struct GateStory {
     case "claim.recovery_undone":
       try await approve(recovery(of: payMonth()))
       try await trial(clearing(askedFen: 10_100), says: "gives back the 1.00 yuan")
-        .expect(first: .warns, last: hasAuthors ? .overridable : .warns)
+        .expect(first: .warns, last: .overridable)
     case "claim.due_changed":
       let basis = "task/460000:TZ-2025-310-\(Visit(1).hospital)-1"
       let name = try await claim(
@@ -186,13 +186,23 @@ private struct GateStory {
       try await nation.settle(Visit(1), namesInvoice: false)
       try await trial(claimMonth(202_507), says: "does not know the fund's share")
         .expect(first: .refuses, last: .refuses)
-    case "claim.debt_unclaimed", "claim.recovery_repeated":
-      let (month, isRecovered) = (try await payMonth(), cause == "claim.recovery_repeated")
-      if isRecovered { try await approve(recovery(of: month)) }
+    case "claim.debt_unclaimed":
+      try await settle(1) { $0.home = "110100" }
+      try await settle(2) {
+        $0.home = "110100"
+        $0.day = 20_251_002
+      }
+      try await bureau.claimBetweenProvinces(9)
+      try await bureau.approveMonth()
+      let name = try #require(try await bureau.claimBetweenProvinces(10).rows.last?.claimName)
+      try await refund()
+      try await trial(name, says: "owes 500.00").expect(first: .warns, last: .refuses)
+    case "claim.recovery_repeated":
+      try await approve(recovery(of: payMonth()))
       try await refund()
       try await settle(2) { $0.day = 20_251_002 }
-      try await trial(claimMonth(202_510), says: isRecovered ? "has already asked" : "owes 500.00")
-        .expect(first: .warns, last: isRecovered ? .overridable : .refuses)
+      try await trial(claimMonth(202_510), says: "has already asked")
+        .expect(first: .warns, last: .overridable)
     case "claim.never_paid":
       _ = try await payMonth()
       try await approve(clearing(askedFen: 10_000))
@@ -202,6 +212,7 @@ private struct GateStory {
       try await bureau.step("refund", Settlements.asset("460000:S2"), as: "insurance")
       // Version 3 of the rules records a debt for that settlement, which the gate keeps unpaid.
       nation.expectedFindings = [.takenBack]
+      try await nation.upgrade()
       var trial = try await trial(claimMonth(), says: "no month paid")
       trial.cause = "claim.cleared"
       try await trial.expect(first: .refuses, last: .refuses)
@@ -220,7 +231,7 @@ private struct GateStory {
       try await nation.recordSettlement(of: bill)
       var trial = try await trial(claimMonth(), says: "1 settlements differ")
       trial.inMonth = (.warns, .overridable)
-      try await trial.expect(first: .warns, last: hasAuthors ? .overridable : .warns)
+      try await trial.expect(first: .warns, last: .overridable)
     case "fund.unconfirmed":
       try await settle(1)
       let name = try await claimMonth()
@@ -264,7 +275,7 @@ private struct GateStory {
   }
 
   private func refund() async throws {
-    try await bureau.step("refund", Settlements.asset("460000:S1"), as: "insurance")
+    try await nation["hainan"].step("refund", Settlements.asset("460000:S1"), as: "insurance")
     try await nation.settle()
   }
 

@@ -79,7 +79,7 @@ import Testing
 
   @Test("Without catalogue and policy, only an amount with a reason goes on, within the invoice")
   func byHand() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(3), lifting: [.enrolments])
+    let nation = try await Nation()
     try await nation.record(invoice: first.invoiceFile())
     try await nation.settle()
     let counter = nation.counter(Self.name, in: "hainan", as: "insurance")

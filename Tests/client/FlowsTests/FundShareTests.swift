@@ -85,7 +85,7 @@ import Testing
 
   @Test("A settlement that comes after the assessment stops the claim")
   func lateSettlement() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(3))
+    let nation = try await Nation()
     try await nation.publish(in: ["beijing"])
     let (visit, bureau) = (Visit(1), Bureau(nation["beijing"]))
     try await nation.record(invoice: visit.invoiceFile())
@@ -119,7 +119,7 @@ import Testing
 
   @Test("Other funds that become known after an approval stop the claim while they count")
   func lateFunds() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(3))
+    let nation = try await Nation()
     try await nation.publish(in: ["hainan"])
     let (visit, bureau) = (Visit(1, otherFundsFen: 30_000), Bureau(nation["hainan"]))
     try await nation.record(invoice: visit.invoiceFile())

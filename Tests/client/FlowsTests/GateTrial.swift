@@ -26,9 +26,13 @@ struct GateTrial {
   /// The effect of the reviews in a whole month, where the table has another one.
   var inMonth: (first: Effect, last: Effect)?
 
+  /// The claim and its first review are from before the chain's upgrade.
+  var upgradesAfterReview = false
+
   func expect(first: Effect, last: Effect, completion: Effect? = nil) async throws {
     try await expect(first, inMonth?.first, at: .review, as: "review-1")
     try await bureau.step("review", Claims.asset(name), as: "review-1")
+    if upgradesAfterReview { try await nation.upgrade() }
     for step in ClaimStep.lastReviews {
       try await expect(last, inMonth?.last, at: step, as: "review-2")
     }

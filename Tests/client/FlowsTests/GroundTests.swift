@@ -25,8 +25,8 @@ import Wire
   @Test("Under the safeguard, the hub gets a claim's steps without its papers", arguments: 0...1)
   func papers(lifted: Int) async throws {
     let nation = try await prepare(
-      Nation(rules: Nation.everywhere(3), lifting: lifted == 1 ? [.patients] : []))
-    let (claim, bureau) = (try await nation.apply(visit), Bureau(nation["beijing"]))
+      Nation(lifting: lifted == 1 ? [.patients] : []))
+    let (claim, bureau) = (try await nation.apply(visit), Bureau(nation["beijing"], hasEarlierRelease: true))
     try await bureau.review(claim)
     try await bureau.decide(claim)
     try await nation.settle()

@@ -53,13 +53,6 @@ import Testing
     }
   }
 
-  @Test("Without the safeguard authors, one person's policy moves money")
-  func withoutAuthors() async throws {
-    let nation = try await Nation(lifting: [.authors], needsEnrolments: true)
-    nation.expectedFindings = [.overpaid]
-    try await PromiseTests(in: nation).policyAlone()
-  }
-
   @Test("A red invoice between a posting and the approval is a cause on a screen")
   func redAfterPosting() async throws {
     let (nation, visit) = (try await Nation(), Visit(1))

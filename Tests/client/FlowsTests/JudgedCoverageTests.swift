@@ -100,9 +100,9 @@ import Wire
     try await OriginReservationTests().moved()
   }
 
-  /// Under version 3, a paper is paid after its first two claims and a settlement have ended.
+  /// A paper is paid after its first two claims and a settlement have ended.
   private func rareEnds() async throws {
-    let (office, visit) = (try await Office(rules: 3), Visit(1))
+    let (office, visit) = (try await Office(), Visit(1))
     let (nation, bureau, governor) = (office.nation, office.bureau, office.chain["governor"])
     let settled = Visit(2, isSettled: true, otherFundsFen: 30_000)
     try await nation.publish(in: ["hainan"])

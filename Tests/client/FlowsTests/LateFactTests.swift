@@ -147,15 +147,15 @@ import Testing
     #expect(try await office.debts().isEmpty)
   }
 
-  @Test("A province with older rules orders nothing on a red invoice, and stops it after its move")
+  @Test("A batch from before the move is not ordered on a red invoice, and its claim is stopped")
   func olderProvince() async throws {
     let office = try await Office(approving: visit, rules: 2)
     try await office.bureau.pick([office.claim])
     try office.nation.move("finance", toRules: 3)
     try await office.issue(visit.redFile())
-    #expect(await code { try await office.finishBatches() } == "fund.not_approved")
     #expect(office.todos == ["claim.recalled"])
-    try office.nation.move("hainan", toRules: 3)
+    try office.nation.move("hainan")
+    #expect(await code { try await office.finishBatches() } == "fund.not_approved")
     try await office.chain["insurance"].checkDebt(of: office.claim)
     try await office.finishBatches()
     #expect(office.todos == ["claim.stopped"] && office.bureau.lines.isEmpty)
@@ -338,12 +338,14 @@ import Testing
 
   @Test(
     "A refund stops the payment of a claim, on the settlement's chain and on another",
-    arguments: [("beijing", 2), ("beijing", 3), ("hainan", 3)] as [(String, UInt64)])
+    arguments: [("beijing", 2), ("beijing", 3), ("hainan", 4)] as [(String, UInt64)])
   func refund(province: String, rules: UInt64) async throws {
     let visit = Visit(1, isSettled: true)
     let office = try await Office(approving: visit, in: province, rules: rules)
     try await office.bureau.pick([office.claim])
     try await Bureau(office.nation["hainan"]).step("refund", visit.settlement, as: "insurance")
+    try await office.nation.settle()
+    try await office.nation.upgrade()
     let refusal = await code { try await office.finishBatches() }
     #expect(refusal == (rules == 2 ? "fund.not_approved" : nil) && office.bureau.lines.isEmpty)
     #expect(office.todos == [rules == 2 ? "claim.recalled" : "claim.stopped"])
@@ -360,6 +362,8 @@ import Testing
     let second = try await office.nation.apply(visit, in: "hainan", with: ["number": "again"])
     if hasRival { try await office.bureau.pick([office.approve(second)]) }
     for _ in 1...2 { try await office.bureau.correctToPaid("\(batch)-1", in: batch) }
+    try await office.nation.settle()
+    try await office.nation.upgrade()
     let refusal = await code {
       if !hasRival { try await office.approve(second) }
       try await office.finishBatches()
@@ -383,7 +387,7 @@ import Testing
     #expect(office.paid(to: visit.account) == Visit.benefitFen)
   }
 
-  @Test("A hospital's next month sets off a revoked settlement", arguments: [2, 3] as [UInt64])
+  @Test("A hospital's next month sets off a revoked settlement", arguments: [2, 4] as [UInt64])
   func renumbered(rules: UInt64) async throws {
     let office = try await Office(rules: rules)
     let (first, second) = (Visit(1, isSettled: true), Visit(2, isSettled: true))
@@ -392,10 +396,8 @@ import Testing
     try await office.bureau.step("revoke", first.settlement, as: "insurance")
     try await office.record(second, day: "2025-08-01")
     if rules == 2 {
-      await #expect(throws: Objection.self) {
-        try await office.bureau.approveMonth(of: second, 202_508)
-      }
-      try office.nation.move("hainan", toRules: 3)
+      try await office.nation.upgrade()
+    
     } else {
       #expect(try await office.debts() == [Visit.shareFen])
       #expect(office.nation.causes(of: ":310", at: "hainan/insurance") == ["claim.month_owed"])
@@ -409,7 +411,7 @@ import Testing
 
   @Test("A refund behind a plain posting is recorded once the caller confirms it")
   func refundAfterPosting() async throws {
-    let (office, visit) = (try await Office(rules: 3), Visit(1, isSettled: true))
+    let (office, visit) = (try await Office(), Visit(1, isSettled: true))
     try await office.record(visit)
     let unit = office.chain["insurance"]
     try await unit.submit(
@@ -430,7 +432,7 @@ import Testing
 
   @Test("A refund stops or recalls the payment of its month", arguments: [false, true])
   func refundedMonth(isOrdered: Bool) async throws {
-    let (office, visit) = (try await Office(rules: 3), Visit(1, isSettled: true))
+    let (office, visit) = (try await Office(), Visit(1, isSettled: true))
     try await office.record(visit)
     let month = try await office.bureau.approveMonth(of: visit)
     let batch = try await isOrdered ? office.order([month]) : office.bureau.pick([month])

@@ -15,7 +15,7 @@ import Testing
   }
 
   private func requests(institutions: Int) async throws -> [Int] {
-    let nation = try await Nation(rules: Nation.everywhere(3))
+    let nation = try await Nation()
     let (bureau, chain) = (Bureau(nation["hainan"]), nation["hainan"])
     for number in 1...institutions {
       try await nation.record(

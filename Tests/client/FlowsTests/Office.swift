@@ -15,14 +15,13 @@ struct Office {
   private(set) var claim = ""
   private let province: String
 
-  init(
-    approving visit: Visit? = nil, in province: String = "hainan",
-    rules: UInt64 = TestRules.atLeast(3)
-  )
+  /// - Parameter rules: Under older ones, an earlier release approves and orders until the move.
+  init(approving visit: Visit? = nil, in province: String = "hainan", rules: UInt64 = TestRules.version)
     async throws
   {
     nation = try await Nation(rules: Nation.everywhere(rules))
-    (bureau, self.province) = (Bureau(nation[province]), province)
+    bureau = Bureau(nation[province], hasEarlierRelease: true)
+    self.province = province
     guard let visit else { return }
     try await nation.publish()
     claim = try await approve(visit)

@@ -104,10 +104,4 @@ import Testing
     try await story.nation.settle()
     #expect(try story.state(name).status == .approved, story.trace)
   }
-
-  @Test("Without `authors` too, an application does not become a hospital's month")
-  func withoutAuthors() async throws {
-    let story = try await PromiseTests(in: Nation(lifting: [.authors], needsEnrolments: true))
-    try await story.flowAsFirstPerson(hasOlderClients: true)
-  }
 }

@@ -15,7 +15,7 @@ import Testing
   private func nation(_ older: [String: UInt64] = [:], without change: RuleChange? = nil)
     async throws -> Nation
   {
-    try await Nation(rules: Nation.everywhere(3).merging(older) { $1 }, without: change)
+    try await Nation(rules: older, without: change)
   }
 
   @Test("A settlement waits out an outage", arguments: [nil, RuleChange.originReservations])
@@ -40,12 +40,13 @@ import Testing
 
   @Test(
     "Where no contract holds a settlement, its month is not approved",
-    arguments: [(2, true), (3, false)])
+    arguments: [(2, true), (4, false)])
   func approval(rules: UInt64, namesInvoice: Bool) async throws {
     let nation = try await nation(["hainan": rules])
     nation.router(of: "hainan").isAway = true
     try await nation.record(invoice: visit.invoiceFile())
     try await nation.settle(visit, namesInvoice: namesInvoice)
+    try await nation.upgrade()
     let bureau = Bureau(nation["hainan"])
     await #expect(throws: Objection.self) { try await bureau.approveMonth(of: visit) }
     nation.router(of: "hainan").isAway = false
@@ -230,12 +231,13 @@ import Testing
     try await bureau.approve("110000:M1")
   }
 
-  @Test("Under version 2, the copy of the same settlement stops a month's approval")
+  @Test("A settlement of version 2 whose copy is there too stops a month's approval")
   func copyOfSameNumber() async throws {
     let nation = try await nation(Nation.everywhere(2))
     try await nation.record(
       settlement: visit.settlementFile(insuredIn: "beijing", namesInvoice: false))
     try await nation.settle(visit, in: "beijing", namesInvoice: false)
+    for province in ["hainan", "beijing"] { try nation.move(province) }
     await #expect(throws: Objection.self) {
       try await Bureau(nation["beijing"]).approveMonth(of: visit)
     }
@@ -258,7 +260,7 @@ import Testing
 
   @Test("An older origin or channel gets all funds as an upload", arguments: [true, false])
   func upload(isOlderOrigin: Bool) async throws {
-    let rules = Nation.everywhere(3).merging(isOlderOrigin ? ["finance": 2] : [:]) { $1 }
+    let rules = isOlderOrigin ? ["finance": UInt64(2)] : [:]
     let nation = try await Nation(rules: rules) { manifest in
       manifest.channels[0].messageTypes.removeAll { !isOlderOrigin && $0 == "settlement.reserve" }
     }
@@ -277,7 +279,7 @@ import Testing
 
   @Test("Without uploads, the unstated share is posted, counts once, and ends with its settlement")
   func postedShare() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(3).merging(["finance": 2]) { $1 }) {
+    let nation = try await Nation(rules: ["finance": 2]) {
       $0.channels[0].messageTypes.removeAll { $0.hasPrefix("settlement.") }
     }
     try await nation.record(invoice: visit.invoiceFile())
@@ -298,7 +300,7 @@ import Testing
 
   @Test("A posted share stays while the hospital owes it, whatever a client sends")
   func owedPostedShare() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(3).merging(["finance": 2]) { $1 }) {
+    let nation = try await Nation(rules: ["finance": 2]) {
       $0.channels[0].messageTypes.removeAll { $0.hasPrefix("settlement.") }
     }
     try await nation.record(invoice: visit.invoiceFile())
@@ -329,7 +331,7 @@ import Testing
 
   @Test("Where a channel takes no packet for it, a stated share counts, and one waiver serves all")
   func waiver() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(3)) { manifest in
+    let nation = try await Nation { manifest in
       manifest.channels[0].messageTypes.removeAll {
         $0.hasPrefix("settlement.") || $0 == "invoice.post"
       }

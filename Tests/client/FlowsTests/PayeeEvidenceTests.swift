@@ -17,23 +17,21 @@ import Testing
 
   private let visit = Visit(1)
 
-  @Test("Under the safeguard, no table confirms a patient's account", arguments: [true, false])
-  func table(isGuarded: Bool) async throws {
-    let (nation, visit) = (
-      try await Nation(rules: Nation.everywhere(3), lifting: isGuarded ? [] : [.staff]), Visit(1)
-    )
+  @Test("No table confirms a patient's account")
+  func table() async throws {
+    let nation = try await Nation()
     try await nation.publish(in: ["beijing"])
     try await nation.record(invoice: visit.invoiceFile())
     let claim = try await nation.apply(visit)
     let table = "受理单号,收款人,收款账号\n\(claim),\(Visit.patientName),\(visit.account)\n"
     try await nation["beijing"]["review-1"].namePayees(
       PayeeEntry.all(in: Array(table.utf8), region: nil), .of("review-1"))
-    #expect(try nation.claim(claim).payee.confirmedBy.isEmpty == isGuarded)
+    #expect(try nation.claim(claim).payee.confirmedBy.isEmpty)
   }
 
   @Test("Nor does a table confirm the account of a person's claim without invoices")
   func allowance() async throws {
-    let (nation, name) = (try await Nation(rules: Nation.everywhere(3)), "460000:J1")
+    let (nation, name) = (try await Nation(), "460000:J1")
     let facts: [String: Any] = [
       "business": "ALLOWANCE", "agency": "bureau", "insurance": "310", "date": 20_251_009,
       "askedFen": 900_000, "basis": "filing/460000:F1",
@@ -61,7 +59,7 @@ import Testing
 
   @Test("A masked name fits only a holder with its other letters, and is no comparison")
   func masked() async throws {
-    let nation = try await Nation(rules: Nation.everywhere(3))
+    let nation = try await Nation()
     try await nation.publish()
     try await nation.record(invoice: visit.invoiceFile().replacing(Visit.patientName, with: "周*"))
     try await nation.settle()
@@ -136,7 +134,7 @@ import Testing
 
   @Test("No reviewer is shown the payee that was typed at the counter", arguments: [nil, "sms"])
   func counter(means: String?) async throws {
-    let nation = try await nation(rules: 2)
+    let nation = try await nation()
     try await make(paying: Self.stranger, checkedBy: means, nation)
     try await expectTyping(Self.atCounter, nation)
     let sealed = try await content(of: Self.atCounter, nation)
@@ -154,7 +152,7 @@ import Testing
 
   @Test("A proxy needs the patient's act", arguments: [nil, "carrier", "sms"])
   func proxy(means: String?) async throws {
-    let nation = try await nation(rules: 2)
+    let nation = try await nation()
     try await make(paying: Self.relative, checkedBy: means, nation)
     let reason = try await objection { try await pass(Self.relative, as: .proxy, nation) }
     #expect(reason.hasPrefix("claim.no_proxy") == (means != "sms"))
@@ -253,7 +251,7 @@ import Testing
     #expect(proxy.hasPrefix("claim.no_proxy"))
   }
 
-  private func nation(rules: UInt64 = 3) async throws -> Nation {
+  private func nation(rules: UInt64 = TestRules.version) async throws -> Nation {
     let nation = try await Nation(rules: Nation.everywhere(rules))
     try await nation.publish()
     try await nation.record(invoice: visit.invoiceFile())

@@ -67,7 +67,9 @@ import Testing
   func repaid(older: String) async throws {
     let matter = Matter(Visit(1))
     matter.isRecovered = true
-    let play = try await Play.played(Plot(matters: [matter], older: [older: 3]))
+    let nation = try await Nation(rules: [older: 3], needsEnrolments: true)
+    let play = try await Play([matter], in: nation, hasEarlierRelease: true)
+    try await play.finish(repeatingLog: false)
     if !older.isEmpty { try play.nation.move(older, toRules: TestRules.version) }
     try await play.finish()
     #expect(play.findings == [], "\(play.story)")

@@ -17,7 +17,7 @@ import Wording
 
   /// Hainan gets no copy, so only finance can tie its settlement to the invoice.
   private func nationWithoutCollecting() async throws -> Nation {
-    let nation = try await Nation(rules: Nation.everywhere(3)) {
+    let nation = try await Nation {
       $0.routers[2].shares?.removeFirst()
     }
     try await nation.publish(in: ["beijing"], percent: 100)

@@ -17,8 +17,9 @@ import Testing
   {
     let chain = try MemoryChain(rules: rules).copy(rules: book)
     try await chain.approveAllowances(2)
-    try await chain.generate("B1", [MemoryChain.row(1)], payer: nil)
+    try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.approve(batch: "B1")
+    try await chain.orderBeforeUpgrade("B1")
     try await chain.order("B1")
     try await chain["bank"].report(failure(), to: "460000:B1", needsNumber: true)
     return chain
@@ -30,13 +31,14 @@ import Testing
       Array("\(head)\n000001|\(MemoryChain.account(1))|N1|101.00||F|\n".utf8), name: "answer")
   }
 
-  private func generateTwin(of claim: Int, from payer: String? = nil, on chain: MemoryChain)
+  private func generateTwin(of claim: Int, from payer: String = MemoryChain.payer, on chain: MemoryChain)
     async throws -> String
   {
     let row = MemoryChain.row(claim).replacing(",C", with: ",460000:C")
+    let keepsPayer = try await chain.ledger.settings().has(.payeeChecks)
+    let terms = BatchTerms(bank: "bank", payer: keepsPayer ? payer : nil)
     return try await objection {
-      try await chain["treasurer"].generate(
-        batch: Self.twin, from: MemoryChain.table([row]), BatchTerms(bank: "bank", payer: payer))
+      try await chain["treasurer"].generate(batch: Self.twin, from: MemoryChain.table([row]), terms)
     }
   }
 

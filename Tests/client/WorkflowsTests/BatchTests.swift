@@ -39,45 +39,36 @@ import Workflows
   func ended(step: String, member: String) async throws {
     try await generate()
     #expect(
-      try await refusal { try await generate("460000:B2", prefix: "Q") } == "fund.not_approved")
-    for _ in 1...2 { try await chain[member].end(batch: Self.name, with: step, Decision()) }
-    try await generate("460000:B2", prefix: "Q")
+      try await refusal { try await generate("B2", prefix: "Q") } == "fund.not_approved")
+    for _ in 1...2 { try await chain[member].end(batch: Self.name, with: step, .of(member)) }
+    try await generate("B2", prefix: "Q")
     #expect(try await state().stopped.count == 2)
   }
 
-  @Test("The order alone lets the bank read, so that its file can answer")
+  @Test("The order alone lets the bank read, so that its file can answer", .enabled(if: TestRules.isNewest))
   func orderWithoutFile() async throws {
     try await approve()
     let treasurer = chain["treasurer"]
     try await treasurer.submit(
-      treasurer.order(batch: Self.name, state(), Decision(), needsOwner: true))
+      treasurer.order(batch: Self.name, state(), .of("treasurer"), needsOwner: true))
     try await report(codes: ["0000", "0000"])
     #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
   }
 
-  @Test("Another treasurer than the owner orders only if the bank can read, or the caller accepts")
+  @Test("Another treasurer than the owner orders, because the bank holds the table in custody", .enabled(if: TestRules.isNewest))
   func orderByAnother() async throws {
     try await approve()
     let other = chain["treasurer-2"]
-    func order(needsOwner: Bool) async throws {
-      try await other.submit(
-        other.order(batch: Self.name, state(), Decision(), needsOwner: needsOwner))
-    }
-    guard TestRules.version == 1 else {
-      // The bank holds the table in custody, so the owner need not let it read.
-      try await order(needsOwner: true)
-      try await report(codes: ["0000", "0000"])
-      #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
-      return
-    }
-    #expect(try await refusal { try await order(needsOwner: true) } == "record.not_owner")
-    try await order(needsOwner: false)
-    #expect(try await state().status == .ordered)
+    try await other.submit(
+      other.order(batch: Self.name, state(), .of("treasurer-2"), needsOwner: true))
+    try await report(codes: ["0000", "0000"])
+    #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
   }
 
   @Test("The bank's file is the same until the bank answers, and is refused afterwards")
   func bankFile() async throws {
     try await approve()
+    try await chain.orderBeforeUpgrade("B1")
     let file = try await order()
     #expect(try await order() == file)
     guard case .payments(let read) = try FileReader().read(ByteSource(file)).content else {
@@ -92,7 +83,7 @@ import Workflows
     #expect(try await refusal { _ = try await order() } == "record.wrong_status")
   }
 
-  @Test("A payee who was suspended after the reviews stops the order, unless the caller insists")
+  @Test("A payee who was suspended after the reviews stops the order, until two people insist", .enabled(if: TestRules.isNewest))
   func suspendedPayee() async throws {
     try await approve()
     let changes: [AccountChange] = [
@@ -108,6 +99,7 @@ import Workflows
     let objection = await #expect(throws: Objection.self) { _ = try await order() }
     #expect(objection?.description.contains("fund.payee_suspended") == true)
     #expect(try await state().status == .approved)
+    try await chain["review-2"].override(["P1"], of: Self.name, .of("review-2"))
     _ = try await order(checksPayees: false)
     #expect(try await state().status == .ordered)
   }
@@ -115,6 +107,7 @@ import Workflows
   @Test("A reason that the bank calls final fails no pending or paid line")
   func finalReason() async throws {
     try await approve()
+    try await chain.orderBeforeUpgrade("B1")
     _ = try await order()
     let bank = chain["bank"]
     func file(second: String) -> [UInt8] {
@@ -144,41 +137,27 @@ import Workflows
     try await chain.ledger.existing(FundState.self, Funds.asset(Self.name))
   }
 
-  private func generate(_ name: String = name, prefix: String = "P", secondYuan: String = "102.00")
+  private func generate(_ batch: String = "B1", prefix: String = "P", secondYuan: String = "102.00")
     async throws
   {
-    let table = """
-      payment,claims,name,account,amount
-      \(prefix)1,C1,A,9900000000000101,101.00
-      \(prefix)2,C2,B,9900000000000102,\(secondYuan)
-      """
-    try await chain["treasurer"].generate(
-      batch: name, from: Array(table.utf8), BatchTerms(bank: "bank"))
+    let second = "\(prefix)2,C2,N2,9900000000000102,\(secondYuan)"
+    try await chain.generate(batch, [MemoryChain.row(1, payment: prefix), second])
   }
 
   private func approve() async throws {
     try await generate()
-    let steps = [
-      ("accept", "treasurer"), ("review", "review-1"), ("recheck", "review-2"),
-      ("approve", "review-3"),
-    ]
-    for (step, member) in steps { try await chain.step(step, Funds.asset(Self.name), as: member) }
+    try await chain.approve(batch: "B1")
   }
 
   private func order(checksPayees: Bool = true) async throws -> [UInt8] {
-    var written: [UInt8] = []
-    try await chain["treasurer"].order(
-      batch: Self.name, as: .text, from: "9900000000000009", over: nil, Decision(),
-      checksPayees: checksPayees
-    ) { file, _ in written = file }
-    return written
+    try await chain.order("B1", checksPayees: checksPayees)
   }
 
   private func report(codes: [String]) async throws {
     let file = """
       B1|20251010|9900000000000009|2|203.00
-      000001|9900000000000101|A|101.00||\(codes[0])|
-      000002|9900000000000102|B|102.00||\(codes[1])|
+      000001|9900000000000101|N1|101.00||\(codes[0])|
+      000002|9900000000000102|N2|102.00||\(codes[1])|
 
       """
     try await chain["bank"].report(

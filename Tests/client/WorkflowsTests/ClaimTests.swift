@@ -15,6 +15,7 @@ import Workflows
   init() async throws {
     chain = try MemoryChain()
     try await chain.recordInvoice()
+    try await Bureau(chain).enter(.enrolment, "310", for: .person(MemoryChain.patient))
     let settlements = Checkout.fixtures.appending(path: "settlements")
     try await chain.record(
       Settlements.self, in: settlements.appending(path: "0009-4600202509065721519345.json"),
@@ -32,6 +33,7 @@ import Workflows
   @Test("The eligible part is the total less what the figures deduct")
   func figures() async throws {
     var claim = AssessClaim(Self.name)
+    claim.decision = .of("insurance")
     claim.costs = .figures(overLimitFen: 1_000, classBFen: 200, uncoveredFen: 90)
     claim.typedFen = 5_000
     let (plan, result) = try await claim.prepare(in: chain["insurance"])
@@ -48,23 +50,23 @@ import Workflows
     #expect(objection?.kind == .usage)
   }
 
-  @Test("Approving posts the grant on the invoice in the same transaction, and only once")
+  @Test("Approving posts the grant on the invoice in the same transaction, and only once", .enabled(if: TestRules.isNewest))
   func approval() async throws {
     try await review(grantingFen: 5_000)
     let reviewer = chain["review-2"]
-    let plan = try await reviewer.approve(claim: Self.name, Decision())
+    let plan = try await reviewer.approve(claim: Self.name, .of("review-2"))
     #expect(plan.calls.map(\.method) == ["post", "approve"])
     try await reviewer.submit(plan)
-    let again = try await reviewer.attempt(reviewer.approve(claim: Self.name, Decision()))
+    let again = try await reviewer.attempt(reviewer.approve(claim: Self.name, .of("review-2")))
     #expect(again.outcome.already)
     #expect(try await chain.invoiceState().postedFen == 5_000)
   }
 
-  @Test("A reviewer who may not post approves only after the posting")
+  @Test("A reviewer who may not post approves only after the posting", .enabled(if: TestRules.isNewest))
   func postingFirst() async throws {
     try await review(grantingFen: 5_000)
     let (handler, reviewer) = (chain["insurance"], chain["review-3"])
-    let approve = { _ = try await reviewer.submit(reviewer.approve(claim: Self.name, Decision())) }
+    let approve = { _ = try await reviewer.submit(reviewer.approve(claim: Self.name, .of("review-3"))) }
     #expect(try await refusal(of: approve) == "claim.not_posted")
     for wasLeft in [true, false] {
       let posted = try await handler.post(claim: Self.name, over: nil) { plan, _ in
@@ -82,6 +84,7 @@ import Workflows
 
   private func review(grantingFen fen: Int64) async throws {
     var claim = AssessClaim(Self.name)
+    claim.decision = .of("insurance")
     claim.typedFen = fen
     try await chain["insurance"].submit(claim.prepare(in: chain["insurance"]).plan)
     try await chain.step("review", Claims.asset(Self.name), as: "review-1")

@@ -8,14 +8,14 @@ import Workflows
 
 @testable import MemoryNation
 
-@Suite struct ConsentTests {
+@Suite(.enabled(if: TestRules.isNewest)) struct ConsentTests {
   private static let number = String(repeating: "a", count: 32)
   private let person = AccountOwner.person(MemoryChain.patient)
   private let chain: MemoryChain
   private var registrar: Session { chain["insurance"] }
 
   init() async throws {
-    chain = try MemoryChain()
+    chain = try MemoryChain("test-chain", of: MemoryChain.fund(), providers: [Provider.record()])
     try await chain.recordInvoice()
     try await registrar.submit(
       registrar.change(accountOf: person, .open(region: "460000", insurance: "")))
@@ -70,8 +70,7 @@ import Workflows
   }
 
   private func checkIdentity() async throws {
-    let check = AccountChange.checkIdentity(.face, .verified, provider: "公安", purpose: Self.number)
-    try await registrar.submit(registrar.change(accountOf: person, check))
+    try await registrar.recordCheck(of: MemoryChain.patient, for: Self.number, to: "bank")
   }
 
   private func accept(checksIdentityFirst: Bool = true) async throws -> [String] {

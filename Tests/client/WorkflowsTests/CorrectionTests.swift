@@ -68,13 +68,14 @@ struct CorrectionTests {
   }
 
   /// Batch B1 with the payment P1 of claim C1, as the bank answered it.
-  private func answered(_ status: FundPaymentState.Status, rules: UInt64 = 2) async throws
+  private func answered(_ status: FundPaymentState.Status, rules: UInt64 = TestRules.version) async throws
     -> MemoryChain
   {
     let chain = try MemoryChain(rules: rules)
     try await chain.approveAllowances(2)
-    try await chain.generate("B1", [MemoryChain.row(1)], payer: nil)
+    try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.approve(batch: "B1")
+    try await chain.orderBeforeUpgrade("B1")
     try await chain.order("B1")
     try await report("P1", status, in: "B1", on: chain)
     return chain
@@ -99,7 +100,7 @@ struct CorrectionTests {
     _ status: FundPaymentState.Status, as member: String = "bank", on chain: MemoryChain
   ) async throws {
     let session = chain[member]
-    try await session.submit(session.correct(("P1", status, "E2", ""), in: "460000:B1", Decision()))
+    try await session.submit(session.correct(("P1", status, "E2", ""), in: "460000:B1", .of(member)))
   }
 
   private func findings(on chain: MemoryChain) async throws -> [String] {

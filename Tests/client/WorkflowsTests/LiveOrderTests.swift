@@ -28,7 +28,7 @@ private struct QueuedOrder {
   init(rules: UInt64, book: RuleBook = BuiltinContracts.rules) async throws {
     var members = try MemoryChain.fund()
     try members.add("router", of: "audit-office", roles: ["router"])
-    chain = try MemoryChain("test-chain", of: members, rules: rules, safeguards: [])
+    chain = try MemoryChain("test-chain", of: members, rules: rules)
       .copy(rules: book)
     var terms = WireChannelRecord()
     (terms.id, terms.localChain) = ("pay", chain.ledger.genesis.chainID.bytes.data)
@@ -38,6 +38,7 @@ private struct QueuedOrder {
     try await chain.approveAllowances(1)
     try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.approve(batch: "B1")
+    try await chain.orderBeforeUpgrade("B1")
     try await Self.send(on: chain)
     let keys = chain["router"].identity
     gateway = YilianGateway(
@@ -51,7 +52,7 @@ private struct QueuedOrder {
   static func send(on chain: MemoryChain) async throws {
     try await chain["treasurer"].order(
       batch: batch, as: .text, from: MemoryChain.payer, over: Crossing(over: "pay", to: "cashier"),
-      Decision(), checksPayees: true
+      .of("treasurer"), checksPayees: true
     ) { _, _ in }
   }
 

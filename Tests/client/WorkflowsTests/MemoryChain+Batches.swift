@@ -27,9 +27,11 @@ extension MemoryChain {
   }
 
   func generate(_ batch: String, _ rows: [String], payer: String? = payer) async throws {
+    // Version 1 of the rules keeps no paying account.
+    let payer = try await ledger.settings().has(.payeeChecks) ? payer : nil
     try await self["treasurer"].generate(
       batch: "460000:\(batch)", from: Self.table(rows),
-      BatchTerms(bank: "bank", payer: payer))
+      BatchTerms(bank: "bank", payer: payer, person: Bureau.staff("treasurer")))
   }
 
   func review(_ batch: String, _ step: String, as member: String, by person: String? = nil)
@@ -37,14 +39,30 @@ extension MemoryChain {
   {
     let session = self[member]
     try await session.submit(
-      session.review(batch: "460000:\(batch)", step: step, Decision(by: person)))
+      session.review(batch: "460000:\(batch)", step: step, Decision(by: person ?? Bureau.staff(member))))
   }
 
+  /// On a chain that needs the upgrade, an earlier release takes the last review.
   func approve(batch: String) async throws {
-    try await step("accept", Funds.asset("460000:\(batch)"), as: "treasurer")
-    for (index, step) in ["review", "recheck", "approve"].enumerated() {
-      try await review(batch, step, as: "review-\(index + 1)")
+    let asset = Funds.asset("460000:\(batch)")
+    try await step("accept", asset, as: "treasurer")
+    try await review(batch, "review", as: "review-1")
+    try await review(batch, "recheck", as: "review-2")
+    try await attempt(
+      { try await review(batch, "approve", as: "review-3") }, orCall: "approve", on: asset,
+      as: "review-3")
+  }
+
+  /// Orders a batch as an earlier release did, if the chain needs the upgrade.
+  func orderBeforeUpgrade(_ batch: String) async throws {
+    let treasurer = self["treasurer"]
+    let asset = Funds.asset("460000:\(batch)")
+    let settings = try await ledger.settings()
+    guard settings.needsUpgrade else { return }
+    if !settings.has(.payeeChecks) {
+      try await treasurer.submit(treasurer.addReader("bank", to: asset))
     }
+    try await step("order", asset, as: "treasurer")
   }
 
   @discardableResult
@@ -54,7 +72,7 @@ extension MemoryChain {
   ) async throws -> [UInt8] {
     var written: [UInt8] = []
     try await self[member].order(
-      batch: "460000:\(batch)", as: format, from: account, over: nil, Decision(),
+      batch: "460000:\(batch)", as: format, from: account, over: nil, .of(member),
       checksPayees: checksPayees
     ) { file, _ in written = file }
     return written

@@ -45,19 +45,15 @@ extension MemoryChain {
   func record<Kind: RecordDomain>(_ kind: Kind.Type, in file: URL, count: Int) async throws {
     var records = RecordImport(
       try await RecordSubmitter<Kind>(
-        ledger, as: self[Kind.recorder].identity, owner: nil, person: "", updates: false))
+        ledger, as: self[Kind.recorder].identity, owner: nil, person: Bureau.staff(Kind.recorder), updates: false))
     let outcome = try await records.run(FileList([file.path]), reading: Kind.Reading())
     try #require(outcome.recorded == count, "\(outcome.refused)")
   }
 
-  /// Takes a declared step as a member.
-  func step(_ method: String, _ asset: AssetID, as member: String) async throws {
-    let head = try await ledger.existingRecord(asset).record.head
-    try await self[member].submit(self[member].step(method, with: asset, head, .of(member)))
-  }
-
   /// Approved allowances `C1` to `Cn`. Claim n grants 100 + n yuan to payee `Yn`.
-  func approveAllowances(_ count: Int) async throws {
+  /// - Parameter vouches: Two members enter the account of `Nn`, and a second handler confirms the
+  ///   basis.
+  func approveAllowances(_ count: Int, vouches: Bool = true) async throws {
     try await record(
       Claims.self,
       (1...count).map { n in
@@ -67,16 +63,29 @@ extension MemoryChain {
         "askedFen": \(100 + n)00, "basis": "filing/460000:F\(n)"}}
         """
       })
-    let steps = [
-      ("accept", "insurance"), ("assess", "insurance"), ("review", "review-1"),
-      ("approve", "review-2"),
-    ]
-    for (step, member) in steps {
-      _ = try await self[member].step(
-        step, withClaims: (1...count).map { "460000:C\($0)" }, Decision()
-      ) {
+    let names = (1...count).map { "460000:C\($0)" }
+    let needsStaff = try await ledger.settings().safeguards.contains(.staff)
+    func take(_ step: String, as member: String) async throws {
+      _ = try await self[member].step(step, withClaims: names, needsStaff ? .of(member) : Decision()) {
         Issue.record("\($0): \($1.sentence)")
       }
+    }
+    for step in ["accept", "assess"] { try await take(step, as: "insurance") }
+    if vouches, try await ledger.settings().has(.payeeChecks) {
+      let payees = try zip(1..., names).map {
+        try PayeeEntry(claim: $1, name: "N\($0)", account: Self.account($0))
+      }
+      for member in ["insurance", "review-1"] {
+        try await self[member].namePayees(payees, .of(member))
+      }
+      try await self["review-1"].confirmBasis(ofClaims: names, .of("review-1"))
+    }
+    try await take("review", as: "review-1")
+    let reviewer = self["review-2"]
+    for name in names {
+      try await attempt(
+        { try await reviewer.submit(reviewer.approve(claim: name, .of("review-2"))) },
+        orCall: "approve", on: Claims.asset(name), as: "review-2")
     }
   }
 }

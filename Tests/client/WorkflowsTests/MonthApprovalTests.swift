@@ -26,14 +26,15 @@ struct MonthApprovalTests {
         updates: false
       ).plan)
     func refusals(of step: String, by session: Session) async throws -> Int {
-      try await session.step(step, withClaims: [name], Decision()) { _, _ in }
+      try await session.step(step, withClaims: [name], .of(session.identity.member)) { _, _ in }
     }
     #expect(try await refusals(of: "accept", by: handler) == 0)
     #expect(try await refusals(of: "assess", by: handler) == 0)
     #expect(try await refusals(of: "review", by: history.network["review-1"]) == 0)
+    try history.province.move()
 
-    await #expect(throws: Objection.self) { try await reviewer.approve(claim: name, Decision()) }
-    await #expect(throws: Objection.self) { try await reviewer.decide(claim: name, Decision()) }
+    await #expect(throws: Objection.self) { try await reviewer.approve(claim: name, .of("review-2")) }
+    await #expect(throws: Objection.self) { try await reviewer.decide(claim: name, .of("review-2")) }
     #expect(try await refusals(of: "approve", by: reviewer) == 1)
     try await handler.submit(
       handler.upload(settlement: treatment.settlement, revokes: false, over: History.toFinance))

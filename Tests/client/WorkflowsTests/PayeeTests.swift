@@ -18,8 +18,8 @@ struct PayeeTests {
   private let chain: MemoryChain
 
   init() async throws {
-    chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: [.payees])
-    try await chain.approveAllowances(2)
+    chain = try MemoryChain(rules: TestRules.atLeast(2))
+    try await chain.approveAllowances(2, vouches: false)
   }
 
   @Test("Nothing is paid before two members gave the same payee, and a second handler the basis")
@@ -32,9 +32,9 @@ struct PayeeTests {
     #expect(try await generate() == "fund.unconfirmed")
     #expect(try await name(as: "review-3") == "confirmed")
     #expect(try await generate() == "fund.unconfirmed")
-    let own = try await chain["insurance"].confirmBasis(ofClaims: ["460000:C1"], Decision())
+    let own = try await chain["insurance"].confirmBasis(ofClaims: ["460000:C1"], .of("insurance"))
     #expect(own.map(\.outcome.code) == ["record.same_member"])
-    try await chain["review-1"].confirmBasis(ofClaims: ["460000:C1"], Decision())
+    try await chain["review-1"].confirmBasis(ofClaims: ["460000:C1"], .of("review-1"))
     #expect(try await generate() == nil)
   }
 
@@ -82,6 +82,7 @@ struct PayeeTests {
       batch: "460000:B1", from: Array("payment,claims,amount\nP1,C1,101.00".utf8),
       BatchTerms(bank: "bank", payer: MemoryChain.payer))
     try await chain.approve(batch: "B1")
+    try await chain.orderBeforeUpgrade("B1")
     let file = String(decoding: try await chain.order("B1"), as: UTF8.self)
     #expect(file.contains("|\(MemoryChain.account(1))|N1|101.00|"))
     let trail = try await chain.ledger.trail(of: ClaimContract.payee(of: "460000:C1")).fact
@@ -97,7 +98,7 @@ struct PayeeTests {
     #expect(code == "fund.no_terms")
   }
 
-  @Test("A treasurer pays a suspended payee only with a reviewer")
+  @Test("A treasurer pays a suspended payee only with a reviewer", .enabled(if: TestRules.isNewest))
   func suspended() async throws {
     try await vouch()
     try await chain.generate("B1", [MemoryChain.row(1)])
@@ -113,13 +114,13 @@ struct PayeeTests {
       try await registrar.submit(registrar.change(accountOf: .person("Y1"), change))
     }
     let plain = try await objection {
-      _ = try await chain["treasurer"].order(batch: "460000:B1", Decision())
+      _ = try await chain["treasurer"].order(batch: "460000:B1", .of("treasurer"))
     }
     #expect(plain.contains("fund.payee_suspended"))
-    try await chain["treasurer-2"].override(["P1"], of: "460000:B1", Decision())
+    try await chain["treasurer-2"].override(["P1"], of: "460000:B1", .of("treasurer-2"))
     let alone = try await objection { try await chain.order("B1", checksPayees: false) }
     #expect(alone.contains("fund override"))
-    try await chain["review-2"].override(["P1"], of: "460000:B1", Decision())
+    try await chain["review-2"].override(["P1"], of: "460000:B1", .of("review-2"))
     try await chain.order("B1", checksPayees: false)
     let payment = try await chain.payment("P1")
     #expect([payment.overrideBy, payment.overrideReviewer] == ["treasurer", "review-2"])
@@ -127,14 +128,14 @@ struct PayeeTests {
 
   private func vouch() async throws {
     for member in ["insurance", "review-3"] { _ = try await name(as: member) }
-    try await chain["review-1"].confirmBasis(ofClaims: ["460000:C1"], Decision())
+    try await chain["review-1"].confirmBasis(ofClaims: ["460000:C1"], .of("review-1"))
   }
 
   private func name(
     as member: String, account: String = MemoryChain.account(1), replaces: Bool = false
   ) async throws -> String {
     let entry = try PayeeEntry(claim: "460000:C1", name: "N1", account: account)
-    let outcome = try await chain[member].namePayees([entry], Decision(), replaces: replaces)[0]
+    let outcome = try await chain[member].namePayees([entry], .of(member), replaces: replaces)[0]
     guard case .refused(let reason) = outcome else { return "\(outcome)" }
     return reason.description
   }

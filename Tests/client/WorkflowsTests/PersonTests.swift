@@ -195,9 +195,9 @@ struct PersonTests {
     }
     try await step("accept", Funds.asset(name), treasurer, by: nil)
     for (number, step) in zip(1..., ["review", "recheck", "approve"]) {
-      try await chain.review("B1", step, as: "review-\(number)", by: "staff:R\(number)")
+      try await self.step(step, Funds.asset(name), chain["review-\(number)"], by: "staff:R\(number)")
     }
-    try await treasurer.submit(treasurer.order(batch: name, Decision(by: Self.first)))
+    try await step("order", Funds.asset(name), treasurer, by: Self.first)
     var paid = FundResult()
     (paid.payment, paid.status, paid.amountFen) = ("460000:P1", .paid, 10_100)
     try await chain["bank"].submit(FundMethods.report { ($0.record, $0.results) = (name, [paid]) })

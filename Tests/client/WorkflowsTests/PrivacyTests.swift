@@ -88,7 +88,7 @@ struct SafeguardedConsentTests {
 
   @Test("A request gets the custodian's levels unless the caller named others")
   func levels() async throws {
-    let chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: [.custodians])
+    let chain = try MemoryChain(rules: TestRules.atLeast(2))
     let bank = chain["bank"]
     func request(namesLevels: Bool) async throws -> String? {
       try await refusal {
@@ -105,11 +105,9 @@ struct SafeguardedConsentTests {
 
   @Test(
     "An owner answers for another organisation's registrar only if it names it",
-    arguments: [
-      ([], [], true), ([.registrars], [], false), ([.registrars], ["insurance-bureau"], true),
-    ] as [([Safeguard], [String], Bool)])
-  func registrars(safeguards: [Safeguard], own: [String], isReleased: Bool) async throws {
-    let chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: safeguards)
+    .enabled(if: TestRules.isNewest), arguments: [false, true])
+  func registrars(isNamed: Bool) async throws {
+    let chain = try MemoryChain("test-chain", of: MemoryChain.fund(), providers: [Provider.record()])
     let registrar = chain["insurance"]
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).jsonl")
     defer { try? FileManager.default.removeItem(at: file) }
@@ -124,14 +122,22 @@ struct SafeguardedConsentTests {
     records.readsNamedFiles = true
     let outcome = try await records.run(FileList([file.path]), reading: Archives.Reading())
     try #require(outcome.recorded == 1, "\(outcome.refused)")
-    try await registrar.submit(grant(chain, to: "bank"))
+    let account = try await registrar.recordCheck(of: MemoryChain.patient, for: Self.number, to: "bank")
+    try await registrar.submit(
+      AuthorisationMethods.grant {
+        $0.name = Self.number
+        $0.account = account
+        $0.facts = facts(chain)
+        $0.facts.grantee = "bank"
+      })
     let (use, _) = try await chain["bank"].ask(
       for: ["archive/460000:A1"], under: Self.number, purpose: "理赔", by: nil,
       named: String(repeating: "b", count: 32), waitSeconds: 0)
 
-    #expect(try await chain["finance"].answer(use, trusting: own, deniesStale: false) == isReleased)
+    let own = isNamed ? ["insurance-bureau"] : []
+    #expect(try await chain["finance"].answer(use, trusting: own, deniesStale: false) == isNamed)
     let state = try await chain.ledger.message(AuthorisationUseState.self, of: use).message
-    #expect(state?.status == (isReleased ? .answered : .denied))
+    #expect(state?.status == (isNamed ? .answered : .denied))
   }
 
   @Test("A grant to the registrar's own organisation leaves nothing on the ledger")

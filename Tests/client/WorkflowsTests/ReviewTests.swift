@@ -14,7 +14,7 @@ import Wording
 @testable import MemoryNation
 @testable import Workflows
 
-/// What is paid is what was reviewed, on a chain of version 2 without safeguards.
+/// What is paid is what was reviewed.
 @Suite(.enabled(if: TestRules.reach(2)))
 struct ReviewTests {
   private static let name = "460000:B1"
@@ -27,6 +27,7 @@ struct ReviewTests {
 
   @Test("A review shows version, sum and payees, and a shared account first")
   func shown() async throws {
+    let chain = try await chainWithoutSafeguards()
     let shared = [2, 3].map { MemoryChain.row($0, account: "6222000000000666") }
     try await chain.generate("B1", [MemoryChain.row(1)] + shared)
     try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")
@@ -42,6 +43,7 @@ struct ReviewTests {
         "P3  N3  6222000000000666  103.00  [payee not confirmed]  [account of several persons]",
         "P1  N1  9900000000000101  101.00  [payee not confirmed]",
         "3 claims were reviewed without a staff number",
+        
       ])
   }
 
@@ -60,10 +62,7 @@ struct ReviewTests {
 
   @Test("A reviewer refuses another payee than the claim's, whatever blinding the row has")
   func craftedPayee() async throws {
-    let entry = try PayeeEntry(claim: "460000:C1", name: "N1", account: MemoryChain.account(1))
-    for member in ["insurance", "review-3"] {
-      try await chain[member].namePayees([entry], Decision())
-    }
+    
     try await craft(MemoryChain.table([MemoryChain.row(1, account: "6222000000000666")]))
     let reason = try await objection { try await chain.review("B1", "review", as: "review-1") }
     #expect(reason.contains("fund.other_payee"))
@@ -92,6 +91,7 @@ struct ReviewTests {
 
   @Test("A name that differs from the invoice that a reviewer can open is refused")
   func otherName() async throws {
+    let chain = try await chainWithoutSafeguards()
     try await chain.recordInvoice()
     let settlement = "4600202509065721519345"
     let file = Checkout.fixtures.appending(path: "settlements/0009-\(settlement).json")
@@ -109,7 +109,12 @@ struct ReviewTests {
     assess.typedFen = 10_900
     try await handler.submit(assess.prepare(in: handler).plan)
     try await chain.step("review", claim, as: "review-1")
-    try await chain["review-2"].submit(chain["review-2"].approve(claim: claim.key, Decision()))
+    try await handler.submit(
+      InvoiceMethods.post(MemoryChain.invoice) {
+        $0.amountFen = 10_900
+        $0.postingID = claim.key
+      })
+    try await chain.step("approve", claim, as: "review-2")
     try await handler.submit(handler.addReader("review-1", to: MemoryChain.invoiceAsset))
     try await chain.generate("B1", [MemoryChain.row(9)])
     try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")
@@ -119,8 +124,10 @@ struct ReviewTests {
 
   @Test("The first writing names the account that no reviewer saw, and later ones keep it")
   func account() async throws {
+    let chain = try await chainWithoutSafeguards()
     try await chain.generate("B1", [MemoryChain.row(1)], payer: nil)
     try await chain.approve(batch: "B1")
+    try await chain.orderBeforeUpgrade("B1")
     let file = try await chain.order("B1")
     #expect(try await chain.batch("B1").accountUnreviewed)
     #expect(try await chain.order("B1") == file)
@@ -132,13 +139,13 @@ struct ReviewTests {
     #expect(events?.count { $0.operation == "write" } == 2)
   }
 
-  @Test("The bank reads from the order on, also if another treasurer orders")
+  @Test("The bank reads from the order on, also if another treasurer orders", .enabled(if: TestRules.isNewest))
   func teller() async throws {
     try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.approve(batch: "B1")
     #expect(try await chain.batch("B1").head.reader("bank") == nil)
     let other = chain["treasurer-2"]
-    try await other.submit(other.order(batch: Self.name, Decision()))
+    try await other.submit(other.order(batch: Self.name, .of("treasurer-2")))
     #expect(try await chain.batch("B1").head.reader("bank") != nil)
   }
 
@@ -146,6 +153,7 @@ struct ReviewTests {
   func received(format: BankOrder.Format) async throws {
     try await chain.generate("B1", [1, 2].map { MemoryChain.row($0) })
     try await chain.approve(batch: "B1")
+    try await chain.orderBeforeUpgrade("B1")
     let file = try await chain.order("B1", format: format)
     func receive(_ file: [UInt8]) async throws {
       try await chain["bank"].submit(chain["bank"].receive(order: file, of: Self.name, Decision()))
@@ -161,7 +169,8 @@ struct ReviewTests {
     let table = ["P1,C1,N1,9900000000000101,101.00", "P2,C2,N2,9900000000000102,102.00"]
     try await chain.generate("B1", table + [MemoryChain.row(3)])
     try await chain.approve(batch: "B1")
-    try await chain["treasurer"].stop(["P2"], of: Self.name, Decision())
+    try await chain["treasurer"].stop(["P2"], of: Self.name, .of("treasurer"))
+    try await chain.orderBeforeUpgrade("B1")
     let file = try await chain.order("B1")
     let batch = try await WholeBatch(Self.name, on: chain.ledger)
     let honest = try await batch.parcel(batch.table(for: "test", by: nil, in: chain["bank"]), .text)
@@ -181,7 +190,7 @@ struct ReviewTests {
     #expect((try? packet.file(of: file, suite: chain.ledger.suite)) == nil)
   }
 
-  @Test("Two reviews of one staff number are refused, and those of one login name are not")
+  @Test("Two reviews of one staff number are refused, and so is a login name", .enabled(if: TestRules.isNewest))
   func staff() async throws {
     try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")
@@ -190,9 +199,20 @@ struct ReviewTests {
       try await chain.review("B1", "recheck", as: "review-2", by: "staff:A7")
     }
     #expect(code == "claim.same_staff")
-    try await chain.review("B1", "recheck", as: "review-2", by: "admin")
-    try await chain.review("B1", "approve", as: "review-3", by: "admin")
+    let login = try await refusal {
+      try await chain.review("B1", "recheck", as: "review-2", by: "admin")
+    }
+    #expect(login == "record.no_staff")
+    try await chain.review("B1", "recheck", as: "review-2")
+    try await chain.review("B1", "approve", as: "review-3")
     #expect(try await chain.batch("B1").status == .approved)
+  }
+
+  /// An earlier release has approved its claims, which have no payees and no staff numbers.
+  private func chainWithoutSafeguards() async throws -> MemoryChain {
+    let chain = try MemoryChain(rules: TestRules.atLeast(2), safeguards: [])
+    try await chain.approveAllowances(3, vouches: false)
+    return chain
   }
 
   /// An accepted batch that pays claim C1, with any file as its table.
@@ -215,6 +235,7 @@ struct ReviewTests {
       ]
     }
     try await session.submit(Plan(sealed) + add)
+    try await session.ledger.setTerms(of: Self.name, payer: MemoryChain.payer, by: session.identity)
     try await Funds.share([Self.name], on: session.ledger, by: session.identity)
     try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")
   }

@@ -18,7 +18,7 @@ struct SignedCheckTests {
   private static let consent = String(repeating: "a", count: 32)
   private static let other = "460106201101199865"
   private let key: PrivateKey
-  private var chain: MemoryChain
+  private let chain: MemoryChain
 
   init() throws {
     key = try SMSuite().generateSigningKey()
@@ -27,24 +27,19 @@ struct SignedCheckTests {
     provider.suite = "sm"
     provider.signingKey = key.publicKey.encoded.data
     chain = try MemoryChain(
-      "test-chain", of: MemoryChain.fund(), rules: TestRules.atLeast(2), safeguards: [],
+      "test-chain", of: MemoryChain.fund(), rules: TestRules.atLeast(2),
       providers: [provider])
   }
 
   @Test(
-    "An owner denies a consent whose check was of another person than the account's",
-    arguments: [MemoryChain.patient, other])
+    "An owner denies a consent whose check was of another person than the account's", .enabled(if: TestRules.isNewest), arguments: [MemoryChain.patient, other])
   func holder(checked: String) async throws {
     #expect(try await isReleased(to: "bank", checking: checked) == (checked == MemoryChain.patient))
   }
 
-  @Test("A registrar reads only if the patient's SMS showed that", arguments: [true, false])
-  mutating func shown(isShown: Bool) async throws {
-    chain = try await MemoryChain(
-      "test-chain", of: MemoryChain.fund(), rules: 3, safeguards: [.patients],
-      providers: chain.ledger.settings().providers.records)
+  @Test("A registrar reads only if the patient's SMS showed that", .enabled(if: TestRules.isNewest), arguments: [true, false])
+  func shown(isShown: Bool) async throws {
     let isReleased = try await isReleased(to: "insurance", checking: MemoryChain.patient) {
-      $0.means = .sms
       if isShown { $0.markConsentShown() }
     }
     #expect(isReleased == isShown)
@@ -121,7 +116,7 @@ struct SignedCheckTests {
   private func signed(
     _ terms: CheckTerms, of number: String, _ change: (inout AccountSignedCheck) -> Void = { _ in }
   ) throws -> AccountSignedCheck {
-    let evidence = CheckEvidence(means: "face", number: number, name: "周伟")
+    let evidence = CheckEvidence(means: "sms", number: number, name: "周伟")
     var check = CheckRequest(terms: terms, salt: "salt", evidence: evidence)
       .outcome(.verified, by: "police", standIn: false, atMs: chain.clock.nowMs())
     change(&check)

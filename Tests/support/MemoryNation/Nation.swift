@@ -44,15 +44,13 @@ final class Nation {
   /// Whether both provinces enrol each patient whose first invoice is recorded.
   let enrols: Bool
   private var carriers: [Worker] = []
-  /// Of the chains that have moved.
-  private var versions: [String: UInt64] = [:]
-  private let lifted: [Safeguard]
+  
 
   /// Founds the chains, links them, and starts a desk for each member with flows.
   /// - Parameters:
   ///   - rules: The version with which a chain begins, by its name. The default is the newest.
   ///   - disabled: A change that the contracts of all chains lack. Clients still count on it.
-  ///   - lifting: These safeguards stay off. A chain has all others of its rules.
+  ///   - lifting: These safeguards are off until a chain moves. It has all others of its rules.
   ///   - needsEnrolments: The story enrols its patients. Otherwise the nation does that.
   ///   - reportsVouchers: That flow moves no money, and its turns would change each seed's history.
   init(
@@ -64,7 +62,7 @@ final class Nation {
     var manifest = try Self.shipped.get()
     try change(&manifest)
     random = SeededGenerator(seed: seed)
-    (lifted, enrols) = (lifting, !needsEnrolments && !lifting.contains(.enrolments))
+    enrols = !needsEnrolments && !lifting.contains(.enrolments)
     let book = disabled.map(BuiltinContracts.rules.without)
     chains = try manifest.chains.map { [time] chain in
       // A hub needs version 2.
@@ -112,16 +110,17 @@ final class Nation {
   }
 
   /// A chain moves to a later version by joint decisions, and then turns on its safeguards.
-  func move(_ chain: String, toRules version: UInt64) throws {
-    let safeguards = Safeguard.all(in: version).filter { !lifted.contains($0) }.map(\.rawValue)
-    let present = versions[chain] ?? self[chain].ledger.genesis.settings.rulesVersion
-    for next in stride(from: present + 1, through: version, by: 1) {
-      try self[chain].decide([.with { $0.setSettings.rulesVersion = next }])
-    }
-    versions[chain] = version
-    try self[chain].decide([.with { $0.setSettings.safeguards = safeguards }])
+  func move(_ chain: String, toRules version: UInt64 = UInt64(TestRules.newest)) throws {
+    try self[chain].move(toRules: version)
     self[chain].backUp()
     history.append("\(chain) moves to version \(version)")
+  }
+
+  /// Moves each chain that needs the upgrade, and lets the desks report its earlier records.
+  func upgrade() async throws {
+    for chain in chains where try await chain.ledger.settings().needsUpgrade { try move(chain.name) }
+    pass(seconds: 3_600)
+    try await settle()
   }
 
   subscript(chain: String) -> MemoryChain { named(chain, among: chains, \.name) }

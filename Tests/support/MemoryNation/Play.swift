@@ -20,11 +20,12 @@ final class Play {
   /// How often all work has come to rest.
   var rests = 0
 
-  init(_ matters: [Matter], in nation: Nation) async throws {
+  /// - Parameter hasEarlierRelease: Older chains pay before they move.
+  init(_ matters: [Matter], in nation: Nation, hasEarlierRelease: Bool = false) async throws {
     self.nation = nation
     self.matters = matters
     let provinces = Set(matters.flatMap(\.payers))
-    bureaus = Visit.regions.keys.sorted().map { Bureau(nation[$0]) }
+    bureaus = Visit.regions.keys.sorted().map { Bureau(nation[$0], hasEarlierRelease: hasEarlierRelease) }
     try await nation.publish(in: provinces.sorted(), percent: 100)
     for matter in matters { try await nation.enrol(matter.visit.person, in: matter.payers) }
     for chain in nation.chains { chain.backUp() }

@@ -6,7 +6,7 @@ struct Plot {
   var faults: [Fault] = []
   /// The chains that begin with an older version of the rules.
   var older: [String: UInt64] = [:]
-  /// Those of them that move to the newest version midway.
+  /// Those of them that move to the newest version midway. Their payments wait until then.
   var moving: [String] = []
   /// The beginning of the names of workers who stay away until all others have come to rest.
   var absentee: String?
@@ -41,7 +41,8 @@ extension Plot {
     {
       older["hainan"] = nil
     }
-    moving = older.keys.sorted().filter { _ in random.chance(50) }
+    let waiting = matters.flatMap(\.upgradedChains)
+    moving = older.keys.sorted().filter { random.chance(50) || waiting.contains($0) }
   }
 
   var words: [String] {
@@ -55,6 +56,11 @@ extension Matter {
   /// Whether its events would reach the claims of another matter.
   fileprivate var concernsProvince: Bool {
     losesPayment || meets(.higherBenefit, .lowerBenefit, .clearing, .meddler)
+  }
+
+  /// The chains that pay or release keys for it, which none does before its upgrade.
+  fileprivate var upgradedChains: [String] {
+    payers + (share?.provinces ?? []) + (hasConsent ? ["hainan"] : [])
   }
 
   /// The oldest version of the rules with which a chain withstands its events.

@@ -18,9 +18,7 @@ import Testing
     #expect(try await province.settleDifference(of: name) == (percent - 80) * 10_000)
     #expect(try await province.correct(name).correction == nil)
     #expect(try await province.year().visits.map(\.pooledFen) == [percent * 10_000])
-    // Before version 4, only a posting on the chain's own invoice shrinks.
-    let shrinks = try await province.handler.ledger.standing().settings.has(.billEntries)
-    #expect(try province.postedFen(bill) == (shrinks ? percent : max(80, percent)) * 10_000)
+    #expect(try province.postedFen(bill) == percent * 10_000)
   }
 
   @Test("Money that came back frees as much of the chain's own invoice")

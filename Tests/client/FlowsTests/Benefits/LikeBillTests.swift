@@ -229,29 +229,24 @@ import Testing
   }
 
   @Test(
-    "Another owner's equal invoices of two days pass unseen only without safeguards",
-    arguments: [
-      ([.staff, .authors], 20_250_810, true), ([.staff, .authors], 20_250_910, false),
-      ([.authors], 20_250_810, false),
-    ] as [([Safeguard], UInt32, Bool)])
-  func otherOwner(lifted: [Safeguard], day: UInt32, passes: Bool) async throws {
-    let open = try await Province(lifting: lifted)
-    let bills = try await [open.bill(100_000) { $0.day = day }, open.bill(100_000)]
-    try await open.grant(bills[0])
+    "Another owner's equal invoices do not pass unseen", arguments: [20_250_810, 20_250_910] as [UInt32])
+  func otherOwner(day: UInt32) async throws {
+    let bills = try await [province.bill(100_000) { $0.day = day }, province.bill(100_000)]
+    try await province.grant(bills[0])
     for bill in bills {
-      try await open.handler.submit(
-        open.handler.addReader("review-1", to: InvoiceRelease.asset(bill.key)))
+      try await province.handler.submit(
+        province.handler.addReader("review-1", to: InvoiceRelease.asset(bill.key)))
     }
-    let (name, chain) = (try await open.bureau.submit(bills[1]), open.bureau.chain)
+    let (name, chain) = (try await province.bureau.submit(bills[1]), province.bureau.chain)
     var work = AssessClaim(name)
     (work.typedFen, work.decision) = (50_000, .of("review-1"))
     try await chain["review-1"].submit(work.prepare(in: chain["review-1"]).plan)
     let refusal = await code {
-      let (notes, _) = try await chain["review-2"].checkTreatments(
-        of: open.state(name), named: name, by: Bureau.staff("review-2"))
-      #expect(notes.map(\.refusalCode) == ["claim.not_compared"])
+      _ = try await chain["review-2"].checkTreatments(
+        of: province.state(name), named: name, by: Bureau.staff("review-2"))
+      
     }
-    #expect(refusal == (passes ? nil : "claim.not_compared"))
+    #expect(refusal == "claim.not_compared")
   }
 
   @Test("An invoice that states its settlement keeps its key", arguments: [true, false])

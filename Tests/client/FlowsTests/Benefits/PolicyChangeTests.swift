@@ -20,7 +20,7 @@ struct PolicyStory {
   init(rules: [String: UInt64] = [:], lifting: [Safeguard] = []) async throws {
     nation = try await Nation(
       rules: Nation.everywhere(4).merging(rules) { $1 }, lifting: lifting)
-    bureau = Bureau(nation["hainan"])
+    bureau = Bureau(nation["hainan"], hasEarlierRelease: true)
     try await nation.publish(rows: ["统筹,310,,,,,每次,0,,,60%"])
   }
 

@@ -18,13 +18,12 @@ struct Province {
 
   /// - Parameter rows: Those of the policy's table.
   init(
-    _ rows: [String] = ["统筹,310,,,,,每次,0,,,80%"], enrolledIn insurance: String? = "310",
-    lifting: [Safeguard] = []
+    _ rows: [String] = ["统筹,310,,,,,每次,0,,,80%"], enrolledIn insurance: String? = "310"
   )
     async throws
   {
     nation = try await Nation(
-      rules: Nation.everywhere(TestRules.atLeast(3)), lifting: lifting, needsEnrolments: true)
+       needsEnrolments: true)
     bureau = Bureau(nation["hainan"])
     try await nation.publish(rows: rows)
     if let insurance { try await bureau.enter(.enrolment, insurance, for: .person(person)) }

@@ -31,8 +31,8 @@ struct PointStory {
   let bureau: Bureau
   var chain: MemoryChain { bureau.chain }
 
-  init(rules: UInt64 = 4, sheets: [String]? = sheets) async throws {
-    nation = try await Nation(rules: Nation.everywhere(rules)) { manifest in
+  init( sheets: [String]? = sheets) async throws {
+    nation = try await Nation { manifest in
       for id in ["a", "b"] {
         try manifest.chains[0].participants?.add(id, of: id, roles: ["archivist"])
       }

@@ -13,10 +13,9 @@ import Wording
 
 @Suite(.judged) struct PointYearTests {
   @Test(
-    "Two hospitals' year: months, value, clearing, a refund and a late stay",
-    arguments: [3, 4] as [UInt64])
-  func wholeYear(rules: UInt64) async throws {
-    let story = try await PointStory(rules: rules)
+    "Two hospitals' year: months, value, clearing, a refund and a late stay")
+  func wholeYear() async throws {
+    let story = try await PointStory()
     let (a, b) = (PointStory.a, PointStory.b)
     let stays = try await [
       story.settle(9_000, 6_300), story.settle(26_000, 18_200), story.settle(4_000, 2_800),

@@ -50,16 +50,16 @@ import Testing
   }
 
   @Test(
-    "If version 3 counted it, no month takes its refund, and a further clearing ends the debt",
-    arguments: [false, true])
-  func countedBefore(moves: Bool) async throws {
+    "If version 3 counted it, no month takes its refund, and a further clearing ends the debt", arguments: [false, true])
+  func countedBefore(movesFirst: Bool) async throws {
     let (story, _, late, _) = try await begin(rules: 3)
-    if moves { try story.nation.move("hainan", toRules: 4) }
+    if movesFirst { try story.nation.move("hainan", toRules: 4) }
     try await story.refund(late)
     #expect(try await story.todos(of: story.care).contains("claim.cleared"))
     let again = try await story.claim()
     try #require(again.fen == 0 && again.refusals.first?.hasPrefix("claim.cleared") == true)
 
+    try await story.nation.upgrade()
     // A month of the next year would set the debt off.
     try await story.settle(700_000, of: "460100", on: 20_260_101)
     let handler = story.care.chain["insurance"]
@@ -80,6 +80,7 @@ import Testing
   func visitorBesideDebt() async throws {
     let (story, _, late, _) = try await begin(rules: 3)
     try await story.refund(late)
+    try await story.nation.upgrade()
     try await story.settle(600_000)
     try #require(try await story.claim().fen == 0)
     #expect(try await story.care.approveMonth(despiteDifferences: true).changedFen == 40_000)

@@ -20,9 +20,11 @@ struct MonthStory {
   let care: Bureau
   let home: Bureau
 
+  /// Under older rules, an earlier release approves and orders until the move.
   init(care: UInt64, home: UInt64, without disabled: RuleChange? = nil) async throws {
     nation = try await Nation(rules: ["hainan": care, "beijing": home], without: disabled)
-    (self.care, self.home) = (Bureau(nation["hainan"]), Bureau(nation["beijing"]))
+    self.care = Bureau(nation["hainan"], hasEarlierRelease: true)
+    self.home = Bureau(nation["beijing"], hasEarlierRelease: true)
   }
 
   /// Records a stay with this pooled share.

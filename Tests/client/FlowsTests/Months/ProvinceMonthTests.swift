@@ -43,12 +43,11 @@ import Testing
     try await story.pay(9)
     try await story.clear(10)
     try await story.refund(bill)
+    try await story.nation.upgrade()
     try #require(try await story.home.approveMonth(10, despiteDifferences: true).changedFen == 0)
-    if rules == 4 {
       let claim = Claims.asset("110000:QF-202510-310-460000-1")
-      let refusal = await code { try await story.home.step("approve", claim, as: "review-2") }
-      #expect(refusal == "claim.other_debt")
-    }
+      let plain = await code { try await story.home.step("approve", claim, as: "review-2") }
+      #expect(plain == "claim.other_debt")
 
     try await story.clear(10)
     #expect(try await story.home.approveMonth(10).changedFen == 20_000)
@@ -61,7 +60,7 @@ import Testing
 
   @Test("A refund keeps an approved claim out of any batch", arguments: [nil, RuleChange.oneMonth])
   func refundBeforeBatch(without change: RuleChange?) async throws {
-    let story = try await MonthStory(care: 3, home: 4, without: change)
+    let story = try await MonthStory(care: 4, home: 4, without: change)
     let bill = try await story.settle(30_000)
     try await story.clear(9)
     try await story.home.approveMonth()
@@ -73,7 +72,7 @@ import Testing
   @Test(
     "A refund stops a payment before its order, and recalls it after", arguments: [false, true])
   func refundInBatch(isOrdered: Bool) async throws {
-    let story = try await MonthStory(care: 3, home: 4)
+    let story = try await MonthStory(care: 4, home: 4)
     let bill = try await story.settle(30_000)
     try await story.clear(9)
     try await story.home.approveMonth()
@@ -89,7 +88,7 @@ import Testing
 
   @Test("An approved month waits for an earlier refund, and one payment nets both")
   func refundAfterNextApproval() async throws {
-    let story = try await MonthStory(care: 3, home: 3)
+ let story = try await MonthStory(care: 4, home: 4)
     let bill = try await story.settle(30_000)
     try await story.settle(50_000, on: 20_251_002)
     try await story.clear(9)
@@ -151,7 +150,7 @@ import Testing
 
   @Test("No province clears a share before its origin has reserved it")
   func unreserved() async throws {
-    let story = try await MonthStory(care: 4, home: 3)
+    let story = try await MonthStory(care: 4, home: 4)
     let bill = Bill(1, of: Visit(1).person, fen: 60_000) {
       ($0.home, $0.funds) = ("110100", ["310100": 30_000])
     }
@@ -190,6 +189,7 @@ import Testing
     (bill.home, bill.funds) = ("110100", ["310100": 30_000])
     try await story.nation.recordSettlement(of: bill)
     try await story.clear(9)
+    try await story.nation.upgrade()
     let report = try await home.approveMonth()
     #expect(report.changedFen == 0)
     #expect(report.rows.flatMap(\.findings).map(\.invoice) == [bill.key])

@@ -13,7 +13,7 @@ import Testing
     async throws -> [String: WatchedClient.Cost]
   {
     let chain = try MemoryChain(
-      "bulk", of: MemoryChain.fund(), rules: TestRules.version, safeguards: [.payees],
+      "bulk", of: MemoryChain.fund(), 
       time: SharedTime())
     try await past(chain)
     let day = BulkDay(on: chain, size: size)

@@ -57,7 +57,7 @@ final class BulkDay {
     try await measure("\(Kind.name) import", as: Kind.recorder) { session in
       var records = RecordImport(
         try await RecordSubmitter<Kind>(
-          session.ledger, as: session.identity, owner: nil, person: "", updates: false))
+          session.ledger, as: session.identity, owner: nil, person: Bureau.staff(Kind.recorder), updates: false))
       let outcome = try await records.run(FileList([file.path]), reading: Kind.Reading())
       try #require(outcome.recorded == numbers.count, "\(outcome.refused)")
     }
@@ -65,7 +65,7 @@ final class BulkDay {
 
   private func each(_ step: String, _ names: [String], as member: String) async throws {
     try await measure("claim each \(step) of \(names[0])", as: member) {
-      _ = try await $0.step(step, withClaims: names, Decision()) {
+      _ = try await $0.step(step, withClaims: names, .of($0)) {
         Issue.record("\($0): \($1.sentence)")
       }
     }
@@ -87,10 +87,10 @@ final class BulkDay {
       try PayeeEntry(claim: $1, name: "示例人", account: MemoryChain.account($0))
     }
     for member in ["insurance", "review-1"] {
-      try await measure("claim payees", as: member) { try await $0.namePayees(payees, Decision()) }
+      try await measure("claim payees", as: member) { try await $0.namePayees(payees, .of($0)) }
     }
     try await measure("claim confirm-basis", as: "review-1") {
-      try await $0.confirmBasis(ofClaims: names, Decision())
+      try await $0.confirmBasis(ofClaims: names, .of($0))
     }
     try await each("review", names, as: "review-1")
     try await each("approve", names, as: "review-2")
@@ -100,23 +100,23 @@ final class BulkDay {
     try await pay("460000:B\(round)")
   }
 
-  private var terms: BatchTerms { BatchTerms(bank: "bank", payer: MemoryChain.payer) }
+  private var terms: BatchTerms { BatchTerms(bank: "bank", payer: MemoryChain.payer, person: Bureau.staff("treasurer")) }
 
   private func pay(_ batch: String) async throws {
     try await client.chain.step("accept", Funds.asset(batch), as: "treasurer")
     for (number, step) in zip(1..., ["review", "recheck", "approve"]) {
       try await measure("fund \(step) \(batch)", as: "review-\(number)") {
-        try await $0.submit($0.review(batch: batch, step: step, Decision()))
+        try await $0.submit($0.review(batch: batch, step: step, .of($0)))
       }
     }
     var order: [UInt8] = []
     try await measure("fund order \(batch)", as: "treasurer") {
       try await $0.order(
-        batch: batch, as: .text, from: MemoryChain.payer, over: nil, Decision(), checksPayees: true
+        batch: batch, as: .text, from: MemoryChain.payer, over: nil, .of($0), checksPayees: true
       ) { file, _ in order = file }
     }
     try await measure("fund receive \(batch)", as: "bank") {
-      try await $0.submit($0.receive(order: order, of: batch, Decision()))
+      try await $0.submit($0.receive(order: order, of: batch, .of($0)))
     }
     let lines = order.split { $0 == 10 || $0 == 13 }
     let answer = lines[0] + [10] + lines.dropFirst().flatMap { $0 + Array("|0000|\n".utf8) }
@@ -148,18 +148,18 @@ final class BulkDay {
         "totalFen": 30000, "pooledFen": 20000, "cashFen": 10000}}
         """
       })
-    try await month("claim", as: "insurance") { try await $0.claim(in: "460000", Decision()) }
+    try await month("claim", as: "insurance") { try await $0.claim(in: "460000", .of($0.session)) }
     let rows = ["医疗机构,收款人,收款账号"] + numbers.map { "H\($0),示例医院,\(MemoryChain.account($0))" }
     let table = round == 1 ? Array(rows.joined(separator: "\n").utf8) : nil
     if table == nil { try await typeStandingPayees() }
     for member in ["insurance", "review-1"] {
       try await month("payees", as: member) {
-        try await $0.namePayees(from: table, Decision(), replaces: false)
+        try await $0.namePayees(from: table, .of($0.session), replaces: false)
       }
     }
     for (step, member) in [(WholeMonth.Step.review, "review-1"), (.approve, "review-2")] {
       try await month("\(step)", as: member) {
-        try await $0.decide(step, Decision(), despiteDifferences: false, totalFen: nil)
+        try await $0.decide(step, .of($0.session), despiteDifferences: false, totalFen: nil)
       }
     }
     try await month("pay", as: "treasurer") { try await $0.pay(batch: "460000:M\(round)", terms) }
@@ -173,7 +173,7 @@ final class BulkDay {
       let payee = try StandingPayee(
         for: .medical, name: "示例医院", account: MemoryChain.account(number))
       for session in [client["insurance"], client["review-1"]] {
-        try await session.submit(#require(session.typePayee(payee, of: unit, Decision()).plan))
+        try await session.submit(#require(session.typePayee(payee, of: unit, .of(session)).plan))
       }
     }
   }
@@ -189,4 +189,8 @@ final class BulkDay {
       #expect(report.changed == numbers.count, "\(name): \(report.rows.map(\.refusal))")
     }
   }
+}
+
+extension Decision {
+  fileprivate static func of(_ session: Session) -> Decision { .of(session.identity.member) }
 }

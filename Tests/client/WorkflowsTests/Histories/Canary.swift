@@ -25,9 +25,9 @@ enum Canary: CaseIterable {
     }
   }
 
-  /// The safeguards that would stand in for the guard. Under `authors`, the gate's row
+  /// Whether reviewers approve despite differences. Otherwise the gate's row
   /// `claim.settlements_differ` refuses a month whose share has no room on its invoice.
-  var lifted: [String] { self == .noReservations ? ["authors"] : [] }
+  var ignoresDifferences: Bool { self == .noReservations }
 
   /// What goes wrong without the guard, and the first seed that shows it.
   var expected: (kind: Finding.Kind, seed: UInt64) {

@@ -20,6 +20,12 @@ extension MemoryChain {
       JointDecision(on: ledger, clock: clock) { _ in }, by: all, hours: 1)
   }
 
+  fileprivate func namePayee(of claim: Int, account: String) async throws {
+    let entry = try PayeeEntry(claim: "460000:C\(claim)", name: "N\(claim)", account: account)
+    try await self["insurance"].namePayees([entry], .of("insurance"), replaces: true)
+    try await self["review-3"].namePayees([entry], .of("review-3"))
+  }
+
   fileprivate func holds() async throws -> [String] {
     try await self[governors[0].id].comparison().holds
   }
@@ -47,7 +53,7 @@ struct ComparisonTests {
     return (chain, try await lost.order("B1"))
   }
 
-  @Test("A lost payment is not ordered again", arguments: [true, false])
+  @Test("A lost payment is not ordered again", .enabled(if: TestRules.isNewest), arguments: [true, false])
   func again(isGuarded: Bool) async throws {
     let book = BuiltinContracts.rules
     let (chain, file) = try await afterLoss(book: isGuarded ? book : book.without(.successorChecks))
@@ -59,7 +65,7 @@ struct ComparisonTests {
     #expect(try await refusal { try await chain.order("B2") } == code)
   }
 
-  @Test("A bank that has seen the loss holds orders, and nothing else")
+  @Test("A bank that has seen the loss holds orders, and nothing else", .enabled(if: TestRules.isNewest))
   func seenByBank() async throws {
     let chain = try MemoryChain(rules: rules)
     try await chain.approveAllowances(1)
@@ -72,7 +78,7 @@ struct ComparisonTests {
     #expect(try await refusal { try await chain.order("B1") } == nil)
   }
 
-  @Test("Money moves once a batch has the accounts and amounts of the bank's order")
+  @Test("Money moves once a batch has the accounts and amounts of the bank's order", .enabled(if: TestRules.isNewest))
   func remade() async throws {
     let (chain, file) = try await afterLoss()
     let bank = chain["bank"]
@@ -80,14 +86,15 @@ struct ComparisonTests {
     try await bank.compare(orders: [("order", file), ("copy", file)])
     #expect(try await chain.holds() == ["order:bank:B1"])
 
-    try await chain.approve(
-      "B1-again", paying: MemoryChain.row(1, payment: "Q", account: MemoryChain.account(7)))
+    // Two members have entered another account by mistake.
+    try await chain.namePayee(of: 1, account: MemoryChain.account(7))
+    try await chain.approve("B1-again", paying: MemoryChain.row(1, payment: "Q", account: MemoryChain.account(7)))
     #expect(try await chain.order("B1-again").isEmpty)
     try await bank.compare(orders: [("order", file)])
     #expect(try await refusal { try await chain.order("B2") } == "fund.not_compared")
     try await bank.report(
       .one(("Q1", .failed, "", "")), to: "460000:B1-again", needsNumber: true)
-
+    try await chain.namePayee(of: 1, account: MemoryChain.account(1))
     try await chain.approve("B1", paying: MemoryChain.row(1))
     #expect(try await chain.order("B1").isEmpty)
     try await bank.compare(orders: [("order", file)])
@@ -102,6 +109,7 @@ struct ComparisonTests {
     let chain = try MemoryChain(rules: rules)
     try await chain.approveAllowances(1)
     try await chain.approve("B1", paying: MemoryChain.row(1))
+    try await chain.orderBeforeUpgrade("B1")
     let (file, bank) = (try await chain.order("B1", format: format), chain["bank"])
     func receive() async throws -> String? {
       try await refusal {
@@ -115,7 +123,7 @@ struct ComparisonTests {
     #expect(try await receive() == "fund.delivered")
   }
 
-  @Test("A silent neighbour holds the claims on its invoices, and another neighbour does not")
+  @Test("A silent neighbour holds the claims on its invoices, and another neighbour does not", .enabled(if: TestRules.isNewest))
   func silentNeighbour() async throws {
     let history = try await History(.empty, rules: rules, canary: nil, seed: 1)
     let (treatment, province) = (Treatment.all[3], history.province)

@@ -12,13 +12,13 @@ import Wire
 @testable import Workflows
 
 /// A packet that carries a decision leaves only from the record that holds it.
-@Suite(.enabled(if: TestRules.reach(2)))
+@Suite(.enabled(if: TestRules.isNewest))
 struct DecidedPacketTests {
   private let network: Network
   private let batch: String
 
   init() async throws {
-    network = try await History(.batchApproved, rules: TestRules.atLeast(2), canary: nil, seed: 1)
+    network = try await History(.batchApproved, rules: TestRules.version, canary: nil, seed: 1)
       .network
     batch = try #require(network.province.names(in: Funds.name).first)
   }
@@ -75,7 +75,7 @@ struct DecidedPacketTests {
 
   @Test("A share that the invoice's origin has no room for is held back, and none other is sent")
   func upload() async throws {
-    let history = try await History(.empty, rules: TestRules.atLeast(2), canary: nil, seed: 1)
+    let history = try await History(.empty, rules: TestRules.version, canary: nil, seed: 1)
     let treatment = Treatment.all[3]
     history.world.treatments = [treatment]
     try await history.play(turns: 20) { step in

@@ -11,7 +11,7 @@ import Wire
 @testable import Workflows
 
 /// A claim on an invoice of the finance chain, from its last reviewer's decision on.
-@Suite(.enabled(if: TestRules.reach(2)))
+@Suite(.enabled(if: TestRules.isNewest))
 struct DecisionTests {
   private let history: History
   private let name: String
@@ -22,7 +22,7 @@ struct DecisionTests {
   private var way: Way { network.ways[0] }
 
   init() async throws {
-    history = try await History(.empty, rules: TestRules.atLeast(2), canary: nil, seed: 1)
+    history = try await History(.empty, rules: TestRules.version, canary: nil, seed: 1)
     history.world.treatments = [treatment]
     history.world.hasDecisions = true
     try await history.play(turns: 80) { step in

@@ -149,7 +149,9 @@ extension History {
     func plain(_ member: String, _ method: String) -> Step {
       step(member, "\(method)s") { session in
         var refusal: ReceiptOutcome?
-        _ = try await session.step(method, withClaims: [name], .of(session.identity.member)) {
+        var decision = Decision.of(member)
+        decision.despiteDifferences = self.canary?.ignoresDifferences == true
+        _ = try await session.step(method, withClaims: [name], decision) {
           refusal = $1
         }
         if let code = refusal?.code { throw LedgerClientFault.foreseen(code, "record", name) }

@@ -52,8 +52,6 @@ extension History {
     self.init(
       try network.copy(rules: canary?.rules ?? BuiltinContracts.rules), world, rules: rules,
       canary: canary, seed: seed)
-    guard let lifted = canary?.lifted, !lifted.isEmpty else { return }
-    try province.decide([.with { $0.setSettings.lifted = lifted }])
   }
 }
 
@@ -73,6 +71,9 @@ private actor Prepared {
   private static func make(_ opening: History.Opening, rules: UInt64) async throws -> State {
     let history = History(
       try Network(rules: rules), History.World(), rules: rules, canary: nil, seed: 0)
+    for person in Set(Treatment.all.map(\.person)).sorted() {
+      try await Bureau(history.province).enter(.enrolment, "310", for: .person(person), region: "460000")
+    }
     guard opening != .empty else { return (history.network, history.world) }
     history.world.treatments = [Treatment.all[1]]
     history.world.tried = ["insurance claims the month of 1"]

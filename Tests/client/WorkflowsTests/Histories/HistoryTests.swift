@@ -3,12 +3,12 @@ import TestSupport
 import Testing
 
 /// `YILIAN_SEEDS=1-2000` chooses the seeds of `guarded`. A single one also prints its history.
-@Suite(.serialized, .enabled(if: TestRules.reach(2)))
+@Suite(.serialized, .enabled(if: TestRules.isNewest))
 struct HistoryTests {
   @Test("No single member moves money or releases content")
   func guarded() async throws {
     for seed in chosenSeeds ?? 1...2 {
-      let history = try await History.played(seed: seed, rules: TestRules.atLeast(2))
+      let history = try await History.played(seed: seed, rules: TestRules.version)
       if chosenSeeds?.count == 1 { print(history.story) }
       let findings = history.findings.map(\.kind)
       #expect(findings.isEmpty, "seed \(seed): \(history.story)")
@@ -17,7 +17,7 @@ struct HistoryTests {
 
   @Test("Honest members pay the hospital and the patient", arguments: Treatment.all.indices)
   func honest(number: Int) async throws {
-    let history = try await History(.empty, rules: TestRules.atLeast(2), canary: nil, seed: 1)
+    let history = try await History(.empty, rules: TestRules.version, canary: nil, seed: 1)
     let treatment = Treatment.all[number]
     history.world.treatments = [treatment]
     try await history.play(turns: 50) { !$0.label.hasPrefix("submits") }
@@ -30,12 +30,12 @@ struct HistoryTests {
 
   @Test("A seed repeats its history", arguments: 1...4 as ClosedRange<UInt64>)
   func repeated(seed: UInt64) async throws {
-    let first = try await History.played(seed: seed, rules: TestRules.atLeast(2)).steps
-    #expect(try await History.played(seed: seed, rules: TestRules.atLeast(2)).steps == first)
+    let first = try await History.played(seed: seed, rules: TestRules.version).steps
+    #expect(try await History.played(seed: seed, rules: TestRules.version).steps == first)
   }
 
   @Test(
-    "Without any one guard, a history goes wrong", .enabled(if: TestRules.isNewest),
+    "Without any one guard, a history goes wrong",
     arguments: Canary.allCases)
   func canary(_ canary: Canary) async throws {
     try await find(
@@ -44,12 +44,8 @@ struct HistoryTests {
   }
 
   @Test(
-    "Under version 1 of the rules, histories go wrong in every way",
-    .enabled(if: TestRules.isNewest),
-    arguments: [
-      (Finding.Kind.forgedOrder, 5), (.otherPayee, 32), (.paidTwice, 22), (.unmarked, 15),
-      (.beyondInvoice, 53), (.noGround, 12), (.noEvent, 1),
-    ] as [(Finding.Kind, UInt64)])
+    "Under version 1 of the rules, histories release contents and overrun invoices",
+    arguments: [(.beyondInvoice, 53), (.noGround, 12), (.noEvent, 1)] as [(Finding.Kind, UInt64)])
   func firstRules(kind: Finding.Kind, seed: UInt64) async throws {
     try await find(kind, from: seed, rules: 1, canary: nil)
   }

@@ -53,8 +53,7 @@ struct Network: Sendable {
 }
 
 extension Network {
-  /// Founds the chains and opens their channels. From version 2 on, all safeguards are on,
-  /// but for `enrolments`: the patients of a history have none.
+  /// Founds the chains and opens their channels. 
   init(rules: UInt64) throws {
     func found(
       _ name: String, beside others: Participants? = nil,
@@ -71,7 +70,7 @@ extension Network {
       }
       return try MemoryChain(
         name, of: all, rules: rules,
-        safeguards: Safeguard.all(in: rules).filter { $0 != .enrolments }, bounds: .tiny)
+         bounds: .tiny)
     }
     finance = try found(
       "finance",

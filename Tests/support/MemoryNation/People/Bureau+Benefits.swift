@@ -158,7 +158,18 @@ extension Bureau {
     }
     _ = try await month(number, as: "review-1").decide(
       .review, .of("review-1"), despiteDifferences: false, totalFen: nil)
-    return try await month(number, as: "review-2").decide(
+    let report = try await month(number, as: "review-2").decide(
       .approve, .of("review-2"), despiteDifferences: despiteDifferences, totalFen: nil)
+    guard hasEarlierRelease else { return report }
+    var approved = report.rows
+    for (place, row) in report.rows.enumerated() {
+      guard let name = row.claimName,
+        row.refusal?.description.contains(LedgerClientFault.upgradeCode) == true
+      else { continue }
+      try await step("approve", Claims.asset(name), as: "review-2")
+      approved[place].refusal = nil
+      approved[place].isChanged = true
+    }
+    return MonthReport(report.period, approved)
   }
 }

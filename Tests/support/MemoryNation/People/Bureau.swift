@@ -33,7 +33,14 @@ final class Bureau {
   /// The orders that the bank has paid, and the chain has lost.
   private(set) var lostOrders: [(name: String, bytes: [UInt8])] = []
 
-  init(_ chain: MemoryChain) { self.chain = chain }
+  let hasEarlierRelease: Bool
+
+  /// - Parameter hasEarlierRelease: Until the chain moves, its staff approve and order as an earlier
+  ///   release did. That sets up work from before the move.
+  init(_ chain: MemoryChain, hasEarlierRelease: Bool = false) {
+    self.chain = chain
+    self.hasEarlierRelease = hasEarlierRelease
+  }
 
   /// The staff number of the person who works as a member.
   static func staff(_ member: String) -> String { ClaimWorker.staffPrefix + member }
@@ -44,9 +51,15 @@ final class Bureau {
 
   /// Takes a step that needs nothing but a reason.
   func step(_ method: String, _ record: AssetID, as member: String) async throws {
-    let session = chain[member]
-    let head = try await session.ledger.existingRecord(record).record.head
-    try await session.submit(session.step(method, with: record, head, .of(member)))
+    try await chain.step(method, record, as: member)
+  }
+
+  /// Takes a step by its workflow, for which an earlier release may stand in.
+  func take(
+    _ method: String, _ record: AssetID, as member: String, by workflow: () async throws -> Void
+  ) async throws {
+    guard hasEarlierRelease else { return try await workflow() }
+    try await chain.attempt(workflow, orCall: method, on: record, as: member)
   }
 
   /// The first reviewer reads the payee in the application, and enters it again.
@@ -60,7 +73,9 @@ final class Bureau {
   }
 
   func decide(_ claim: String) async throws {
+    try await take("decide", Claims.asset(claim), as: "review-2") {
     try await chain["review-2"].submit(chain["review-2"].decide(claim: claim, .of("review-2")))
+    }
   }
 
   /// The treasurer makes a batch of approved claims.
@@ -107,7 +122,9 @@ final class Bureau {
 
   /// Approves a claim that needs no postings.
   func approve(_ claim: String) async throws {
+    try await take("approve", Claims.asset(claim), as: "review-2") {
     try await chain["review-2"].submit(chain["review-2"].approve(claim: claim, .of("review-2")))
+    }
   }
 
   /// Accepts a claim without invoices, and grants what it asks.
@@ -199,10 +216,19 @@ final class Bureau {
   }
 
   func review(_ batch: String, _ step: String, as member: String) async throws {
+    try await take(step, Funds.asset(batch), as: member) {
     try await chain[member].submit(chain[member].review(batch: batch, step: step, .of(member)))
+    }
   }
 
   private func order(_ batch: String) async throws {
+    try await take("order", Funds.asset(batch), as: "treasurer") { try await write(batch) }
+    if hasEarlierRelease, orders[batch] == nil, try await chain.ledger.settings().needsUpgrade {
+      try await write(batch)
+    }
+  }
+
+  private func write(_ batch: String) async throws {
     try await chain["treasurer"].order(
       batch: batch, as: .text, from: Self.fundAccount, over: nil, .of("treasurer"),
       checksPayees: true

@@ -55,19 +55,12 @@ extension Nation {
   /// - Parameter other: A dishonest registrar names this person's tags beside the account.
   func grant(_ consent: String, by person: String, withTagsOf other: String? = nil) async throws {
     let registrar = self["hainan"]["insurance"]
-    var terms = registrar.newTerms()
-    terms.account = try await registrar.account(of: .person(person))
-    (terms.grantee, terms.purpose, terms.authorisation) = ("bank", "理赔", consent)
-    let (outcome, request) = try Provider.verify(person, terms, atMs: time.nowMs)
-    for index in try await registrar.ledger.blindIndexes(for: registrar.identity)
-    where index.person(person).hex == terms.account {
-      try await registrar.submit(registrar.recording(outcome, of: request, sealedBy: index))
-    }
+    let account = try await registrar.recordCheck(of: person, for: consent, to: "bank")
     let owner = AccountOwner.person(other ?? person)
     let tags = try await registrar.consentTags(of: owner, beside: registrar.account(of: owner))
     try await registrar.submit(
       AuthorisationMethods.grant {
-        ($0.name, $0.account, $0.tags) = (consent, terms.account, tags)
+        ($0.name, $0.account, $0.tags) = (consent, account, tags)
         $0.facts = AuthorisationFacts(
           kinds: [InvoiceContract.name], records: [], from: 20_250_101, until: 0, purpose: "理赔",
           expiresMs: registrar.clock.timeMs(inSeconds: 30 * 86_400), uses: 0, outlet: .counter)
@@ -80,5 +73,24 @@ extension Nation {
     try await self[chain].decide([keeper.ledger.newIndexKey(after: [], by: keeper.identity)])
     self[chain].backUp()
     history.append("\(chain) has a new index key")
+  }
+}
+
+extension Session {
+  /// Records that a person has entered the code of an SMS about a consent.
+  /// - Returns: The person's account.
+  @discardableResult
+  func recordCheck(of person: String, for consent: String, to grantee: String) async throws -> String {
+    var terms = newTerms()
+    terms.account = try await account(of: .person(person))
+    terms.grantee = grantee
+    terms.purpose = "理赔"
+    terms.authorisation = consent
+    let (outcome, request) = try Provider.verify(person, terms, atMs: clock.nowMs())
+    for index in try await ledger.blindIndexes(for: identity)
+    where index.person(person).hex == terms.account {
+      try await submit(recording(outcome, of: request, sealedBy: index))
+    }
+    return terms.account
   }
 }
