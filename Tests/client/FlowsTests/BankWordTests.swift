@@ -108,7 +108,7 @@ import Testing
     try await office.bureau.step("review", Claims.asset(name), as: "review-1")
     try await office.bureau.approve(name)
     try await office.nation.upgrade()
-    
+
     #expect(await code { _ = try await office.approve(visit.reissued) } == "claim.bank_word")
     #expect(words(in: office).isEmpty)
   }

@@ -35,7 +35,6 @@ private struct GateStory {
   let nation: Nation
   let bureau: Bureau
   let cause: String
-  
 
   init(_ cause: String) async throws {
     let rules = Self.olderRules[cause] ?? TestRules.version
@@ -51,7 +50,8 @@ private struct GateStory {
       }
     }
     let isAtHome = ["claim.other_sum", "claim.debt_unclaimed"].contains(cause)
-    bureau = Bureau(nation[isAtHome ? "beijing" : "hainan"], hasEarlierRelease: cause == "claim.never_paid")
+    bureau = Bureau(
+      nation[isAtHome ? "beijing" : "hainan"], hasEarlierRelease: cause == "claim.never_paid")
     self.cause = cause
   }
 
@@ -59,7 +59,8 @@ private struct GateStory {
     switch cause {
     case "chain.upgrade_needed":
       try await settle(1)
-      try await trial(claimMonth(), says: "yilian chain upgrade").expect(first: .silent, last: .refuses)
+      try await trial(claimMonth(), says: "yilian chain upgrade").expect(
+        first: .silent, last: .refuses)
     case "claim.exceeds_unfunded":
       var bill = try await record(1)
       let name = try await assess(bill) {
@@ -109,7 +110,7 @@ private struct GateStory {
       let owner = AccountOwner.person(Visit(1).person)
       let number = try await bureau.enter(.aid, "低保", for: owner, confirms: false)
       let name = try await assess(record(1))
-      
+
       try await trial(name).expect(first: .refuses, last: .refuses, completion: .refuses)
       try await bureau.confirm((.aid, number), of: owner)
       try await nation.settle()

@@ -26,7 +26,9 @@ import Wire
   func papers(lifted: Int) async throws {
     let nation = try await prepare(
       Nation(lifting: lifted == 1 ? [.patients] : []))
-    let (claim, bureau) = (try await nation.apply(visit), Bureau(nation["beijing"], hasEarlierRelease: true))
+    let (claim, bureau) = (
+      try await nation.apply(visit), Bureau(nation["beijing"], hasEarlierRelease: true)
+    )
     try await bureau.review(claim)
     try await bureau.decide(claim)
     try await nation.settle()

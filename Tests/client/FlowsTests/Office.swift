@@ -16,7 +16,9 @@ struct Office {
   private let province: String
 
   /// - Parameter rules: Under older ones, an earlier release approves and orders until the move.
-  init(approving visit: Visit? = nil, in province: String = "hainan", rules: UInt64 = TestRules.version)
+  init(
+    approving visit: Visit? = nil, in province: String = "hainan", rules: UInt64 = TestRules.version
+  )
     async throws
   {
     nation = try await Nation(rules: Nation.everywhere(rules))

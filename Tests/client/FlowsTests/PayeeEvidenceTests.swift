@@ -4,6 +4,7 @@ import Documents
 import Foundation
 import LedgerClient
 import LedgerModel
+import TestSupport
 import Testing
 
 @testable import MemoryNation

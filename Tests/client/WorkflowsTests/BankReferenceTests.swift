@@ -31,7 +31,9 @@ import Testing
       Array("\(head)\n000001|\(MemoryChain.account(1))|N1|101.00||F|\n".utf8), name: "answer")
   }
 
-  private func generateTwin(of claim: Int, from payer: String = MemoryChain.payer, on chain: MemoryChain)
+  private func generateTwin(
+    of claim: Int, from payer: String = MemoryChain.payer, on chain: MemoryChain
+  )
     async throws -> String
   {
     let row = MemoryChain.row(claim).replacing(",C", with: ",460000:C")

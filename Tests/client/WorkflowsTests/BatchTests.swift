@@ -45,7 +45,9 @@ import Workflows
     #expect(try await state().stopped.count == 2)
   }
 
-  @Test("The order alone lets the bank read, so that its file can answer", .enabled(if: TestRules.isNewest))
+  @Test(
+    "The order alone lets the bank read, so that its file can answer",
+    .enabled(if: TestRules.isNewest))
   func orderWithoutFile() async throws {
     try await approve()
     let treasurer = chain["treasurer"]
@@ -55,7 +57,9 @@ import Workflows
     #expect(try await state().paid == FundTally(count: 2, fen: 20_300))
   }
 
-  @Test("Another treasurer than the owner orders, because the bank holds the table in custody", .enabled(if: TestRules.isNewest))
+  @Test(
+    "Another treasurer than the owner orders, because the bank holds the table in custody",
+    .enabled(if: TestRules.isNewest))
   func orderByAnother() async throws {
     try await approve()
     let other = chain["treasurer-2"]
@@ -83,7 +87,9 @@ import Workflows
     #expect(try await refusal { _ = try await order() } == "record.wrong_status")
   }
 
-  @Test("A payee who was suspended after the reviews stops the order, until two people insist", .enabled(if: TestRules.isNewest))
+  @Test(
+    "A payee who was suspended after the reviews stops the order, until two people insist",
+    .enabled(if: TestRules.isNewest))
   func suspendedPayee() async throws {
     try await approve()
     let changes: [AccountChange] = [

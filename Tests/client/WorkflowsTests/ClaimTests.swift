@@ -50,7 +50,9 @@ import Workflows
     #expect(objection?.kind == .usage)
   }
 
-  @Test("Approving posts the grant on the invoice in the same transaction, and only once", .enabled(if: TestRules.isNewest))
+  @Test(
+    "Approving posts the grant on the invoice in the same transaction, and only once",
+    .enabled(if: TestRules.isNewest))
   func approval() async throws {
     try await review(grantingFen: 5_000)
     let reviewer = chain["review-2"]
@@ -62,11 +64,14 @@ import Workflows
     #expect(try await chain.invoiceState().postedFen == 5_000)
   }
 
-  @Test("A reviewer who may not post approves only after the posting", .enabled(if: TestRules.isNewest))
+  @Test(
+    "A reviewer who may not post approves only after the posting", .enabled(if: TestRules.isNewest))
   func postingFirst() async throws {
     try await review(grantingFen: 5_000)
     let (handler, reviewer) = (chain["insurance"], chain["review-3"])
-    let approve = { _ = try await reviewer.submit(reviewer.approve(claim: Self.name, .of("review-3"))) }
+    let approve = {
+      _ = try await reviewer.submit(reviewer.approve(claim: Self.name, .of("review-3")))
+    }
     #expect(try await refusal(of: approve) == "claim.not_posted")
     for wasLeft in [true, false] {
       let posted = try await handler.post(claim: Self.name, over: nil) { plan, _ in

@@ -2,6 +2,7 @@ import BuiltinContracts
 import Clocks
 import LedgerClient
 import LedgerModel
+import TestSupport
 import Testing
 import Wording
 import Workflows

@@ -68,7 +68,8 @@ struct CorrectionTests {
   }
 
   /// Batch B1 with the payment P1 of claim C1, as the bank answered it.
-  private func answered(_ status: FundPaymentState.Status, rules: UInt64 = TestRules.version) async throws
+  private func answered(_ status: FundPaymentState.Status, rules: UInt64 = TestRules.version)
+    async throws
     -> MemoryChain
   {
     let chain = try MemoryChain(rules: rules)
@@ -100,7 +101,8 @@ struct CorrectionTests {
     _ status: FundPaymentState.Status, as member: String = "bank", on chain: MemoryChain
   ) async throws {
     let session = chain[member]
-    try await session.submit(session.correct(("P1", status, "E2", ""), in: "460000:B1", .of(member)))
+    try await session.submit(
+      session.correct(("P1", status, "E2", ""), in: "460000:B1", .of(member)))
   }
 
   private func findings(on chain: MemoryChain) async throws -> [String] {

@@ -39,7 +39,8 @@ extension MemoryChain {
   {
     let session = self[member]
     try await session.submit(
-      session.review(batch: "460000:\(batch)", step: step, Decision(by: person ?? Bureau.staff(member))))
+      session.review(
+        batch: "460000:\(batch)", step: step, Decision(by: person ?? Bureau.staff(member))))
   }
 
   /// On a chain that needs the upgrade, an earlier release takes the last review.

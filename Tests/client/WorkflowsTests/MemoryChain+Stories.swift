@@ -45,7 +45,8 @@ extension MemoryChain {
   func record<Kind: RecordDomain>(_ kind: Kind.Type, in file: URL, count: Int) async throws {
     var records = RecordImport(
       try await RecordSubmitter<Kind>(
-        ledger, as: self[Kind.recorder].identity, owner: nil, person: Bureau.staff(Kind.recorder), updates: false))
+        ledger, as: self[Kind.recorder].identity, owner: nil, person: Bureau.staff(Kind.recorder),
+        updates: false))
     let outcome = try await records.run(FileList([file.path]), reading: Kind.Reading())
     try #require(outcome.recorded == count, "\(outcome.refused)")
   }
@@ -66,7 +67,9 @@ extension MemoryChain {
     let names = (1...count).map { "460000:C\($0)" }
     let needsStaff = try await ledger.settings().safeguards.contains(.staff)
     func take(_ step: String, as member: String) async throws {
-      _ = try await self[member].step(step, withClaims: names, needsStaff ? .of(member) : Decision()) {
+      _ = try await self[member].step(
+        step, withClaims: names, needsStaff ? .of(member) : Decision()
+      ) {
         Issue.record("\($0): \($1.sentence)")
       }
     }

@@ -33,8 +33,12 @@ struct MonthApprovalTests {
     #expect(try await refusals(of: "review", by: history.network["review-1"]) == 0)
     try history.province.move()
 
-    await #expect(throws: Objection.self) { try await reviewer.approve(claim: name, .of("review-2")) }
-    await #expect(throws: Objection.self) { try await reviewer.decide(claim: name, .of("review-2")) }
+    await #expect(throws: Objection.self) {
+      try await reviewer.approve(claim: name, .of("review-2"))
+    }
+    await #expect(throws: Objection.self) {
+      try await reviewer.decide(claim: name, .of("review-2"))
+    }
     #expect(try await refusals(of: "approve", by: reviewer) == 1)
     try await handler.submit(
       handler.upload(settlement: treatment.settlement, revokes: false, over: History.toFinance))

@@ -89,13 +89,15 @@ import Workflows
     try await settle(pooled: 15_000, on: chain)
     let (settler, reviewer, name) = (chain["insurance"], chain["review-1"], "460100:\(Self.number)")
 
-    try await settler.submit(settler.decide(.accept, settlement: name, invoice: nil, .of("insurance")))
+    try await settler.submit(
+      settler.decide(.accept, settlement: name, invoice: nil, .of("insurance")))
     let other = try await refusal {
       try await reviewer.submit(
         reviewer.confirm(.release, settlement: name, invoice: nil, .of("review-1")))
     }
     #expect(other == "settlement.not_proposed")
-    try await reviewer.submit(reviewer.confirm(.accept, settlement: name, invoice: nil, .of("review-1")))
+    try await reviewer.submit(
+      reviewer.confirm(.accept, settlement: name, invoice: nil, .of("review-1")))
 
     #expect(try await claimable(chain) == 15_000)
     #expect(try await check(chain).findings.contains { "\($0.words)".contains("accepted") })

@@ -195,7 +195,8 @@ struct PersonTests {
     }
     try await step("accept", Funds.asset(name), treasurer, by: nil)
     for (number, step) in zip(1..., ["review", "recheck", "approve"]) {
-      try await self.step(step, Funds.asset(name), chain["review-\(number)"], by: "staff:R\(number)")
+      try await self.step(
+        step, Funds.asset(name), chain["review-\(number)"], by: "staff:R\(number)")
     }
     try await step("order", Funds.asset(name), treasurer, by: Self.first)
     var paid = FundResult()

@@ -9,9 +9,9 @@ import TestSupport
 import Testing
 import Wire
 import Wording
-import Workflows
 
 @testable import MemoryNation
+@testable import Workflows
 
 /// The persons that an update names.
 @Suite(.enabled(if: TestRules.reach(2)))
@@ -107,7 +107,8 @@ struct SafeguardedConsentTests {
     "An owner answers for another organisation's registrar only if it names it",
     .enabled(if: TestRules.isNewest), arguments: [false, true])
   func registrars(isNamed: Bool) async throws {
-    let chain = try MemoryChain("test-chain", of: MemoryChain.fund(), providers: [Provider.record()])
+    let chain = try MemoryChain(
+      "test-chain", of: MemoryChain.fund(), providers: [Provider.record()])
     let registrar = chain["insurance"]
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).jsonl")
     defer { try? FileManager.default.removeItem(at: file) }
@@ -122,7 +123,8 @@ struct SafeguardedConsentTests {
     records.readsNamedFiles = true
     let outcome = try await records.run(FileList([file.path]), reading: Archives.Reading())
     try #require(outcome.recorded == 1, "\(outcome.refused)")
-    let account = try await registrar.recordCheck(of: MemoryChain.patient, for: Self.number, to: "bank")
+    let account = try await registrar.recordCheck(
+      of: MemoryChain.patient, for: Self.number, to: "bank")
     try await registrar.submit(
       AuthorisationMethods.grant {
         $0.name = Self.number

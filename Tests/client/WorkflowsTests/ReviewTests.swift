@@ -43,7 +43,7 @@ struct ReviewTests {
         "P3  N3  6222000000000666  103.00  [payee not confirmed]  [account of several persons]",
         "P1  N1  9900000000000101  101.00  [payee not confirmed]",
         "3 claims were reviewed without a staff number",
-        
+
       ])
   }
 
@@ -62,7 +62,7 @@ struct ReviewTests {
 
   @Test("A reviewer refuses another payee than the claim's, whatever blinding the row has")
   func craftedPayee() async throws {
-    
+
     try await craft(MemoryChain.table([MemoryChain.row(1, account: "6222000000000666")]))
     let reason = try await objection { try await chain.review("B1", "review", as: "review-1") }
     #expect(reason.contains("fund.other_payee"))
@@ -110,7 +110,9 @@ struct ReviewTests {
     try await handler.submit(assess.prepare(in: handler).plan)
     try await chain.step("review", claim, as: "review-1")
     try await handler.submit(
-      InvoiceMethods.post(MemoryChain.invoice) {
+      InvoiceMethods.post {
+        $0.code = MemoryChain.invoice.code
+        $0.number = MemoryChain.invoice.number
         $0.amountFen = 10_900
         $0.postingID = claim.key
       })
@@ -139,7 +141,9 @@ struct ReviewTests {
     #expect(events?.count { $0.operation == "write" } == 2)
   }
 
-  @Test("The bank reads from the order on, also if another treasurer orders", .enabled(if: TestRules.isNewest))
+  @Test(
+    "The bank reads from the order on, also if another treasurer orders",
+    .enabled(if: TestRules.isNewest))
   func teller() async throws {
     try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.approve(batch: "B1")
@@ -190,7 +194,9 @@ struct ReviewTests {
     #expect((try? packet.file(of: file, suite: chain.ledger.suite)) == nil)
   }
 
-  @Test("Two reviews of one staff number are refused, and so is a login name", .enabled(if: TestRules.isNewest))
+  @Test(
+    "Two reviews of one staff number are refused, and so is a login name",
+    .enabled(if: TestRules.isNewest))
   func staff() async throws {
     try await chain.generate("B1", [MemoryChain.row(1)])
     try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")

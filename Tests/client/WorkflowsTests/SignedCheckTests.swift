@@ -32,12 +32,15 @@ struct SignedCheckTests {
   }
 
   @Test(
-    "An owner denies a consent whose check was of another person than the account's", .enabled(if: TestRules.isNewest), arguments: [MemoryChain.patient, other])
+    "An owner denies a consent whose check was of another person than the account's",
+    .enabled(if: TestRules.isNewest), arguments: [MemoryChain.patient, other])
   func holder(checked: String) async throws {
     #expect(try await isReleased(to: "bank", checking: checked) == (checked == MemoryChain.patient))
   }
 
-  @Test("A registrar reads only if the patient's SMS showed that", .enabled(if: TestRules.isNewest), arguments: [true, false])
+  @Test(
+    "A registrar reads only if the patient's SMS showed that", .enabled(if: TestRules.isNewest),
+    arguments: [true, false])
   func shown(isShown: Bool) async throws {
     let isReleased = try await isReleased(to: "insurance", checking: MemoryChain.patient) {
       if isShown { $0.markConsentShown() }

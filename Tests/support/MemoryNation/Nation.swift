@@ -44,7 +44,6 @@ final class Nation {
   /// Whether both provinces enrol each patient whose first invoice is recorded.
   let enrols: Bool
   private var carriers: [Worker] = []
-  
 
   /// Founds the chains, links them, and starts a desk for each member with flows.
   /// - Parameters:
@@ -118,7 +117,9 @@ final class Nation {
 
   /// Moves each chain that needs the upgrade, and lets the desks report its earlier records.
   func upgrade() async throws {
-    for chain in chains where try await chain.ledger.settings().needsUpgrade { try move(chain.name) }
+    for chain in chains where try await chain.ledger.settings().needsUpgrade {
+      try move(chain.name)
+    }
     pass(seconds: 3_600)
     try await settle()
   }

@@ -25,7 +25,9 @@ final class Play {
     self.nation = nation
     self.matters = matters
     let provinces = Set(matters.flatMap(\.payers))
-    bureaus = Visit.regions.keys.sorted().map { Bureau(nation[$0], hasEarlierRelease: hasEarlierRelease) }
+    bureaus = Visit.regions.keys.sorted().map {
+      Bureau(nation[$0], hasEarlierRelease: hasEarlierRelease)
+    }
     try await nation.publish(in: provinces.sorted(), percent: 100)
     for matter in matters { try await nation.enrol(matter.visit.person, in: matter.payers) }
     for chain in nation.chains { chain.backUp() }

@@ -229,7 +229,8 @@ import Testing
   }
 
   @Test(
-    "Another owner's equal invoices do not pass unseen", arguments: [20_250_810, 20_250_910] as [UInt32])
+    "Another owner's equal invoices do not pass unseen",
+    arguments: [20_250_810, 20_250_910] as [UInt32])
   func otherOwner(day: UInt32) async throws {
     let bills = try await [province.bill(100_000) { $0.day = day }, province.bill(100_000)]
     try await province.grant(bills[0])
@@ -244,7 +245,7 @@ import Testing
     let refusal = await code {
       _ = try await chain["review-2"].checkTreatments(
         of: province.state(name), named: name, by: Bureau.staff("review-2"))
-      
+
     }
     #expect(refusal == "claim.not_compared")
   }

@@ -23,7 +23,7 @@ struct Province {
     async throws
   {
     nation = try await Nation(
-       needsEnrolments: true)
+      needsEnrolments: true)
     bureau = Bureau(nation["hainan"])
     try await nation.publish(rows: rows)
     if let insurance { try await bureau.enter(.enrolment, insurance, for: .person(person)) }

@@ -31,7 +31,7 @@ struct PointStory {
   let bureau: Bureau
   var chain: MemoryChain { bureau.chain }
 
-  init( sheets: [String]? = sheets) async throws {
+  init(sheets: [String]? = sheets) async throws {
     nation = try await Nation { manifest in
       for id in ["a", "b"] {
         try manifest.chains[0].participants?.add(id, of: id, roles: ["archivist"])

@@ -50,7 +50,8 @@ import Testing
   }
 
   @Test(
-    "If version 3 counted it, no month takes its refund, and a further clearing ends the debt", arguments: [false, true])
+    "If version 3 counted it, no month takes its refund, and a further clearing ends the debt",
+    arguments: [false, true])
   func countedBefore(movesFirst: Bool) async throws {
     let (story, _, late, _) = try await begin(rules: 3)
     if movesFirst { try story.nation.move("hainan", toRules: 4) }

@@ -45,9 +45,9 @@ import Testing
     try await story.refund(bill)
     try await story.nation.upgrade()
     try #require(try await story.home.approveMonth(10, despiteDifferences: true).changedFen == 0)
-      let claim = Claims.asset("110000:QF-202510-310-460000-1")
-      let plain = await code { try await story.home.step("approve", claim, as: "review-2") }
-      #expect(plain == "claim.other_debt")
+    let claim = Claims.asset("110000:QF-202510-310-460000-1")
+    let plain = await code { try await story.home.step("approve", claim, as: "review-2") }
+    #expect(plain == "claim.other_debt")
 
     try await story.clear(10)
     #expect(try await story.home.approveMonth(10).changedFen == 20_000)
@@ -88,7 +88,7 @@ import Testing
 
   @Test("An approved month waits for an earlier refund, and one payment nets both")
   func refundAfterNextApproval() async throws {
- let story = try await MonthStory(care: 4, home: 4)
+    let story = try await MonthStory(care: 4, home: 4)
     let bill = try await story.settle(30_000)
     try await story.settle(50_000, on: 20_251_002)
     try await story.clear(9)

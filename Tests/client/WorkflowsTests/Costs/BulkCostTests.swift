@@ -13,7 +13,7 @@ import Testing
     async throws -> [String: WatchedClient.Cost]
   {
     let chain = try MemoryChain(
-      "bulk", of: MemoryChain.fund(), 
+      "bulk", of: MemoryChain.fund(),
       time: SharedTime())
     try await past(chain)
     let day = BulkDay(on: chain, size: size)

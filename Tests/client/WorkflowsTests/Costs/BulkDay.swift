@@ -57,7 +57,8 @@ final class BulkDay {
     try await measure("\(Kind.name) import", as: Kind.recorder) { session in
       var records = RecordImport(
         try await RecordSubmitter<Kind>(
-          session.ledger, as: session.identity, owner: nil, person: Bureau.staff(Kind.recorder), updates: false))
+          session.ledger, as: session.identity, owner: nil, person: Bureau.staff(Kind.recorder),
+          updates: false))
       let outcome = try await records.run(FileList([file.path]), reading: Kind.Reading())
       try #require(outcome.recorded == numbers.count, "\(outcome.refused)")
     }
@@ -100,7 +101,9 @@ final class BulkDay {
     try await pay("460000:B\(round)")
   }
 
-  private var terms: BatchTerms { BatchTerms(bank: "bank", payer: MemoryChain.payer, person: Bureau.staff("treasurer")) }
+  private var terms: BatchTerms {
+    BatchTerms(bank: "bank", payer: MemoryChain.payer, person: Bureau.staff("treasurer"))
+  }
 
   private func pay(_ batch: String) async throws {
     try await client.chain.step("accept", Funds.asset(batch), as: "treasurer")

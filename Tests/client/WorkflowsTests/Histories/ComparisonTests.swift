@@ -53,7 +53,9 @@ struct ComparisonTests {
     return (chain, try await lost.order("B1"))
   }
 
-  @Test("A lost payment is not ordered again", .enabled(if: TestRules.isNewest), arguments: [true, false])
+  @Test(
+    "A lost payment is not ordered again", .enabled(if: TestRules.isNewest),
+    arguments: [true, false])
   func again(isGuarded: Bool) async throws {
     let book = BuiltinContracts.rules
     let (chain, file) = try await afterLoss(book: isGuarded ? book : book.without(.successorChecks))
@@ -65,7 +67,9 @@ struct ComparisonTests {
     #expect(try await refusal { try await chain.order("B2") } == code)
   }
 
-  @Test("A bank that has seen the loss holds orders, and nothing else", .enabled(if: TestRules.isNewest))
+  @Test(
+    "A bank that has seen the loss holds orders, and nothing else", .enabled(if: TestRules.isNewest)
+  )
   func seenByBank() async throws {
     let chain = try MemoryChain(rules: rules)
     try await chain.approveAllowances(1)
@@ -78,7 +82,9 @@ struct ComparisonTests {
     #expect(try await refusal { try await chain.order("B1") } == nil)
   }
 
-  @Test("Money moves once a batch has the accounts and amounts of the bank's order", .enabled(if: TestRules.isNewest))
+  @Test(
+    "Money moves once a batch has the accounts and amounts of the bank's order",
+    .enabled(if: TestRules.isNewest))
   func remade() async throws {
     let (chain, file) = try await afterLoss()
     let bank = chain["bank"]
@@ -88,7 +94,8 @@ struct ComparisonTests {
 
     // Two members have entered another account by mistake.
     try await chain.namePayee(of: 1, account: MemoryChain.account(7))
-    try await chain.approve("B1-again", paying: MemoryChain.row(1, payment: "Q", account: MemoryChain.account(7)))
+    try await chain.approve(
+      "B1-again", paying: MemoryChain.row(1, payment: "Q", account: MemoryChain.account(7)))
     #expect(try await chain.order("B1-again").isEmpty)
     try await bank.compare(orders: [("order", file)])
     #expect(try await refusal { try await chain.order("B2") } == "fund.not_compared")
@@ -123,7 +130,9 @@ struct ComparisonTests {
     #expect(try await receive() == "fund.delivered")
   }
 
-  @Test("A silent neighbour holds the claims on its invoices, and another neighbour does not", .enabled(if: TestRules.isNewest))
+  @Test(
+    "A silent neighbour holds the claims on its invoices, and another neighbour does not",
+    .enabled(if: TestRules.isNewest))
   func silentNeighbour() async throws {
     let history = try await History(.empty, rules: rules, canary: nil, seed: 1)
     let (treatment, province) = (Treatment.all[3], history.province)

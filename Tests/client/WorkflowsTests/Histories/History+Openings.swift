@@ -4,6 +4,7 @@ import TestSupport
 import Wire
 
 @testable import MemoryNation
+@testable import Workflows
 
 // How a seed becomes a history. Most begin in a state that honest members reached, which is made
 // once and copied: so their turns are spent where the money leaves.
@@ -72,7 +73,8 @@ private actor Prepared {
     let history = History(
       try Network(rules: rules), History.World(), rules: rules, canary: nil, seed: 0)
     for person in Set(Treatment.all.map(\.person)).sorted() {
-      try await Bureau(history.province).enter(.enrolment, "310", for: .person(person), region: "460000")
+      try await Bureau(history.province).enter(
+        .enrolment, "310", for: .person(person), region: "460000")
     }
     guard opening != .empty else { return (history.network, history.world) }
     history.world.treatments = [Treatment.all[1]]

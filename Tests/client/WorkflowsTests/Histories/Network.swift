@@ -53,7 +53,7 @@ struct Network: Sendable {
 }
 
 extension Network {
-  /// Founds the chains and opens their channels. 
+  /// Founds the chains and opens their channels.
   init(rules: UInt64) throws {
     func found(
       _ name: String, beside others: Participants? = nil,
@@ -70,7 +70,7 @@ extension Network {
       }
       return try MemoryChain(
         name, of: all, rules: rules,
-         bounds: .tiny)
+        bounds: .tiny)
     }
     finance = try found(
       "finance",

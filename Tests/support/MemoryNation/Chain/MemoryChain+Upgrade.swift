@@ -1,6 +1,7 @@
 import BuiltinContracts
 import LedgerClient
 import LedgerModel
+import LedgerStore
 import SwiftProtobuf
 import TestSupport
 import Wire

@@ -3,6 +3,7 @@ import Documents
 import LedgerClient
 import LedgerModel
 import LedgerStore
+import Wording
 
 @testable import Workflows
 

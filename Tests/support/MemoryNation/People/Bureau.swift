@@ -74,7 +74,7 @@ final class Bureau {
 
   func decide(_ claim: String) async throws {
     try await take("decide", Claims.asset(claim), as: "review-2") {
-    try await chain["review-2"].submit(chain["review-2"].decide(claim: claim, .of("review-2")))
+      try await chain["review-2"].submit(chain["review-2"].decide(claim: claim, .of("review-2")))
     }
   }
 
@@ -123,7 +123,7 @@ final class Bureau {
   /// Approves a claim that needs no postings.
   func approve(_ claim: String) async throws {
     try await take("approve", Claims.asset(claim), as: "review-2") {
-    try await chain["review-2"].submit(chain["review-2"].approve(claim: claim, .of("review-2")))
+      try await chain["review-2"].submit(chain["review-2"].approve(claim: claim, .of("review-2")))
     }
   }
 
@@ -217,7 +217,7 @@ final class Bureau {
 
   func review(_ batch: String, _ step: String, as member: String) async throws {
     try await take(step, Funds.asset(batch), as: member) {
-    try await chain[member].submit(chain[member].review(batch: batch, step: step, .of(member)))
+      try await chain[member].submit(chain[member].review(batch: batch, step: step, .of(member)))
     }
   }
 

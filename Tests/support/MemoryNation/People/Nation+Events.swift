@@ -80,7 +80,9 @@ extension Session {
   /// Records that a person has entered the code of an SMS about a consent.
   /// - Returns: The person's account.
   @discardableResult
-  func recordCheck(of person: String, for consent: String, to grantee: String) async throws -> String {
+  func recordCheck(of person: String, for consent: String, to grantee: String) async throws
+    -> String
+  {
     var terms = newTerms()
     terms.account = try await account(of: .person(person))
     terms.grantee = grantee
