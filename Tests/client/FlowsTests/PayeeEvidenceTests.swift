@@ -202,20 +202,19 @@ import Testing
     #expect(isStated ? reason.isEmpty : reason.hasPrefix("fund.other_payee"))
   }
 
-  @Test("An application in whose check the patient took no part is marked")
+  @Test("An application in whose check the patient took no part shows its reviewer no payee")
   func carrier() async throws {
     let nation = try await nation(rules: 2)
     let application = try nation.checked(visit.application(in: "hainan"), by: "carrier")
     try await nation.send(application.sortedJSON(), asApplication: application.number, to: "hainan")
     try await nation.settle()
     let papers = try await reviewer(nation.claimName(of: application), nation).inspect()
-    #expect(papers.isWithoutPatient && papers.payee?.account == visit.account)
+    #expect(papers.payee == nil && papers.calculation != nil)
   }
 
   @Test("A clerk does not use the patient's code for another account", arguments: [false, true])
   func otherAccountInSMS(showsPayee: Bool) async throws {
-    // A code without a payee is no evidence under `patients`; one with another payee never is.
-    let nation = try await nation(rules: showsPayee ? 2 : 3)
+    let nation = try await nation()
     var application = try visit.application(in: "hainan", with: ["payee": Self.stranger])
     var terms = nation["national"]["insurance"].newTerms()
     terms.application = application.digest.hex

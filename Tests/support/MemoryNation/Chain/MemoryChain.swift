@@ -29,14 +29,17 @@ final class MemoryChain: Sendable {
   private let identities: [String: Identity]
 
   /// The chain of `genesis/fund.json`.
-  /// - Parameter rules: The version of the rules with which the chain begins.
-  convenience init(rules: UInt64 = TestRules.version, safeguards: [Safeguard] = []) throws {
+  /// - Parameters:
+  ///   - rules: The version of the rules with which the chain begins.
+  ///   - safeguards: By default all that the version has, as on every new chain.
+  convenience init(rules: UInt64 = TestRules.version, safeguards: [Safeguard]? = nil) throws {
     try self.init("test-chain", of: Self.fund(), rules: rules, safeguards: safeguards)
   }
 
   /// - Parameter bounds: With small ones, less of the index is computed again for each copy.
   convenience init(
-    _ name: String, of participants: Participants, rules: UInt64, safeguards: [Safeguard],
+    _ name: String, of participants: Participants, rules: UInt64 = TestRules.version,
+    safeguards: [Safeguard]? = nil,
     bounds: IndexBounds = IndexBounds(), providers: [WireProvider] = [], suite id: SuiteID = .intl,
     time: SharedTime? = nil
   ) throws {
@@ -51,7 +54,7 @@ final class MemoryChain: Sendable {
       genesis.timeMs = SharedTime.startMs
       genesis.settings = ChainSettings.standard.wire
       genesis.settings.rulesVersion = rules
-      genesis.settings.safeguards = safeguards.map(\.rawValue)
+      genesis.settings.safeguards = (safeguards ?? Safeguard.all(in: rules)).map(\.rawValue)
       genesis.settings.providers = providers
       genesis.organisations = participants.organisations.map(\.wire)
       genesis.registers = participants.startingRegisters.map(\.wire)

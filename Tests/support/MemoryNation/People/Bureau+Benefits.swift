@@ -96,6 +96,10 @@ extension Bureau {
     work.policies = [chain.recordName("DY/\(try claim(name)?.facts.insurance ?? "")")]
     work.decision = .of("insurance")
     change(&work)
+    // Such a story means the papers alone, as if no catalogue were in force.
+    if case .whole = work.costs {
+      work.choice = try await PublicationChoice(among: [], in: name.placeOfRecord, on: chain.ledger)
+    }
     let (plan, result) = try await work.prepare(in: chain["insurance"])
     try await chain["insurance"].submit(plan)
     return result
