@@ -55,8 +55,8 @@ extension AccountSignedCheck {
 
 extension RemoteLedger {
   /// Whether a consent rests on a provider's check of somebody else than its grantor. A member
-  /// without the index key cannot tell, and relies on the registrar. Under the safeguard `patients`
-  /// nobody relies on a registrar that gains by the consent, and its SMS must have shown that.
+  /// without the index key cannot tell, and relies on the registrar. Nobody relies on a registrar
+  /// that gains by the consent, and its SMS must have shown that.
   func restsOnOtherCheck(
     _ consent: String, as identity: Identity
   ) async throws(LedgerClientFault) -> Bool {
@@ -67,9 +67,8 @@ extension RemoteLedger {
     let standing = try await standing()
     let (registrar, grantee) = (state.registrar, state.facts.grantee)
     let isDoubted =
-      standing.settings.safeguards.contains(.patients)
-      && (standing.registers.speaks(registrar, for: grantee)
-        || standing.registers.speaks(grantee, for: registrar))
+      standing.registers.speaks(registrar, for: grantee)
+      || standing.registers.speaks(grantee, for: registrar)
     guard try await !member(identity.member).wrappedIndexKey.isEmpty else { return isDoubted }
     let asset = AccountContract.asset(ofCheck: state.check)
     guard let recorded = try await message(AccountRecordCheck.self, of: asset).message else {

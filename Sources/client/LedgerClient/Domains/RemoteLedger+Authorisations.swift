@@ -39,8 +39,7 @@ extension RemoteLedger {
   /// - Parameters:
   ///   - use: The asset of a use that names one of its records.
   ///   - registrars: Organisations whose word of a consent counts. Other uses are denied. If there
-  ///     is none, all count, or under the safeguard `registrars` those that the chain names for the
-  ///     member's organisation.
+  ///     is none, those count that the chain names for the member's organisation.
   /// - Returns: Whether keys were released now.
   public func answer(
     _ use: AssetID, trusting registrars: [String] = [], by identity: Identity
@@ -92,7 +91,7 @@ extension RemoteLedger {
     guard own.isEmpty else { return own.contains(registrar) }
     let standing = try await standing()
     let safeguards = standing.settings.safeguards
-    guard safeguards.contains(.registrars) else { return true }
+    
     return safeguards.registrars(of: try await member(identity.member).organisation).contains {
       standing.registers.speaks(registrar, for: $0)
     }

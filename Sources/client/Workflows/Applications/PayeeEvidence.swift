@@ -63,17 +63,14 @@ extension Application {
 
 extension Session {
   /// The application in a claim's content, if it came from another chain and is unchanged. The
-  /// patient must have confirmed its payee under `patients`, and wherever the SMS showed one.
+  /// patient must have confirmed its payee.
   func arrivedApplication(in content: [UInt8], of name: String) async throws -> Application? {
     guard let application = try? Application(json: content), let check = application.check,
       ![ledger.genesis.lineageID.hex, ledger.genesis.chainID.hex]
         .contains(check.outcome.signed.chain),
       try await claim(name, madeFrom: application)?.facts.application.isEmpty == false
     else { return nil }
-    if application.isPayeeConfirmed { return application }
-    let isRequired = try await ledger.standing().settings.safeguards.contains(.patients)
-    let showedAnother = check.outcome.terms.purpose.hasPrefix(ShownPayee.purposePrefix)
-    return isRequired || showedAnother ? nil : application
+    return application.isPayeeConfirmed ? application : nil
   }
 
   /// Refuses a proxy unless the patient's own act names this holder and account.

@@ -8,8 +8,8 @@ internal import LightVerifier
 // person's visits and year. So reviewers check the link against the file.
 
 extension Session {
-  /// The invoices whose file has another identity card than the patient's. Under the safeguard
-  /// `authors`, also those that are the patient's by one member's word alone.
+  /// The invoices whose file has another identity card than the patient's. Also those that are the
+  /// patient's by one member's word alone.
   func ofOtherPayers(among invoices: [String], in papers: BilledInvoices, than patient: Digest?)
     async throws -> [String]
   {
@@ -21,13 +21,12 @@ extension Session {
       return !indexes.contains { $0.person(number) == patient }
     }
     guard !unmatched.isEmpty else { return [] }
-    let hasAuthors = try await ledger.standing().settings.safeguards.contains(.authors)
     var others: [String] = []
     for invoice in unmatched {
       let payer = papers.payer(of: invoice)
       if payer?.hasCardNumber == true {
         others.append(invoice)
-      } else if hasAuthors, try await !isVouched(invoice, isOpen: payer != nil) {
+      } else if try await !isVouched(invoice, isOpen: payer != nil) {
         others.append(invoice)
       }
     }
@@ -44,12 +43,10 @@ extension Session {
 }
 
 extension ClaimState {
-  /// The invoices that its assessment lets reviewers read: the compared ones, and under the
-  /// safeguard `authors` its own.
-  func forReviewers(beside compared: [AssetID], under settings: ChainSettings) -> [AssetID] {
+  /// The invoices that its assessment lets reviewers read: the compared ones and its own.
+  func forReviewers(beside compared: [AssetID]) -> [AssetID] {
     // In any other status the assessment is refused, and no reviewer needs a file.
     guard [.accepted, .assessed].contains(status) else { return [] }
-    return compared
-      + (settings.safeguards.contains(.authors) ? facts.invoices.map(InvoiceRelease.asset) : [])
+    return compared + facts.invoices.map(InvoiceRelease.asset)
   }
 }

@@ -46,16 +46,13 @@ extension Session {
     }
     guard value.closed != nil else {
       // Without the index key nobody can tell who the patient is.
-      let safeguards = try await ledger.standing().settings.safeguards
-      if claim.yearly || safeguards.contains(.enrolments) || safeguards.contains(.authors) {
-        try await keeper()
-      }
+      try await keeper()
       return Recalculation()
     }
     let stored = value.calculation
     guard !stored.bills.isEmpty else {
       return try await checkUncalculated(
-        claim, named: name, tags: value.patientTags, opens, by: person)
+        claim, named: name, opens, by: person)
     }
     var work = AssessClaim(repeating: stored, of: name)
     if stored.typed || work.policies.isEmpty { work.typedFen = claim.coveredFen }
@@ -194,7 +191,7 @@ extension Session {
 
   /// Checks a claim of earlier rules, or one whose assessment a program gave as it is.
   private func checkUncalculated(
-    _ claim: ClaimState, named name: String, tags: [Digest], _ opens: Bool, by person: String?
+    _ claim: ClaimState, named name: String, _ opens: Bool, by person: String?
   ) async throws -> Recalculation {
     let parts = claim.facts.assessment
     var work = AssessClaim(name)
@@ -204,11 +201,7 @@ extension Session {
     (work.stored, work.decision) = (ClaimCalculation(), Decision(by: person))
     let policies = try await policies(inReasonOf: name)
     let isCapped = try await Policies(policies, on: ledger).isYearly
-    let standings = try await ledger.standings(of: tags).standings
-    let invoices = try await ledger.invoices(of: claim)
-    let mayOpen = invoices.allSatisfy { !$0.head.contents(readableBy: identity.member).isEmpty }
-    let checksPayers = try await ledger.standing().settings.safeguards.contains(.authors) && opens
-    work.opens = checksPayers || opens && (isCapped || !standings.isEmpty)
+    work.opens = opens
     work.wasCalculated = !policies.isEmpty
     (work.policies, work.typedFen) = (isCapped ? policies : [], claim.coveredFen)
     let result: AssessedClaim
@@ -216,9 +209,7 @@ extension Session {
     {
       // Without the files, the day of issue stands in for the day of care.
       let causes = [BenefitCause.notEnrolled.name, BenefitCause.suspended.name]
-      guard !checksPayers, !(work.opens && mayOpen), causes.contains(fault.refusalCode ?? "") else {
-        throw fault
-      }
+      guard !opens, causes.contains(fault.refusalCode ?? "") else { throw fault }
       return Recalculation(notes: [fault])
     }
     let isCut = result.visits.flatMap(\.steps).contains { $0.dueFen < $0.bandedFen }

@@ -57,10 +57,8 @@ private struct CaseImport {
   private var ledger: RemoteLedger { session.ledger }
 
   mutating func records(of table: CaseRows) async throws -> (records: [NewRecord], notes: [Words]) {
-    let (agency, standing) = try await (session.keeper().organisation, ledger.standing())
-    guard standing.settings.has(.benefits) else {
-      throw Objection.needsThirdRules("case tables count")
-    }
+    let agency = try await session.keeper().organisation
+    let standing = try await ledger.require(.benefits)
     let dueMs = try session.answerTime(by: reading.due)
     var done = 0
     for rows in table.rows.chunks(of: WholeMonth.settlementsAtOnce) {

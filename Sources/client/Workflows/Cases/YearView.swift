@@ -55,7 +55,7 @@ extension WholeMonth {
       throw Objection.usage(
         "name 1 to \(CaseBooks.partiesAtOnce) institutions whose stays are shown")
     }
-    guard try await ledger.hasFunds() else { throw Objection.needsThirdRules("case tables count") }
+    try await ledger.require(.benefits)
     var parties: Set<YearParty> = []
     for institution in institutions {
       let statements = try await ledger.statements(

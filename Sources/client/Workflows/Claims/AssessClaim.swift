@@ -150,7 +150,7 @@ package struct AssessClaim: Sendable {
       }
       ($0.sharesFen, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
     }
-    plan.forReviewers = state.forReviewers(beside: result.forReviewers, under: settings)
+    plan.forReviewers = state.forReviewers(beside: result.forReviewers)
     return (plan, result)
   }
 

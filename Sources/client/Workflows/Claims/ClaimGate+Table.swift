@@ -36,9 +36,9 @@ extension ClaimGate {
       return []
     },
     // The contract compares these persons too, but a link can change after the row above.
-    Row(
-      "claim.other_person", "CL4", at: ClaimStep.reviews, .refuses, when: { $0.has(.authors) },
-      check: { try await $0.unlinkedInvoices() }),
+    Row("claim.other_person", "CL4", at: ClaimStep.reviews, .refuses) {
+      try await $0.unlinkedInvoices()
+    },
     Row("claim.bank_word", "FU20", at: ClaimStep.reviews, .refuses, files: .needed) {
       [try await $0.bankWord()]
     },
@@ -57,13 +57,12 @@ extension ClaimGate {
         try await ClaimFunds(claim: $0.claim, calculation: stored, session: $0.session).check()
       ]
     },
-    Row(
-      "claim.unconfirmed_entry", "CL24", at: ClaimStep.allCases, .refuses,
-      when: { $0.has(.authors) }, check: { $0.recalculation.notes.filter(\.isUnconfirmedEntry) }),
-    Row(
-      "claim.other_payer", "CL24", at: ClaimStep.reviews, .overridable,
-      when: { $0.has(.authors) }, files: .needed,
-      check: { $0.recalculation.notes.filter(\.isOtherPayer) }),
+    Row("claim.unconfirmed_entry", "CL24", at: ClaimStep.allCases, .refuses) {
+      $0.recalculation.notes.filter(\.isUnconfirmedEntry)
+    },
+    Row("claim.other_payer", "CL24", at: ClaimStep.reviews, .overridable, files: .needed) {
+      $0.recalculation.notes.filter(\.isOtherPayer)
+    },
     // The calculation's other notes keep their own codes.
     Row("claim.undivided", "CL20", at: ClaimStep.reviews, .warns) {
       $0.reasons + $0.recalculation.notes.filter { !$0.isUnconfirmedEntry && !$0.isOtherPayer }
@@ -99,15 +98,14 @@ extension ClaimGate {
     Row("claim.due_noted", "CL27", at: ClaimStep.reviews, .warns, files: .tables) {
       ($0.due?.notes ?? []) + [$0.claim.facts.likenessToCalculated(named: $0.name)]
     },
-    Row(
-      "claim.recovery_undone", "CL9", at: ClaimStep.reviews, .overridable,
-      when: { $0.has(.authors) }, check: { try await $0.undoneRecoveries() }),
+    Row("claim.recovery_undone", "CL9", at: ClaimStep.reviews, .overridable) {
+      try await $0.undoneRecoveries()
+    },
 
     // Months.
-    Row(
-      "claim.month_unread", "CL8", at: ClaimStep.reviews, .refuses,
-      when: { $0.has(.authors) || $0.checksShares && $0.settings.rulesVersion > 1 },
-      check: { [$0.unreadMonth] }),
+    Row("claim.month_unread", "CL8", at: ClaimStep.reviews, .refuses) {
+      [$0.unreadMonth]
+    },
     // The contract refuses the approval of a single stale claim, with a code of its own.
     Row(
       "claim.month_changed", "CL8", at: ClaimStep.reviews, .refuses, when: { $0.isWholeMonth },
@@ -117,9 +115,9 @@ extension ClaimGate {
       guard let month = $0.month, !$0.isWholeMonth else { return [] }
       return month.findings.filter { $0.verdict != .notCompared }.map(\.warning)
     },
-    Row(
-      "claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses, when: { $0.checksShares },
-      check: { [$0.month?.unknownShares] }),
+    Row("claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses) {
+      [$0.month?.unknownShares]
+    },
     Row(
       "claim.care_waits", "CL30", at: ClaimStep.reviews, .refuses, when: { $0.step != .review },
       check: { [$0.claim.clearsShares ? $0.month?.careWait?.words : nil] }),
@@ -137,20 +135,15 @@ extension ClaimGate {
     Row("claim.other_sum", "CL23", at: ClaimStep.reviews, .overridable) {
       [$0.month?.otherSum]
     },
-    Row(
-      "claim.settlements_differ", "Z8", at: ClaimStep.reviews, .overridable,
-      when: { $0.isWholeMonth || $0.has(.authors) }, check: { [$0.month?.differingPairs] }),
+    Row("claim.settlements_differ", "Z8", at: ClaimStep.reviews, .overridable) {
+      [$0.month?.differingPairs]
+    },
 
     // The needs of a batch.
     Row("fund.unconfirmed", "CL11", at: ClaimStep.reviews, .warns) {
-      try await $0.needsOfBatch()
+      $0.needsOfBatch
     },
   ]
-}
-
-extension ClaimGate.Terms {
-  /// No contract checks a month's shares. So under the safeguard `staff` both reviewers do.
-  fileprivate var checksShares: Bool { step != .review || has(.staff) }
 }
 
 extension ClaimGate.Candidate {
@@ -203,8 +196,7 @@ extension ClaimGate.Candidate {
     guard facts.business == .clearing, due?.isCalculated != true,
       try await terms().settings.has(.benefits)
     else { return [] }
-    if try await terms().has(.authors) { try await session.keeper() }
-    guard try await !session.member().wrappedIndexKey.isEmpty else { return [] }
+    try await session.keeper()
     let year = try await session.ledger.grantedClaims(
       of: facts.debtor, inYears: [facts.period / 100])
     return year.compactMap { name, claim -> Words? in
@@ -221,13 +213,12 @@ extension ClaimGate.Candidate {
       + "index key, so act as a member who has it"
   }
 
-  fileprivate mutating func needsOfBatch() async throws -> [Words?] {
+  fileprivate var needsOfBatch: [Words?] {
     let lacksPayee = claim.grantedFen > 0 && claim.payee.confirmedBy.isEmpty
     // A whole month's steps confirm the basis themselves.
     let lacksBasis =
       !isWholeMonth && claim.grantedFen > 0 && claim.facts.restsOnName
       && claim.basisConfirmedBy.isEmpty
-    guard lacksPayee || lacksBasis, try await terms().has(.payees) else { return [] }
     let payee: Words =
       claim.hasPayee
       ? "no batch takes the claim until a second member confirms its payee with 'claim payee'"

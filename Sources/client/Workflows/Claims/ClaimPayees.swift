@@ -149,7 +149,7 @@ extension Session {
   package func confirmBasis(ofClaims names: [String], _ decision: Decision) async throws -> [(
     claim: String, outcome: ReceiptOutcome
   )] {
-    _ = try await standingOfSecondRules()
+    try await ledger.require(.payeeChecks)
     guard decision.basedOn == nil || names.count == 1 else {
       throw Objection.usage("--based-on is the version of one claim: give several their --total")
     }
@@ -232,11 +232,9 @@ private struct PayeeClerk: Sendable {
   private let indexes: [BlindIndex]
   private let decision: Decision
   private let replaces: Bool
-  /// The first member may have written a table, so none confirms a person's account.
-  private let needsTyping: Bool
 
   init(_ session: Session, _ decision: Decision, replaces: Bool) async throws {
-    let standing = try await session.standingOfSecondRules()
+    let standing = try await session.ledger.require(.payeeChecks)
     ledger = session.ledger
     identity = session.identity
     member = try await session.member()
@@ -246,7 +244,6 @@ private struct PayeeClerk: Sendable {
     indexes = try await ledger.blindIndexes(for: identity)
     self.decision = decision
     self.replaces = replaces
-    needsTyping = standing.settings.safeguards.contains(.staff)
   }
 
   static func differs(_ entry: PayeeEntry, _ claim: ClaimState) -> Words {
@@ -265,7 +262,8 @@ private struct PayeeClerk: Sendable {
     if claim.details(entry.claim, entry.name, entry.account, indexes, ledger.suite) != nil {
       call.commitment = claim.payee.commitment
       let isAlone = claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
-      if needsTyping, entry.isFromTable, !isAlone, claim.payee.confirmedBy.isEmpty,
+      // The first member may have written a table, so none confirms a person's account.
+      if entry.isFromTable, !isAlone, claim.payee.confirmedBy.isEmpty,
         claim.facts.institution.isEmpty
       {
         let reason: Words =

@@ -104,7 +104,7 @@ extension Session {
   /// Decides that a reviewed claim is approved once it is posted (终审决定). Repeating it after
   /// the approval is the same call.
   package func decide(claim name: String, _ decision: Decision) async throws -> Plan {
-    _ = try await standingOfSecondRules()
+    try await ledger.require(.payeeChecks)
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     return try await ClaimGate.plan(.decide, with: claim, named: name, decision, in: self)
   }
@@ -114,7 +114,7 @@ extension Session {
     try await verify(share.invoice, for: "claim/\(claim)")
     try await ledger.checkReserved(share)
     var id = claim
-    if let crossing, try await ledger.standing().settings.rulesVersion > 1 {
+    if let crossing {
       id = try await postingID(of: claim, on: invoice, over: crossing)
     }
     return try await act(.post(fen: share.fen, posting: id), on: invoice, over: crossing)

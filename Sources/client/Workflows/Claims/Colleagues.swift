@@ -104,16 +104,3 @@ extension RemoteLedger {
     }
   }
 }
-
-extension Session {
-  /// The settings and registers in force. It refuses a chain under version 1 of the rules.
-  func standingOfSecondRules() async throws -> Standing {
-    let standing = try await ledger.standing()
-    guard standing.settings.rulesVersion > 1 else {
-      throw Objection(
-        "this needs protocol version 2, and the chain has version 1: "
-          + "'yilian governance propose --rules-version 2'")
-    }
-    return standing
-  }
-}

@@ -111,13 +111,13 @@ extension RemoteLedger {
 extension Session {
   /// The open debts to the member's organisation.
   package func debts() async throws -> [Debt] {
-    try await needDebts()
+    try await ledger.require(.debts)
     return try await ledger.debts(of: keeper().organisation, in: today.number / 100)
   }
 
   /// Has the ledger bring a claim's debt up to date.
   package func checkDebt(of claim: String) async throws {
-    try await needDebts()
+    try await ledger.require(.debts)
     try await submit(ClaimMethods.checkDebt { $0.record = claim })
   }
 
@@ -135,13 +135,10 @@ extension Session {
 
   /// Proposes, or as a reviewer confirms, that the fund gives up a claim's debt (核销).
   package func writeOff(_ fen: Int64, of claim: String, _ decision: Decision) async throws -> Plan {
-    try await needDebts()
+    try await ledger.require(.debts)
     let state = try await ledger.existing(ClaimState.self, Claims.asset(claim))
-    if state.facts.business == .between, state.grantedFen < 0,
-      try await !ledger.standing().settings.has(.oneMonth)
-    {
-      throw Objection(
-        "claim.other_debt: a province's debt is written off from protocol version 4 on")
+    if state.facts.business == .between, state.grantedFen < 0 {
+      try await ledger.require(.oneMonth)
     }
     guard try await ledger.recoveringFen(of: state) == 0 else {
       throw Objection(
@@ -156,7 +153,7 @@ extension Session {
   /// Whether the member's write-off ends the debt, and is no mere proposal.
   /// - Throws: If the debt has another amount.
   package func confirmsWriteOff(_ fen: Int64, of name: String) async throws -> Bool {
-    try await needDebts()
+    try await ledger.require(.debts)
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     if claim.owedFen == 0, claim.debt.writtenOffFen == fen { return true }
     guard claim.owedFen > 0 || !claim.facts.paysMonth else {
@@ -170,11 +167,6 @@ extension Session {
     }
     let reviews = try await member().roles.contains(AccountContract.reviewer)
     return reviews && claim.waitingWriteOffFen > 0 && claim.debt.proposer.member != identity.member
-  }
-
-  private func needDebts() async throws {
-    guard try await !ledger.standing().settings.has(.debts) else { return }
-    throw Objection.needsThirdRules("the ledger keeps debts")
   }
 }
 

@@ -42,7 +42,7 @@ struct Replacements: Sendable {
       guard pair.verdict == .unknown else { return nil }
       return TreatmentDoubt(
         invoice: own.asset.key, rival: other.asset, isOfPaper: own.hasTyped || other.hasTyped,
-        closed: pair.closed, isBilledApart: pair.isBilledApart)
+        closed: pair.closed)
     } + settlements
   }
 }

@@ -16,11 +16,9 @@ extension Session {
   package func typePayee(
     _ payee: StandingPayee, of owner: AccountOwner, _ decision: Decision, replaces: Bool = false
   ) async throws -> (plan: Plan?, isConfirmed: Bool) {
-    let standing = try await standingOfSecondRules()
+    try await ledger.require(.payeeChecks)
     try owner.checkNumber()
-    if standing.settings.safeguards.contains(.staff),
-      RecordPerson.staff(decision.person ?? "") == nil
-    {
+    if RecordPerson.staff(decision.person ?? "") == nil {
       throw LedgerClientFault.foreseen("record.no_staff", "operator", decision.person ?? "none")
     }
     let indexes = try await ledger.blindIndexes(for: identity)

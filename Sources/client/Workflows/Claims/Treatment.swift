@@ -135,14 +135,6 @@ struct TreatmentPair: Sendable {
   var needsFiles: Bool { own.needsFiles(for: other.invoice, by: scope) }
   /// Whether both files name one visit.
   var isCertain: Bool { other.visit.flatMap { own.visit?.isSame(as: $0) } ?? false }
-  /// Whether two e-invoices' calculations have different days of care from their files.
-  var isBilledApart: Bool {
-    guard let one = own.bill, let two = other.bill, !own.invoice.hasTyped, !other.invoice.hasTyped,
-      [one, two].allSatisfy({ [.discharge, .visit].contains($0.source) })
-    else { return false }
-    let starts = [one, two].map { $0.admissionDate == 0 ? $0.careDate : $0.admissionDate }
-    return one.careDate < starts[1] || two.careDate < starts[0]
-  }
   /// The invoices whose files are needed, and not open.
   var closed: [InvoiceState] {
     [own, other].filter { needsFiles && $0.visit == nil && $0.invoice.hasFile }.map(\.invoice)

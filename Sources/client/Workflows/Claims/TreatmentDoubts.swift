@@ -16,8 +16,6 @@ struct TreatmentDoubt: Sendable {
   let isOfPaper: Bool
   /// The invoices whose files might tell, and which this member cannot open.
   var closed: [InvoiceState] = []
-  /// Whether the handler's client read different days of care in the files.
-  var isBilledApart: Bool = false
 
   var fault: LedgerClientFault {
     LedgerClientFault(
@@ -88,8 +86,7 @@ extension Session {
       doubts.check(distinct: distinct, typed: call.reason), after: call.reason, covering: doubts,
       in: call.record)
     var plan = ClaimMethods.assess { $0 = call }
-    plan.forReviewers = try await claim.forReviewers(
-      beside: found.forReviewers, under: ledger.standing().settings)
+    plan.forReviewers = claim.forReviewers(beside: found.forReviewers)
     return plan
   }
 
@@ -105,11 +102,9 @@ extension Session {
   /// The handler's reason beside each rival, for a reviewer.
   /// - Throws: A doubt that the reason does not cover, or `claim.not_compared`.
   func reasons(for found: Replacements, in claim: String) async throws -> [LedgerClientFault] {
-    var doubts = found.doubts(billed: found.bills)
+    let doubts = found.doubts(billed: found.bills)
     var closed = doubts.flatMap(\.closed)
-    if !found.closed.isEmpty || !found.isKeeper,
-      try await ledger.standing().settings.safeguards.contains(.staff)
-    {
+    if !found.closed.isEmpty || !found.isKeeper {
       try await keeper()
       closed += found.closed
     }
@@ -124,13 +119,6 @@ extension Session {
     if let withheld = closed.first(where: { $0.head.owner == event?.actor }) {
       throw notCompared(withheld)
     }
-    // Without these safeguards, reviewers take all figures of closed files from the handler.
-    var unseen: [LedgerClientFault] = []
-    let safeguards = try await ledger.standing().settings.safeguards
-    if !safeguards.contains(.staff), !safeguards.contains(.authors) {
-      unseen = doubts.filter(\.isBilledApart).flatMap(\.closed).prefix(1).map(notCompared)
-      doubts.removeAll { $0.isBilledApart && !$0.closed.isEmpty }
-    }
     let whole = ClaimAssess(stored: event?.details)?.reason ?? ""
     let end = whole.ranges(of: Self.marksPrefix).last?.lowerBound ?? whole.endIndex
     let (reason, marks) = (String(whole[..<end]), whole[end...])
@@ -140,6 +128,6 @@ extension Session {
       throw doubt.closed.first.map(notCompared) ?? doubt.fault
     }
     try doubts.check(distinct: reason)
-    return doubts.notes(reason: reason) + unseen
+    return doubts.notes(reason: reason)
   }
 }

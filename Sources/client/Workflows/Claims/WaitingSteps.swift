@@ -35,7 +35,7 @@ extension Session {
     for value in try await visible(assets).values {
       var steps = try await steps(waitingIn: value, for: member, standing)
       if steps.isEmpty, member.roles.contains(AccountContract.reviewer),
-        standing.settings.safeguards.contains(.authors), trails < Self.trailsOfEntriesMax,
+        trails < Self.trailsOfEntriesMax,
         value.asset.namespace == Accounts.name,
         let entry = AccountState(stored: value.value)?.standings.last(where: \.kind.choosesRow)
       {

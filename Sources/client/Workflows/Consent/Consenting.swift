@@ -56,10 +56,8 @@ extension Session {
   ) async throws -> Plan {
     let own = try await member().organisation
     var facts = facts
-    if !namesLevels, !facts.custodian.isEmpty,
-      case let safeguards = try await ledger.standing().settings.safeguards,
-      safeguards.contains(.custodians)
-    {
+    if !namesLevels, !facts.custodian.isEmpty {
+      let safeguards = try await ledger.standing().settings.safeguards
       facts.levels = max(facts.levels, safeguards.levels(of: facts.custodian))
     }
     return AuthorisationMethods.request {
@@ -106,8 +104,7 @@ extension Session {
   ) async throws -> Plan {
     let plan = try await grant(number, facts, of: owner, to: grantee, naming: naming)
     // A consent that will be refused leaves no identity check behind.
-    if try await ledger.standing().settings.safeguards.contains(.registrars),
-      let refused = try await rehearse(plan),
+    if let refused = try await rehearse(plan),
       refused.code == AuthorisationContract.ownOrganisation.name
     {
       throw LedgerClientFault(refused)

@@ -15,10 +15,9 @@ package struct ShownConsent: Codable, Sendable {
 }
 
 extension Session {
-  /// The terms that a requested consent's SMS shows; `nil` without the safeguard `patients`.
+  /// The terms that a requested consent's SMS shows; `nil` if no consent is named.
   package func shownConsent(_ number: String) async throws -> ShownConsent? {
-    guard !number.isEmpty, try await ledger.standing().settings.safeguards.contains(.patients)
-    else { return nil }
+    guard !number.isEmpty else { return nil }
     let facts = try await ledger.authorisation(number).state.facts
     return ShownConsent(grantee: facts.grantee, purpose: facts.purpose)
   }

@@ -28,10 +28,7 @@ extension RemoteLedger {
     _ content: PlainContent, to record: AssetID, owner: Member, by identity: Identity,
     for person: String = ""
   ) async throws -> PreparedCall {
-    guard try await standing().settings.rulesVersion > 1 else {
-      throw Objection(
-        "this chain has protocol version 1, which adds no file to a record: move it to version 2")
-    }
+    try await require(rules: 2)
     var call = RecordAttach()
     call.draft.name = record.key
     call.draft.operator = person

@@ -79,9 +79,7 @@ extension Session {
 
   /// Makes the first entry, or else the second. Nobody is shown the other's. Repeating is safe.
   func enter(_ paper: PaperInvoice, scan: [UInt8]?, by person: String?) async throws -> PaperEntry {
-    guard try await ledger.standing().settings.has(.benefits) else {
-      throw Objection.needsThirdRules("paper invoices are entered")
-    }
+    try await ledger.require(.benefits)
     try await keeper()
     let asset = paper.facts.asset
     var file = paper.file

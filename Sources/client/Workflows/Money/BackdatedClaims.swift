@@ -36,9 +36,7 @@ struct BackdatedClaims {
     self.session = session
     let granted = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
       .filter { $1.hasVisits && $1.grantedFen > 0 }
-    if granted.contains(where: { $0.0.closed == nil }),
-      try await session.ledger.standing().settings.safeguards.contains(.authors)
-    {
+    if granted.contains(where: { $0.0.closed == nil }) {
       try await session.keeper()
     }
     let names = Set(granted.flatMap(\.0.calculation.publications)).sorted()

@@ -74,7 +74,7 @@ extension Session {
   package func receive(order file: [UInt8], of name: String, _ decision: Decision) async throws
     -> Plan
   {
-    _ = try await standingOfSecondRules()
+    try await ledger.require(.decidedPackets)
     let batch = try await WholeBatch(name, on: ledger)
     guard batch.state.status == .ordered else {
       throw LedgerClientFault.foreseen("record.wrong_status", "status", batch.state.statusName)

@@ -18,7 +18,7 @@ extension Session {
     batch name: String, from file: [UInt8], _ terms: BatchTerms,
     choices: TableChoices = TableChoices()
   ) async throws {
-    let standing = try await terms.payer == nil ? ledger.standing() : standingOfSecondRules()
+    let standing = try await terms.payer == nil ? ledger.standing() : ledger.require(.payeeChecks)
     let isTied = standing.settings.rulesVersion > 1
     let table = try PayeeTable(file, for: isTied ? .draft : .batch, choices: choices)
     for note in table.notes { notify("note: \(Words(note: note))") }

@@ -17,12 +17,7 @@ package struct ChainComparison {
   package let session: Session
 
   package init(_ decision: JointDecision, by governors: [Governor], hours: UInt64) async throws {
-    let standing = try await decision.ledger.standing()
-    guard standing.settings.has(.successorChecks) else {
-      throw Objection(
-        "a comparison needs protocol version 3: 'yilian governance propose rules-3 "
-          + "--rules-version 3'")
-    }
+    let standing = try await decision.ledger.require(.successorChecks)
     let holder = governors.first { standing.registers.letHold($0.member.organisation) }
     guard let identity = try (holder ?? governors.first)?.identity() else {
       throw Objection.usage("no governor's key is here: name one with --as")

@@ -130,7 +130,6 @@ extension Session {
 
   /// Their sums are read anew: a settlement may be held back before any desk has noted its debt.
   private func months(paidBy batch: WholeBatch) async throws -> [InstitutionMonth] {
-    guard try await ledger.standing().settings.has(.debts) else { return [] }
     let names = batch.ordered.map(\.state.facts).filter {
       !$0.institution.isEmpty && $0.amountFen > 0
     }.flatMap(\.claims)

@@ -49,7 +49,7 @@ package enum Claims: RecordDomain {
       try await share([name], on: session.ledger, by: session.identity)
     }
     guard let gated = ClaimStep(rawValue: step) else { return nil }
-    if gated == .decide { _ = try await session.standingOfSecondRules() }
+    if gated == .decide { try await session.ledger.require(.payeeChecks) }
     return try await ClaimGate.plan(gated, with: claim, named: name, decision, in: session)
   }
 

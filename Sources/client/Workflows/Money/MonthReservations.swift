@@ -11,9 +11,7 @@ extension Session {
   ///   has the settlements compared again that are held back.
   func month(_ facts: ClaimFacts, reserving: Bool) async throws -> InstitutionMonth {
     func read() async throws -> InstitutionMonth { try await InstitutionMonth(facts, in: ledger) }
-    guard try await ledger.standing().settings.has(.benefits) || facts.fund == .pooled else {
-      throw Objection.needsThirdRules("months pay the fund '\("\(facts.fund)")'")
-    }
+    if facts.fund != .pooled { try await ledger.require(.benefits) }
     var month = try await read()
     if reserving, try await ledger.hasReservations() {
       let lists = ledger.mayHaveUnreserved ? month.days.map(\.list) : month.held.map { [$0.list] }
@@ -95,13 +93,5 @@ extension SettlementPairing {
     let mayBeWaived = settlement.pair.olderOrigin || invoice?.originReserves == false
     return !settlement.hasPair || !isLinked && (settlement.isHeld || invoice != nil)
       || isUnknownAtOrigin && mayBeWaived || countsDespiteReversal
-  }
-}
-
-extension Objection {
-  /// - Parameter feature: A clause, such as "provinces clear".
-  static func needsThirdRules(_ feature: Words) -> Objection {
-    Objection(
-      "\(feature) from protocol version 3 on: 'yilian governance propose --rules-version 3'")
   }
 }

@@ -39,7 +39,7 @@ extension Session {
   package func generate(batch name: String, paying picked: [String], _ terms: BatchTerms)
     async throws
   {
-    let standing = try await standingOfSecondRules()
+    let standing = try await ledger.require(.payeeChecks)
     guard 1...FundContract.Limit.payments ~= UInt64(picked.count) else {
       throw Objection.usage(
         "\(picked.count) claims are picked: pick 1 to \(FundContract.Limit.payments)")

@@ -42,13 +42,11 @@ package struct MonthRow: Sendable {
   var partnerWait: Words?
   /// As its settlements name it; empty for a province.
   var institutionName: String = ""
-  /// Whether the chain has the safeguard `payees`.
-  var confirmsPayees: Bool = false
   /// The monthly claims, the oldest first.
   var claims: Named<ClaimState> = []
   /// The ledger's entry of the months for which the institution owes.
   var debts: ClaimDebtor?
-  /// Where nothing is set off: another month that was claimed too high.
+  /// For a province, whose debts no month sets off: another month that was claimed too high.
   var owedMonth: InstitutionMonth?
   /// An approved RECOVERY of a month whose debt the claim takes back.
   var recovery: String?

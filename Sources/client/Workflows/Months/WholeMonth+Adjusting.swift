@@ -78,7 +78,7 @@ extension WholeMonth {
     }
     return Dictionary(grouping: claims) { $1.facts.month(of: $1.facts.fund) }.map { month, claims in
       var row = MonthRow(record, of: month)
-      (row.claims, row.confirmsPayees) = (claims, standing.settings.safeguards.contains(.payees))
+      row.claims = claims
       return row
     }.sorted {
       ($0.month.facts.party, $0.month.facts.fund.rawValue) < (
@@ -159,7 +159,6 @@ extension WholeMonth {
   func claim(_ rows: inout [MonthRow], in place: String, of agency: String, _ decision: Decision)
     async throws
   {
-    let confirmsPayees = try await ledger.standing().settings.safeguards.contains(.payees)
     for index in rows.indices where rows[index].refusal == nil {
       let (due, open) = (rows[index].calculated?.due, rows[index].open?.value)
       rows[index].calculated?.isStale =
@@ -173,7 +172,7 @@ extension WholeMonth {
     }
     rows = try await session.each(of: rows) { session, row in
       var row = row
-      (row.regions, row.confirmsPayees) = (row.calculated?.due?.regions, confirmsPayees)
+      row.regions = row.calculated?.due?.regions
       guard row.regions == nil, case (let name, var claim)? = row.open, claim.status == .accepted
       else { return row }
       claim.facts.assessment.grantedFen = claim.facts.askedFen

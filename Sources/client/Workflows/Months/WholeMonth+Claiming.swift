@@ -18,14 +18,6 @@ extension WholeMonth {
     var month = self
     (month.isOfInstitutions, month.adjusted) = (true, Set(parties.map(\.institution)))
     let report = try await month.makeClaims(in: place, of: agency, decision)
-    let left = report.rows.map {
-      $0.month.claimableFen("accountFen") &+ $0.month.claimableFen("otherFen")
-    }
-    if left.sum != 0, try await !ledger.standing().settings.has(.benefits) {
-      session.notify(
-        "warning: accounts and other funds paid up to \(Fen(rawValue: left.sum)) yuan, which "
-          + "months claim from protocol version 3 on")
-    }
     return try await MonthReport(
       period, report.rows + adjust(parties, in: place, of: agency, decision))
   }

@@ -12,9 +12,7 @@ extension WholeMonth {
 
   /// Makes the claims with other provinces (跨省清算), as `claim(in:_:)` makes the institutions'.
   package func clear(in place: String, _ decision: Decision) async throws -> MonthReport {
-    guard try await ledger.standing().settings.has(.benefits) else {
-      throw Objection.needsThirdRules("provinces clear")
-    }
+    try await ledger.require(.benefits)
     guard !isYear else { throw Objection.usage("provinces clear each month: give yyyymm") }
     var month = self
     month.clearedProvince = place.province

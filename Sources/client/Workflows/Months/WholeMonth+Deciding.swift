@@ -43,7 +43,7 @@ extension WholeMonth {
     for turn in [first, later, last] {
       for indices in turn.chunks(of: Self.claimsAtOnce) {
         var batch = indices.map { rows[$0] }
-        if turn == later { try await readDebts(into: &batch, ledger.standing().settings) }
+        if turn == later { try await readDebts(into: &batch) }
         try await take(step, decision, with: &batch)
         for (index, row) in zip(indices, batch) { rows[index] = row }
         done += batch.count

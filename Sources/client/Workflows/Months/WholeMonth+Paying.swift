@@ -167,9 +167,7 @@ extension MonthRow {
     if let unnamed = approved.first(where: { payeeNeed(of: $1) != nil }) {
       return "\(unnamed.name) has no confirmed payee: two members run 'month payees'"
     }
-    if confirmsPayees,
-      let bare = approved.first(where: { $1.facts.restsOnName && $1.basisConfirmedBy.isEmpty })
-    {
+    if let bare = approved.first(where: { $1.facts.restsOnName && $1.basisConfirmedBy.isEmpty }) {
       return "the basis of \(bare.name) is not confirmed: a second handler runs 'month payees'"
     }
     return approved.isEmpty ? nil : partnerWait
@@ -178,7 +176,6 @@ extension MonthRow {
   /// The step that the payee of one of its claims still needs for a batch.
   func payeeNeed(of claim: ClaimState) -> PayeeNeed? {
     guard claim.payee.confirmedBy.isEmpty else { return nil }
-    guard claim.hasPayee else { return .entry }
-    return confirmsPayees || claim.payee.late ? .confirmation : nil
+    return claim.hasPayee ? .confirmation : .entry
   }
 }

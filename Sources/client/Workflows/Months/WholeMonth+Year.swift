@@ -54,7 +54,7 @@ extension WholeMonth {
   func clearYear(in place: String, of agency: String, _ decision: Decision) async throws
     -> MonthReport
   {
-    guard try await ledger.hasFunds() else { throw Objection.needsThirdRules("years are cleared") }
+    try await ledger.require(.benefits)
     guard fund ?? .pooled == .pooled else {
       throw Objection.usage("a year clears only the pooled fund: leave the fund out")
     }

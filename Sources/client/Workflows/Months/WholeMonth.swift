@@ -94,9 +94,7 @@ package struct WholeMonth: Sendable {
   private func parties() async throws -> ([Party], claims: [String]) {
     let agency = try await session.keeper().organisation
     let standing = try await ledger.standing()
-    guard standing.settings.has(.benefits) || fund ?? .pooled == .pooled else {
-      throw Objection.needsThirdRules("months pay the fund '\("\(fund ?? .pooled)")'")
-    }
+    if let fund, fund != .pooled { try await ledger.require(.benefits) }
     let settled = Settlements.list(of: "institution").namespace
     let claimed = Claims.list(of: "institution").namespace
     let between =
@@ -181,7 +179,7 @@ package struct WholeMonth: Sendable {
       guard isShown(row, isClosed: closed.contains(party)) else { continue }
       rows.append(row.of(row.month, isFurther: !seen.insert(party).inserted))
     }
-    try await readDebts(into: &rows, settings)
+    try await readDebts(into: &rows)
     try await readRegions(into: &rows)
     return rows
   }
@@ -210,7 +208,6 @@ package struct WholeMonth: Sendable {
       of: wanted.first?.count ?? 1
     ).map(Array.init)
     var rows = months.compactMap(\.first).map(MonthRow.init)
-    for place in rows.indices { rows[place].confirmsPayees = settings.safeguards.contains(.payees) }
     let moved = try await readSettlements(
       of: parties, into: &rows, settings, supplies: comparingAgain
     ) {
@@ -256,9 +253,9 @@ package struct WholeMonth: Sendable {
   }
 
   /// Gives each row the debts that its claim sets off, or else must wait for.
-  func readDebts(into rows: inout [MonthRow], _ settings: ChainSettings) async throws {
+  func readDebts(into rows: inout [MonthRow]) async throws {
     let debtors = Set(rows.map(\.month.debtor)).filter(\.facts.paysMonth)
-    let settingOff = debtors.filter { !$0.isProvince && settings.has(.debts) }
+    let settingOff = debtors.filter { !$0.isProvince }
     let entries = try await ledger.entries(of: Array(settingOff))
     let others = try await ledger.months(
       owedBy: Array(debtors.subtracting(settingOff)), before: period)

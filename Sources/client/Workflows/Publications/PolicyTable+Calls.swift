@@ -8,8 +8,7 @@ internal import Wording
 extension PolicyTable {
   /// One call for each insurance and first day. A term ends where the next begins.
   func plan(for publication: String, on ledger: RemoteLedger) async throws -> [Transaction.Call] {
-    let settings = try await ledger.standing().settings
-    guard settings.has(.benefits) else { throw Objection.needsThirdRules("policies have tables") }
+    let settings = try await ledger.require(.benefits).settings
     if !settings.has(.cityPolicies) { try checkFitsThirdRules() }
     try checkFunds()
     if publication.regionDepth < 2 { try checkFitsProvince() }
@@ -54,7 +53,7 @@ extension PolicyTable {
     throw DocumentFault(
       code: "table.needs_version", place: place, value: texts[index],
       description: "\(place) has “\(texts[index])”, which needs protocol version 4.",
-      remedy: "Upgrade the chain with 'yilian governance propose --rules-version 4'. Until then, "
+      remedy: "Upgrade the chain with 'yilian chain upgrade'. Until then, "
         + "leave this rule out, and type the amounts that depend on it.")
   }
 

@@ -130,7 +130,7 @@ extension Desk {
           "code": .string, "name": .string, "grade": .string, "yuan": .string,
           "eligibleYuan": .string,
         ])), "visits": visitsField, "notes": .array(.problem),
-    ]), "problem": .problem, "withoutPatient": .boolean, "insurance": .string,
+    ]), "problem": .problem, "insurance": .string,
     "applicant": .shape(["name": .string, "identityNumber": .string]), "region": .string,
     "relation": Call.relation, "typed": .boolean,
   ]
@@ -227,7 +227,6 @@ extension Counter.Papers {
   fileprivate var json: JSON {
     var json: JSON = ["payers": .texts(payers)]
     json["payee"] = payee.map { ["name": .text($0.name), "account": .text($0.account)] }
-    if isWithoutPatient { json["withoutPatient"] = true }
     json["insurance"] = insurance.map { .text($0) }
     if isTyped { json["typed"] = true }
     json["relation"] = relation.map { .text($0.rawValue) }

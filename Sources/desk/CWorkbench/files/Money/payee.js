@@ -30,11 +30,11 @@ function isOthers(holder, payers = []) {
  * The payee that one click confirms: that of a checked application. Otherwise it is typed.
  * @param {any} papers
  */
-export function checkedPayee({ payee, payers, withoutPatient }) {
+export function checkedPayee({ payee, payers }) {
   if (!payee) return null;
   const entry = { holder: payee.name, account: payee.account };
   if (!isOthers(payee.name, payers)) return entry;
-  return withoutPatient ? null : { ...entry, relation: 'proxy' };
+  return { ...entry, relation: 'proxy' };
 }
 
 /**
@@ -94,7 +94,7 @@ export function askForPayee(title, { payers, relation: stated }, confirm) {
 }
 
 /** @type {(record: Proven, papers: any) => unknown} */
-export function payeeSection(record, { payee, payers = [], withoutPatient, relation }) {
+export function payeeSection(record, { payee, payers = [], relation }) {
   const known = record.value.payee;
   if (!known?.enteredBy) return null;
   return section(t('付给谁', 'Who is paid'),
@@ -103,8 +103,6 @@ export function payeeSection(record, { payee, payers = [], withoutPatient, relat
     payee && isOthers(payee.name, payers) && payNothing('bad',
       t('户名与票据上的交款人不同。请查明原因再通过。',
         "The holder is not the invoice's payer. Find out why before you approve.")),
-    withoutPatient && payNothing('wait', t('本人没有用短信确认过这个账户。请向本人核实。',
-      'The patient has not confirmed this account by SMS. Ask the patient about it.')),
     pairs([
       [t('票据上的交款人', 'Payer on the invoice'),
         payers.length > 0 && joined([...new Set(payers)].map(recorded))],
