@@ -11,7 +11,7 @@ extension FlowContext {
     SettledShare.uploads, reservationStates, ClaimContract.debtors, SettlementContract.betweenLists,
     InvoiceContract.paperEntries,
     InvoiceContract.sharedNames, Payments.name, PublicationContract.received,
-    ChainSettings.asset.namespace, Registers.asset.namespace,
+    ChainSettings.asset.namespace, Registers.asset.namespace, Channel.asset("").namespace,
   ]
 
   func domainFollowers(_ rules: Rules) -> [Follower] {

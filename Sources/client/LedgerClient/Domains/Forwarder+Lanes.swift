@@ -18,8 +18,8 @@ extension Forwarder {
       way.terms.grounds.compactMap { ground in
         guard ground.kind == PublicationContract.name else {
           // The chain on which a patient applied has the application, and needs no other papers.
-          let withheld: Safeguard? = ground.kind == ClaimContract.name ? .patients : nil
-          return lane(for: ground, copies: copies, belongings: nil, withheld: withheld)
+          let sendsOnlyFacts = ground.kind == ClaimContract.name
+          return lane(for: ground, copies: copies, belongings: nil, sendsOnlyFacts: sendsOnlyFacts)
         }
         return lane(
           for: ground, copies: copies,

@@ -17,11 +17,11 @@ extension Forwarder {
   /// - Parameters:
   ///   - copies: Whether it is the lane of the copies that a hub passes on.
   ///   - belongings: The namespace of assets that travel with them, and their packets.
-  ///   - withheld: Under this safeguard only the records' facts leave.
+  ///   - sendsOnlyFacts: The records' contents stay on this chain.
   func lane(
     for ground: WireGround, copies: Bool,
     belongings: (namespace: String, dispatch: @Sendable (LogChange) -> Dispatch?)?,
-    withheld: Safeguard? = nil
+    sendsOnlyFacts: Bool = false
   ) -> Lane? {
     guard let namespace = RecordRoute.namespaces[ground.kind] else { return nil }
     let own = registers.records.filter {
@@ -52,9 +52,7 @@ extension Forwarder {
           let outcomes = try await deliver(zip(dispatches, waits).map { $1 ? nil : $0 })
           return zip(outcomes, waits).map { $1 ? .waiting : $0 }
         }
-        guard let withheld, try await ledger.standing().settings.safeguards.contains(withheld)
-        else { return try await deliver(dispatches) }
-        return try await deliver(withoutContents(dispatches))
+        return try await deliver(sendsOnlyFacts ? withoutContents(dispatches) : dispatches)
       }, joinedNamespace: belongings?.namespace)
   }
 
@@ -119,7 +117,7 @@ extension Forwarder {
     return register.chain.isEmpty && registers.speaks(organisation, for: register.organisation)
   }
 
-  /// A version that arrived with its contents before the safeguard needs no further packet.
+  /// A version that earlier programs sent with its contents needs no further packet.
   private func withoutContents(_ dispatches: [Dispatch?]) async throws -> [Dispatch?] {
     let whole = dispatches.compactMap { $0?.contents == nil ? nil : $0?.packet }
     guard !whole.isEmpty else { return dispatches }
