@@ -182,6 +182,24 @@ import Testing
     #expect(try province.bureau.claim(claim)?.payee.confirmedBy == "review-1")
   }
 
+  @Test("A payment to a former standing payee is refused, and goes to the new one after its stop")
+  func former() async throws {
+    let claim = try await assessed(1_000)
+    let bureau = province.bureau
+    try await keep(Self.newCard)
+    try await take(claim)
+    try await approve(claim)
+    let batch = try await bureau.pick([claim])
+    try await keep(Bill.account)
+    try await province.nation.settle()
+    #expect(await code { while try await bureau.carryOn() {} } == "fund.former_payee")
+    let payment = try province.state(claim).payment
+    try await chain["treasurer"].stop([payment], of: batch, .of("treasurer"))
+    try await take(claim, replaces: true)
+    try await bureau.pay([claim], in: province.nation)
+    #expect(province.paidFen == 800)
+  }
+
   @Test("A change counts once it is confirmed, marks waiting payments, and is not undone by an end")
   func changed() async throws {
     let (first, second) = (try await assessed(1_000), try await assessed(20_000))

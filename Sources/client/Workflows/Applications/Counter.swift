@@ -171,7 +171,7 @@ package struct Counter: Sendable {
       claim = try await current(nil)
     }
     work.decide(by: intake.person, basedOn: claim.head.version, own: own)
-    try await session.submit(work.withFallbacks { try await $0.prepare(in: session).plan })
+    try await session.submit(work.prepare(in: session).plan)
   }
 
   /// Confirms the payee that the reviewer read in the papers, and takes the first review.
@@ -358,6 +358,7 @@ extension AssessClaim {
   fileprivate mutating func repeatStatements(of calculation: ClaimCalculation) {
     (care, grade) = (calculation.care, calculation.grade)
     careDate = calculation.bills.first { $0.source == .handler }?.careDate ?? 0
+    for bill in calculation.bills { admissions[bill.invoice] = bill.admissionDate }
     // A policy that the handler chose among equals is still one of those in force.
     let chosen = calculation.policies.map(\.name).filter(policies.contains)
     let depths = Set(chosen.map(\.regionDepth))

@@ -24,15 +24,15 @@ import Testing
     #expect(province.paidFen == 48_000)
   }
 
-  @Test("A file of claims is calculated as each claim alone")
+  @Test("A file of claims grants no claim with invoices what it asks")
   func file() async throws {
     let province = try await Province()
     let name = try await province.claimWithUnlistedLine()
     let decision = Decision(by: Bureau.staff("insurance"))
     let refusals = try await province.handler.step("assess", withClaims: [name], decision) { _, _ in
     }
-    #expect(refusals == 0)
-    #expect(try province.state(name).grantedFen == 48_000)
+    #expect(refusals == 1)
+    #expect(try province.state(name).status == .accepted)
   }
 
   @Test("Figures or a typed amount beyond the catalogue need a reason", arguments: [true, false])
