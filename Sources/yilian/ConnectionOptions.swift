@@ -87,6 +87,7 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
     try await withLedger(self, as: identity) { ledger in
       var session = Session(ledger, as: identity, clock: .system)
       session.notify = { Terminal.error($0) }
+      if Terminal.canAsk { session.ask = Terminal.ask }
       try await body(session)
     }
   }

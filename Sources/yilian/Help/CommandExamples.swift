@@ -21,10 +21,10 @@ enum CommandExamples {
     "yilian fund review 460000:B1 --as review-1 --operator staff:R1",
     "yilian fund order 460000:B1 --account 9900000000000009 --out order.txt",
     "yilian fund report 460000:B1 answer.txt",
-    "yilian publication approve 460000:DY --as review-1 --operator staff:R1 --rehearse",
+    "yilian publication approve 460000:DY --as review-1 --operator staff:R1",
     "yilian month show 202509",
     "yilian month claim 202509 --place 460000",
-    "yilian month review 202509 --as review-1 --operator staff:R1",
+    "yilian month review 202509 --total 1758.55 --as review-1 --operator staff:R1",
     "yilian verify proof.bundle --genesis genesis.json",
   ]
 

@@ -51,7 +51,7 @@ struct ApprovalStory: Sendable, CustomTestStringConvertible {
 
   /// A chain on which the step is due.
   func begin() async throws -> MemoryChain {
-    let chain = try MemoryChain(safeguards: kind == Publications.name ? [.authors] : [])
+    let chain = try MemoryChain(safeguards: Safeguard.allCases)
     switch kind {
     case Publications.name: try await publish(titled: figure, on: chain)
     case Claims.name:
@@ -59,11 +59,11 @@ struct ApprovalStory: Sendable, CustomTestStringConvertible {
       guard member == "review-2" else { break }
       try await chain.step("review", Claims.asset(Self.claim), as: "review-1")
     case Funds.name:
-      try await chain.approveAllowances(2)
+      try await approveTwoClaims(on: chain)
       try await chain.generate("B1", [MemoryChain.row(1), MemoryChain.row(2)])
       try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")
       for (number, earlier) in zip(1..., ["review", "recheck"].prefix { $0 != step }) {
-        try await chain.review("B1", earlier, as: "review-\(number)")
+        try await chain.review("B1", earlier, as: "review-\(number)", by: "staff:E\(number)")
       }
     case Statements.name:
       try await issue(fen: 50_000, by: "issue", on: chain)
@@ -72,9 +72,7 @@ struct ApprovalStory: Sendable, CustomTestStringConvertible {
       try await chain.openAccount()
       if step == "moveEnrolment" {
         try await chain.setEnrolment("E0", from: 20_200_101)
-        let reviewer = chain["review-2"]
-        try await reviewer.submit(
-          reviewer.change(accountOf: Self.owner, .confirm((.enrolment, "E0"), reason: "")))
+        try await chain["review-2"].changeAccount(.confirm((.enrolment, "E0"), reason: ""))
       }
       try await chain.setEnrolment("E1", from: 20_250_201)
     }
@@ -88,7 +86,7 @@ struct ApprovalStory: Sendable, CustomTestStringConvertible {
     case Claims.name:
       let payee = try PayeeEntry(claim: Self.claim, name: "N9", account: MemoryChain.account(9))
       let handler = chain["insurance"]
-      try await handler.submit(handler.namePayee(payee, Decision(), replaces: false).plan)
+      try await handler.submit(handler.namePayee(payee, .of("insurance"), replaces: false).plan)
     case Funds.name: try await chain["treasurer"].stop(["P2"], of: Self.name, .of("treasurer"))
     case Statements.name:
       if step == "confirm" { try await chain.step("dispute", asset(on: chain), as: "finance") }
@@ -108,13 +106,12 @@ struct ApprovalStory: Sendable, CustomTestStringConvertible {
   }
 
   func take(_ way: Way, in session: Session, basedOn version: UInt32?) async throws {
-    let decision = Decision(by: "staff:\(member)", basedOn: version)
+    let decision = Decision(by: Bureau.staff(member), basedOn: version)
     guard kind != Accounts.name else {
       let change: AccountChange =
         step == "moveEnrolment"
         ? .move(toEnrolment: "E1") : .confirm((.enrolment, "E1"), reason: "")
-      try await session.submit(session.change(accountOf: Self.owner, change, basedOn: version))
-      return
+      return try await session.changeAccount(change, basedOn: version)
     }
     let domains: [any RecordDomain.Type] = [
       Publications.self, Claims.self, Funds.self, Statements.self,
@@ -150,6 +147,22 @@ struct ApprovalStory: Sendable, CustomTestStringConvertible {
     case Claims.name: Claims.asset(Self.claim)
     case Accounts.name: Accounts.asset(try await chain["insurance"].account(of: Self.owner))
     default: AssetID(namespace: kind, key: Self.name)
+    }
+  }
+
+  private func approveTwoClaims(on chain: MemoryChain) async throws {
+    try await chain.assessAllowances(2)
+    let names = ["460000:C1", "460000:C2"]
+    let payees = try zip(1..., names).map {
+      try PayeeEntry(claim: $1, name: "N\($0)", account: MemoryChain.account($0))
+    }
+    for member in ["insurance", "review-1"] {
+      try await chain[member].namePayees(payees, .of(member))
+    }
+    try await chain["review-1"].confirmBasis(ofClaims: names, .of("review-1"))
+    for name in names {
+      try await chain.step("review", Claims.asset(name), as: "review-1")
+      try await chain.step("approve", Claims.asset(name), as: "review-2")
     }
   }
 
@@ -194,22 +207,27 @@ extension MemoryChain {
       })
     for step in ["accept", "assess"] {
       _ = try await self["insurance"].step(
-        step, withClaims: (1...count).map { "460000:C\($0)" }, Decision()
+        step, withClaims: (1...count).map { "460000:C\($0)" }, .of("insurance")
       ) { Issue.record("\($0): \($1.sentence)") }
     }
   }
 
   func openAccount() async throws {
-    let registrar = self["insurance"]
-    try await registrar.submit(
-      registrar.change(accountOf: ApprovalStory.owner, .open(region: "460100", insurance: "310")))
+    try await self["insurance"].changeAccount(.open(region: "460100", insurance: "310"))
   }
 
   func setEnrolment(_ number: String, from day: UInt32) async throws {
     let entry = AccountChange.set(
       (.enrolment, number), region: "460100", from: day, until: 0, scope: "310", institution: "",
       isChosen: false)
-    let handler = self["insurance"]
-    try await handler.submit(handler.change(accountOf: ApprovalStory.owner, entry))
+    try await self["insurance"].changeAccount(entry)
+  }
+}
+
+extension Session {
+  /// Changes the account of the stories' person, with the member's staff number.
+  func changeAccount(_ change: AccountChange, basedOn version: UInt32? = nil) async throws {
+    let plan = try await self.change(accountOf: ApprovalStory.owner, change, basedOn: version)
+    try await submit(naming(Bureau.staff(identity.member), in: plan))
   }
 }

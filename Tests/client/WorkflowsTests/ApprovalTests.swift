@@ -99,30 +99,30 @@ struct ApprovalTests {
 
   @Test("A script confirms an entry without a version only if it was set once")
   func entrySetOnce() async throws {
-    let chain = try MemoryChain()
+    let chain = try MemoryChain(safeguards: Safeguard.allCases)
     try await chain.openAccount()
     try await chain.setEnrolment("E1", from: 20_250_101)
     var script = chain["review-1"]
     script.ask = nil
     let confirmation = AccountChange.confirm((.enrolment, "E1"), reason: "")
-    try await script.submit(script.change(accountOf: ApprovalStory.owner, confirmation))
+    try await script.changeAccount(confirmation)
 
     try await chain.setEnrolment("E1", from: 20_200_101)
     let reason = try await objection {
-      try await script.submit(script.change(accountOf: ApprovalStory.owner, confirmation))
+      try await script.changeAccount(confirmation)
     }
     #expect(reason.hasPrefix("approval.no_version"))
   }
 
   @Test("A step with many claims needs their sum", arguments: ["review", "confirmBasis"])
   func manyClaims(step: String) async throws {
-    let chain = try MemoryChain()
+    let chain = try MemoryChain(safeguards: Safeguard.allCases)
     try await chain.assessAllowances(2)
     let names = ["460000:C1", "460000:C2"]
     var script = chain["review-1"]
     script.ask = nil
     func take(totalFen: Int64?) async throws {
-      var decision = Decision()
+      var decision = Decision.of("review-1")
       decision.totalFen = totalFen
       if step == "confirmBasis" {
         #expect(try await script.confirmBasis(ofClaims: names, decision).isEmpty)
@@ -142,7 +142,7 @@ struct ApprovalTests {
 
   @Test("A month needs its total, and the same command resumes and repeats it")
   func month() async throws {
-    let chain = try MemoryChain()
+    let chain = try MemoryChain(safeguards: Safeguard.allCases)
     try await chain.record(
       Settlements.self,
       (1...2).map { number in
@@ -154,7 +154,7 @@ struct ApprovalTests {
         """
       })
     let first = try #require(CalendarDate(number: 20_250_901))
-    _ = try await WholeMonth(first, in: chain["insurance"]).claim(in: "460000", Decision())
+    _ = try await WholeMonth(first, in: chain["insurance"]).claim(in: "460000", .of("insurance"))
 
     for (step, member) in [(WholeMonth.Step.review, "review-1"), (.approve, "review-2")] {
       var script = chain[member]
@@ -164,7 +164,7 @@ struct ApprovalTests {
         var month = WholeMonth(first, in: script)
         month.institutions = institutions
         return try await month.decide(
-          step, Decision(), despiteDifferences: false, totalFen: totalFen
+          step, .of(member), despiteDifferences: false, totalFen: totalFen
         ).changed
       }
       let missing = try await objection { try await decide(totalFen: nil) }

@@ -12,8 +12,8 @@ struct OrderBatch: AsyncParsableCommand {
     discussion: """
       The bank's members may read the payee table from then on. With --channel the file is sent as \
       'payment.order'. Until the bank answers, repeating the command writes the same file again; \
-      with a profile for icbc, its time differs. Without --profile the file lacks the bank's fixed \
-      elements and the payees' banks.
+      with a profile for icbc, its time differs. The format cmb needs --profile. Without it, \
+      another format lacks the bank's fixed elements and the payees' banks.
       """)
 
   @OptionGroup var name: RecordName<Funds>
