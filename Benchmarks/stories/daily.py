@@ -17,6 +17,9 @@ PATIENT = applicants.person(9_000)
 NUMBER = 7_900_000_000
 INVOICE = f"{CODE}:{NUMBER}"
 PAYER = f"--bank bank --account {deciding.ACCOUNT}"
+HANDLER = "--operator staff:H1"
+FIRST = "--as review-1 --operator staff:R1"
+SECOND = "--as review-2 --operator staff:R2"
 FACTS = {"agency": "bureau", "insurance": "310", "date": 20251009}
 PAGES = {
     "a claim": "/claim/460000:L/trail",
@@ -52,6 +55,12 @@ class Day:
         (self.files / name).write_text("\n".join(texts), "utf-8")
         return self.files / name
 
+    def vouch(self, kind: str, step: str, name: str, reviewer: int) -> Command:
+        """A reviewer's step with the version that the record has now."""
+        version = json.loads(self.chain.yilian(kind, "show", name, "--facts", "--json"))["version"]
+        person = f"--as review-{reviewer} --operator staff:R{reviewer}"
+        return command(f"{kind} {step} {name} --based-on {version} {person}")
+
     def commands(self) -> Iterator[Command]:
         """The caller runs each command before it takes the next."""
         yield from self.one_patient()
@@ -68,18 +77,21 @@ class Day:
         entry = f"enrolment CB-1 --person {PATIENT}"
         for line in (
             f"account open --person {PATIENT} --place 460100",
-            f"account set {entry} --place 460100 --scope 310 --from 20250101",
-            f"account confirm {entry} --as review-1",
+            f"account set {entry} --place 460100 --scope 310 --from 20230101 {HANDLER}",
+            f"account confirm {entry} {FIRST}",
             f"account show --person {PATIENT}",
             f"invoice import {file} --owner insurance --as {FILLER}",
             f"invoice show {INVOICE} --as insurance",
             f"invoice list --person {PATIENT} --year 2025 --as insurance",
-            f"claim import {self.write('claim.jsonl', [claim])}",
-            "claim accept 460000:L",
-            f"claim assess 460000:L --policy {policy}/310",
-            "claim payee 460000:L --name 周伟 --account 6217000010012345678",
-            "claim review 460000:L --as review-1",
-            "claim decide 460000:L --as review-2",
+            f"claim import {self.write('claim.jsonl', [claim])} {HANDLER}",
+            f"claim accept 460000:L {HANDLER}",
+            f"claim assess 460000:L --policy {policy}/310 {HANDLER}",
+            f"claim payee 460000:L --name 周伟 --account 6217000010012345678 {HANDLER}",
+        ):
+            yield command(line)
+        yield self.vouch("claim", "review", "460000:L", 1)
+        yield self.vouch("claim", "decide", "460000:L", 2)
+        for line in (
             "claim show 460000:L",
             "claim trail 460000:L",
             f"account year --person {PATIENT} --year 2025",
@@ -102,22 +114,26 @@ class Day:
         names = self.write("claims", (claim["name"] for claim in claims))
         rows = [f"P{n},C{n},示例人,99{n:014},100.00" for n in persons]
         payees = self.write("payees.csv", ["进账单号,受理单号,收款人,收款账号,金额", *rows])
-        yield command(f"account import {accounts}")
-        yield command(f"claim import {self.write('claims.jsonl', claims)}", " (many)")
-        yield command(f"claim each accept {names}")
-        yield command(f"claim each assess {names}")
-        yield command(f"claim payees {payees} --place 460000")
-        yield command(f"claim payees {payees} --place 460000 --as review-1", " (second)")
-        yield command(f"claim confirm-basis --file {names} --as review-1")
-        yield command(f"claim each review {names} --as review-1")
-        yield command(f"claim each approve {names} --as review-2")
+        yield command(f"account import {accounts} {HANDLER}")
+        yield command(f"claim import {self.write('claims.jsonl', claims)} {HANDLER}", " (many)")
+        yield command(f"claim each accept {names} {HANDLER}")
+        yield command(f"claim each assess {names} {HANDLER}")
+        yield command(f"claim payees {payees} --place 460000 {HANDLER}")
+        # No table confirms a person's account, so a reviewer types each.
+        for n in persons:
+            typed = f"claim payee 460000:C{n} --name 示例人 --account 99{n:014} {FIRST}"
+            self.chain.yilian(*typed.split())
+        total = f"--total {PERSONS * 100}"
+        yield command(f"claim confirm-basis --file {names} {total} {FIRST}")
+        yield command(f"claim each review {names} {total} {FIRST}")
+        yield command(f"claim each approve {names} {total} {SECOND}")
 
     def batch(self) -> Iterator[Command]:
         order, answer = self.files / "order", self.files / "answer"
         yield command(f"fund generate 460000:B {self.files}/payees.csv {PAYER} --date 20251010")
-        yield command("fund accept 460000:B")
+        yield command("fund accept 460000:B --operator staff:T1")
         for number, step in enumerate(("review", "recheck", "approve"), 1):
-            yield command(f"fund {step} 460000:B --as review-{number}")
+            yield self.vouch("fund", step, "460000:B", number)
         yield command(f"fund order 460000:B --account {deciding.ACCOUNT} --out {order}")
         yield command(f"fund receive 460000:B {order}")
         answer.write_bytes(deciding.bank_answer(order.read_bytes()))
@@ -135,11 +151,12 @@ class Day:
         """These need the flows to have told finance of the settlements."""
         rows = [f"H46{number:09},示例医院,99{number:014}" for number in range(INSTITUTIONS)]
         payees = self.write("institutions.csv", ["医疗机构,收款人,收款账号", *rows])
-        yield command("month claim 202501 --place 460000")
-        yield command(f"month payees 202501 {payees}")
-        yield command(f"month payees 202501 {payees} --as review-1", " (second)")
-        yield command("month review 202501 --as review-1")
-        yield command("month approve 202501 --as review-2")
+        total = f"--total {INSTITUTIONS * 10 * 90}"
+        yield command(f"month claim 202501 --place 460000 {HANDLER}")
+        yield command(f"month payees 202501 {payees} {HANDLER}")
+        yield command(f"month payees 202501 {payees} {FIRST}", " (second)")
+        yield command(f"month review 202501 {total} {FIRST}")
+        yield command(f"month approve 202501 {total} {SECOND}")
         yield command(f"month pay 202501 460000:M --fund pooled {PAYER}")
 
     def pages(self) -> Iterator[tuple[str, Callable[[], bytes]]]:

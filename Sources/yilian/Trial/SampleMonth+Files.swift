@@ -23,17 +23,6 @@ extension SampleMonth {
     return "基金,险种,医疗类别,就医地,累计方式,起付线,再次起付线,年度限额,支付比例,起点2,比例2\n"
       + rows.map { $0 + "\n" }.joined()
   }
-
-  /// The same benefits for a chain of earlier rules, which has no tables.
-  static var benefits: String {
-    insurances.map { insurance in
-      """
-      {"code": "\(insurance)", "term": {"fromDate": 20250101, "benefit": \
-      {"deductibleFen": \(deductibleFen), "tiers": [{"ratioBp": \(ratioBp(of: insurance))}]}}}
-
-      """
-    }.joined()
-  }
 }
 
 extension SampleMonth.Visit {

@@ -60,6 +60,7 @@ struct TrialCommand: AsyncParsableCommand {
       }
     }
     try await Terminal.quietly { try await perform("network start") }
+    for chain in ["hainan", "beijing"] { try await requireUpgraded(chain) }
     let month = SampleMonth(before: today(), visits: visits)
     let sample = URL(filePath: dir).appending(path: "sample/\(month.firstDay.number / 100)")
     Terminal.progress("handing in last month's invoices, settlements and applications")
@@ -99,7 +100,6 @@ struct TrialCommand: AsyncParsableCommand {
     }
     let catalogue = try file("catalogue.csv", SampleMonth.catalogue)
     let policy = try file("policy.csv", SampleMonth.policy)
-    let benefits = try file("policy.jsonl", SampleMonth.benefits)
     var applications: [String] = []
     for visit in month.visits {
       _ = try file("invoices/\(visit.number).xml", visit.invoice)
@@ -122,12 +122,11 @@ struct TrialCommand: AsyncParsableCommand {
       try await perform("\(publish) --sort catalogue --title 医保目录", codes, on: chain)
       try await perform("publication items --class-b 10", codes, catalogue, on: chain)
       try await perform("\(publish) --sort policy --title 门诊待遇", terms, on: chain)
-      let hasTables = try await rulesVersion(of: chain) > 2
-      try await perform("publication items", terms, hasTables ? policy : benefits, on: chain)
+      try await perform("publication items", terms, policy, on: chain)
       for name in [codes, terms] { try await approve(name, on: chain) }
       try await withThrowingDiscardingTaskGroup { tasks in
         for patient in patients where patient.region.prefix(2) == region.prefix(2) {
-          tasks.addTask { try await enrol(patient, on: chain, byStaff: hasTables) }
+          tasks.addTask { try await enrol(patient, on: chain) }
         }
       }
     }
@@ -139,16 +138,15 @@ struct TrialCommand: AsyncParsableCommand {
     }
   }
 
-  private func rulesVersion(of chain: String) async throws -> UInt64 {
-    var version: UInt64 = 0
+  /// An earlier release may have made the folder's chains.
+  private func requireUpgraded(_ chain: String) async throws {
     let folder = URL(filePath: dir).appending(path: chain).path
     try await withLedger(ConnectionOptions.parse(["--dir", folder])) {
-      version = try await $0.standing().settings.rulesVersion
+      try await $0.requireUpgraded()
     }
-    return version
   }
 
-  /// A reviewer approves a publication that waits under the safeguard `authors`.
+  /// A reviewer approves a publication that waits.
   private func approve(_ name: String, on chain: String) async throws {
     let folder = URL(filePath: dir).appending(path: chain).path
     try await withLedger(ConnectionOptions.parse(["--dir", folder])) { ledger in
@@ -163,17 +161,18 @@ struct TrialCommand: AsyncParsableCommand {
   }
 
   /// A registrar proposes the enrolment, and a reviewer confirms it.
-  private func enrol(_ patient: SampleMonth.Patient, on chain: String, byStaff: Bool) async throws {
-    let (first, second) = byStaff ? ("--operator staff:H1", "--operator staff:R1") : ("", "")
+  private func enrol(_ patient: SampleMonth.Patient, on chain: String) async throws {
+    let handler = "--operator staff:H1"
+    let reviewer = "--as review-1 --operator staff:R1"
     let (owner, entry) = ("--person \(patient.identityNumber)", "enrolment CB-\(patient.phone)")
     let region = "\(owner) --place \(patient.region)"
     do {
       try await perform(
         "account open \(region) --insurance \(patient.insurance) --name \(patient.name)", on: chain)
       try await perform(
-        "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101 \(first)",
+        "account set \(entry) \(region) --scope \(patient.insurance) --from 20250101 \(handler)",
         on: chain)
-      try await perform("account confirm \(entry) \(owner) --as review-1 \(second)", on: chain)
+      try await perform("account confirm \(entry) \(owner) \(reviewer)", on: chain)
     } catch let failure as Failure where "\(failure)".contains("record.conflict") {
       // An earlier run has made the account.
     }

@@ -23,6 +23,7 @@ extension EndToEnd {
 
     /// The registrar types that the patient was checked.
     private func typedConsent(for grantee: String, in office: Office) async throws -> String {
+      try await office.done("invoice import %invoices")
       try await office.done("account open --person \(Self.patient) --place 460100")
       return "authorisation grant --person \(Self.patient) --grantee \(grantee) --kinds invoice "
         + "--from 20250101 --purpose 理赔 --means face --provider 公安 --as insurance"

@@ -49,7 +49,8 @@ struct Office {
     return "\(outcome)"
   }
 
-  private func run(_ command: String) async throws -> Outcome {
+  /// Runs a command, however it ends.
+  func run(_ command: String) async throws -> Outcome {
     let arguments = command.split(separator: " ").map { word in
       switch word.first {
       case "@": file(String(word.dropFirst())).path

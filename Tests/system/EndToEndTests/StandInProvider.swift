@@ -43,7 +43,7 @@ struct StandInProvider: Sendable {
   func withCode(_ command: String) async throws -> String {
     let office = Office(chain: network.folder)
     let checked = "\(command) --means sms --name 周伟 --phone 13800000000 --provider-url \(url)"
-    let sent = try await office.done(checked)
+    let sent = try await office.run(checked).description
     let challenge = try #require(sent.firstMatch(of: /[0-9a-f]{32}/), "\(sent)").0
     return try await office.done("\(checked) --challenge \(challenge) --sms-code 123456")
   }
