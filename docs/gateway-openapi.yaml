@@ -84,6 +84,7 @@ components:
       required: true
       description: >-
         The document's id, `origin/key`. Of use before the envelope is opened; the id inside counts.
+        Over plain HTTP beyond loopback, the envelope's digest in hexadecimal.
       schema: {type: string, maxLength: 161}
   headers:
     retryAfter:

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.Set;
 import java.util.stream.Stream;
 import yilian.Desk;
 import yilian.NotProven;
@@ -50,6 +51,11 @@ final class Driver {
         case "open" -> desk.open(text(1), text(2), map(3));
         case "routes" -> Stream.of(Routes.class.getMethods()).map(Method::getName).toList();
         case "route" -> route();
+        case "protect" -> {
+          var options = new Desk.Options(Duration.ZERO, null, http, Set.of(text(2)));
+          desk = new Desk(text(1), "any", verifier, options);
+          yield null;
+        }
         default -> {
           var age = Duration.ofSeconds(line.get(3).getAsLong());
           JsonObject description = line.get(4) instanceof JsonObject given ? given : null;

@@ -17,6 +17,10 @@ async function call(method, ...values) {
     if (name !== 'events') return desk.routes[name](...given);
     for await (const event of desk.routes.events(...given)) return event;
   }
+  if (method === 'protect') {
+    desk = new Desk(values[0], 'any', verifier, { protectedHosts: [values[1]] });
+    return null;
+  }
   if (method !== 'connect') return desk[method](...values);
   const [url, token, ageMaxSeconds, description, region] = values;
   desk = new Desk(url, token, verifier, { ageMaxSeconds, description, region });
