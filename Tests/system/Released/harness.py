@@ -5,7 +5,6 @@ import json
 import os
 import shlex
 import subprocess
-import tempfile
 import urllib.error
 import urllib.request
 from pathlib import Path
@@ -65,14 +64,6 @@ def must(line):
     printed = output(program("yilian"), *shlex.split(line))
     passed.append(line)
     return json.loads(printed) if "--json" in line else printed
-
-
-def newest_rules():
-    """The newest version of the rules that the programs know, which a new chain gets."""
-    with tempfile.TemporaryDirectory() as folder:
-        create = "network create --nodes 1 --desks none --dir net"
-        output(program("yilian"), *create.split(), cwd=folder)
-        return int(read_json(f"{folder}/net/genesis.json")["settings"]["rules_version"])
 
 
 def start(network):

@@ -15,7 +15,6 @@ from nation import (
     FINANCE,
     HAINAN,
     NATIONAL,
-    age_in_days,
     application,
     call,
     client,
@@ -23,10 +22,12 @@ from nation import (
     each,
     on,
     story,
+    until,
 )
 from nation_answers import stored
 from nation_steps import (
     ACCOUNT,
+    approve_month,
     bank_file,
     bank_pays,
     decide,
@@ -39,7 +40,9 @@ from nation_steps import (
     review_batch,
     settle,
     value,
+    with_sms,
 )
+from upgrade import approval
 
 NEVER_PAID = ["refused", "double"]
 NEWLY_ASSESSED = ["held", "sent", "new"]
@@ -52,18 +55,21 @@ def applications():
     for case in "held", "new":
         [row] = client(FINANCE).record("invoice", Path(f"in/{case}.xml").read_bytes())
         expect(f"the invoice of '{case}' is recorded", row.outcome == "recorded", row.outcome)
-    claims["new"] = client(NATIONAL).routes.send_application(application("new"))["claim"]
-    if age_in_days() > 29:
-        # An identity check counts for 30 days, and a packet for 183. The sender must then resend.
-        if (
-            progresses("sent", "assessed", "held", "declined", "undelivered")["status"]
-            != "assessed"
-        ):
-            done(NATIONAL, "/v1/applications", application("sent"))
+    claims["new"] = client(NATIONAL).routes.send_application(with_sms("new"))["claim"]
+    found = until(
+        "'held' lacks only the patient's act",
+        lambda: progress("held"),
+        lambda answer: answer.get("cause", {}).get("code") == "application.no_check",
+    )
+    expect("the sender is asked for a check by SMS", "SMS" in found["cause"]["remedy"], found)
+    done(NATIONAL, "/v1/applications", with_sms("held"))
+    # An identity check counts for 30 days or until the move, and a packet for 183 days.
+    if progresses("sent", "assessed", "held", "declined", "undelivered")["status"] != "assessed":
+        done(NATIONAL, "/v1/applications", with_sms("sent"))
     for case in NEWLY_ASSESSED:
         progresses(case, "assessed")
     for case in "paid", "assessed-1", "sent":
-        found = done(NATIONAL, "/v1/applications", application(case))
+        found = done(NATIONAL, "/v1/applications", with_sms(case))
         expect(
             f"'{case}' sent again is known",
             found["already"] and found["claim"] == claims[case],
@@ -88,12 +94,10 @@ def payments():
     each(lambda case: review(claims[case], "A1"), ["sample", "assessed-1", *NEWLY_ASSESSED])
     each(lambda case: decide(claims[case]), ["reviewed", "sample", "assessed-1", *NEWLY_ASSESSED])
     for case, account in NEW_ACCOUNTS.items():
-        for who in "insurance --replace", "review-3":
-            on(
-                "beijing",
-                f"claim payee {claims[case]} --name {application(case)['payee']['name']} "
-                f"--account {account} --as {who}",
-            )
+        name = application(case)["payee"]["name"]
+        entry = f"claim payee {claims[case]} --name {name} --account {account}"
+        by("insurance", f"{entry} --replace")
+        by("review-3", entry)
     rest = [
         "approved",
         "returned",
@@ -111,30 +115,35 @@ def payments():
 
     # One claim goes the whole way by commands.
     claim, payee, batch = claims["assessed-2"], application("assessed-2")["payee"], "110000:TYPED"
-    on(
-        "beijing",
-        f"claim payee {claim} --name {payee['name']} --account {payee['account']} --as review-1",
-    )
-    on("beijing", f"claim review {claim} --as review-1")
-    on("beijing", f"claim decide {claim} --as review-2")
+    by("review-1", f"claim payee {claim} --name {payee['name']} --account {payee['account']}")
+    approve("review-1", "claim", "review", claim)
+    approve("review-2", "claim", "decide", claim)
     reaches("claim", claim, "APPROVED")
-    on("beijing", f"fund pick {batch} {claim} --bank bank --account {ACCOUNT}")
+    by("treasurer", f"fund pick {batch} {claim} --bank bank --account {ACCOUNT}")
     reaches("fund", batch, "ACCEPTED")
     for n, step in enumerate(["review", "recheck", "approve"], 1):
-        on("beijing", f"fund {step} {batch} --as review-{n}")
-    on("beijing", f"fund order {batch} --account {ACCOUNT} --out {bank_file(batch, 'order')}")
+        approve(f"review-{n}", "fund", step, batch)
+    by("treasurer", f"fund order {batch} --account {ACCOUNT} --out {bank_file(batch, 'order')}")
 
-    done("hainan/review-2", f"/v1/months/{story['month']}/approve", {"despiteDifferences": True})
+    approve_month("hainan", f"/v1/months/{story['month']}", despiteDifferences=True)
     pick("460000:MONTH", list(month_claims()))
     review_batch("460000:MONTH")
     order("460000:MONTH")
 
-    for batch in "110000:ORDERED", "110000:BATCHED", "110000:REST", "110000:TYPED", "460000:MONTH":
+    for batch in "110000:BATCHED", "110000:REST", "110000:TYPED", "460000:MONTH":
         bank_pays(batch)
     # The same answers again count for nothing.
     for batch in "110000:ORDERED", "110000:UNTOLD":
         on("beijing", f"fund report {batch} {bank_file(batch, 'answer')}")
     second_batch("failed")
+
+
+def by(member, line):
+    on("beijing", f"{line} --as {member} --operator staff:{member}")
+
+
+def approve(member, kind, step, name):
+    by(member, approval(kind, step, name, "--dir nation/beijing"))
 
 
 def granted(claim):

@@ -5,8 +5,9 @@ import json
 from pathlib import Path
 
 from answers import ask
-from harness import read_json, yilian
-from nation import NATIONAL, application, call, client, done, each, on, page, patient, until
+from harness import read_json
+from nation import CHAINS, NATIONAL, application, call, client, done, each, page, patient, until
+from upgrade import expect_request_waiting, upgrade
 
 ACCOUNT = "9900000000000009"
 
@@ -19,6 +20,22 @@ def consent(number):
         window,
         {"number": number, "challenge": challenge, "code": "123456"},
     )
+
+
+def with_sms(case):
+    """The case's application with the patient's act, which a moved chain needs."""
+    body = application(case)
+    phone = body["verify"]["phone"]
+    shown = {
+        "person": body["applicant"]["identityNumber"],
+        "name": body["applicant"]["name"],
+        "phone": phone,
+        "holder": body["payee"]["name"],
+        "account": body["payee"]["account"],
+    }
+    challenge = done(NATIONAL, "/v1/identity/codes", shown)["challenge"]
+    check = {"means": "sms", "phone": phone, "challenge": challenge, "code": "123456"}
+    return body | {"verify": check}
 
 
 def progress(case):
@@ -70,6 +87,21 @@ def review(claim, login="review-1"):
 
 def decide(claim):
     take("review-2", "claim", claim, "decide", "REVIEWED")
+
+
+def expect_decision_waiting(claim):
+    version = reaches("claim", claim, "REVIEWED")["head"]["version"]
+    path = f"/v1/claim/{claim}/decide"
+    answer = call(f"{chain_of(claim)}/review-2", path, {"version": version})
+    expect_request_waiting(f"the last review of {claim}", answer)
+
+
+def approve_month(chain, period, **options):
+    """The last review of all reviewed claims of a month or year, for the sum that its page shows."""
+    who = f"{chain}/review-2"
+    rows = done(who, period)["rows"]
+    total = sum(row["grantedFen"] for row in rows if row["status"].lower() == "reviewed")
+    return done(who, f"{period}/approve", options | {"totalFen": total})
 
 
 def pick(batch, claims):
@@ -133,14 +165,5 @@ def settle():
     until("all packets are settled", unsettled, lambda counts: not any(counts))
 
 
-def move(chain, version):
-    governors = sorted(file.stem for file in Path(f"nation/{chain}/keys").glob("*governor.key"))
-    on(chain, f"governance propose rules-{version} --rules-version {version} --as {governors[0]}")
-    # The last vote may come when all is decided.
-    for governor in governors:
-        yilian(f"governance vote rules-{version} yes --as {governor} --dir nation/{chain}")
-    until(
-        f"{chain} has rules {version}",
-        lambda: ask(f"governance settings --json --dir nation/{chain}"),
-        lambda found: found["answer"]["settings"]["rules_version"] == version,
-    )
+def upgrade_nation():
+    upgrade(*(f"nation/{chain}" for chain in CHAINS))

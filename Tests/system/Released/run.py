@@ -23,28 +23,29 @@ import frozen
 import harness
 import interface
 import moved
-import new_rules
 import older_data
 import self_test
 import stored_chains
 import stored_desks
 import stored_nation
 import stored_nation_3
+import stored_nation_4
 import successors
+import upgraded_chains
 import version
 
 # The slowest come first, so that the others run beside them.
 PARTS = {
     "nation": stored_nation.check,
-    "rules-nation": stored_nation.check_newest_rules,
+    "nation-4": stored_nation_4.check,
     "nation-3": stored_nation_3.check,
-    "rules-nation-3": stored_nation_3.check_newest_rules,
     "opened-nation": stored_nation.check_opened,
     "opened-nation-3": stored_nation_3.check_opened,
-    "rules-province": new_rules.province,
+    "opened-nation-4": stored_nation_4.check_opened,
+    "upgraded-province": upgraded_chains.province,
     "province": stored_chains.province,
     "chains": stored_chains.chains,
-    "rules-chains": new_rules.chains,
+    "upgraded-chains": upgraded_chains.chains,
     "legacy-province": successors.province,
     "legacy-chains": successors.chains,
     "older-data": older_data.check,
@@ -52,7 +53,6 @@ PARTS = {
     "succeeded": moved.succeeded,
     "desks": stored_desks.check,
     "intl": stored_chains.intl,
-    "rules-new": new_rules.new,
     "interface": interface.check,
     "files": stored_chains.files,
     "format": data_format.check,
@@ -60,25 +60,16 @@ PARTS = {
     "frozen": frozen.check,
     "self-test": self_test.check,
 }
-# The options that a part takes.
-OPTIONS = {
-    "nation": ["days", "rules"],
-    "nation-3": ["days", "rules"],
-    "rules-nation": ["days"],
-    "rules-nation-3": ["days"],
-    "opened-nation": ["days"],
-    "opened-nation-3": ["days"],
-}
 PARTS_AT_ONCE = 3
 SECONDS_PER_PART = 900
 SECONDS_PER_NATION = 1800
 # A nation has 20 processes, and needs a core.
-NATIONS = ["nation", "rules-nation", "nation-3", "rules-nation-3"]
+NATIONS = ["nation", "nation-3", "nation-4"]
 free_cores = threading.Semaphore(len(os.sched_getaffinity(0)))
 
 
 def arguments_of(name, options):
-    return {key: value for key in OPTIONS.get(name, []) if (value := getattr(options, key))}
+    return {"days": options.days} if options.days and "nation" in name else {}
 
 
 def run_here(name, options):
@@ -139,7 +130,6 @@ def main():
     parser.add_argument("--keep", action="store_true", help="keep each part's folder and logs")
     parser.add_argument("--skip", nargs="+", default=[], metavar="PART", help="leave these out")
     parser.add_argument("--days", type=int, help="put a stored nation's clock so far ahead")
-    parser.add_argument("--rules", type=int, help="move 'nation' and 'nation-3' to these rules")
     parser.add_argument("--here", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_intermixed_args()
     programs = options.programs.resolve()

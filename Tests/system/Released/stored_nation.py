@@ -13,7 +13,7 @@ from pathlib import Path
 import webhook
 from answers import differences, is_past, recorded
 from archive import unpack
-from harness import NATION_RELEASE, eventually, expect, must, newest_rules, output, read_json, web
+from harness import NATION_RELEASE, eventually, expect, must, output, read_json, web
 from nation import (
     BEIJING,
     CHAINS,
@@ -37,10 +37,10 @@ from nation import (
 )
 from nation_answers import LOOSE, ask, compare
 from nation_payments import applications, claims, once, payments
-from nation_steps import consent, move
+from nation_steps import bank_pays, consent, expect_decision_waiting, upgrade_nation
 from stored_chains import check_client, settlement
+from upgrade import expect_request_waiting
 
-STORED_RULES = 2
 JAVASCRIPT_CALLER = """
 import { readFileSync } from 'node:fs';
 import { Verifier } from './callers/javascript/index.js';
@@ -59,22 +59,20 @@ def check_opened(days=0):
     stop()
 
 
-def check(days=0, rules=None):
+def check(days=0):
     open_nation(days)
-    if rules:
-        for chain in CHAINS:
-            move(chain, rules)
-    for step in consents, packets, applications, payments, once, afterwards, replay:
+    packets()
+    before_the_move()
+    upgrade_nation()
+    for step in consents, applications, payments, once, afterwards, replay:
         step()
     stop()
 
 
-def check_newest_rules(days=0):
-    newest = newest_rules()
-    if newest > STORED_RULES:
-        check(days, newest)
-    else:
-        print(f"the programs know no rules newer than the stored version {STORED_RULES}")
+def before_the_move():
+    expect_decision_waiting(claims["reviewed"])
+    expect_request_waiting("a key under a consent", open_under("granted"))
+    bank_pays("110000:ORDERED")
 
 
 def open_nation(days):
@@ -187,12 +185,15 @@ def staff(chain, change):
     )
 
 
+def open_under(consent_name):
+    path = f"/v1/invoice/{application('paid')['invoices'][0]}/open"
+    body = {"purpose": "理赔", "authorisation": story["consents"][consent_name]}
+    return call("beijing/insurer", path, body)
+
+
 def consents():
     def opens(name):
-        path = f"/v1/invoice/{application('paid')['invoices'][0]}/open"
-        answer = call(
-            "beijing/insurer", path, {"purpose": "理赔", "authorisation": story["consents"][name]}
-        )[1]
+        answer = open_under(name)[1]
         return Path("in/paid.xml").read_bytes() in [
             base64.b64decode(file["content"]) for file in answer.get("files", [])
         ]

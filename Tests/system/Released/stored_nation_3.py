@@ -12,10 +12,9 @@ import postgresql
 import webhook
 from answers import recorded
 from archive import renewal
-from harness import NATION_3_RELEASE, eventually, expect, newest_rules
+from harness import NATION_3_RELEASE, eventually, expect
 from nation import (
     BEIJING,
-    CHAINS,
     FINANCE,
     PATIENCE,
     application,
@@ -53,18 +52,21 @@ from nation_answers import compare
 from nation_payments import paid_by_bank
 from nation_steps import (
     ACCOUNT,
+    approve_month,
     bank_file,
     bank_pays,
     chain_of,
     decide,
-    move,
+    expect_decision_waiting,
     pick,
     review_batch,
     settle,
+    upgrade_nation,
 )
 from stored_nation import javascript_reads, packets, replay, staff, unpack_nation
+from upgrade import expect_waiting
 
-STORED_RULES = 3
+ORDERED = ["110000:ORDERED", "460000:ORDERED"]
 # Each payment in yuan, before the stop and since, as it follows from the files in `in`.
 TO_PERSONS = {
     "typed": [5950],  # 70% of 10,000 - 1,500
@@ -80,29 +82,54 @@ INCOMING = [280, 330]
 
 
 def check_opened(days=0):
-    with running(days):
+    with running(NATION_3_RELEASE, days):
         opened()
 
 
-def check(days=0, rules=STORED_RULES):
-    with running(days):
+def check(days=0):
+    with running(NATION_3_RELEASE, days):
         opened()
-        if rules != STORED_RULES:
-            for chain in CHAINS:
-                move(chain, rules)
-        packets(at_least=1)
-        for step in papers, corrections, open_debts, payments, incoming, repeats, once, afterwards:
-            step()
-        replay()
+        before_the_move()
+        expect_decision_waiting(f"{story['claims']['corrected']}-C1")
+        upgrade_nation()
+        finish()
+        check_end()
 
 
-def check_newest_rules(days=0):
-    check(days, newest_rules())
+def before_the_move():
+    packets(at_least=1)
+    found = expect_month_waiting(MONTH)
+    expect("the clearing that brings money in is approved", found["changed"] == 1, found)
+    for batch in ORDERED:
+        bank_pays(batch)
+
+
+def expect_month_waiting(period):
+    """Only a claim that brings money back may pass."""
+    answer = approve_month("hainan", period)
+    rows = answer["rows"]
+    paying = [row for row in rows if row["grantedFen"] > 0 and row["status"].lower() == "reviewed"]
+    expect(f"{period} has a paying claim that is still only reviewed", paying, rows)
+    for row in paying:
+        expect_waiting(row["claim"], str(row))
+    return answer
+
+
+def finish():
+    for step in papers, corrections, open_debts, payments, incoming, repeats:
+        step()
+
+
+def check_end(further_fen=None):
+    """`further_fen` has the amounts that a later nation pays besides, by account."""
+    once(further_fen or {})
+    afterwards()
+    replay()
 
 
 @contextmanager
-def running(days):
-    unpack_nation(NATION_3_RELEASE, days)
+def running(release, days):
+    unpack_nation(release, days)
     with postgresql.server([DATABASE]):
         postgresql.restore(DATABASE)
         postgresql.query(DATABASE, renewal())
@@ -161,10 +188,10 @@ def open_debts():
 
 def payments():
     claims = story["claims"]
-    found = done("hainan/review-2", f"{MONTH}/approve", {})
+    found = approve_month("hainan", MONTH)
     expect(
-        "the reviewed month and clearing are approved",
-        (found["changed"], found["refused"]) == (3, 0),
+        "the reviewed month is approved",
+        (found["changed"], found["refused"]) == (2, 0),
         found,
     )
     # The bank of these checks reads only the format `text`, which has no profile.
@@ -176,7 +203,6 @@ def payments():
     }
     for batch, names in batches.items():
         order_batch(batch, names)
-    for batch in "110000:ORDERED", "460000:ORDERED", "110000:REST", "460000:REST":
         bank_pays(batch)
 
 
@@ -212,11 +238,12 @@ def repeats():
         expect(f"the paper of '{case}' is not claimed again", found == "claim.in_claim", found)
 
 
-def once():
+def once(further_fen):
     settle()
     due = {application(case)["payee"]["account"]: sums for case, sums in TO_PERSONS.items()}
     due |= {ACCOUNTS[code]: sums for code, sums in TO_INSTITUTIONS.items()}
     owed = Counter((account, 100 * yuan) for account in due for yuan in due[account])
+    owed.update((account, fen) for account in further_fen for fen in further_fen[account])
     paid = paid_by_bank()
     expect(
         "the bank paid each payee once, and nobody else",

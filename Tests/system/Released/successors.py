@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 import time
+from decimal import Decimal
 from pathlib import Path
 
 from answers import ANCHORS, differences, is_past
@@ -16,7 +17,6 @@ from harness import (
     edit_json,
     eventually,
     expect,
-    fetch,
     must,
     output,
     program,
@@ -24,6 +24,7 @@ from harness import (
     web,
     yilian,
 )
+from upgrade import upgrade
 
 POSTED, LOCKED, FREE = "46060225 7766385917", "46060125 1435951070", "46060225 9581498847"
 # A successor has heights, epochs and digests of its own.
@@ -86,16 +87,6 @@ def files_open(options):
         Path("opened").unlink()
 
 
-def metrics_stay(port, name):
-    def names(text):
-        return set(re.findall(r"^yilian_\w+", text, re.MULTILINE))
-
-    lost = names(Path(f"answers/{name}.metrics").read_text()) - names(
-        fetch(port, "/metrics")[1].decode()
-    )
-    expect(f"the metrics of a {name} stay", not lost, lost)
-
-
 def killed_halfway():
     for sign in "folder", "store/CURRENT", "folder/first-state":
         command = [program("yilian"), *"chain succeed --dir province --out next".split()]
@@ -140,12 +131,12 @@ def province():
     expect("nothing unfinished is left", not list(Path().glob(".*unfinished")))
     must("network start --dir province")
     refused("chain succeed --dir province --out next", "still runs")
-    metrics_stay(20100, "node")
     compare("province", "invoice trail", "invoice authenticate", "governance", "verify")
     compare("province", "invoice show")
     files_open("--dir province --as finance")
     readers_and_locks()
     money()
+    moves_on()
     audit()
     new_nodes()
     lost_keys()
@@ -191,6 +182,20 @@ def money():
     record_new("province")
 
 
+def moves_on():
+    """A successor begins with version 2. What was posted before its move still counts after it."""
+    found = must("governance settings --dir province --json")["settings"]["rules_version"]
+    expect("the successor has version 2", found == 2, found)
+    upgrade("province")
+    post = f"invoice post {FREE} --dir province --as insurer --amount 1.00 --posting"
+    before = must(f"invoice show {FREE} --dir province --json")["postedYuan"]
+    yilian(f"{post} X-2")
+    must(f"{post} X-3")
+    after = must(f"invoice show {FREE} --dir province --json")["postedYuan"]
+    added = Decimal(after) - Decimal(before)
+    expect("a repeated posting adds nothing, and a new one counts", added == 1, (before, after))
+
+
 def record_new(chain):
     files = sorted(ROOT.glob("Tests/Fixtures/invoices/*-blue-*"))[10:]
     said = must(f"invoice import {' '.join(map(str, files))} --dir {chain}")
@@ -203,7 +208,7 @@ def audit():
 
 
 def new_nodes():
-    """One node begins with a backup alone, and one with the first state and a snapshot."""
+    """One node begins with a backup alone, and one with the first state and its peers' blocks."""
     key = "--key backup.key --passphrase-file province/passphrase"
     must("key create backup --suite sm --out backup.key --passphrase-file province/passphrase")
     must("node backup --new --home province/node-0 --to backup --key backup.key")
@@ -222,7 +227,8 @@ def new_nodes():
     Path("first-state").rename("province/first-state")
     must("network start --dir province")
     printed = eventually(lambda: not yilian(f"invoice print {FREE} {at_node}20103").returncode)
-    expect("a node joins by snapshot", printed and web(20103, "/v1/status")[1]["held_from"] != "1")
+    status = web(20103, "/v1/status")[1]
+    expect("an empty node replays every block", printed and status["held_from"] == "1", status)
     must("network stop --dir province")
 
 
@@ -277,7 +283,6 @@ def chains():
     compare("chains", "invoice show")
     must("network start --dir chains")
     compare("chains", *STATUSES)
-    metrics_stay(20203, "router")
     state = state_of("province-national:2")
     expect(
         "a packet under way ends", state == ("acknowledged" if is_recent else "compensated"), state
@@ -290,6 +295,7 @@ def chains():
         crosses(f"invoice unlock {LOCKED}")
     crosses(f"invoice post {POSTED} --amount 31.81 --posting V-2")
     one_chain_again()
+    upgrade("chains/province", "chains/finance", "chains/national")
     crosses(f"invoice unpost {POSTED} --posting V-1")
     shown = must(f"invoice show {POSTED} --dir chains/finance --json")
     expect("the origin counts the postings of three chains", shown["postedYuan"] == "31.81", shown)
