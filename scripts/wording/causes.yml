@@ -5,25 +5,31 @@ approval.declined:
   - 未对提问回答“是”：请核对数字后重新运行命令
 approval.no_total:
   - "a step with many claims needs the sum that you checked: give it as --total, or at a desk as totalFen"
-  - 批量办理须给出已核对的合计金额：请用 --total 给出，在服务台则用 totalFen
+  - 批量办理须给出已核对的合计金额：请用 --total 给出，在工作台则用 totalFen
 approval.no_version:
   - "a review, approval or confirmation needs the version that you checked: run 'show', and give its version as --based-on, or at a desk as version"
-  - 审核、批准或确认须给出已核对的版本：请运行 'show'，并用 --based-on 给出其版本，在服务台则用 version
+  - 审核、批准或确认须给出已核对的版本：请运行 'show'，并用 --based-on 给出其版本，在工作台则用 version
 approval.other_total:
   - "the waiting claims make another sum than the one that you gave: look at them again"
-  - 待办申请的合计与所给金额不符：请重新查看
+  - 待办申报的合计与所给金额不符：请重新查看
 archive.check_failed:
   - "the archive lacks a property: import its documents with --update, and check it again"
   - 档案未通过四性检测：请用 --update 补齐文件后重新检测
 archive.unchecked:
-  - "a warning that the archive's present files have had no check: run 'archive check' before you hand it over"
-  - 提示档案现有文件未经四性检测：请在移交前运行 'archive check'
+  - "an archive is handed over only after a check of its present files: run 'archive check' first"
+  - 档案的现有文件须经四性检测才能移交：请先运行 'archive check'
 attribute.no_person:
   - "the file identifies no known person: run 'yilian KIND attribute --person', or run 'account tag' and retry"
   - 文件无法对应到已知人员：请运行 'yilian KIND attribute --person'，或运行 'account tag' 后重试
 attribute.unconfirmed:
   - "the payer is matched only by phone or code: another member runs 'invoice confirm-payer'"
   - 仅凭手机号或人员编号匹配到交款人：请另一成员运行 'invoice confirm-payer'
+chain.upgrade_needed:
+  - "the chain lacks protocol version 4 or a safeguard, and this step waits for them: its governors run 'yilian chain upgrade'"
+  - 本链未启用第 4 版规则，或有保障措施未开启，暂不能办理此步骤：请本链的治理代表运行 'yilian chain upgrade'
+claim.care_waits:
+  - "the province of care, or a channel on the way, cannot hold back a visitor's share: the named chain needs 'yilian chain upgrade', and a channel needs it at both ends. The province of care then runs 'month clear' and 'month approve' for this month"
+  - 就医省或途经的通道无法暂缓支付异地患者的基金支付额：所指的链须运行 'yilian chain upgrade'，通道则须两端都运行。此后由就医省对本月运行 'month clear' 和 'month approve'
 claim.debt_unclaimed:
   - "an earlier month was overpaid: claim that month again first, with 'month claim' or 'month clear'"
   - 以前月份有多付款：请先用 'month claim' 或 'month clear' 重新申报该月
@@ -102,12 +108,18 @@ desk.not_proven:
 desk.objection:
   - "the desk refused the step itself: follow the answer's remedy, and look up its field 'cause' on this page"
   - 工作台自行拒绝了这一步：请按答复中的处理办法办理，并在本页查找 cause 字段的错误码
+fund.earlier_approval:
+  - "the named claims were approved before the chain's upgrade, and fail today's checks: remove the cause and repeat the step, or use 'fund stop' and 'claim annulReview'. If a batch is named, end it with 'fund revoke', and put its claims into a new batch"
+  - 所列申报在链升级之前已终审，但未通过现行检查：请消除原因后重试，或用 'fund stop' 止付并用 'claim annulReview' 撤销审核。所列的是批次的，请用 'fund revoke' 撤销，并把其中的申报编入新批次
 fund.no_profile:
   - "the format cmb needs a bank profile: give it with --profile, or have a manager store it at the desk"
-  - cmb 格式须有银行参数：请用 --profile 给出，或请管理岗在服务台保存
+  - cmb 格式须有银行配置：请用 --profile 给出，或请管理岗在工作台保存
 fund.over_budget:
   - "a warning: the year's payments for a region's insured exceed that region's budget"
   - 提示：该地区参保人本年的拨付额已超出该地区的预算
+governance.safeguard_off:
+  - "the change turns a safeguard off, and every chain keeps all of them: leave that change out, or vote no on a proposal that has it"
+  - 这项变更会关闭保障措施，而每条链都须开启全部保障措施：请去掉这项变更，或对含有它的提案投反对票
 node.catching_up:
   - "the node is fetching blocks: wait, or ask another node"
   - 节点正在同步区块：请稍候，或改用其他节点
