@@ -3,12 +3,14 @@
 import base64
 import json
 import re
+import secrets
 import shlex
 import ssl
 import time
 import urllib.error
 import urllib.request
 
+import providers
 from machines import sh, wait_for
 from world import FIXTURES, World
 
@@ -23,7 +25,10 @@ class Nation(World):
     NAMES = ("national", "hunan", "hunan-2", "bank")
 
     def nation_runs(self):
-        """The shipped nation. Only the desks that a claim of Hunan passes are started."""
+        """The shipped nation. Only the desks that a claim of Hunan passes are started.
+
+        Hunan is no trial, so the hub and finance register a provider beside their mock.
+        """
         manifest = json.loads((FIXTURES.parents[1] / "network/nation.json").read_text())
         for chain in manifest["chains"][:2]:
             del chain["desks"]
@@ -32,6 +37,14 @@ class Nation(World):
             yilian network create --manifest /mnt/invoices/nation.json --dir /srv/nation &&
             sed -i '/linkHost/s/127.0.0.1/0.0.0.0/' /srv/nation/routers/national-router/*.json &&
             yilian network start --dir /srv/nation""")
+        self.register_provider("national")
+        self.register_provider("finance")
+
+    def register_provider(self, chain):
+        provider = f"--register-provider police {providers.public_key(providers.SEED)}"
+        self.on(chain, f"governance propose police {provider} --as governor")
+        self.on(chain, "governance vote police yes --as governor")
+        wait_for("the provider", lambda: "provider police" in self.on(chain, "governance settings"))
 
     def bureau_prepares(self):
         """Certificates, and a database on the machine that the bad day spares."""
@@ -91,7 +104,7 @@ class Nation(World):
             options = f"--sort {file.split('.')[0]} --title {number} --from 20250101 {CLERK}"
             self.machines["hunan"].succeed(f"""yilian publication publish 430000:{number} {options}
                 yilian publication items 430000:{number} {samples}/{file} {CLERK} &&
-                yilian publication approve 430000:{number} {REVIEWER}""")
+                yilian publication approve 430000:{number} --based-on 2 {REVIEWER}""")
         person = "--person 460106201101199865"
         entry = f"enrolment CB-1 {person}"
         self.machines["hunan"].succeed(f"""yilian account open {person} --place 430100 &&
@@ -101,8 +114,9 @@ class Nation(World):
     def claim_is_reviewed(self):
         """Up to the last review, at the first machine, whose desk also runs the flows."""
         body = json.loads((FIXTURES / "applications/application.json").read_text())
-        del body["settlements"]
+        del body["settlements"], body["verify"]
         body["region"] = "430100"
+        body["check"] = self.check_by_sms(body)
         (self.folder / "invoices/application.json").write_text(json.dumps(body))
         sent = self.on("national", "application send /mnt/invoices/application.json --json")
         self.claim = f"/v1/claim/{json.loads(sent)['claim']}"
@@ -116,8 +130,25 @@ class Nation(World):
         self.reaches("review-1", self.claim, "ASSESSED")
         entry = {"holder": body["payee"]["name"], "account": body["payee"]["account"]}
         self.ask("review-1", f"{self.claim}/namePayee", entry)
-        self.review = self.ask("review-1", f"{self.claim}/review", {}, key="review-1")
+        self.reviewed = self.seen("review-1", self.claim)
+        self.review = self.ask("review-1", f"{self.claim}/review", self.reviewed, key="review-1")
         assert LEADS in self.ask("review-1", "/v1/metrics")
+
+    def check_by_sms(self, application):
+        """What the hub's provider signs once the applicant has typed the code."""
+        (self.folder / "invoices/unchecked.json").write_text(json.dumps(application))
+        national = self.machines["national"]
+        card = json.loads((self.folder / "exchange/nation.card").read_text())
+        terms = dict.fromkeys(providers.TERMS, "") | {
+            "id": secrets.token_hex(16),
+            "chain": card["chain"]["id"],
+            "application": national.succeed(
+                "yilian application digest /mnt/invoices/unchecked.json"
+            ),
+        }
+        evidence = {"means": "sms", "number": application["applicant"]["identityNumber"]}
+        request = {"terms": terms, "salt": secrets.token_hex(16), "evidence": evidence}
+        return {"outcome": providers.outcome_of(request, providers.SEED), "salt": request["salt"]}
 
     def power_fails(self, name):
         """The sessions go on at the standby. Its flows post the claim at the invoice's origin."""
@@ -127,10 +158,10 @@ class Nation(World):
         def say(what):
             print(f"      {what} {time.monotonic() - start:.0f} s after the loss", flush=True)
 
-        again = self.ask("review-1", f"{self.claim}/review", {}, key="review-1")
+        again = self.ask("review-1", f"{self.claim}/review", self.reviewed, key="review-1")
         assert again == self.review, again
         say("the standby repeats an answer")
-        self.ask("review-2", f"{self.claim}/decide", {})
+        self.ask("review-2", f"{self.claim}/decide", self.seen("review-2", self.claim))
         say("it records a step")
         metrics = "/v1/metrics"
         wait_for("the lease", lambda: LEADS in self.ask("review-1", metrics))
@@ -149,7 +180,8 @@ class Nation(World):
         steps = [("review", "ACCEPTED"), ("recheck", "REVIEWED"), ("approve", "RECHECKED")]
         for number, (step, status) in enumerate(steps, 1):
             self.reaches("treasurer", batch, status)
-            self.ask(f"review-{number}", f"{batch}/{step}", {})
+            post = f"review-{number}"
+            self.ask(post, f"{batch}/{step}", self.seen(post, batch))
         order = self.ask("treasurer", f"{batch}/orderFile", {"account": ACCOUNT})
         head, line = base64.b64decode(order["file"]).decode("gb18030").splitlines()
         assert (order["copy"], order["totalFen"]) == (1, CLAIM_FEN), order
@@ -166,6 +198,10 @@ class Nation(World):
 
     def on(self, chain, command):
         return self.machines["national"].succeed(f"yilian {command} --dir /srv/nation/{chain}")
+
+    def seen(self, post, path):
+        """The body of an approval by a person who has just looked at the record."""
+        return {"version": self.ask(post, path)["value"]["head"]["version"]}
 
     def reaches(self, post, path, status):
         def has_it():
