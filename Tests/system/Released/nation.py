@@ -13,7 +13,7 @@ from answers import without_proofs
 from harness import fetch, must, output, program, read_json, web, yilian
 from waiting import tries
 
-PATIENCE = 40 # SHIM
+PATIENCE = 180
 CHAINS = ["hainan", "beijing", "finance", "national"]
 BEIJING = "beijing/insurance"
 HAINAN = "hainan/insurance"

@@ -39,6 +39,8 @@ from nation_steps import (
     review,
     review_batch,
     settle,
+    try_approval,
+    try_decision,
     value,
     with_sms,
 )
@@ -46,6 +48,8 @@ from upgrade import approval
 
 NEVER_PAID = ["refused", "double"]
 NEWLY_ASSESSED = ["held", "sent", "new"]
+APPROVED = ["approved", "returned", "decided"]
+UNDECIDED = ["reviewed", "sample", "assessed-1"]
 NEW_ACCOUNTS = {"failed": "9900000000000771", "bounced": "9900000000000772"}
 
 claims = {}
@@ -66,6 +70,12 @@ def applications():
     # An identity check counts for 30 days or until the move, and a packet for 183 days.
     if progresses("sent", "assessed", "held", "declined", "undelivered")["status"] != "assessed":
         done(NATIONAL, "/v1/applications", with_sms("sent"))
+    until(
+        "a to-do asks for the enrolment of 'new'",
+        lambda: str(done(BEIJING, "/v1/todos")["todos"]),
+        lambda todos: "YD-new" in todos and "claim.no_enrolment" in todos,
+    )
+    each(enrol, NEWLY_ASSESSED)
     for case in NEWLY_ASSESSED:
         progresses(case, "assessed")
     for case in "paid", "assessed-1", "sent":
@@ -75,6 +85,26 @@ def applications():
             found["already"] and found["claim"] == claims[case],
             found,
         )
+
+
+def enrol(case):
+    body = application(case)
+    person, place = f"--person {body['applicant']['identityNumber']}", f"--place {body['region']}"
+    entry = f"enrolment CB-{case} {person}"
+    on("beijing", f"account open {person} {place}")
+    by("insurance", f"account set {entry} {place} --scope 310 --from 20250101")
+    by("review-1", f"account confirm {entry}")
+
+
+def enrolments():
+    """The release paid without them, so neither a review nor an earlier approval passes."""
+    found = try_decision(claims["reviewed"])[1]
+    expect("a last review needs an enrolment", found.get("code") == "claim.no_enrolment", found)
+    found = try_approval("110000:BATCHED")[1]
+    cause = f"{claims['batched']} (claim.no_enrolment"
+    is_named = found.get("code") == "fund.earlier_approval" and cause in found["value"]
+    expect("an earlier approval is checked again", is_named, found)
+    each(enrol, [*APPROVED, *UNDECIDED, *NEW_ACCOUNTS, "batched", "assessed-2"])
 
 
 def payments():
@@ -92,24 +122,15 @@ def payments():
     found = call("beijing/review-1", f"/v1/claim/{claims['reviewed']}/decide", {"version": version})
     expect("who took the first review cannot take the last", found[0] == 409, found)
     each(lambda case: review(claims[case], "A1"), ["sample", "assessed-1", *NEWLY_ASSESSED])
-    each(lambda case: decide(claims[case]), ["reviewed", "sample", "assessed-1", *NEWLY_ASSESSED])
+    each(lambda case: decide(claims[case]), [*UNDECIDED, *NEWLY_ASSESSED])
     for case, account in NEW_ACCOUNTS.items():
         name = application(case)["payee"]["name"]
         entry = f"claim payee {claims[case]} --name {name} --account {account}"
         by("insurance", f"{entry} --replace")
         by("review-3", entry)
-    rest = [
-        "approved",
-        "returned",
-        "decided",
-        "reviewed",
-        "sample",
-        "assessed-1",
-        *NEW_ACCOUNTS,
-        *NEWLY_ASSESSED,
-    ]
+    rest = [*APPROVED, *UNDECIDED, *NEW_ACCOUNTS, *NEWLY_ASSESSED]
     pick("110000:REST", [claims[case] for case in rest])
-    for batch, first in ("110000:REST", 1), ("110000:BATCHED", 2):
+    for batch, first in ("110000:REST", 1), ("110000:BATCHED", 3):
         review_batch(batch, first)
         order(batch)
 
@@ -119,7 +140,7 @@ def payments():
     approve("review-1", "claim", "review", claim)
     approve("review-2", "claim", "decide", claim)
     reaches("claim", claim, "APPROVED")
-    by("treasurer", f"fund pick {batch} {claim} --bank bank --account {ACCOUNT}")
+    on("beijing", f"fund pick {batch} {claim} --bank bank --account {ACCOUNT}")
     reaches("fund", batch, "ACCEPTED")
     for n, step in enumerate(["review", "recheck", "approve"], 1):
         approve(f"review-{n}", "fund", step, batch)

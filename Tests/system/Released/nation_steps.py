@@ -89,11 +89,18 @@ def decide(claim):
     take("review-2", "claim", claim, "decide", "REVIEWED")
 
 
-def expect_decision_waiting(claim):
+def try_decision(claim):
     version = reaches("claim", claim, "REVIEWED")["head"]["version"]
-    path = f"/v1/claim/{claim}/decide"
-    answer = call(f"{chain_of(claim)}/review-2", path, {"version": version})
-    expect_request_waiting(f"the last review of {claim}", answer)
+    return call(f"{chain_of(claim)}/review-2", f"/v1/claim/{claim}/decide", {"version": version})
+
+
+def try_approval(batch):
+    version = reaches("fund", batch, "RECHECKED")["head"]["version"]
+    return call(f"{chain_of(batch)}/review-3", f"/v1/fund/{batch}/approve", {"version": version})
+
+
+def expect_decision_waiting(claim):
+    expect_request_waiting(f"the last review of {claim}", try_decision(claim))
 
 
 def approve_month(chain, period, **options):
@@ -123,9 +130,14 @@ def bank_file(batch, sort):
 
 
 def order(batch):
-    answer = client(f"{chain_of(batch)}/treasurer").routes.fund_order_file(
-        batch, {"account": ACCOUNT}
+    """A moved chain's first order waits for the flow `postings`. A repeat gives the same file."""
+    who, terms = f"{chain_of(batch)}/treasurer", {"account": ACCOUNT}
+    until(
+        "the earlier papers and shares are reported",
+        lambda: call(who, f"/v1/fund/{batch}/orderFile", terms)[1],
+        lambda answer: answer.get("code") != "fund.not_reported",
     )
+    answer = client(who).routes.fund_order_file(batch, terms)
     bank_file(batch, "order").write_bytes(base64.b64decode(answer["file"]))
 
 

@@ -13,6 +13,7 @@ import webhook
 from answers import ask, compare, differences, is_past, recorded, secret
 from archive import unpack
 from harness import digest, eventually, expect, must, read_json, run, start, web, yilian
+from upgrade import approval
 
 POSTED = "46060225 7766385917"
 POSTED_LATE = "46060125 3361672518"
@@ -79,9 +80,17 @@ def province():
     is_refused = done.returncode == 1 and "exceeds_remaining" in done.stderr
     expect("the stored postings count", is_refused, done.stderr)
     must(f"{post} --amount 11.81")
-    must("fund review 460000:PC-2 --as review-1 --dir province")
+    check_batch()
     check_callers()
     must("node backup --home province/node-0 --to backup-sm --key backup-sm.key")
+
+
+def check_batch():
+    """Version 1 of the rules kept a batch's payee table from its reviewers."""
+    review = approval("fund", "review", "460000:PC-2", "--dir province")
+    said = yilian(f"{review} --as review-1 --dir province").stderr
+    expect("the stored batch gets no review", "fund.no_table" in said and "revoke" in said, said)
+    must("fund revoke 460000:PC-2 --reason 升级 --as treasurer --dir province")
 
 
 def check_nodes(key):

@@ -36,8 +36,17 @@ from nation import (
     until,
 )
 from nation_answers import LOOSE, ask, compare
-from nation_payments import applications, claims, once, payments
-from nation_steps import bank_pays, consent, expect_decision_waiting, upgrade_nation
+from nation_payments import applications, claims, enrolments, once, payments
+from nation_steps import (
+    bank_pays,
+    consent,
+    expect_decision_waiting,
+    progress,
+    settle,
+    take,
+    try_approval,
+    upgrade_nation,
+)
 from stored_chains import check_client, settlement
 from upgrade import expect_request_waiting
 
@@ -64,13 +73,18 @@ def check(days=0):
     packets()
     before_the_move()
     upgrade_nation()
-    for step in consents, applications, payments, once, afterwards, replay:
+    for step in consents, applications, enrolments, payments, once:
         step()
+    decline_first_requests()
+    afterwards()
+    replay()
     stop()
 
 
 def before_the_move():
     expect_decision_waiting(claims["reviewed"])
+    take("review-2", "fund", "110000:BATCHED", "recheck", "REVIEWED")
+    expect_request_waiting("the last review of a batch", try_approval("110000:BATCHED"))
     expect_request_waiting("a key under a consent", open_under("granted"))
     bank_pays("110000:ORDERED")
 
@@ -226,6 +240,19 @@ def packets(at_least=8):
             for is_late in (was_late, is_past(packet["timeout"]))
         }
         expect(f"{packet['packet']} is {' or '.join(wanted)}", found in wanted, found)
+
+
+def decline_first_requests():
+    """An application that was sent again with a new check leaves its first request waiting."""
+    for who in NATIONAL, FINANCE:
+        todos = done(who, "/v1/todos")["todos"]
+        is_lapsed = {todo["problem"]["code"] for todo in todos} == {"application.no_check"}
+        expect(f"{who} has only requests whose checks do not count", is_lapsed, todos)
+        for todo in todos:
+            done(who, f"/v1/todos/{todo['id']}/decline", {})
+    settle()
+    found = progress("held")
+    expect("the application stays paid", found["status"] == "paid", found)
 
 
 def afterwards():

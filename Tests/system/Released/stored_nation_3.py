@@ -61,6 +61,7 @@ from nation_steps import (
     pick,
     review_batch,
     settle,
+    try_decision,
     upgrade_nation,
 )
 from stored_nation import javascript_reads, packets, replay, staff, unpack_nation
@@ -92,6 +93,7 @@ def check(days=0):
         before_the_move()
         expect_decision_waiting(f"{story['claims']['corrected']}-C1")
         upgrade_nation()
+        assess_make_up_again()
         finish()
         check_end()
 
@@ -113,6 +115,16 @@ def expect_month_waiting(period):
     for row in paying:
         expect_waiting(row["claim"], str(row))
     return answer
+
+
+def assess_make_up_again():
+    """7b7eea7b did not note that 大病 pays this claim."""
+    name = f"{story['claims']['corrected']}-C1"
+    found = try_decision(name)[1]
+    expect("the make-up must name its fund", found.get("code") == "claim.other_funds", found)
+    on("beijing", f"claim return {name} --reason 升级 --as review-2 --operator staff:R2")
+    correct("corrected")
+    review_correction("corrected")
 
 
 def finish():

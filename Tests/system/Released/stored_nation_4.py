@@ -54,7 +54,6 @@ def before_the_move():
     answer = call("hainan/treasurer", path, {"account": ACCOUNT})
     expect_request_waiting("the order of an approved batch", answer)
     earlier.expect_month_waiting(YEAR)
-    return # SHIM
     found = on("beijing", "chain upgrade --rehearse --json")
     expect("a chain that has all safeguards needs no upgrade", not found["needsUpgrade"], found)
 

@@ -35,14 +35,3 @@ def expect_command_waiting(line):
 def expect_request_waiting(what, answer):
     status, problem = answer
     expect_waiting(what, str(problem) if status == 409 else f"status {status}")
-
-
-def upgrade(*folders):  # SHIM
-    import time, glob, os
-    for f in folders:
-        gs=[os.path.basename(g)[:-4] for g in glob.glob(f+"/keys/*governor.key")+glob.glob(f+"/keys/hospital.key")]
-        for n,c in (("r4","--rules-version 4"),("sg"," ".join(f"--set {s}=on" for s in "payees custodians registrars grounds listing patients staff enrolments authors".split()))):
-            if yilian(f"governance propose {n} {c} --as {gs[0]} --dir {f}").returncode: continue
-            for g in gs: yilian(f"governance vote {n} yes --as {g} --dir {f}")
-            time.sleep(4)
-        print(must(f"governance settings --dir {f}").count(" on"))

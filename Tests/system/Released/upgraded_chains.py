@@ -65,7 +65,7 @@ def approving(member, kind, step, name):
 
 
 def province():
-    """Four validators under load; a claim and a batch stand before their last reviews."""
+    """Four validators under load; a claim and a batch wait for their reviews."""
     unpack("chains")
     start("province")
     before_the_move()
@@ -78,22 +78,20 @@ def before_the_move():
     must(by("insurance", "claim accept 460000:C-6"))
     must(by("insurance", "claim assess 460000:C-6 --granted 60.00"))
     must(approving("review-1", "claim", "review", "460000:C-6"))
-    must(approving("review-1", "fund", "review", BATCH))
-    must(approving("review-2", "fund", "recheck", BATCH))
     expect_command_waiting(approving("review-2", "claim", "approve", "460000:C-6"))
-    expect_command_waiting(approving("review-3", "fund", "approve", BATCH))
 
 
 def pay_waiting_claims():
-    refused(approving("review-3", "fund", "approve", BATCH), "fund revoke")
+    refused(approving("review-1", "fund", "review", BATCH), "fund revoke")
     must(by("treasurer", f"fund revoke {BATCH} --reason 升级"))
     for claim in WAITING:
         for member in "insurance", "review-1":
             must(by(member, f"claim payee {claim} --name 张伟 --account {PAYEE}"))
+        must(approving("review-1", "claim", "confirm-basis", claim))
     must(approving("review-2", "claim", "approve", "460000:C-6"))
     batch = "460000:PC-3"
-    terms = f"{' '.join(WAITING)} --bank bank --account {ACCOUNT}"
-    must(by("treasurer", f"fund pick {batch} {terms}"))
+    terms = f"{' '.join(WAITING)} --bank bank --account {ACCOUNT} --as treasurer --dir province"
+    must(f"fund pick {batch} {terms}")
     must(by("treasurer", f"fund accept {batch}"))
     for number, step in enumerate(["review", "recheck", "approve"], 1):
         must(approving(f"review-{number}", "fund", step, batch))
@@ -108,7 +106,7 @@ def pay_waiting_claims():
     for claim in WAITING:
         shown = must(f"claim show {claim} --facts --json --dir province")
         expect(f"{claim} is paid", shown["status"].lower() == "paid", shown)
-    refused(by("treasurer", f"fund pick 460000:PC-4 {terms}"), "paid")
+    refused(f"fund pick 460000:PC-4 {terms}", "paid")
 
 
 def chains():

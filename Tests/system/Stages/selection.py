@@ -93,8 +93,7 @@ SWIFT = {
         " PointChange PointBatch",
     ),
     "nation-authors": suites(
-        "Flows",
-        "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange ClaimGate/withoutAuthors",
+        "Flows", "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange"
     ),
     "nation-policies": suites(
         "Flows", "CityYear ClaimFund NewerPolicy OwnCode StayFact UnclearPaper"
@@ -149,13 +148,10 @@ PAGES = {
 # The parts of scripts/test-released. The stage `released-chains` runs all others.
 RELEASED = {
     "released": [
-        *("opened-nation", "opened-nation-3", "province", "legacy-province", "desks"),
-        *("interface", "files", "format", "frozen", "version"),
+        *("opened-nation", "opened-nation-3", "opened-nation-4", "province", "legacy-province"),
+        *("desks", "interface", "files", "format", "frozen", "version"),
     ],
-    **{
-        f"released-{part}": [part]
-        for part in "nation rules-nation demo-nation nation-3 rules-nation-3 demo-3".split()
-    },
+    **{f"released-{part}": [part] for part in ("nation", "nation-3", "nation-4")},
 }
 
 
