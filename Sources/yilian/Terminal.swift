@@ -21,8 +21,10 @@ enum Terminal {
     let line: Words = "\(question) Type yes or no:"
     try? FileHandle.standardError.write(contentsOf: Data("\("\(line)".plain) ".utf8))
     let answer = readLine()?.trimmingCharacters(in: .whitespaces).lowercased() ?? ""
-    return ["y", "yes", "是"].contains(answer)
+    return agreeing.contains(answer)
   }
+
+  private static let agreeing: Set<String> = ["y", "yes", "是"]
 
   /// One line on standard output.
   static func print(_ line: Words) { write("\(line)".plain) }

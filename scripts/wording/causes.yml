@@ -114,6 +114,9 @@ fund.earlier_approval:
 fund.no_profile:
   - "the format cmb needs a bank profile: give it with --profile, or have a manager store it at the desk"
   - cmb 格式须有银行配置：请用 --profile 给出，或请管理岗在工作台保存
+fund.no_table:
+  - "the batch has no payee table that a reviewer can check: end it with 'fund revoke', and put its claims into a new batch"
+  - 批次没有可供审核人核对的收款明细：请用 'fund revoke' 撤销，再把其中的申报编入新批次
 fund.over_budget:
   - "a warning: the year's payments for a region's insured exceed that region's budget"
   - 提示：该地区参保人本年的拨付额已超出该地区的预算

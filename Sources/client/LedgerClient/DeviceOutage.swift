@@ -39,6 +39,15 @@ extension Error {
   }
 }
 
+/// Gives `nil` if no node has the history that the work reads.
+package func unlessLost<Value>(_ work: () async throws -> Value?) async throws -> Value? {
+  do {
+    return try await work()
+  } catch LedgerClientFault.node(.refused(let report)) where report.code == "ledger.not_held" {
+    return nil
+  }
+}
+
 /// As `try?`, but an outage is thrown. Use it wherever `nil` leads to a decision.
 package func unlessRefused<Value>(_ work: () async throws -> Value?)
   async throws(LedgerClientFault) -> Value?

@@ -24,17 +24,17 @@ struct TrialCounter: Sendable {
   /// Makes a visit's claim once its invoice has arrived. Repeating it changes nothing.
   func make(_ name: String, of visit: SampleMonth.Visit) async throws {
     let end = ContinuousClock.now + SampleClaims.patience
-    var answer = try await ask("calculate", name, visit)
+    var answer = try await post("calculate", name, visit)
     // The invoice is on its way, or the desk is busy.
     while ["application.no_check", "desk.too_many_requests"].contains(
       answer.problem?.code ?? answer.code),
       ContinuousClock.now < end
     {
       try await Task.sleep(for: .seconds(1))
-      answer = try await ask("calculate", name, visit)
+      answer = try await post("calculate", name, visit)
     }
     if let fen = answer.calculation?.grantedFen {
-      answer = try await ask("make", name, visit, ["grantedFen": fen])
+      answer = try await post("make", name, visit, ["grantedFen": fen])
     }
     guard let code = answer.problem?.code ?? answer.code else { return }
     throw Failure.refused("the desk refuses the claim \(name): \(code)")
@@ -42,10 +42,10 @@ struct TrialCounter: Sendable {
 
   /// Brings a paid invoice again.
   func stopsAgain(_ visit: SampleMonth.Visit) async throws -> Bool {
-    try await ask("calculate", "460000:LX-AGAIN", visit).problem?.code == "claim.in_claim"
+    try await post("calculate", "460000:LX-AGAIN", visit).problem?.code == "claim.in_claim"
   }
 
-  private func ask(
+  private func post(
     _ route: String, _ name: String, _ visit: SampleMonth.Visit, _ more: [String: Int64] = [:]
   ) async throws -> Answer {
     let application = Data((visit.application ?? "{}").utf8)

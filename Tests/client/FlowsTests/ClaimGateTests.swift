@@ -110,7 +110,6 @@ private struct GateStory {
       let owner = AccountOwner.person(Visit(1).person)
       let number = try await bureau.enter(.aid, "低保", for: owner, confirms: false)
       let name = try await assess(record(1))
-
       try await trial(name).expect(first: .refuses, last: .refuses, completion: .refuses)
       try await bureau.confirm((.aid, number), of: owner)
       try await nation.settle()

@@ -397,7 +397,6 @@ import Testing
     try await office.record(second, day: "2025-08-01")
     if rules == 2 {
       try await office.nation.upgrade()
-
     } else {
       #expect(try await office.debts() == [Visit.shareFen])
       #expect(office.nation.causes(of: ":310", at: "hainan/insurance") == ["claim.month_owed"])

@@ -88,10 +88,10 @@ import Workflows
   }
 
   @Test(
-    "A payee who was suspended after the reviews stops the order, until two people insist",
-    .enabled(if: TestRules.isNewest))
-  func suspendedPayee() async throws {
-    try await approve()
+    "A payee who was suspended before or after the reviews stops the order, until two insist",
+    .enabled(if: TestRules.isNewest), arguments: [true, false])
+  func suspendedPayee(isReviewed: Bool) async throws {
+    if isReviewed { try await approve() }
     let changes: [AccountChange] = [
       .open(region: "460000", insurance: ""),
       .set(
@@ -102,6 +102,7 @@ import Workflows
     for change in changes {
       try await registrar.submit(registrar.change(accountOf: .person("Y1"), change))
     }
+    if !isReviewed { try await approve() }
     let objection = await #expect(throws: Objection.self) { _ = try await order() }
     #expect(objection?.description.contains("fund.payee_suspended") == true)
     #expect(try await state().status == .approved)

@@ -69,14 +69,23 @@ extension MemoryChain {
   @discardableResult
   func order(
     _ batch: String, as member: String = "treasurer", format: BankOrder.Format = .text,
-    from account: String = payer, checksPayees: Bool = true
+    profile: BankProfile? = nil, from account: String = payer, checksPayees: Bool = true
   ) async throws -> [UInt8] {
     var written: [UInt8] = []
     try await self[member].order(
-      batch: "460000:\(batch)", as: format, from: account, over: nil, .of(member),
+      batch: "460000:\(batch)", as: format, profile: profile, from: account, over: nil, .of(member),
       checksPayees: checksPayees
     ) { file, _ in written = file }
     return written
+  }
+
+  /// Orders a batch in a format, with a profile where the format needs one.
+  func order(_ batch: String, in format: BankOrder.Format) async throws -> [UInt8] {
+    let cmb = """
+      {"format": "cmb", "BUSCOD": "N03020", "BUSMOD": "00001", "TRSTYP": "BYTF", "BBKNBR": "75"}
+      """
+    let profile = format == .cmb ? try BankProfile(Array(cmb.utf8)) : nil
+    return try await order(batch, format: format, profile: profile)
   }
 
   func batch(_ number: String) async throws -> FundState {

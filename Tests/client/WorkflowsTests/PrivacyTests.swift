@@ -104,6 +104,29 @@ struct SafeguardedConsentTests {
   }
 
   @Test(
+    "A custodian's earlier consent to all its records releases no keys after the upgrade",
+    .enabled(if: TestRules.isNewest))
+  func blanket() async throws {
+    let chain = try MemoryChain(safeguards: [])
+    let bank = chain["bank"]
+    try await chain.recordInvoice()
+    var blanket = facts(chain, custodian: "insurance-bureau")
+    blanket.kinds = [InvoiceContract.name]
+    try await bank.submit(
+      bank.requestConsent(Self.number, blanket, code: nil, namesOutlet: false, namesLevels: false))
+    try await chain["review-1"].submit(AuthorisationMethods.accept { $0.name = Self.number })
+    try chain.move()
+    let (use, _) = try await bank.ask(
+      for: ["\(MemoryChain.invoiceAsset)"], under: Self.number, purpose: "理赔", by: nil,
+      named: String(repeating: "b", count: 32), waitSeconds: 0)
+
+    let owner = chain["insurance"]
+    #expect(try await !owner.answer(use, trusting: ["insurance-bureau"], deniesStale: false))
+    let state = try await chain.ledger.message(AuthorisationUseState.self, of: use).message
+    #expect(state?.status == .denied)
+  }
+
+  @Test(
     "An owner answers for another organisation's registrar only if it names it",
     .enabled(if: TestRules.isNewest), arguments: [false, true])
   func registrars(isNamed: Bool) async throws {

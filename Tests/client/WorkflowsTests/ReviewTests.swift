@@ -43,7 +43,6 @@ struct ReviewTests {
         "P3  N3  6222000000000666  103.00  [payee not confirmed]  [account of several persons]",
         "P1  N1  9900000000000101  101.00  [payee not confirmed]",
         "3 claims were reviewed without a staff number",
-
       ])
   }
 
@@ -62,7 +61,6 @@ struct ReviewTests {
 
   @Test("A reviewer refuses another payee than the claim's, whatever blinding the row has")
   func craftedPayee() async throws {
-
     try await craft(MemoryChain.table([MemoryChain.row(1, account: "6222000000000666")]))
     let reason = try await objection { try await chain.review("B1", "review", as: "review-1") }
     #expect(reason.contains("fund.other_payee"))
@@ -158,7 +156,7 @@ struct ReviewTests {
     try await chain.generate("B1", [1, 2].map { MemoryChain.row($0) })
     try await chain.approve(batch: "B1")
     try await chain.orderBeforeUpgrade("B1")
-    let file = try await chain.order("B1", format: format)
+    let file = try await chain.order("B1", in: format)
     func receive(_ file: [UInt8]) async throws {
       try await chain["bank"].submit(chain["bank"].receive(order: file, of: Self.name, Decision()))
     }
@@ -212,6 +210,30 @@ struct ReviewTests {
     try await chain.review("B1", "recheck", as: "review-2")
     try await chain.review("B1", "approve", as: "review-3")
     #expect(try await chain.batch("B1").status == .approved)
+  }
+
+  @Test("No reviewer passes a batch that pays money and has no table")
+  func withoutTable() async throws {
+    let chain = try await chainWithoutSafeguards()
+    var generate = FundGenerate()
+    generate.draft.name = Self.name
+    generate.facts.insurance = "310"
+    generate.facts.bank = "bank"
+    generate.facts.date = 20_251_010
+    generate.facts.count = 1
+    generate.facts.totalFen = 10_100
+    var payment = FundAdd.Entry()
+    payment.name = "460000:P1"
+    payment.claims = ["460000:C1"]
+    payment.amountFen = 10_100
+    let add = FundMethods.add {
+      $0.record = Self.name
+      $0.payments = [payment]
+    }
+    try await chain["treasurer"].submit(Plan(Funds.name, "generate", generate) + add)
+    try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")
+    let reason = try await objection { try await chain.review("B1", "review", as: "review-1") }
+    #expect(reason.hasPrefix("fund.no_table"))
   }
 
   /// An earlier release has approved its claims, which have no payees and no staff numbers.

@@ -51,10 +51,8 @@ extension RemoteLedger {
     let reader = try await member(state.member)
     var answer = AuthorisationAnswer()
     answer.name = use.key
-    guard try await trusts(state.registrar, among: registrars, as: identity),
-      try await !restsOnOtherCheck(state.use.authorisation, as: identity)
-    else {
-      answer.denied = "registrar"
+    if let denial = try await denial(of: state, trusting: registrars, as: identity) {
+      answer.denied = denial
       try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
       return false
     }
@@ -85,13 +83,27 @@ extension RemoteLedger {
     return true
   }
 
+  /// The part of a consent for which its use gets no keys; `nil` if there is none.
+  private func denial(
+    of state: AuthorisationUseState, trusting registrars: [String], as identity: Identity
+  ) async throws(LedgerClientFault) -> String? {
+    let number = state.use.authorisation
+    guard try await trusts(state.registrar, among: registrars, as: identity),
+      try await !restsOnOtherCheck(number, as: identity)
+    else { return "registrar" }
+    guard !number.isEmpty else { return nil }
+    // U12. Before its upgrade, a chain took a custodian's consent to all that its members own.
+    let asset = AuthorisationContract.asset(number)
+    let facts = try await message(AuthorisationState.self, of: asset).message?.facts
+    return facts?.custodian.isEmpty == false && facts?.records.isEmpty == true ? "records" : nil
+  }
+
   private func trusts(
     _ registrar: String, among own: [String], as identity: Identity
   ) async throws(LedgerClientFault) -> Bool {
     guard own.isEmpty else { return own.contains(registrar) }
     let standing = try await standing()
     let safeguards = standing.settings.safeguards
-    
     return safeguards.registrars(of: try await member(identity.member).organisation).contains {
       standing.registers.speaks(registrar, for: $0)
     }

@@ -22,8 +22,6 @@ package struct Counter: Sendable {
     package var insurance: String?
     /// Only of a checked application from another chain. Otherwise the reviewer types the payee.
     package var payee: (name: String, account: String)?
-    /// Whether no SMS showed the patient that payee.
-    package var isWithoutPatient: Bool = false
     package var calculation: AssessedClaim?
     /// The reason why there is no calculation, or why the calculated claim is stopped.
     package var obstacle: LedgerClientFault?
@@ -293,7 +291,6 @@ package struct Counter: Sendable {
       || claim.details(name, entry.name, entry.account, indexes, ledger.suite) != nil
     {
       papers.payee = (payee.name, payee.account)
-      papers.isWithoutPatient = !application.isPayeeConfirmed
     }
     return papers
   }

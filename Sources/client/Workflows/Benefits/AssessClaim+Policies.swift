@@ -61,8 +61,10 @@ extension AssessClaim {
     }
     result.notes += outcome.notes
     result.openFacts += grants.openFacts(of: papers.bills, outcome)
-    for word in outcome.unreadWords.sorted() where typedFen == nil {
-      result.openFacts.append(OpenFact(OpenFact.unreadCondition, "word", word))
+    if typedFen == nil { result.openFacts += outcome.doubtfulWords }
+    if let typedFen, typedFen > max(0, outcome.fen) {
+      let yuan = "\(Fen(rawValue: outcome.fen))"
+      result.openFacts.append(OpenFact(OpenFact.abovePolicy, "calculated", yuan))
     }
     if result.calculation.catalogues.isEmpty, setting.root == nil, typedFen == nil {
       let yuan = "\(Fen(rawValue: result.assessment.eligibleFen))"

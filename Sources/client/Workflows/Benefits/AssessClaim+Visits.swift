@@ -56,7 +56,7 @@ extension AssessClaim {
       let fact = try await otherCatalogue(of: papers, dividedBy: used, in: session)
       result.openFacts += [fact].compactMap(\.self)
     } else {
-      result.openFacts.removeAll { $0.cause.name == OpenFact.unreadCondition.name }
+      result.openFacts.removeAll(where: \.doubtsRow)
     }
     try await closeFacts(of: &result, setting, in: session)
     let own = Array(papers.counted.prefix(facts.invoices.count))
@@ -216,8 +216,12 @@ extension AssessClaim {
       ?? (papers.isOpen ? nil : stored?.insurance) ?? ""
     result.calculation = calculation
     guard !calculation.insurance.isEmpty else { return }
-    result.notes.append(
-      LedgerClientFault(BenefitCause.otherInsurance, "insurance", calculation.insurance))
+    if result.notes.contains(where: { $0.refusalCode == BenefitCause.twoEnrolments.name }) {
+      result.openFacts.append(OpenFact(OpenFact.otherEnrolment, "insurance", calculation.insurance))
+    } else {
+      result.notes.append(
+        LedgerClientFault(BenefitCause.otherInsurance, "insurance", calculation.insurance))
+    }
   }
 
   /// Refuses a closed invoice that no calculation has read, or whose day of issue stood for its

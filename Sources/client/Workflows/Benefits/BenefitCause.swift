@@ -103,10 +103,6 @@ package enum BenefitCause {
     "claim.unread_funds",
     "funds paid a part of the named invoice, and its file cannot be read for their sum: import "
       + "its settlement, and link the two with 'settlement link'")
-  static let unmatchedEntry: Refusal.Code = Refusal.Code(
-    "claim.unmatched_entry",
-    "no row of the policy has the named entry's word: if a row means it, correct the word in the "
-      + "entry or the table")
   static let undivided: Refusal.Code = Refusal.Code(
     "claim.undivided",
     "no catalogue divided the bills, and the named yuan count as eligible: check that against the "

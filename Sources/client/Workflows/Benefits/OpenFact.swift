@@ -34,6 +34,18 @@ struct OpenFact: Sendable {
     "claim.unread_condition",
     "a row of the policy has a word that is no grade or group, and may match nobody: have the "
       + "table exported, corrected and imported again, or check the row and give a --reason")
+  static let unmatchedEntry: Refusal.Code = Refusal.Code(
+    "claim.unmatched_entry",
+    "no row of the policy has the named entry's word: if a row means it, correct the word in the "
+      + "entry or the table. Otherwise give a --reason")
+  static let abovePolicy: Refusal.Code = Refusal.Code(
+    "claim.above_policy",
+    "the typed amount is above the named yuan that the policy gives: assess the claim without "
+      + "--granted, or give a --reason for more")
+  static let otherEnrolment: Refusal.Code = Refusal.Code(
+    "claim.other_enrolment",
+    "the patient is also enrolled in the named insurance, and the papers state that one: make the "
+      + "claim there, end the wrong enrolment with 'account set', or give a --reason")
   static let statedReason: Refusal.Code = Refusal.Code(
     "claim.stated_reason", "the handler went on with the named reason: check it against the papers")
 
@@ -46,6 +58,12 @@ struct OpenFact: Sendable {
   }
 
   var fault: LedgerClientFault { LedgerClientFault(cause, invoice, value) }
+
+  /// Whether it only doubts which row of a policy pays.
+  var doubtsRow: Bool {
+    [Self.unreadCondition, Self.unmatchedEntry, Self.otherEnrolment].map(\.name)
+      .contains(cause.name)
+  }
 
   /// It is blinded, as the trail must not show the patient's entries. A handler without the index
   /// key sees none of them.

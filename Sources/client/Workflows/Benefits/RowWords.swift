@@ -92,7 +92,7 @@ extension BenefitTable {
         || !answers.contains(true) && (words + [scope]).contains { HospitalGrade($0) == nil }
     }
     return !asks(for: entry)
-      && (entry.kind == .aid
+      && (entry.kind == .aid && rows.contains { $0.fund == .aid }
         || words.map(\.plainWord).contains { $0.contains(scope) || scope.contains($0) })
   }
 }

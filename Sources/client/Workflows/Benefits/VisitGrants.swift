@@ -65,9 +65,16 @@ struct VisitGrants {
     var fen: Int64 { bills.map(\.granted.fen).sum }
 
     var notes: [LedgerClientFault] {
-      [(BenefitCause.unconfirmedEntry, unconfirmed), (BenefitCause.unmatchedEntry, unmatched)]
-        .flatMap { cause, entries in
-          entries.map { LedgerClientFault(cause, "\($0.kind)", "\($0.number) \($0.scope)") }
+      unconfirmed.map {
+        LedgerClientFault(BenefitCause.unconfirmedEntry, "\($0.kind)", "\($0.number) \($0.scope)")
+      }
+    }
+
+    /// The words by which a visit may have got another row than the policy means.
+    var doubtfulWords: [OpenFact] {
+      unreadWords.sorted().map { OpenFact(OpenFact.unreadCondition, "word", $0) }
+        + unmatched.map {
+          OpenFact(OpenFact.unmatchedEntry, "\($0.kind)", "\($0.number) \($0.scope)")
         }
     }
   }

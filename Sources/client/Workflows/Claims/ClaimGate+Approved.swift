@@ -1,9 +1,10 @@
 internal import BuiltinContracts
 
 extension ClaimGate {
-  /// These rows compare a claim with books that its own approval has changed.
+  /// These rows concern the claim's own reviewer, or books that its approval has changed.
   private static let rowsBeforeApproval: Set<String> = [
-    "claim.other_regions", "claim.due_changed", "claim.typed_clearing", "claim.due_noted",
+    "record.same_member", "claim.other_regions", "claim.due_changed", "claim.typed_clearing",
+    "claim.due_noted",
   ]
 
   /// Takes approved claims through the checks of the last review once more. Nothing overrides a

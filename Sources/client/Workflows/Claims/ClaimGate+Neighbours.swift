@@ -27,10 +27,17 @@ extension ClaimGate.Candidate {
     guard session.ledger.genesis.settings.rulesVersion == 1, claim.head.version > plainVersion,
       !claim.isGranted, try await session.member().roles.contains(AccountContract.handler)
     else { return nil }
-    let events = try await session.ledger.events(of: Claims.asset(name), since: 0)
-    let hasMade = events.contains {
-      $0.actor == member && ["submit", "update", "assess"].contains($0.operation)
+    let events = try await unlessLost {
+      try await session.ledger.events(of: Claims.asset(name), since: 0)
     }
-    return hasMade ? .foreseen("record.same_member", "member", member) : nil
+    guard events?.makersOfClaim.contains(member) == true else { return nil }
+    return .foreseen("record.same_member", "member", member)
+  }
+}
+
+extension [AssetEvent] {
+  /// The members who made or assessed the claim of this trail.
+  var makersOfClaim: Set<String> {
+    Set(filter { ["submit", "update", "assess"].contains($0.operation) }.map(\.actor))
   }
 }

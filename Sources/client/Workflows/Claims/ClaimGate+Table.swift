@@ -116,7 +116,8 @@ extension ClaimGate {
       return month.findings.filter { $0.verdict != .notCompared }.map(\.warning)
     },
     Row("claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses) {
-      [$0.month?.unknownShares]
+      let isRefund = $0.claim.coveredFen <= 0 && !$0.claim.clearsShares
+      return [isRefund ? nil : $0.month?.unknownShares]
     },
     Row(
       "claim.care_waits", "CL30", at: ClaimStep.reviews, .refuses, when: { $0.step != .review },

@@ -44,8 +44,6 @@ struct ClaimGate {
     let step: ClaimStep
     let isWholeMonth: Bool
     let settings: ChainSettings
-
-    func has(_ safeguard: Safeguard) -> Bool { settings.safeguards.contains(safeguard) }
   }
 
   /// A claim on its way through the table.

@@ -103,15 +103,13 @@ extension Session {
     naming: ConsentNaming, checkedBy means: AccountIdentityCheck.Means, provider: String
   ) async throws -> Plan {
     let plan = try await grant(number, facts, of: owner, to: grantee, naming: naming)
+    let check = try await change(
+      accountOf: owner, .checkIdentity(means, .verified, provider: provider, purpose: number))
     // A consent that will be refused leaves no identity check behind.
-    if let refused = try await rehearse(plan),
-      refused.code == AuthorisationContract.ownOrganisation.name
-    {
-      throw LedgerClientFault(refused)
+    if let refused = try await rehearse(check + plan) {
+      throw LedgerClientFault(refused).withoutPseudonym
     }
-    try await submit(
-      change(
-        accountOf: owner, .checkIdentity(means, .verified, provider: provider, purpose: number)))
+    try await submit(check)
     return plan
   }
 

@@ -82,7 +82,7 @@ extension Session {
     guard try await !ledger.standing().settings.providers.records.isEmpty else {
       throw Objection(
         "the chain has registered no provider: propose one with 'yilian governance propose "
-          + "--register-provider', or check at the counter")
+          + "--register-provider'")
     }
     return (try await provider.check(request), request)
   }

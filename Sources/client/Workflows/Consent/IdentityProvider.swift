@@ -159,8 +159,7 @@ package struct IdentityProvider: Sendable {
     } catch  where WebClient.isTimeout(error) {
       throw ProviderFault(
         kind: .slow,
-        reason: "the provider at \(url) gave no answer within \(seconds) s: try again, or check "
-          + "at the counter")
+        reason: "the provider at \(url) gave no answer within \(seconds) s: try again")
     } catch {
       try Task.checkCancellation()
       throw away(Self.shown("\(error)"))

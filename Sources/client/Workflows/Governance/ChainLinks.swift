@@ -32,7 +32,7 @@ extension RemoteLedger {
     guard other.predecessor != nil, try await settings().rulesVersion == 1 else { return }
     throw Objection(
       "\(other.name) is a successor chain, and \(genesis.name) needs protocol version 2 to "
-        + "trust it: 'yilian governance propose rules-2 --rules-version 2'")
+        + "trust it: run 'yilian chain upgrade'")
   }
 }
 

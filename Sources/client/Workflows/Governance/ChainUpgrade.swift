@@ -56,7 +56,7 @@ package struct ChainUpgrade {
   ///   chain cannot be asked.
   /// - Returns: A sentence for each channel that still waits.
   package func openChannels(asking version: ([UInt8]) async -> UInt64?) async throws -> [Words] {
-    guard let channels = try await unlessRefused({ try await ledger.channelsToChains() }) else {
+    guard let channels = try await unlessLost({ try await ledger.channelsToChains() }) else {
       return [
         "no node has the history that lists the channels: add their message types with 'yilian "
           + "channel open --types'"

@@ -57,7 +57,7 @@ extension JointDecision {
   private func checkRulesHaveHubs() async throws {
     guard try await ledger.standing().settings.rulesVersion == 1 else { return }
     throw Objection(
-      "chain \(ledger.genesis.name) has protocol version 1, and a hub needs version 2: decide "
-        + "that first with 'yilian governance propose --rules-version 2'")
+      "chain \(ledger.genesis.name) has protocol version 1, and a hub needs version 2: first "
+        + "run 'yilian chain upgrade'")
   }
 }

@@ -56,8 +56,8 @@ extension ChainSettings {
   func check(_ changes: [WireProvider]) throws {
     guard changes.isEmpty || rulesVersion > 1 else {
       throw Objection(
-        "the chain has protocol version 1, which has no providers: first propose "
-          + "--rules-version 2 alone, and propose the provider when that is in force")
+        "the chain has protocol version 1, which has no providers: first run "
+          + "'yilian chain upgrade', and then propose the provider")
     }
     for change in changes where change.signingKey.isEmpty && providers[change.name] == nil {
       throw Objection(

@@ -40,7 +40,7 @@ extension RemoteLedger {
     guard standing.settings.rulesVersion > 1 else {
       throw Objection(
         "the chain has protocol version 1, which has no safeguards and no custodians: first "
-          + "propose --rules-version 2 alone, and propose these when it is in force")
+          + "run 'yilian chain upgrade', and then propose the custodians")
     }
     let rules = standing.settings.rulesVersion
     for change in changes.map(\.setSettings) {

@@ -42,7 +42,10 @@ package struct UpgradePreparations {
     case .payees:
       ["payees: two members enter the payee of each unpaid claim with 'yilian claim payee'"]
     case .custodians:
-      ["consents: an organisation's consent then needs its levels of approval and named records"]
+      [
+        "consents: an organisation's consent then needs its levels of approval and named records. "
+          + "One that names no record stops counting"
+      ]
     case .registrars: custodians
     case .grounds: try await sharingRules()
     case .listing:
@@ -55,7 +58,8 @@ package struct UpgradePreparations {
       ]
     case .enrolments:
       [
-        "enrolments: enter them with 'yilian account import' and 'account confirm', since a claim stops without one"
+        "enrolments: enter them with 'yilian account import' and 'account confirm', since a claim "
+          + "stops without one"
       ]
     case .authors:
       [
@@ -105,7 +109,7 @@ package struct UpgradePreparations {
   }
 
   private func sharingRules() async throws -> [Words] {
-    guard let channels = try await unlessRefused({ try await ledger.channelsToChains() }) else {
+    guard let channels = try await unlessLost({ try await ledger.channelsToChains() }) else {
       return ["sharing rules: a record then leaves the chain only under one, or under a consent"]
     }
     let bare = channels.filter(\.grounds.isEmpty).map(\.id)
@@ -119,9 +123,19 @@ package struct UpgradePreparations {
 
 // The consents and applications that rest on no act of the patient (U17).
 extension UpgradePreparations {
+  private struct Lapsing {
+    /// Their numbers.
+    let consents: [String]
+    /// The times of their checks.
+    let applications: [String]
+  }
+
   private func lapsing() async throws -> [Words] {
-    guard let keeper, let found = try await unlessRefused({ try await lapsing(seenBy: keeper) })
-    else {
+    let found = try await unlessRefused {
+      guard let keeper else { return Lapsing?.none }
+      return try await unlessLost { try await lapsing(seenBy: keeper) }
+    }
+    guard let found else {
       return [
         "consents and applications: those without the patient's SMS check stop counting. Listing "
           + "them needs a node with all history, and a folder with a key that holds the index key"
@@ -142,10 +156,7 @@ extension UpgradePreparations {
     return lines
   }
 
-  /// - Returns: The consents' numbers, and the times of the applications' checks.
-  private func lapsing(seenBy keeper: Session) async throws -> (
-    consents: [String], applications: [String]
-  ) {
+  private func lapsing(seenBy keeper: Session) async throws -> Lapsing {
     let namespaces = [AuthorisationContract.name, AccountContract.asset(ofCheck: "").namespace]
     var assets: [AssetID] = []
     try await keeper.ledger.scan(
@@ -172,6 +183,6 @@ extension UpgradePreparations {
       let isInForce = consent.status == .granted && now < consent.facts.expiresMs
       return isInForce && consent.facts.custodian.isEmpty && !patientsActs.contains(consent.check)
     }
-    return (consents.map(\.asset.key), applications)
+    return Lapsing(consents: consents.map(\.asset.key), applications: applications)
   }
 }

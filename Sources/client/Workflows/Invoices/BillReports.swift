@@ -204,7 +204,7 @@ extension RemoteLedger {
       value: ([name] + bill.claims + [bill.alikeShare].compactMap(\.self)).joined(separator: " "),
       remedy: "a province has this number as a paper, and an e-invoice, an exchange or a fund's "
         + "share has met it: ask the provinces that claim the bill to stop or recover the excess. "
-        + "With protocol version 4 and the types bill.report and bill.status, the chains do so")
+        + "After 'yilian chain upgrade' on each chain of the way, the chains do so")
   }
 
   /// Under version 3, refuses a posting above the funds' share that a newer origin named when it

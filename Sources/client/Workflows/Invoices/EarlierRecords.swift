@@ -46,11 +46,15 @@ extension Session {
   /// that is under way, or that a neighbour has not taken, holds up no order.
   func unreportedEarlierRecords(_ standing: Standing) async throws -> LedgerClientFault? {
     guard ledger.beganEarlier,
-      let move = try await ledger.value(of: ChainSettings.asset).fact?.leaf.position,
+      let channels = try await unlessLost({ try await ledger.channelsToChains() })
+    else { return nil }
+    // A channel gets its types when its other chain has moved, and reports are due from then on.
+    let decided = [ChainSettings.asset] + channels.map { Channel.asset($0.id) }
+    guard
+      let move = try await ledger.allValues(of: decided).compactMap({ $0?.leaf.position }).max(),
       try await !hasOrdered(after: move)
     else { return nil }
     try await keeper()
-    let channels = try await ledger.channelsToChains()
     let earlier = EarlierRecords(in: self)
     var unreported: [String] = []
     try await earlier.read(before: move) { page in
@@ -83,7 +87,7 @@ extension Session {
 
   /// For each neighbour, the way that a desk has named, or else that of the newest packet.
   private func usedWays() async throws -> [Crossing] {
-    let channels = try await ledger.channelsToChains()
+    let channels = try await unlessLost { try await ledger.channelsToChains() } ?? []
     let routes = try await ledger.read(
       SettlementRoute.self, channels.map { SettlementContract.route(to: $0.remoteChain.octets) })
     let states = try await ledger.messages(
@@ -107,15 +111,10 @@ extension RemoteLedger {
     var high = positions.upperBound
     var tried = low
     while low < high {
-      do {
-        _ = try await events(in: tried..<tried + 1, matching: [Funds.name], most: 1)
-        high = tried
-      } catch {
-        guard case .node(.refused(let report)) = error, report.code == "ledger.not_held" else {
-          throw error
-        }
-        low = tried + 1
+      let page = try await unlessLost {
+        try await events(in: tried..<tried + 1, matching: [Funds.name], most: 1)
       }
+      if page == nil { low = tried + 1 } else { high = tried }
       tried = low + (high - low) / 2
     }
     return low

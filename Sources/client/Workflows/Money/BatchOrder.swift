@@ -13,6 +13,7 @@ extension Session {
   /// makes the same file, but for the time that a profile adds.
   /// - Parameters:
   ///   - profile: The bank's fixed elements. Without it the file lacks them, and the payees' banks.
+  ///     The format `cmb` needs one.
   ///   - payer: The fund's account.
   ///   - crossing: The bank's channel, if the file is sent as a packet.
   ///   - write: Receives the file once the batch is ordered, unless it has no payment.
@@ -27,6 +28,11 @@ extension Session {
     guard [.approved, .ordered].contains(batch.state.status), isUnanswered else {
       throw LedgerClientFault.foreseen(
         "record.wrong_status", "status", isUnanswered ? batch.state.statusName : "answered")
+    }
+    guard format != .cmb || profile != nil else {
+      throw Objection(
+        "fund.no_profile: without a bank profile, an order in the format cmb means salaries "
+          + "(代发工资): give --profile, or have a manager store one at the desk")
     }
     try await checkNotSentElsewhere(batch, over: crossing)
     try await checkOrder(of: batch, by: decision.person)
@@ -70,7 +76,7 @@ extension Session {
   }
 
   /// Orders an approved batch, and writes no file.
-  /// - Parameter overrides: Pays payees who were suspended after their payments were added.
+  /// - Parameter overrides: Pays payees who are suspended.
   package func order(batch name: String, _ decision: Decision, overrides: Bool = false) async throws
     -> Plan
   {
@@ -79,9 +85,10 @@ extension Session {
     if state.status == .approved, member.roles.contains(FundContract.treasurer) {
       let batch = try await WholeBatch(name, on: ledger)
       try await checkOrder(of: batch, by: decision.person)
-      // Without the index key the member can only put on record that it checked nobody.
-      try await checkPayees(
-        of: batch, decision, overrides: overrides || member.wrappedIndexKey.isEmpty)
+      // The bank has a missing order already, and the batch only puts it on record.
+      if try await comparison().missingOrder(like: state, named: name) == nil {
+        try await checkPayees(of: batch, decision, overrides: overrides)
+      }
     }
     return try await order(batch: name, state, decision, needsOwner: false)
   }
@@ -162,39 +169,36 @@ extension Session {
     notify("the order of \(batch) was sent before")
   }
 
-  /// The contract marks who is suspended when a payment is added, and reviewers see that. Nobody
-  /// has seen a suspension that came later. A batch has more payees than one call can look up.
+  /// The contract only marks who is suspended when a payment is added. A batch has more payees
+  /// than one call can look up, so the client checks them at the order.
   private func checkPayees(of batch: WholeBatch, _ decision: Decision, overrides: Bool) async throws
   {
-    let settings = try await ledger.standing().settings
-    let needsReviewer = settings.safeguards.contains(.payees)
-    let barred = try await suspendedPayments(of: batch)
-    guard barred != nil || overrides && !needsReviewer else {
+    guard let barred = try await suspendedPayments(of: batch) else {
       throw Objection(
-        "only an index-key holder can check whether payees are suspended: use one, or "
-          + "--despite-suspensions")
+        "only an index-key holder can check whether payees are suspended: order the batch as a "
+          + "treasurer who has that key")
     }
-    guard barred?.isEmpty != true else { return }
-    let names = barred?.map(\.value.asset.key) ?? []
+    guard !barred.isEmpty else { return }
+    let names = barred.map(\.value.asset.key)
     guard overrides else {
       throw Objection(
-        "fund.payee_suspended: the payees of \(names.joined(separator: " ")) were suspended after "
-          + "the batch was made: use 'fund stop' for them, or --despite-suspensions")
+        "fund.payee_suspended: the payees of \(names.joined(separator: " ")) are suspended: use "
+          + "'fund stop' for them, or --despite-suspensions")
     }
-    let alone = barred?.filter(\.state.overrideReviewer.isEmpty).map(\.value.asset.key) ?? []
-    guard alone.isEmpty || !needsReviewer else {
+    let alone = barred.filter(\.state.overrideReviewer.isEmpty).map(\.value.asset.key)
+    guard alone.isEmpty else {
       throw Objection(
         "fund.payee_suspended: the payees of \(alone.joined(separator: " ")) are suspended: a "
           + "reviewer must agree with 'fund override' first")
     }
-    if settings.rulesVersion > 1 { try await override(names, of: batch.name, decision) }
+    try await override(names, of: batch.name, decision)
   }
 
   /// - Returns: `nil` if the member cannot tell whom the payments concern.
   private func suspendedPayments(of batch: WholeBatch) async throws -> [(
     value: ProvenValue, state: FundPaymentState
   )]? {
-    let persons = batch.ordered.filter { $0.state.facts.institution.isEmpty && !$0.state.suspended }
+    let persons = batch.ordered.filter { $0.state.facts.institution.isEmpty }
     let tags = persons.compactMap { $0.value.subjects?.subjects.first?.tag.octets.hex }
     guard tags.count == persons.count else { return nil }
     let led = try await ledger.messages(AccountTagged.self, of: tags.map(AccountContract.tagged))
@@ -215,12 +219,9 @@ extension BankOrder.Format {
   fileprivate var warningWithoutProfile: Words {
     let names = lackingWithoutProfile.joined(separator: " ")
     return switch self {
-    case .icbc:
+    case .icbc, .cmb:
       "warning: without a bank profile the order lacks \(names), and the bank may refuse it: "
         + "use --profile"
-    case .cmb:
-      "warning: without a bank profile the order lacks \(names), so it means salaries (代发工资) "
-        + "to accounts at 招商银行, and the bank may refuse it: use --profile"
     case .text:
       "warning: the format text has no bank profile, and lacks \(names): ask the bank whether it "
         + "takes this file, or use icbc or cmb with --profile"

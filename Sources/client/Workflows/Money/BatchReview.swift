@@ -50,8 +50,9 @@ extension Session {
     guard isDue, isReviewer, !batch.head.hands.contains(identity.member) else {
       return self.step(step, with: asset, batch.head, decision)
     }
+    if step == "approve" { try await requireUpgraded(toPay: name) }
+    try requireVersion(for: step, with: asset, decision)
     if step == "approve" {
-      try await requireUpgraded(toPay: name)
       try await EarlierApprovals(inBatch: name, in: self)?.checkReview(by: decision.person)
     }
     var claims: [ProvenValue]?
@@ -61,18 +62,20 @@ extension Session {
           "record.not_reader: \(identity.member) cannot open the payee table of \(name): "
             + "\(batch.head.owner) must run 'fund add-reader', or return the batch")
       }
-      if step == "approve" {
-        let whole = try await WholeBatch(name, on: ledger)
-        try await BackdatedClaims(of: whole, in: self).checkAmounts(by: decision.person)
-        try await Overpayments(in: whole, by: decision.person, in: self).check()
+      guard try await WholeBatch(name, on: ledger).ordered.isEmpty else {
+        throw Objection(
+          "fund.no_table: \(name) has no payee table that \(identity.member) can check: end it "
+            + "with 'fund revoke', and put its claims into a new batch")
       }
       show(batch, named: name)
-      notify("the payees were not checked: \(identity.member) can open no payee table of \(name)")
     } else {
       let review = try await inspect(batch: name, for: "fund \(step)", by: decision.person)
       if step == "approve" {
         try await BackdatedClaims(among: review.claims, in: self).checkAmounts(by: decision.person)
         try review.overpayments.check()
+        // Only the index key shows whether a standing payee has changed.
+        if review.lines.contains(where: { $0.payee.amount > .zero }) { try await keeper() }
+        try review.checkMarks()
       }
       (batch, claims) = (review.state, review.claims)
       show(review)

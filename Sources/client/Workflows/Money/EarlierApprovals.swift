@@ -22,7 +22,8 @@ struct EarlierApprovals {
     guard let movedMs = try await session.ledger.timeOfMove() else { return nil }
     let batch = try await WholeBatch(name, on: session.ledger)
     // The bank has a missing order already, and its batch only puts it on record.
-    guard try await session.comparison().missingOrder(like: batch.state, named: name) == nil
+    guard !batch.ordered.isEmpty,
+      try await session.comparison().missingOrder(like: batch.state, named: name) == nil
     else { return nil }
     let paid = batch.ordered.flatMap(\.state.facts.claims).map(Claims.asset)
     let reviewsMs = try await session.ledger.each(of: paid) { ledger, claim in
@@ -60,13 +61,16 @@ struct EarlierApprovals {
   }
 
   private func check(in session: Session, by person: String?) async throws {
-    // Version 1 did not tie a batch's table to its claims' payees.
-    guard batch.state.custody.tied else { throw olderBatch }
+    // Version 1 did not tie a batch's table to its claims' payees, and later ones needed no table.
+    guard batch.state.custody.tied, !batch.state.head.contents.isEmpty else { throw olderBatch }
     var stopped: [String] = []
     for part in claims.chunks(of: WholeMonth.claimsAtOnce) where stopped.count < Self.namedMax {
       let refusals = try await ClaimGate.refusals(ofApproved: part, by: person, in: session)
       for (name, claim) in part {
-        guard let cause = refusals[name] ?? claim.gapInPayee(named: name) else { continue }
+        let selfReview = try await session.ledger.selfReview(of: name)
+        guard let cause = refusals[name] ?? claim.gapInPayee(named: name) ?? selfReview else {
+          continue
+        }
         stopped.append("\(name) (\(cause))")
       }
     }
@@ -95,15 +99,29 @@ extension ClaimState {
 
 extension RemoteLedger {
   /// When the chain last got a protocol version or a safeguard that it needs; `nil` if it has had
-  /// them all from its beginning.
+  /// them all from its beginning, and 0 if the move is in history that no node has.
   fileprivate func timeOfMove() async throws -> UInt64? {
     guard try await value(of: ChainSettings.asset).fact?.leaf.sequence ?? 0 > 0 else { return nil }
-    return try await newestEvent(of: ChainSettings.asset) { event in
+    let move = try await newestEvent(of: ChainSettings.asset) { event in
       guard let change = WireAppliedChange(stored: event.details)?.change.setSettings else {
         return false
       }
       return 1...ChainSettings.safeRulesVersion ~= change.rulesVersion || !change.safeguards.isEmpty
-    }?.timeMs
+    }
+    return move?.timeMs ?? (genesis.settings.needsUpgrade ? 0 : nil)
+  }
+
+  /// CL10. Version 1 of the rules let a maker review a claim that had been returned.
+  fileprivate func selfReview(of claim: String) async throws -> LedgerClientFault? {
+    guard genesis.settings.rulesVersion == 1,
+      let events = try await unlessLost({ try await events(of: Claims.asset(claim), since: 0) })
+    else { return nil }
+    let makers = events.makersOfClaim
+    let sinceAssessment = events.reversed().prefix { $0.operation != "assess" }
+    let review = sinceAssessment.first {
+      ClaimStep.reviews.map(\.rawValue).contains($0.operation) && makers.contains($0.actor)
+    }
+    return review.map { .foreseen("record.same_member", "member", $0.actor) }
   }
 
   /// 0 if the trail of the claim or batch has none.
@@ -112,15 +130,23 @@ extension RemoteLedger {
     return try await newestEvent(of: record) { steps.contains($0.operation) }?.timeMs ?? 0
   }
 
-  /// Reads no more of the trail than it must, since a node may lack the oldest history.
+  /// Reads no more of the trail than it must, and ends at history that no node has.
   private func newestEvent(of asset: AssetID, where matches: (AssetEvent) -> Bool) async throws
     -> AssetEvent?
   {
-    var most = 1
-    while let events = try await trail(of: asset, most: most).fact?.events {
+    var read = 0
+    var further = 4
+    while further > 0 {
+      let most = read + further
+      guard
+        let events = try await unlessLost({ try await trail(of: asset, most: most).fact?.events })
+      else {
+        further /= 2
+        continue
+      }
       if let event = events.last(where: matches) { return event }
       guard let oldest = events.first, oldest.sequence > 0 else { break }
-      most = events.count * 4
+      read = events.count
     }
     return nil
   }

@@ -66,7 +66,7 @@ extension Desk {
     guard let provider else {
       throw Problem(
         "desk.no_provider", status: 409, field: "provider", value: "",
-        remedy: "name a provider in desk.json and restart the desk, or check at the counter")
+        remedy: "name a provider in desk.json and restart the desk")
     }
     return provider
   }

@@ -11,7 +11,7 @@ struct CheckIdentity: AsyncParsableCommand {
       With --name a provider checks the person, and the ledger keeps its signed outcome; a failed \
       check ends with 1. By sms, the first call has a code sent, and the second gives --challenge \
       and --sms-code. With --outcome and --provider it records your own word, as a check at the \
-      counter.
+      counter. No consent of a person rests on that.
       """)
 
   @OptionGroup var account: AccountOptions

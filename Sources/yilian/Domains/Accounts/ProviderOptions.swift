@@ -37,9 +37,7 @@ struct ProviderOptions: ParsableArguments {
 
   func evidence(by means: String, of owner: OwnerOptions) throws -> CheckEvidence {
     guard let person = owner.person, let name else {
-      throw Failure.usage(
-        "a provider checks a person: give --person and --name, or for a check at the counter "
-          + "--provider")
+      throw Failure.usage("a provider checks a person: give --person and --name")
     }
     return CheckEvidence(
       means: means, number: person, name: name, phone: phone, challenge: challenge, code: smsCode,

@@ -136,7 +136,7 @@ struct GrantAuthorisation: AsyncParsableCommand {
     abstract: "Registers a verified identity check and a consent without a request (授权).",
     discussion: """
       With --name a provider checks the person, as in 'yilian account check'. With --provider the \
-      check is your own word, at the counter.
+      check is your own word, at the counter, which serves only for a unit's consent.
       """)
 
   @OptionGroup var owner: OwnerOptions

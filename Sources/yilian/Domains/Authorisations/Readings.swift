@@ -82,8 +82,8 @@ struct ServeAuthorisations: SessionCommand {
   @Option(
     parsing: .upToNextOption,
     help: """
-      Deny access unless one of these organisations registered the consent. (default: any, or \
-      under the safeguard 'registrars' those that the chain names)
+      Deny access unless one of these organisations registered the consent. (default: those \
+      that the chain names)
       """)
   var registrars: [String] = []
   @OptionGroup var connection: ConnectionOptions

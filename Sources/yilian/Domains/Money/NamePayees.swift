@@ -73,8 +73,8 @@ struct NamePayees: AsyncParsableCommand {
     commandName: "payees", abstract: "Enters or confirms the payees of many claims.",
     discussion: """
       It does what 'claim payee' does, for each row. The second member uses a table from the \
-      claimants' papers, not the first member's file. Under the safeguard 'staff', no table \
-      confirms a claim that has invoices. Repeating is safe.
+      claimants' papers, not the first member's file. No table confirms a person's account. \
+      Repeating is safe.
       """)
 
   @Argument(help: "A table with 受理单号, 收款人 and 收款账号, or claims, name and account.")

@@ -26,7 +26,7 @@ struct OrderBatch: AsyncParsableCommand {
   var profile: String?
   @Option(help: "Write the order file here, in GB18030.")
   var out: String?
-  @Flag(help: "Order it although payees were suspended after their payments were added.")
+  @Flag(help: "Order it although payees are suspended. A reviewer must have agreed.")
   var despiteSuspensions = false
   @OptionGroup var crossing: CrossingOptions
   @OptionGroup var decision: StepOptions

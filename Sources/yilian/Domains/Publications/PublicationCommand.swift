@@ -25,8 +25,8 @@ struct Publish: AsyncParsableCommand {
     abstract: "Publishes a policy, a catalogue or the like, or a new version of it.",
     discussion: """
       Rules and plans need the approval of another member: 'yilian publication approve NAME'. They \
-      do not change after that. Under the safeguard authors, each change to a policy, a catalogue \
-      or codes needs that approval too.
+      do not change after that. Each change to a policy, a catalogue or codes needs that approval \
+      too.
       """)
 
   @OptionGroup var name: RecordName<Publications>

@@ -159,6 +159,44 @@ import Testing
     #expect(await province.refusal(at: "review", of: name) == "claim.not_opened")
   }
 
+  @Test("A typed amount above the policy's needs a reason, and one below it needs none")
+  func abovePolicy() async throws {
+    let province = try await Province()
+    let name = try await province.bureau.submit(province.bill(100_000))
+    #expect(await province.stop(of: name) { $0.typedFen = 80_001 } == "claim.above_policy")
+    #expect(await province.stop(of: name) { $0.typedFen = 79_999 } == nil)
+    try await province.assessAsCommand(name, reason: "困难补助") { $0.typedFen = 90_000 }
+    try await province.approve(name)
+    #expect(try province.state(name).grantedFen == 90_000)
+  }
+
+  @Test(
+    "No general row is guessed for an entry that a row may mean",
+    arguments: [
+      ("低保户", "救助,310,,,低保,,每次,0,,,50%", true), ("最低生活保障", "救助,310,,,低保,,每次,0,,,50%", true),
+      ("低保", "救助,310,,,低保,,每次,0,,,50%", false), ("低保", "统筹,310,,,退休,,每次,0,,,90%", false),
+    ])
+  func unmatched(word: String, row: String, stops: Bool) async throws {
+    let province = try await Province([row, "统筹,310,,,,,每次,0,,,80%"])
+    try await province.bureau.enter(.aid, word, for: .person(province.person))
+    let name = try await province.bureau.submit(province.bill(100_000))
+    #expect(await province.stop(of: name) == (stops ? "claim.unmatched_entry" : nil))
+    try await province.bureau.assess(name)
+    try await province.approve(name)
+  }
+
+  @Test("A patient in both insurances is not paid by the one that the papers do not state")
+  func otherEnrolment() async throws {
+    let province = try await Province()
+    try await province.bureau.enter(.enrolment, "390", for: .person(province.person))
+    var bill = try await province.bill(100_000) { $0.insurance = "390" }
+    bill.insurance = "310"
+    let name = try await province.bureau.submit(bill)
+    #expect(await province.stop(of: name) == "claim.other_enrolment")
+    try await province.bureau.assess(name)
+    try await province.approve(name)
+  }
+
   @Test("Items that leave a paying fund out are refused")
   func items() async throws {
     let province = try await Province(["统筹,310,,,,,每次,0,,,60%", "大病,310,,,,,每次,0,,,50%"])

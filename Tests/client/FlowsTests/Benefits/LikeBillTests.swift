@@ -245,7 +245,6 @@ import Testing
     let refusal = await code {
       _ = try await chain["review-2"].checkTreatments(
         of: province.state(name), named: name, by: Bureau.staff("review-2"))
-
     }
     #expect(refusal == "claim.not_compared")
   }

@@ -117,7 +117,7 @@ struct ComparisonTests {
     try await chain.approveAllowances(1)
     try await chain.approve("B1", paying: MemoryChain.row(1))
     try await chain.orderBeforeUpgrade("B1")
-    let (file, bank) = (try await chain.order("B1", format: format), chain["bank"])
+    let (file, bank) = (try await chain.order("B1", in: format), chain["bank"])
     func receive() async throws -> String? {
       try await refusal {
         try await bank.submit(bank.receive(order: file, of: "460000:B1", Decision()))
