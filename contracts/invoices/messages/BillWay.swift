@@ -64,6 +64,12 @@ extension RelayPacket {
       return routeAssets(to: chain, state)
         + [RelayContract.origin(named: onward)].compactMap(\.self)
     }
+    // No router writes a number with further zeros, but a sender may.
+    if let name = billNews?.name, InvoiceContract.isName(name),
+      name != InvoiceContract.tenDigitSpelling(of: name)
+    {
+      return billAssets(state)
+    }
     guard let report = billReport, (try? report.facts.check()) != nil else { return [] }
     var paper = InvoiceState()
     paper.facts = report.facts

@@ -46,27 +46,8 @@ extension Forwarder {
       // Any member of the neighbour will do: the packet has no content.
       let recipient = listener?.recipient ?? way.terms.grounds.first?.recipient ?? identity.member
       return Dispatch(
-        packet: packet(
-          InvoiceContract.billStatusType, entry.repeating(news), to: recipient, for: "status"))
+        packet: packet(InvoiceContract.billStatusType, news, to: recipient, for: "status"))
     }
     return dispatches.isEmpty ? .done : try await deliver(dispatches).max() ?? .done
-  }
-}
-
-extension InvoicePaperState {
-  /// The further zeros for which a number of twenty digits has room.
-  private static let zerosMax: UInt64 = 12
-
-  /// I45. A chain that has given the number back gets its status again, because only a status lets
-  /// it report to an origin that was older. Leading zeros give that packet a business key of its own.
-  fileprivate func repeating(_ news: InvoiceBillNews) -> InvoiceBillNews {
-    guard chain.isEmpty, hasFacts, let colon = news.name.lastIndex(of: ":"),
-      let listener = listeners.first(where: { $0.chain == news.chain }), listener.round > 0,
-      !postings.contains(where: { $0.chain == news.chain })
-    else { return news }
-    let zeros = String(repeating: "0", count: Int(1 + listener.round % Self.zerosMax))
-    var again = news
-    again.name.insert(contentsOf: zeros, at: news.name.index(after: colon))
-    return InvoiceContract.tenDigitSpelling(of: again.name) == news.name ? again : news
   }
 }
