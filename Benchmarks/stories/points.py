@@ -60,7 +60,8 @@ def review(world: World, step: str, period: int) -> tuple[object, ...]:
     """The command of a month's review, with the sum of the claims that wait for it."""
     status, member = REVIEWS[step]
     # `month show` ends with 1 while a claim is out of date, and still lists the claims.
-    command = [PROGRAMS / "yilian", "month", "show", str(period), "--json", "--dir", world.folder]
+    program = str(PROGRAMS / "yilian")
+    command = [program, "month", "show", str(period), "--json", "--dir", str(world.folder)]
     rows = json.loads(subprocess.run(command, capture_output=True).stdout)["rows"]
     fen = sum(row["grantedFen"] for row in rows if row.get("status", "").upper() == status)
     return "month", step, period, f"--total={Decimal(fen) / 100:.2f}", *by(member)

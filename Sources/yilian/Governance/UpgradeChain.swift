@@ -83,7 +83,10 @@ struct UpgradeChain: LedgerCommand {
   }
 
   private func show(_ view: View) {
-    guard !view.needsUpgrade else { return }
+    guard !view.needsUpgrade else {
+      if rehearse { Terminal.print("nothing was proposed: repeat this without --rehearse") }
+      return
+    }
     Terminal.print("the chain has protocol version 4 and all safeguards")
     for line in view.waiting { Terminal.print("waits: \(line)") }
     guard !view.preparations.isEmpty else { return }

@@ -10,7 +10,8 @@ internal import Workflows
 
 struct ChainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "chain", abstract: "Upgrades this chain, lets it trust another, or carries it over.",
+    commandName: "chain",
+    abstract: "Upgrades this chain, lets it trust another, or carries it over.",
     subcommands: [
       UpgradeChain.self, LinkChain.self, InspectChain.self, SucceedChain.self, CompareChain.self,
     ])

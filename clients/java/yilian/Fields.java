@@ -51,6 +51,7 @@ public final class Fields {
     public AccountConfirmStanding kind(String value) { fields.put("kind", value); return this; }
     public AccountConfirmStanding number(String value) { fields.put("number", value); return this; }
     public AccountConfirmStanding reason(String value) { fields.put("reason", value); return this; }
+    public AccountConfirmStanding version(long value) { fields.put("version", value); return this; }
   }
 
   public static final class AccountEndStanding extends Body {
@@ -83,6 +84,7 @@ public final class Fields {
     public AccountMoveEnrolment kind(String value) { fields.put("kind", value); return this; }
     public AccountMoveEnrolment number(String value) { fields.put("number", value); return this; }
     public AccountMoveEnrolment reason(String value) { fields.put("reason", value); return this; }
+    public AccountMoveEnrolment version(long value) { fields.put("version", value); return this; }
   }
 
   public static final class AccountName extends Body {
@@ -472,6 +474,7 @@ public final class Fields {
   public static final class ClaimCalculate extends Body {
     public ClaimCalculate() { super(Map.of()); }
     public ClaimCalculate(Map<String, ?> copied) { super(copied); }
+    public ClaimCalculate admissionDate(long value) { fields.put("admissionDate", value); return this; }
     public ClaimCalculate applicant(ClaimCalculateApplicant value) { fields.put("applicant", value); return this; }
     public ClaimCalculate care(String value) { fields.put("care", value); return this; }
     public ClaimCalculate careDate(long value) { fields.put("careDate", value); return this; }
@@ -588,6 +591,7 @@ public final class Fields {
   public static final class ClaimGrant extends Body {
     public ClaimGrant() { super(Map.of()); }
     public ClaimGrant(Map<String, ?> copied) { super(copied); }
+    public ClaimGrant admissionDate(long value) { fields.put("admissionDate", value); return this; }
     public ClaimGrant aidFen(long value) { fields.put("aidFen", value); return this; }
     public ClaimGrant care(String value) { fields.put("care", value); return this; }
     public ClaimGrant careDate(long value) { fields.put("careDate", value); return this; }
@@ -606,6 +610,7 @@ public final class Fields {
   public static final class ClaimMake extends Body {
     public ClaimMake() { super(Map.of()); }
     public ClaimMake(Map<String, ?> copied) { super(copied); }
+    public ClaimMake admissionDate(long value) { fields.put("admissionDate", value); return this; }
     public ClaimMake aidFen(long value) { fields.put("aidFen", value); return this; }
     public ClaimMake applicant(ClaimMakeApplicant value) { fields.put("applicant", value); return this; }
     public ClaimMake care(String value) { fields.put("care", value); return this; }
@@ -691,6 +696,7 @@ public final class Fields {
   public static final class ClaimPapers extends Body {
     public ClaimPapers() { super(Map.of()); }
     public ClaimPapers(Map<String, ?> copied) { super(copied); }
+    public ClaimPapers admissionDate(long value) { fields.put("admissionDate", value); return this; }
     public ClaimPapers care(String value) { fields.put("care", value); return this; }
     public ClaimPapers careDate(long value) { fields.put("careDate", value); return this; }
     public ClaimPapers classBFen(long value) { fields.put("classBFen", value); return this; }

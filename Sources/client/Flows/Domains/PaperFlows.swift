@@ -47,8 +47,23 @@ extension FlowContext {
           ? ["post", "receive", "acknowledge", "compensate"].contains($0.event.operation)
           : steps.contains($0.event.operation)
       }
-      for asset in changed.assets { try await follow(Job(.reportPaper, [asset.invoice])) }
+      for asset in try await changed.assets + exchangedCopies(in: events) {
+        try await follow(Job(.reportPaper, [asset.invoice]))
+      }
     }
+  }
+
+  /// I45. The posted copies that may have learnt from these events of their exchange for paper.
+  private func exchangedCopies(in events: LogEvents) async throws -> [AssetID] {
+    let told = events.filter {
+      $0.event.asset.namespace == InvoiceContract.name && $0.event.operation == "receive"
+        && $0.event.sequence > 0
+    }
+    guard !told.isEmpty else { return [] }
+    return try await session.visible(told.assets).values.filter { value in
+      guard let copy = InvoiceState(stored: value.value) else { return false }
+      return copy.head.hasOrigin && copy.hasPaper && !copy.postings.isEmpty
+    }.map(\.asset)
   }
 
   /// I43, I44. After the move to version 4, and after each new link or type, brings earlier papers,

@@ -114,7 +114,7 @@ extension Session {
     guard newest?.operation == "check" else {
       throw Objection(
         "archive.unchecked: nobody has checked the present files of \(archive): run 'archive "
-          + "check' first")
+          + "check' first", cause: "archive.unchecked")
     }
     // The new owner gets the keys that a reader would.
     let reader = try await ledger.prepareReader(owner, of: asset, by: identity).call

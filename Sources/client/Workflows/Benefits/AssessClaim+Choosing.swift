@@ -32,11 +32,24 @@ extension AssessClaim {
     if closed != nil, typedFen != nil { return self }
     var work = self
     let choice = try await PublicationChoice(in: claim.placeOfRecord, on: session.ledger)
+    try checkNothingMissing(in: choice)
     work.choose(by: choice, for: invoices, of: facts)
     if let closed, work.choosesCatalogues {
       throw LedgerClientFault(BenefitCause.notOpened, "invoice", closed.asset.key)
     }
     return work
+  }
+
+  /// Refuses a calculation that would leave out a publication which the handler has not named.
+  private func checkNothingMissing(in choice: PublicationChoice) throws {
+    guard typedFen == nil else { return }
+    let namesCosts = if case .whole = costs { false } else { true }
+    if choice.isPartial, policies.isEmpty || !namesCosts {
+      throw LedgerClientFault(BenefitCause.lostPublications, "claim", claim)
+    }
+    if !namesCosts, choice.catalogues.isEmpty, let waiting = choice.waitingCatalogues.first {
+      throw LedgerClientFault(BenefitCause.catalogueWaits, "catalogue", waiting)
+    }
   }
 
   /// Does some work with the assessment. A typed amount goes on without the chosen policies or

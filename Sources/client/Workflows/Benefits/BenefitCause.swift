@@ -12,7 +12,8 @@ package enum BenefitCause {
       + "the entry's days with 'account set suspension'")
   static let noEnrolment: Refusal.Code = Refusal.Code(
     "claim.no_enrolment",
-    "the ledger knows no enrolment of the patient: enter it with 'account set'")
+    "the ledger knows no enrolment of the patient: enter it with 'account open' and 'account set', "
+      + "and have a second member run 'account confirm'")
   static let twoEnrolments: Refusal.Code = Refusal.Code(
     "claim.two_enrolments",
     "the patient was in both basic insurances on the day of care: check which one pays")
@@ -21,6 +22,14 @@ package enum BenefitCause {
   static let otherPolicy: Refusal.Code = Refusal.Code(
     "claim.other_policy",
     "the claim is of the named region or insurance: use a policy of that one")
+  static let catalogueWaits: Refusal.Code = Refusal.Code(
+    "claim.catalogue_waits",
+    "no catalogue is in force, and the named one waits for its approval: have a second person run "
+      + "'publication approve', or assess the claim with figures, such as --uncovered")
+  static let lostPublications: Refusal.Code = Refusal.Code(
+    "claim.lost_publications",
+    "no node has the history that lists the policies and catalogues: restore a backup, or name "
+      + "them with --policy and --catalogue")
   static let noCare: Refusal.Code = Refusal.Code(
     "claim.no_care",
     "the papers name no known kind of care, and the policy needs it: state it with --care")
@@ -77,7 +86,7 @@ package enum BenefitCause {
   static let noBreakdown: Refusal.Code = Refusal.Code(
     "claim.no_breakdown",
     "the invoice has no breakdown (收费明细) of the named item: import its settlement's fee lines, or "
-      + "assess the claim with figures")
+      + "assess the claim with figures, such as --uncovered")
   static let openReturn: Refusal.Code = Refusal.Code(
     "claim.open_return",
     "the invoice returns more of the named code than it bills: assess the claim with figures")
@@ -144,8 +153,9 @@ package enum BenefitCause {
       + "--year' for the named years, corrects the claims that it lists, and closes this to-do")
   static let dueLess: Refusal.Code = Refusal.Code(
     "fund.due_less",
-    "a policy or catalogue has changed, and does not give the named claims their amounts: use "
-      + "'fund stop' for their payments, then 'claim annulReview', and make the claims again")
+    "a policy, a catalogue or the patient's entitlement has changed, and the named claims are due "
+      + "less: use 'fund stop' for their payments, then 'claim annulReview', and make the claims "
+      + "again")
   static let olderReview: Refusal.Code = Refusal.Code(
     "fund.older_review",
     "the named publication has changed for past days since the batch's last review: use 'fund "

@@ -128,7 +128,7 @@ package struct ClaimCorrection: Sendable {
       guard year.root(of: open.name) == root.name else {
         throw LedgerClientFault(BenefitCause.correctsFirst, "claim", open.name)
       }
-      guard !open.state.facts.hasAssessment || open.state.status == .submitted else {
+      guard [.submitted, .accepted].contains(open.state.status) else {
         return .nothing(
           Outcome(claim: root.name, correction: open.name, differenceFen: open.state.grantedFen))
       }

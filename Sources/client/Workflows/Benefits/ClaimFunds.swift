@@ -10,8 +10,9 @@ internal import Wire
 struct ClaimFunds {
   static let otherFunds: Refusal.Code = Refusal.Code(
     "claim.other_funds",
-    "the claim's budget items do not show the named yuan of 统筹, 大病 and 救助: assess it again "
-      + "without --item, or type the amount with its items")
+    "the claim's budget items do not show the named yuan of 统筹, 大病 and 救助: return it, and assess "
+      + "it again without --item, or type the amount with its items. 'claim correct' assesses a "
+      + "returned correction")
   static let allPooled: Refusal.Code = Refusal.Code(
     "claim.all_pooled",
     "the stay's typed yuan all count as 统筹: if they include 大病 or 救助, assess it with --policy or "

@@ -91,8 +91,9 @@ extension BenefitTable {
       return answers.contains(nil)
         || !answers.contains(true) && (words + [scope]).contains { HospitalGrade($0) == nil }
     }
+    let knowsAid = rows.contains { $0.fund == .aid } || !groups(among: String.aidGroups).isEmpty
     return !asks(for: entry)
-      && (entry.kind == .aid && rows.contains { $0.fund == .aid }
+      && (entry.kind == .aid && knowsAid
         || words.map(\.plainWord).contains { $0.contains(scope) || scope.contains($0) })
   }
 }

@@ -110,19 +110,21 @@ package struct AssessClaim: Sendable {
 
   package func prepare(in session: Session) async throws -> (plan: Plan, result: AssessedClaim) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
-    return try await choosing(for: state.facts, in: session).withFallbacks {
-      try await $0.prepare(state, in: session)
+    let (work, result) = try await choosing(for: state.facts, in: session).withFallbacks { work in
+      let result = try await work.calculate(state.facts, in: session)
+      if work.choosesCatalogues, let typedFen, typedFen > result.assessment.eligibleFen {
+        throw LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(typedFen)")
+      }
+      return (work, result)
     }
+    return try await work.prepare(result, for: state, in: session)
   }
 
-  private func prepare(_ state: ClaimState, in session: Session) async throws -> (
-    plan: Plan, result: AssessedClaim
-  ) {
-    var result = try await calculate(state.facts, in: session)
+  private func prepare(_ calculated: AssessedClaim, for state: ClaimState, in session: Session)
+    async throws -> (plan: Plan, result: AssessedClaim)
+  {
+    var result = calculated
     try check(result.openFacts)
-    if choosesCatalogues, let typedFen, typedFen > result.assessment.eligibleFen {
-      throw LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(typedFen)")
-    }
     try await book(&result, state.facts, in: session)
     let distinct = try result.doubts.check(
       distinct: distinct, typed: typedFen == nil ? nil : decision.reason)

@@ -16,7 +16,7 @@ package struct TableReading: Sendable {
     package var rowsMax: Int = .max
     /// The class of a catalogue's entries that state none.
     package var grade: String?
-    package var classBPercent: UInt32 = 0
+    package var classBPercent: UInt32?
     package var choice: RowChoice = RowChoice()
     var meanings: CatalogueMeanings = CatalogueMeanings()
 

@@ -27,8 +27,13 @@ package struct BillReports: Sendable {
       .map { Claims.asset(ClaimContract.claim(ofPosting: $0.postingID)) }
     let claims = try await session.visible(names).values.compactMap { ClaimState(own: $0.value) }
     let isRepaid = invoice.counts && claims.contains { !$0.recovery.returned.isEmpty }
-    guard !invoice.hasTyped || !claims.contains(where: \.isDecided), invoice.mayReport || isRepaid,
-      let plan = try await plan(for: invoice, isRepaid: isRepaid)
+    // An e-invoice can be exchanged for paper between its claim's approval and the order (I45).
+    let isExchanged =
+      invoice.needsComparison && !invoice.hasTyped
+      && claims.contains { $0.isGranted && $0.status != .paid }
+    guard !invoice.hasTyped || !claims.contains(where: \.isDecided),
+      invoice.mayReport || isRepaid || isExchanged,
+      let plan = try await plan(for: invoice, isRepaid: isRepaid, isExchanged: isExchanged)
     else { return }
     try await session.submit(plan)
   }

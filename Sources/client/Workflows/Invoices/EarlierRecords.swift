@@ -103,22 +103,6 @@ extension Session {
 extension RemoteLedger {
   /// Whether the chain may have records from before version 4 of the rules.
   var beganEarlier: Bool { !genesis.settings.has(.billEntries) || genesis.predecessor != nil }
-
-  /// The position from which the nodes have a stretch of the log. History that all of them have
-  /// lost must not stop the chain's orders for ever.
-  fileprivate func firstHeldPosition(in positions: Range<UInt64>) async throws -> UInt64 {
-    var low = positions.lowerBound
-    var high = positions.upperBound
-    var tried = low
-    while low < high {
-      let page = try await unlessLost {
-        try await events(in: tried..<tried + 1, matching: [Funds.name], most: 1)
-      }
-      if page == nil { low = tried + 1 } else { high = tried }
-      tried = low + (high - low) / 2
-    }
-    return low
-  }
 }
 
 /// Finds a chain's own papers and settlements in its log, one page at a time.

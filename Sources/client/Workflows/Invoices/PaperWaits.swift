@@ -27,21 +27,22 @@ struct PaperWait: Sendable {
     case .unreported:
       .refused(
         code: InvoiceContract.paperWaits.name, field: "chain", value: chain,
-        remedy: "this chain has yet to compare the paper invoice: 'claim decide' has the desk "
+        remedy: "the named chain has yet to compare the paper invoice: 'claim decide' has the desk "
           + "report it, or run 'claim post' with --channel and --to until nothing is left. If the "
           + "channel lacks invoice.reserve, bill.report or bill.status, run 'yilian chain upgrade'")
     case .older:
       .refused(
         code: InvoiceContract.paperWaits.name, field: "chain", value: chain,
-        remedy: "this chain, or a hub or channel on the way, cannot compare paper invoices: their "
-          + "governors run 'yilian chain upgrade'. The desk then goes on by itself; without a "
-          + "desk, repeat 'claim post'")
+        remedy: "the named chain, or a hub or channel on the way, cannot compare paper invoices: "
+          + "their governors run 'yilian chain upgrade'. The desk then goes on by itself; without "
+          + "a desk, repeat 'claim post'")
     case .leftOut:
       .refused(
         code: InvoiceContract.paperWaits.name, field: "chain", value: chain,
-        remedy: "this chain, or a hub or channel on the way, could not compare the paper invoice: "
-          + "their governors run 'yilian chain upgrade'. After that a reviewer returns the claim "
-          + "for new reviews; if it is approved, use 'claim annulReview' and make it again")
+        remedy: "the named chain, or a hub or channel on the way, could not compare the paper "
+          + "invoice: their governors run 'yilian chain upgrade'. That chain is asked again only "
+          + "when the paper's status changes, so have the hospital replace the paper, and claim "
+          + "the new invoice")
     }
   }
 }
@@ -64,7 +65,7 @@ extension Session {
     }
   }
 
-  /// The refusal for a paper whose number's chain cannot be asked; `nil` if that is no Yilian chain.
+  /// The refusal for a paper whose number's chain cannot be asked; `nil` if that chain is foreign.
   func refusal(_ cause: PaperWait.Cause, byOriginOf paper: String) async throws
     -> LedgerClientFault?
   {

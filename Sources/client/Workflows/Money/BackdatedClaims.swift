@@ -27,11 +27,6 @@ struct BackdatedClaims {
   private let session: Session
   private var claims: [Claim] = []
 
-  init(of batch: WholeBatch, in session: Session) async throws {
-    let names = batch.ordered.map(\.state.facts).filter(\.institution.isEmpty).flatMap(\.claims)
-    try await self.init(among: session.visible(names.map(Claims.asset)).values, in: session)
-  }
-
   init(among values: [ProvenValue], in session: Session) async throws {
     self.session = session
     let granted = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }

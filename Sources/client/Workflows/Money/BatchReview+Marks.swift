@@ -11,7 +11,7 @@ extension BatchReview {
   private static let wrong: KeyValuePairs<Mark, Refusal.Code> = [
     .dueLess: Refusal.Code(
       "fund.year_changed",
-      "the patient's year no longer gives the claims of the named payments their amounts: use "
+      "by the patient's year, the claims of the named payments are now due less: use "
         + "'fund stop' for these payments, then 'claim annulReview', and make the claims again"),
     .formerPayee: Refusal.Code(
       "fund.former_payee",

@@ -62,7 +62,9 @@ extension Session {
           "record.not_reader: \(identity.member) cannot open the payee table of \(name): "
             + "\(batch.head.owner) must run 'fund add-reader', or return the batch")
       }
-      guard try await WholeBatch(name, on: ledger).ordered.isEmpty else {
+      let pays = try await !WholeBatch(name, on: ledger).ordered.isEmpty
+      // Before the upgrade, a new batch might lack a table too, and none is paid.
+      guard try await ledger.standing().settings.needsUpgrade || !pays else {
         throw Objection(
           "fund.no_table: \(name) has no payee table that \(identity.member) can check: end it "
             + "with 'fund revoke', and put its claims into a new batch")
@@ -72,6 +74,7 @@ extension Session {
       let review = try await inspect(batch: name, for: "fund \(step)", by: decision.person)
       if step == "approve" {
         try await BackdatedClaims(among: review.claims, in: self).checkAmounts(by: decision.person)
+        try await checkEntitlements(among: review.claims)
         try review.overpayments.check()
         // Only the index key shows whether a standing payee has changed.
         if review.lines.contains(where: { $0.payee.amount > .zero }) { try await keeper() }

@@ -11,6 +11,9 @@ internal import Wire
 struct EarlierApprovals {
   private static let code: String = "fund.earlier_approval"
   private static let namedMax: Int = 5
+  private static let unopened: [String?] = [
+    BenefitCause.otherPayer.name, BenefitCause.notOpened.name,
+  ]
 
   private let session: Session
   private let batch: WholeBatch
@@ -39,7 +42,7 @@ struct EarlierApprovals {
 
   /// The check of the batch's last reviewer, who opens the invoices.
   func checkReview(by person: String?) async throws {
-    try await check(in: session, by: person)
+    try await check(in: session, by: person, asTreasurer: false)
   }
 
   /// The check of the treasurer, who tries the invoices only if no reviewer has since the move.
@@ -47,7 +50,8 @@ struct EarlierApprovals {
     let reviewMs = try await session.ledger.timeOfLastReview(of: Funds.asset(batch.name))
     let isReviewed = reviewMs > movedMs
     do {
-      try await check(in: isReviewed ? session.rehearsing() : session, by: person)
+      try await check(
+        in: isReviewed ? session.rehearsing() : session, by: person, asTreasurer: true)
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       guard isReviewed else { throw olderBatch }
     }
@@ -60,7 +64,7 @@ struct EarlierApprovals {
         + "with 'fund revoke', and put its claims into a new batch")
   }
 
-  private func check(in session: Session, by person: String?) async throws {
+  private func check(in session: Session, by person: String?, asTreasurer: Bool) async throws {
     // Version 1 did not tie a batch's table to its claims' payees, and later ones needed no table.
     guard batch.state.custody.tied, !batch.state.head.contents.isEmpty else { throw olderBatch }
     var stopped: [String] = []
@@ -71,6 +75,9 @@ struct EarlierApprovals {
         guard let cause = refusals[name] ?? claim.gapInPayee(named: name) ?? selfReview else {
           continue
         }
+        // A treasurer can rarely open the invoices. The reviewers of a new batch can.
+        let code = (cause as? LedgerClientFault)?.refusalCode
+        if asTreasurer, Self.unopened.contains(code) { throw olderBatch }
         stopped.append("\(name) (\(cause))")
       }
     }

@@ -29,7 +29,10 @@ extension Session {
           + "has the chain's index key")
     }
     if batch.state.status == .approved {
-      try await BackdatedClaims(of: batch, in: self).checkReview(of: batch.name)
+      let names = batch.ordered.map(\.state.facts).filter(\.institution.isEmpty).flatMap(\.claims)
+      let claims = try await visible(names.map(Claims.asset)).values
+      try await BackdatedClaims(among: claims, in: self).checkReview(of: batch.name)
+      try await checkEntitlements(among: claims)
     }
     let named = (batch.ordered + batch.collected).compactMap { value, payment in
       payment.facts.claims.compactMap { causes[$0] }.first.map { "\(value.asset.key) (\($0))" }

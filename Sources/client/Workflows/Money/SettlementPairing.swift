@@ -92,7 +92,8 @@ extension Books {
   /// no upload reaches it, only the invoice's own province counts the share.
   private func findStatedShares(among pairs: inout [SettlementPairing]) async throws {
     let unreserved = pairs.indices.filter { index in
-      let (settlement, invoice) = (pairs[index].settlement, pairs[index].invoice)
+      let settlement = pairs[index].settlement
+      let invoice = pairs[index].invoice
       return invoice?.head.hasOrigin == true && invoice?.status == .recorded
         && settlement.fundsFen > 0 && !settlement.pair.reservedAtOrigin && !settlement.pair.waived
         && !pairs[index].isUnknownAtOrigin

@@ -63,8 +63,8 @@ struct CareWait: Sendable {
         + "both ends"
     case .unproven:
       "\(province) on chain \(way.chain) has not shown that it holds back unreserved shares: that "
-        + "chain needs 'yilian chain upgrade', and then 'month clear' and 'month approve' for this "
-        + "month"
+        + "chain must run 'month clear' and 'month approve' for this month, after 'yilian chain "
+        + "upgrade' if it is older"
     }
   }
 }

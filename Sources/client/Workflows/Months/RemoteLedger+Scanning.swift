@@ -1,3 +1,4 @@
+internal import BuiltinContracts
 package import LedgerClient
 package import LedgerModel
 internal import Wire
@@ -22,6 +23,22 @@ extension RemoteLedger {
       position = page.next
       progress(Int(clamping: min(position, end) - start), Int(clamping: end - start))
     }
+  }
+
+  /// The position from which the nodes have a stretch of the log. History that all of them have
+  /// lost must not stop the chain's payments for ever.
+  func firstHeldPosition(in positions: Range<UInt64>) async throws -> UInt64 {
+    var low = positions.lowerBound
+    var high = positions.upperBound
+    var tried = low
+    while low < high {
+      let page = try await unlessLost {
+        try await events(in: tried..<tried + 1, matching: [Funds.name], most: 1)
+      }
+      if page == nil { low = tried + 1 } else { high = tried }
+      tried = low + (high - low) / 2
+    }
+    return low
   }
 
   /// A position of the log before which all events are older than a time.

@@ -70,7 +70,9 @@ package struct CatalogueImport {
     let sorts = try await prepare()
     var options = TableReading.Options(today: first)
     options.first = first
-    (options.grade, options.classBPercent, options.choice) = (grade, classBPercent, choice)
+    options.grade = grade
+    options.classBPercent = statedClassB
+    options.choice = choice
     options.meanings.region = publication
     for file in list.files where file.name.hasSuffix(".jsonl") {
       var lines = try TextLines(list.source(of: file))
@@ -155,7 +157,8 @@ package struct CatalogueImport {
     guard let entry, statedClassB == nil else { return }
     throw Objection(
       "table.no_share: \(entry) is of class B, and states no share that the person pays first: "
-        + "give it a 自付比例, or name the percentage for such entries with --class-b, 0 for none")
+        + "give it a 自付比例, or name the percentage for such entries with --class-b, or at a desk "
+        + "as 'classBPercent'. 0 means none")
   }
 
   /// All calls take effect, or none.

@@ -61,7 +61,7 @@ struct CatalogueSurvey {
 
   /// Notes on the import's assumptions.
   /// - Throws: For a table that people made, in which no entry has a class.
-  func assumptions(of file: String, classBPercent: UInt32) throws -> [Words] {
+  func assumptions(of file: String, classBPercent: UInt32?) throws -> [Words] {
     guard !isHeaded || classed > 0 || classless.count == 0 else {
       throw Objection(
         "table.no_class: no entry of \(file) has a class, so patients would pay all: give it a "
@@ -85,7 +85,7 @@ struct CatalogueSurvey {
 
   static func notes(
     classless: (count: Int, first: String), shareless: (count: Int, first: String),
-    classBPercent: UInt32
+    classBPercent: UInt32?
   ) -> [Words] {
     var notes: [Words] = []
     if classless.count > 0 {
@@ -93,10 +93,15 @@ struct CatalogueSurvey {
         "\(classless.count) entries state no class (first: \(classless.first)): nothing is paid "
           + "for their codes until a catalogue or --class gives them one")
     }
-    if shareless.count > 0 {
+    guard shareless.count > 0 else { return notes }
+    if let classBPercent {
       notes.append(
         "\(shareless.count) entries of class B state no share (first: \(shareless.first)): the "
           + "person pays \(classBPercent) % first; --class-b sets that")
+    } else {
+      notes.append(
+        "\(shareless.count) entries of class B state no share (first: \(shareless.first)): the "
+          + "import needs their percentage, as --class-b or at a desk as 'classBPercent'")
     }
     return notes
   }

@@ -61,6 +61,6 @@ extension RemoteLedger {
     let state = try await existing(PublicationState.self, Publications.asset(name))
     guard state.hasProposal else { return nil }
     return "the change waits for approval, and counts for no claim yet: a second publisher or a "
-      + "reviewer runs 'yilian publication approve \(name) --based-on \(state.head.version)'"
+      + "reviewer runs 'yilian publication approve \(name) --as MEMBER --operator staff:NUMBER'"
   }
 }

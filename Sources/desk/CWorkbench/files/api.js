@@ -85,8 +85,13 @@ export const upgradeWords = () => [
 ];
 
 // The desk's remedies for these are meant for programs and administrators.
-export function forClerks({ code, cause, field, value, remedy }) {
+export function forClerks({ code, cause = '', field, value, remedy }) {
   if ([code, cause].includes('chain.upgrade_needed')) return upgradeWords();
+  if ([code, cause].includes('table.no_share')) {
+    return [t('有乙类条目没有写明先自付比例。', 'An entry of class B does not say what share is paid first.'),
+      t('请在表里补上自付比例，或在“乙类先自付”里填写，没有就填 0。',
+        'Add the share to the table, or fill in "Paid first of class B", 0 for none.')];
+  }
   const compared = comparison({ code, value });
   if (compared && code === 'invoice.same_treatment') return [compared, remedy];
   if (compared) return [compared, t('请核对金额后再办。', 'Check the amounts, then try again.')];
@@ -199,6 +204,18 @@ export function forClerks({ code, cause, field, value, remedy }) {
         `The policy's word "${value}" is no grade or group, so its row may match nobody.`),
       t('请更正政策表，或由受理岗核对所用的行，核定时写明理由。',
         "Have the table corrected, or a handler checks the claim's row and assesses with a reason.")];
+    case 'claim.unmatched_entry':
+      return [t(`政策表中没有一行写着登记“${value}”的用词。`, `No row of the policy has the word of the entry "${value}".`),
+        t('如果某一行指的就是它，请更正登记或政策表；否则由受理岗核定时写明理由。',
+          'If a row means it, correct the entry or the table. Otherwise a handler assesses with a reason.')];
+    case 'claim.above_policy':
+      return [t(`填写的金额高于按政策计算的 ${value} 元。`, `The typed amount is above the ${value} yuan that the policy gives.`),
+        t('请受理岗按试算的金额核定，或写明多付的理由。', 'A handler grants the calculated amount, or gives a reason for more.')];
+    case 'claim.other_enrolment':
+      return [t(`此人同时参加险种 ${value}，票据上写的是那个险种。`,
+        `The patient is also enrolled in insurance ${value}, and the papers state that one.`),
+      t('请按那个险种申报，或终止有误的参保登记，或由受理岗核定时写明理由。',
+        'Make the claim there, or end the wrong enrolment, or a handler assesses with a reason.')];
     case 'fund.year_changed':
       return [t(`按患者本年度的累计，${value} 已不应付这么多。`, `The patient's year no longer gives ${value} its amount.`),
         t('请止付，撤销该报销单的审核，再重新申报。', "Stop the payment, annul its claim's review, and make the claim again.")];

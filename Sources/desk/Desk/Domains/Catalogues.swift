@@ -75,11 +75,10 @@ extension Desk {
     let known = try await ledger.record(Publications.asset(call.key)).record as? PublicationState
     guard let facts = newFacts ?? known?.facts else { throw Problem.absent(call.key) }
     let options = try tableOptions(of: call, from: facts.fromDate)
-    let classBPercent = call.query["classBPercent"] == nil ? nil : options.classBPercent
     var notes: [String] = []
     let (count, receipts) = try await importing(call) { list, ledger, folder in
       var catalogue = CatalogueImport(
-        into: call.key, from: options.first, classBPercent: classBPercent, on: ledger,
+        into: call.key, from: options.first, classBPercent: options.classBPercent, on: ledger,
         by: identity)
       (catalogue.person, catalogue.newFacts) = (call.user.person, newFacts)
       (catalogue.choice, catalogue.grade) = (options.choice, options.grade)

@@ -41,7 +41,7 @@ extension Desk {
     }
     (options.first, options.rowsMax) = (first, Self.most.files)
     (options.region, options.grade) = (call.query["place"]?.text, call.query["class"]?.text)
-    options.classBPercent = UInt32(try call.number("classBPercent", in: 0...100) ?? 0)
+    options.classBPercent = try call.number("classBPercent", in: 0...100).map { UInt32($0) }
     options.choice = try RowChoice(call.parts(of: "only"))
     return options
   }

@@ -15,6 +15,8 @@ struct ReportEarlierRecords: SessionCommand {
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var crossing: CrossingOptions
 
+  var defaultMember: String? { Claims.recorder }
+
   func run(in session: Session) async throws {
     let count = try await session.reportEarlierRecords(over: [crossing.value].compactMap(\.self))
     guard count > 0 else { return Terminal.print("nothing is left to report") }

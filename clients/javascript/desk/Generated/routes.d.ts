@@ -61,7 +61,7 @@ export class Routes {
    * GET /v1/lists/account.listed/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  accountListListed(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }>; 'sums'?: Record<string, any> }>;
+  accountListListed(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState; 'version'?: number }>; 'sums'?: Record<string, any> }>;
   /**
    * POST /v1/lists/account.listed/{key}/open. The entries in force of black:REGION or
    * white:REGION, with their owners' names.
@@ -90,7 +90,7 @@ export class Routes {
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState }> }>;
+  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState; 'version'?: number }> }>;
   /**
    * POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
    * proven receipt.
@@ -99,7 +99,7 @@ export class Routes {
   /**
    * GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  accountShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState }>;
+  accountShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState; 'version'?: number }>;
   /**
    * GET /v1/templates/account. An empty workbook with the columns that the import reads.
    */
@@ -113,7 +113,7 @@ export class Routes {
    * GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  accountTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState; 'withheld'?: boolean }>;
+  accountTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState; 'version'?: number; 'withheld'?: boolean }>;
   /**
    * POST /v1/aid. Lists the persons whose own share of a year is over their identity's line.
    */
@@ -386,7 +386,7 @@ export class Routes {
    * POST /v1/claim/{key}/calculate. Fetches and opens an applicant's invoices, and calculates a
    * claim without making it.
    */
-  claimCalculate(key: string, fields: RouteFields['claimCalculate']): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean; 'withoutPatient'?: boolean }>;
+  claimCalculate(key: string, fields: RouteFields['claimCalculate']): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'check'?: Record<string, any>; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean }>;
   /**
    * GET /v1/claim/{key}/calculation. Each step of a calculated claim; of a granted one, by its
    * policy's version then.
@@ -478,7 +478,7 @@ export class Routes {
    * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
    */
-  claimPapers(key: string, fields: RouteFields['claimPapers']): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean; 'withoutPatient'?: boolean }>;
+  claimPapers(key: string, fields: RouteFields['claimPapers']): Promise<{ 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'calculation'?: { 'benefitFen'?: number; 'catalogue'?: string; 'classBFen'?: number; 'deductibleFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'lines'?: Array<{ 'code'?: string; 'eligibleYuan'?: string; 'grade'?: string; 'name'?: string; 'yuan'?: string }>; 'notes'?: Array<Problem>; 'overLimitFen'?: number; 'policy'?: string; 'pooledFen'?: number; 'setOffFen'?: number; 'totalFen'?: number; 'uncoveredFen'?: number; 'visits'?: Array<{ 'care'?: string; 'careDate'?: number; 'cutFen'?: number; 'earlierFen'?: number; 'eligibleFen'?: number; 'grantedFen'?: number; 'invoices'?: Array<string>; 'obstacle'?: string; 'paidFen'?: number; 'policy'?: string; 'source'?: string; 'steps'?: Array<{ 'bandedFen'?: number; 'bands'?: string; 'baseFen'?: number; 'beforeFen'?: number; 'capFen'?: number; 'conditions'?: string; 'deductedFen'?: number; 'deductibleFen'?: number; 'dueFen'?: number; 'fund'?: string; 'row'?: number; 'terms'?: Array<{ 'fen'?: number; 'words'?: string }>; 'usedFen'?: number }> }> }; 'insurance'?: string; 'payee'?: { 'account'?: string; 'name'?: string }; 'payers'?: Array<string>; 'problem'?: Problem; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'typed'?: boolean }>;
   /**
    * POST /v1/claim/{key}/pass. Confirms the payee that the reviewer read in the papers, and
    * reviews the claim.
@@ -572,7 +572,7 @@ export class Routes {
   /**
    * GET /v1/desk. The member, the operator, the rules, and the declarations of all kinds.
    */
-  describe(): Promise<{ 'allPosts'?: Array<string>; 'chain'?: string; 'choices'?: Record<string, any>; 'genesis'?: string; 'hasProvider'?: boolean; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'memberRoles'?: Record<string, any>; 'members'?: Record<string, any>; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'people'?: Record<string, any>; 'person'?: string; 'posts'?: Array<string>; 'region'?: string; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'vouchers' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'rulesVersion'?: number; 'safeguards'?: Array<string>; 'schemas'?: Record<string, any>; 'titles'?: Record<string, any>; 'unit'?: string; 'votes'?: boolean }>;
+  describe(): Promise<{ 'allPosts'?: Array<string>; 'chain'?: string; 'choices'?: Record<string, any>; 'genesis'?: string; 'hasProvider'?: boolean; 'heartbeatMs'?: number; 'kinds'?: Array<Record<string, any>>; 'member'?: string; 'memberRoles'?: Record<string, any>; 'members'?: Record<string, any>; 'needsUpgrade'?: boolean; 'operator'?: string; 'organisation'?: string; 'organisations'?: Record<string, any>; 'people'?: Record<string, any>; 'person'?: string; 'posts'?: Array<string>; 'region'?: string; 'roles'?: Array<string>; 'rules'?: { 'adopt'?: Array<'settlement' | 'publication' | 'archive' | 'claim'>; 'answerUses'?: boolean; 'feedback'?: { 'channel'?: string; 'member'?: string } | null; 'flows'?: Array<'attribute' | 'compare' | 'sync' | 'feedback' | 'queries' | 'filings' | 'vouchers' | 'passing' | 'applications' | 'releases' | 'postings' | 'batches' | 'results'>; 'index'?: Array<'account' | 'invoice' | 'settlement' | 'statement' | 'archive' | 'claim' | 'fund' | 'payment' | 'budget'>; 'linkLate'?: boolean; 'partners'?: { 'centre'?: { 'channel'?: string; 'member'?: string }; 'finance'?: { 'channel'?: string; 'member'?: string }; 'national'?: { 'channel'?: string; 'member'?: string }; 'trading'?: { 'channel'?: string; 'member'?: string } }; 'registrars'?: Array<string> }; 'rulesVersion'?: number; 'safeguards'?: Array<string>; 'schemas'?: Record<string, any>; 'titles'?: Record<string, any>; 'unit'?: string; 'votes'?: boolean }>;
   /**
    * POST /v1/staff/{key}/dismiss. Ends a person's login and sessions. The name stays for the
    * trails.
@@ -1488,11 +1488,11 @@ export interface RouteFields {
   accountCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   accountCheckIdentity: { 'check'?: AccountsIdentityCheck };
   accountClose: { 'reason'?: string; 'version'?: number };
-  accountConfirmStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
+  accountConfirmStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string; 'version'?: number };
   accountEndStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
   accountEndTag: { 'phone'?: string; 'tag'?: AccountsTag };
   accountListOpen: { 'name'?: string; 'purpose'?: string };
-  accountMoveEnrolment: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
+  accountMoveEnrolment: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string; 'version'?: number };
   accountName: { 'name'?: string };
   accountOpen: { 'authorisation'?: string; 'purpose'?: string };
   accountPayee: { 'account'?: string; 'bank'?: string; 'city'?: string; 'holder'?: string; 'person'?: string; 'replace'?: boolean; 'unit'?: string; 'use'?: string };
@@ -1528,7 +1528,7 @@ export interface RouteFields {
   claimAnnulReview: { 'reason'?: string; 'version'?: number };
   claimApprove: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number };
   claimAssess: { 'assessment'?: ClaimsAssessment; 'calculation'?: ClaimsCalculation; 'distinct'?: string; 'reason'?: string; 'regions'?: Array<ClaimsRegion>; 'setOffs'?: Array<ClaimsSetOff>; 'sharesFen'?: Array<number>; 'version'?: number; 'yearly'?: boolean };
-  claimCalculate: { 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number };
+  claimCalculate: { 'admissionDate'?: number; 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'grade'?: string; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'region'?: string; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number };
   claimCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   claimCheckDebt: { 'fund'?: RecordsFund; 'homeRegion'?: string; 'institution'?: string; 'insurance'?: string; 'leftOut'?: Array<ClaimsLeftOut>; 'period'?: number };
   claimComplete: { 'reason'?: string; 'version'?: number };
@@ -1536,11 +1536,11 @@ export interface RouteFields {
   claimCorrect: { 'catalogues'?: Array<string>; 'differenceFen'?: number; 'distinct'?: string; 'invoice'?: string; 'policies'?: Array<string>; 'reason'?: string };
   claimDecide: { 'despiteDifferences'?: boolean; 'reason'?: string; 'version'?: number };
   claimDifferences: { 'catalogues'?: Array<string>; 'policies'?: Array<string>; 'year'?: number };
-  claimGrant: { 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'seriousFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
-  claimMake: { 'aidFen'?: number; 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'seriousFen'?: number; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number };
+  claimGrant: { 'admissionDate'?: number; 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'overLimitFen'?: number; 'policy'?: string; 'reason'?: string; 'seriousFen'?: number; 'uncoveredFen'?: number; 'version'?: number };
+  claimMake: { 'admissionDate'?: number; 'aidFen'?: number; 'applicant'?: { 'identityNumber'?: string; 'name'?: string }; 'care'?: string; 'careDate'?: number; 'check'?: { 'outcome'?: Record<string, any>; 'salt'?: string }; 'classBFen'?: number; 'distinct'?: string; 'grade'?: string; 'grantedFen'?: number; 'insurance'?: string; 'invoices'?: Array<string>; 'overLimitFen'?: number; 'payee'?: { 'account'?: string; 'bank'?: string; 'city'?: string; 'name'?: string }; 'policy'?: string; 'reason'?: string; 'region'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'seriousFen'?: number; 'settlements'?: Array<string>; 'uncoveredFen'?: number; 'verify'?: { 'challenge'?: string; 'code'?: string; 'means'?: 'face' | 'carrier' | 'sms' | 'idCard'; 'phone'?: string; 'picture'?: string }; 'version'?: number };
   claimNamePayee: { 'account'?: string; 'bank'?: string; 'city'?: string; 'holder'?: string; 'person'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'replace'?: boolean; 'unit'?: string; 'version'?: number };
   claimOpen: { 'authorisation'?: string; 'purpose'?: string };
-  claimPapers: { 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'grade'?: string; 'overLimitFen'?: number; 'policy'?: string; 'uncoveredFen'?: number };
+  claimPapers: { 'admissionDate'?: number; 'care'?: string; 'careDate'?: number; 'classBFen'?: number; 'grade'?: string; 'overLimitFen'?: number; 'policy'?: string; 'uncoveredFen'?: number };
   claimPass: { 'account'?: string; 'holder'?: string; 'reason'?: string; 'relation'?: 'proxy' | 'guardian' | 'heir' | 'carer'; 'version'?: number };
   claimPayer: { 'identityNumber'?: string; 'invoices'?: Array<string> };
   claimPost: Record<string, any>;

@@ -33,6 +33,7 @@ AccountConfirmStanding = TypedDict("AccountConfirmStanding", {
     "kind": "Literal['ENROLMENT', 'FILING', 'BENEFIT', 'MEDICATION', 'INSTITUTION', 'AID', 'PRESCRIPTION', 'BLACK', 'WHITE', 'SUSPENSION', 'AGREEMENT', 'STATION', 'LICENCE', 'RIGHT']",
     "number": "str",
     "reason": "str",
+    "version": "int",
 }, total=False)
 
 AccountEndStanding = TypedDict("AccountEndStanding", {
@@ -55,6 +56,7 @@ AccountMoveEnrolment = TypedDict("AccountMoveEnrolment", {
     "kind": "Literal['ENROLMENT', 'FILING', 'BENEFIT', 'MEDICATION', 'INSTITUTION', 'AID', 'PRESCRIPTION', 'BLACK', 'WHITE', 'SUSPENSION', 'AGREEMENT', 'STATION', 'LICENCE', 'RIGHT']",
     "number": "str",
     "reason": "str",
+    "version": "int",
 }, total=False)
 
 AccountName = TypedDict("AccountName", {
@@ -343,6 +345,7 @@ ClaimAssess = TypedDict("ClaimAssess", {
 }, total=False)
 
 ClaimCalculate = TypedDict("ClaimCalculate", {
+    "admissionDate": "int",
     "applicant": "ClaimCalculateApplicant",
     "care": "str",
     "careDate": "int",
@@ -433,6 +436,7 @@ ClaimDifferences = TypedDict("ClaimDifferences", {
 }, total=False)
 
 ClaimGrant = TypedDict("ClaimGrant", {
+    "admissionDate": "int",
     "aidFen": "int",
     "care": "str",
     "careDate": "int",
@@ -449,6 +453,7 @@ ClaimGrant = TypedDict("ClaimGrant", {
 }, total=False)
 
 ClaimMake = TypedDict("ClaimMake", {
+    "admissionDate": "int",
     "aidFen": "int",
     "applicant": "ClaimMakeApplicant",
     "care": "str",
@@ -517,6 +522,7 @@ ClaimOpen = TypedDict("ClaimOpen", {
 }, total=False)
 
 ClaimPapers = TypedDict("ClaimPapers", {
+    "admissionDate": "int",
     "care": "str",
     "careDate": "int",
     "classBFen": "int",

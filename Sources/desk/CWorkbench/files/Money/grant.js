@@ -17,7 +17,8 @@ export const BY_HAND = [
 /** The facts against a calculated amount, after which the handler types an amount and a reason. */
 export const OPEN_FACTS = [
   'claim.part_of_stay', 'claim.changed_in_stay', 'claim.above_settlement', 'claim.other_group',
-  'claim.other_catalogue', 'claim.unread_condition',
+  'claim.other_catalogue', 'claim.unread_condition', 'claim.unmatched_entry', 'claim.above_policy',
+  'claim.other_enrolment',
 ];
 
 /** The funds' parts of a typed amount. Without them the policy's dues are filled in order. */

@@ -75,8 +75,6 @@ export const noteMessages = (notes = []) => notes.map(({ code, field, value, rem
       `The handler's reason: "${value}". Check it against the papers.`),
     'claim.unconfirmed_entry': t(`登记“${value}”决定适用的政策行，但只有一人经手。请对照材料，并在账户页复核。`,
       `One person made the entry "${value}", on which the policy's row depends. Check its papers, and confirm it on the account's page.`),
-    'claim.unmatched_entry': t(`政策表中没有一行写着登记“${value}”的用词。如果某一行指的就是它，请更正登记或政策表。`,
-      `No row of the policy has the word of the entry "${value}". If a row means it, correct the entry or the table.`),
     'claim.undivided': t(`没有按目录分解费用，${value} 元计入政策范围内。请对照材料。`,
       `No catalogue divided the bills, and ${value} yuan count as eligible. Check that against the papers.`),
     'claim.differs': t(`按现在的情况应差 ${value} 元，请受理岗重算差额。`,

@@ -22,7 +22,8 @@ const HOLDS = [
   'invoice.red_waits', 'invoice.paper_met', 'claim.differs', 'claim.year_changed',
   'publication.not_taken', 'publication.outdated',
   'claim.part_of_stay', 'claim.changed_in_stay', 'claim.above_settlement', 'claim.other_group',
-  'claim.other_catalogue', 'claim.unread_condition',
+  'claim.other_catalogue', 'claim.unread_condition', 'claim.unmatched_entry', 'claim.above_policy',
+  'claim.other_enrolment',
 ];
 
 /** The question of a job, and the words of its two buttons. */

@@ -40,7 +40,10 @@ package struct UpgradePreparations {
   private func tasks(for safeguard: Safeguard) async throws -> [Words] {
     switch safeguard {
     case .payees:
-      ["payees: two members enter the payee of each unpaid claim with 'yilian claim payee'"]
+      [
+        "payees: after the move, two members enter the payee of each unpaid claim with 'yilian "
+          + "claim payee'"
+      ]
     case .custodians:
       [
         "consents: an organisation's consent then needs its levels of approval and named records. "
@@ -53,8 +56,8 @@ package struct UpgradePreparations {
     case .patients: try await provider + lapsing()
     case .staff:
       [
-        "staff numbers: give one to each person with 'yilian-desk operator add NAME --staff A7'; "
-          + "scripts name it as --operator staff:A7"
+        "staff numbers: repeat each person's 'yilian-desk operator add' with --staff A7; scripts "
+          + "name the number as --operator staff:A7"
       ]
     case .enrolments:
       [
@@ -96,7 +99,7 @@ package struct UpgradePreparations {
     return [
       "custodians: \(unnamed.joined(separator: ", ")) will accept only the consents of their own "
         + "registrars. To accept others, use 'yilian governance propose NAME --set-custodian "
-        + "ORGANISATION 1 REGISTRAR'"
+        + "ORGANISATION 1 REGISTRAR' after the move"
     ]
   }
 
