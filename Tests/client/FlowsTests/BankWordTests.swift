@@ -35,7 +35,7 @@ import Testing
     let second = try await office.approve(visit.reissued)
     try await say(.bounced, of: Self.recovery, in: office)
     try await office.nation.upgrade()
-    #expect(await code { try await office.pay(second) } == "fund.not_approved")
+    #expect(await code { try await office.pay(second) } == Self.unpaid(rules: rules))
     #expect(office.paid(to: visit.account) == Visit.benefitFen)
   }
 
@@ -63,7 +63,7 @@ import Testing
     try await say(.bounced, of: Self.recovery, in: office)
     try await office.nation.upgrade()
     let refusal = await code { try await office.pay(second) }
-    #expect(refusal == (isOtherDay ? nil : "fund.not_approved"))
+    #expect(refusal == (isOtherDay ? nil : Self.unpaid(rules: 3)))
   }
 
   @Test("After the reissue was paid, the bounce makes the first payment a debt")
@@ -214,11 +214,16 @@ import Testing
     #expect(try await office.debts() == (rules == 4 ? [Visit.shareFen] : []))
     #expect(words(in: office) == (rules == 4 ? [] : ["-236.89"]))
     try await office.nation.upgrade()
-    #expect(await code { try await office.pay(further) } == "fund.not_approved")
+    #expect(await code { try await office.pay(further) } == Self.unpaid(rules: rules))
     try await office.record(Visit(3, isSettled: true))
     let refusal = await code { try await office.bureau.approveMonth(of: visit) }
     #expect(refusal == (rules == 4 ? nil : "claim.bank_word"))
     if rules == 3 { try await close(month, by: -Visit.shareFen, in: office) }
+  }
+
+  /// An approval from before the upgrade is checked again, so its batch stops before the order.
+  private static func unpaid(rules: UInt64) -> String {
+    rules == 4 ? "fund.not_approved" : "fund.earlier_approval"
   }
 
   /// The first claim is paid, and its invoice reversed.

@@ -317,17 +317,15 @@ struct PaperStory {
     )
   }
 
-  @Test(
-    "Beside an older chain a paper is paid, and its red invoice is a to-do until that chain moves",
-    arguments: ["finance", "national", "beijing"])
-  func olderChain(name: String) async throws {
-    let story = try await PaperStory(older: [name])
+  @Test("The red invoice of a paper that an older chain paid is a to-do until that chain moves")
+  func olderChain() async throws {
+    let story = try await PaperStory(older: ["beijing"])
     let claim = try await story.pay(story.file, at: story.beijing)
     try await story.nation.record(story.file)
     try await story.reverse()
     let todos = { story.nation.causes(of: story.file.key, at: "finance/finance") }
     #expect(todos() == ["invoice.paper_met"], story.trace)
-    try await story.move([name])
+    try await story.move(["beijing"])
     #expect(try story.state(claim).owedFen == 80_000, story.trace)
     #expect(try story.postedFen() == 80_000)
     #expect(todos().isEmpty)
@@ -341,7 +339,8 @@ struct PaperStory {
       }
     }
     try await story.nation.record(story.file)
-    try await story.pay(story.paper, at: story.beijing)
+    let waiting = try await story.claim(story.paper, at: story.beijing)
+    #expect(story.nation.causes(of: waiting) == ["invoice.paper_waits"], story.trace)
     try await story.exchange()
     let file = try story.nation["finance"].value(
       InvoiceState.self, InvoiceRelease.asset(story.file.key))
@@ -423,6 +422,23 @@ struct PaperStory {
     #expect(await code { try await finance.submit(stop) } == "message.other_facts")
   }
 
+  @Test("A status whose number has further zeros is taken like any other")
+  func otherSpelling() async throws {
+    let story = try await PaperStory()
+    let claim = try await story.pay(story.paper, at: story.beijing)
+    let asset = InvoiceContract.paper(story.paper.key)
+    let entry = try story.nation["finance"].value(InvoicePaperState.self, asset)
+    var news = try #require(entry?.news(of: asset.key).first)
+    news.name = news.name.replacing(":", with: ":00")
+    let finance = story.nation["finance"]["finance"]
+    let way = Crossing(over: "finance-national", to: "insurance")
+    let sent = try await finance.send(finance.packet("bill.status", news, over: way))
+    try await story.nation.settle()
+    let answered = try await finance.sentPacket(way.channel, sent.name.sequence)
+    #expect(answered?.hasOutcome == true && answered?.outcome.failure == RelayFailure.none)
+    #expect(try story.state(claim).owedFen == 0, story.trace)
+  }
+
   @Test("An e-invoice of another person or a lower amount makes a debt", arguments: [true, false])
   func otherFile(isOtherPerson: Bool) async throws {
     let story = try await PaperStory.atHainan()
@@ -465,7 +481,17 @@ struct PaperStory {
     let claim = try await story.hainan.submit(story.file)
     try await story.hainan.assess(claim) { $0.costs = .whole }
     try await story.issue(story.file.file)
-    try await story.hainan.pass(claim)
+    try await story.hainan.namePayee(of: claim)
+    let (reviewer, owner) = (story.hainan.chain["review-1"], story.hainan.chain["insurance"])
+    func check() async throws {
+      try await reviewer.check(story.state(claim), named: claim, before: "review", by: nil)
+    }
+    // The reviewers' keys open only the printout.
+    #expect(await code { try await check() } == "claim.not_opened")
+    try await owner.ledger.letReviewersRead(
+      [InvoiceRelease.asset(story.file.key)], by: owner.identity)
+    try await check()
+    try await story.hainan.step("review", Claims.asset(claim), as: "review-1")
     try await story.hainan.decide(claim)
     try await story.nation.settle()
     #expect(try story.state(claim).status == .approved, story.trace)

@@ -49,7 +49,7 @@ private struct GateStory {
         manifest.chains[0].participants?.members[index].indexKey = false
       }
     }
-    let isAtHome = ["claim.other_sum", "claim.debt_unclaimed"].contains(cause)
+    let isAtHome = ["claim.other_sum", "claim.debt_unclaimed", "claim.care_waits"].contains(cause)
     bureau = Bureau(
       nation[isAtHome ? "beijing" : "hainan"], hasEarlierRelease: cause == "claim.never_paid")
     self.cause = cause
@@ -103,8 +103,39 @@ private struct GateStory {
       try await trial(name).expect(first: .refuses, last: .refuses, completion: .refuses)
     case "claim.other_funds":
       try await nation.publish(rows: ["统筹,310,,,,,每次,0,,,60%", "大病,310,,,,,每次,0,,,50%"])
-      let name = try await assess(record(1)) { $0.items = [("stays", 80_000)] }
+      let (paid, name) = (try await assess(record(1)), "460000:R1")
+      try await bureau.pass(paid)
+      try await bureau.decide(paid)
+      try await nation.settle()
+      try await bureau.pay([paid], in: nation)
+      let facts: [String: Any] = [
+        "business": "RECOVERY", "agency": "bureau", "insurance": "310", "askedFen": -80_000,
+        "corrects": paid, "date": bureau.chain["insurance"].today.number,
+      ]
+      try await bureau.importClaim(
+        ["name": name, "person": Visit(1).person, "facts": facts], updates: false)
+      try await bureau.step("accept", Claims.asset(name), as: "insurance")
+      try await bureau.assess(name) {
+        $0.costs = .whole
+        $0.policies = []
+        $0.items = [("stays", -80_000)]
+      }
       try await trial(name).expect(first: .warns, last: .warns)
+    case "record.same_member": try await reviewByMaker()
+    case "invoice.paper_waits":
+      // The trial expects one effect of both last reviews, but a decided claim waits by itself.
+      let story = try await PaperStory()
+      try await story.type(story.paper, at: story.beijing)
+      let name = try await story.beijing.submit(story.paper)
+      try await story.beijing.assess(name) { $0.costs = .whole }
+      try await story.beijing.pass(name)
+      let reviewer = story.beijing.chain["review-2"]
+      #expect(await code { _ = try await reviewer.approve(claim: name, .of("review-2")) } == cause)
+      #expect(await code { _ = try await reviewer.decide(claim: name, .of("review-2")) } == nil)
+    case "claim.care_waits":
+      try await settle(1) { $0.home = "110100" }
+      let name = try #require(try await bureau.claimBetweenProvinces(9).rows.first?.claimName)
+      try await trial(name, says: "has not shown").expect(first: .warns, last: .refuses)
     case "claim.unconfirmed_entry":
       try await publish()
       let owner = AccountOwner.person(Visit(1).person)
@@ -192,6 +223,8 @@ private struct GateStory {
         $0.home = "110100"
         $0.day = 20_251_002
       }
+      for month in [9, 10] { try await Bureau(nation["hainan"]).claimBetweenProvinces(month) }
+      try await nation.settle()
       try await bureau.claimBetweenProvinces(9)
       try await bureau.approveMonth()
       let name = try #require(try await bureau.claimBetweenProvinces(10).rows.last?.claimName)
@@ -239,6 +272,38 @@ private struct GateStory {
       try await bureau.approve(name)
       #expect(await code { try await bureau.pick([name]) } == cause)
     default: Issue.record("the row \(cause) has no story")
+    }
+  }
+
+  /// A reviewer assesses a claim under version 1, which forgets that at the claim's return. No
+  /// nation can have such a chain.
+  private func reviewByMaker() async throws {
+    var participants = try MemoryChain.fund()
+    let maker = try #require(participants.members.firstIndex { $0.id == "review-1" })
+    participants.members[maker].roles.append(AccountContract.handler)
+    let chain = try MemoryChain("city", of: participants, rules: 1, safeguards: [])
+    let city = Bureau(chain)
+    let claim = Claims.asset("460000:J1")
+    let facts: [String: Any] = [
+      "business": "ALLOWANCE", "agency": try await chain["insurance"].member().organisation,
+      "insurance": "310", "date": 20_251_009, "askedFen": 100, "basis": "filing/460000:F1",
+    ]
+    try await city.importClaim(
+      ["name": claim.key, "person": Visit(1).person, "facts": facts], updates: false)
+    for member in ["review-1", "insurance"] {
+      if member == "insurance" { try await chain.step("return", claim, as: "review-2") }
+      try await chain.step("accept", claim, as: "insurance")
+      var work = AssessClaim(claim.key)
+      work.decision = .of(member)
+      try await chain[member].submit(work.prepare(in: chain[member]).plan)
+    }
+    try chain.move()
+    let state = try #require(try city.claim(claim.key))
+    for (member, refusal) in [("review-1", cause), ("review-2", nil)] {
+      let found = await code {
+        try await chain[member].check(state, named: claim.key, before: "review", by: nil)
+      }
+      #expect(found == refusal)
     }
   }
 

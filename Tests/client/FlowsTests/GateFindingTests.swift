@@ -24,6 +24,7 @@ import Wording
     }
     var work = AssessClaim(try await province.bureau.submit(bill))
     (work.policies, work.decision) = (["460000:DY/310"], .of("insurance"))
+    work.costs = .figures(overLimitFen: 0, classBFen: 0, uncoveredFen: 0)
     let invoice = try chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))
     let owner = chain[try #require(invoice).head.owner]
     if try mayRead() {

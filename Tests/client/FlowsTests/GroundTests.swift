@@ -22,7 +22,8 @@ import Wire
     return nation
   }
 
-  @Test("Under the safeguard, the hub gets a claim's steps without its papers", arguments: 0...1)
+  @Test(
+    "The hub gets a claim's steps without its papers, also from an older chain", arguments: 0...1)
   func papers(lifted: Int) async throws {
     let nation = try await prepare(
       Nation(lifting: lifted == 1 ? [.patients] : []))
@@ -33,7 +34,7 @@ import Wire
     try await bureau.decide(claim)
     try await nation.settle()
     let copy = try nation.claim(claim, on: "national")
-    #expect(copy.status == .approved && copy.head.contents.count == lifted)
+    #expect(copy.status == .approved && copy.head.contents.isEmpty)
 
     // Turning it on later sends no step again.
     let (province, sent) = (nation["beijing"], nation["beijing"].names(in: "relay.sent"))
@@ -82,10 +83,9 @@ import Wire
     let forged = try await nation.refusal(
       sharing: visit.invoice, over: "hainan-national", policy: "application.invoice:1")
     #expect(forged == (rules == 2 ? nil : refused))
-    // Without the safeguard, the hub passes on what the owner gave it by hand.
-    #expect(try await nation.refusal(sharing: other.invoice) == nil)
-    #expect(try await nation.refusal(sharing: other.invoice, over: "beijing-national") == nil)
-    #expect(try nation.holds(other.invoice, on: "beijing"))
+    // No contract would ask for the ground of a file that its owner shares by hand.
+    #expect(try await nation.refusal(sharing: other.invoice) == "chain.upgrade_needed")
+    #expect(try !nation.holds(other.invoice, on: "national"))
   }
 
   @Test("A request releases one invoice over its own channel, and what corrects that invoice")

@@ -31,7 +31,10 @@ import Testing
     let story = try await PromiseTests(in: nation)
     nation.expectedFindings = [.noDebt]
     switch change {
-    case .billEntries: try await story.lateExchange()
+    case .billEntries:
+      // No origin compares the paper, so it is never paid.
+      nation.expectedFindings = [.unfinished]
+      #expect(await code { try await story.lateExchange() } == "invoice.paper_waits")
     case .oneMonth: try await story.clearingRevoked()
     case .latestWord: try await story.repaymentBounced()
     case .keptApplications:

@@ -98,6 +98,7 @@ import Wire
     try await CounterCorrectionTests().takenOut(rules: TestRules.version)
     try await OriginReservationTests().upload(isOlderOrigin: true)
     try await OriginReservationTests().moved()
+    try await PaperOriginTests().earlierShare(namesPaper: false)
   }
 
   /// A paper is paid after its first two claims and a settlement have ended.

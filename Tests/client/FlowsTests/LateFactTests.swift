@@ -155,7 +155,9 @@ import Testing
     try await office.issue(visit.redFile())
     #expect(office.todos == ["claim.recalled"])
     try office.nation.move("hainan")
-    #expect(await code { try await office.finishBatches() } == "fund.not_approved")
+    // No desk or router has stopped the claim yet.
+    let refusal = await code { while try await office.bureau.carryOn() {} }
+    #expect(refusal == "fund.not_approved")
     try await office.chain["insurance"].checkDebt(of: office.claim)
     try await office.finishBatches()
     #expect(office.todos == ["claim.stopped"] && office.bureau.lines.isEmpty)
@@ -347,8 +349,8 @@ import Testing
     try await office.nation.settle()
     try await office.nation.upgrade()
     let refusal = await code { try await office.finishBatches() }
-    #expect(refusal == (rules == 2 ? "fund.not_approved" : nil) && office.bureau.lines.isEmpty)
-    #expect(office.todos == [rules == 2 ? "claim.recalled" : "claim.stopped"])
+    #expect(refusal == nil && office.bureau.lines.isEmpty)
+    #expect(office.todos == ["claim.stopped"])
   }
 
   @Test(
@@ -369,7 +371,7 @@ import Testing
       try await office.finishBatches()
     }
     try await office.nation.settle()
-    #expect(refusal == (hasRival && rules == 3 ? nil : "claim.in_claim"))
+    #expect(refusal == (hasRival ? nil : "claim.in_claim"))
     #expect(office.paid(to: visit.account) == Visit.benefitFen)
     #expect(try office.nation.posted(visit).keys.contains { $0.hasPrefix(office.claim) })
     #expect(office.todos == ["claim.paid_twice"])

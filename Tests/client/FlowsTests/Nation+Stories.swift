@@ -1,5 +1,7 @@
 import BuiltinContracts
+import Clocks
 import Flows
+import LedgerClient
 import LedgerModel
 import LedgerStore
 import Testing
@@ -24,14 +26,18 @@ extension Nation {
     try await settle()
   }
 
-  /// Finance shares an invoice with the hub, with no application.
+  /// Finance shares an invoice with the hub with no application, as an earlier release could.
   func shareWithHub(_ visit: Visit) async throws {
-    let (finance, way) = (
-      self["finance"]["finance"], Crossing(over: "finance-national", to: "insurance")
-    )
-    try await finance.share([visit.invoice], .file, over: way, by: nil) {
-      try await finance.submit($1.get())
-    }
+    let finance = self["finance"]["finance"]
+    let (ledger, crossing) = (finance.ledger, Crossing(over: "finance-national", to: "insurance"))
+    let use = try await finance.open([visit.invoice], for: crossing.purpose, by: nil)
+    let (share, files) = try await ledger.shareWithFiles(
+      of: visit.invoice, under: use, by: finance.identity, timeMs: finance.clock.nowMs())
+    var packet = try await finance.address(RemoteLedger.packet(share), crossing)
+    let way = try await ledger.way(over: crossing.channel)
+    let file = ledger.pack(files, into: &packet, over: way)
+    try await finance.submit(
+      Plan(ledger.prepareSend(packet, content: file, over: way, by: finance.identity)))
     try await settle()
   }
 

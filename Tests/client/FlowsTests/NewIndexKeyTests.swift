@@ -111,7 +111,7 @@ import Testing
   func suspendedAfterApproval() async throws {
     let office = try await withFormerAccount()
     try await office.bureau.pick([office.approve(visit)])
-    try await change(Self.suspension, in: office.chain["insurance"])
+    try await change(Self.suspension(from: Self.afterCare), in: office.chain["insurance"])
     let refusal = await code { try await office.finishBatches() }
     #expect(refusal?.hasPrefix("fund.payee_suspended") == true && office.bureau.lines.isEmpty)
   }
@@ -125,7 +125,7 @@ import Testing
     try await registrar.submit(
       AccountMethods.setStanding {
         ($0.record, $0.standing.kind, $0.standing.number) = (account, .suspension, "Z1")
-        ($0.standing.place, $0.standing.fromDate) = ("460000", 20_240_101)
+        ($0.standing.place, $0.standing.fromDate) = ("460000", Self.afterCare)
       })
     try await office.nation.settle()
     let refusal = await code { try await office.finishBatches() }
@@ -193,9 +193,15 @@ import Testing
     ]
   }
 
-  private static let suspension = AccountChange.set(
-    (.suspension, "S1"), region: "460000", from: 20_250_101, until: 0, scope: "", institution: "",
-    isChosen: false)
+  private static let suspension = suspension(from: 20_250_101)
+  /// A suspension from this day on concerns the payee, and not the claim's day of care.
+  private static let afterCare: UInt32 = 20_250_901
+
+  private static func suspension(from day: UInt32) -> AccountChange {
+    .set(
+      (.suspension, "S1"), region: "460000", from: day, until: 0, scope: "", institution: "",
+      isChosen: false)
+  }
 
   private func change(_ change: AccountChange, in session: Session) async throws {
     try await session.submit(session.change(accountOf: .person(visit.person), change))

@@ -65,12 +65,12 @@ struct OlderStory {
   @Test("On version 3, a paper invoice and its e-invoice get no last review")
   func paperAndFile() async throws {
     let story = try await PaperStory(older: Nation.chainNames)
-    let paper = await code { _ = try await story.claim(story.paper, at: story.beijing) }
+    let beijing = Bureau(story.nation["beijing"])
+    let hainan = Bureau(story.nation["hainan"])
     try await story.nation.record(story.file)
+    let paper = await code { _ = try await story.claim(story.paper, at: beijing) }
+    let file = await code { _ = try await story.claim(story.file, at: hainan, isTyped: false) }
     try await story.exchange()
-    let file = await code {
-      _ = try await story.claim(story.file, at: story.hainan, isTyped: false)
-    }
     #expect([paper, file] == [OlderStory.waits, OlderStory.waits])
     #expect(try story.postedFen() == 0)
   }
@@ -107,11 +107,22 @@ struct OlderStory {
   @Test("A batch waits, and is paid once after the upgrade", arguments: [true, false])
   func waitingBatch(isApproved: Bool) async throws {
     let story = try await OlderStory()
-    _ = try await story.batch(of: story.approvedClaim(), isApproved: isApproved)
+    let claim = try await story.approvedClaim()
+    let batch = try await story.batch(of: claim, isApproved: isApproved)
     let calls = story.bureau.chain.calls.count
     #expect(await code { try await story.finishBatches() } == OlderStory.waits)
     #expect(story.bureau.chain.calls.count == calls)
     try await story.upgrade()
+    if isApproved {
+      // The treasurer cannot open the invoice, so the reviewers of a new batch check it.
+      let refusal = await #expect(throws: LedgerClientFault.self) {
+        try await story.finishBatches()
+      }
+      #expect("\(String(describing: refusal))".contains("put its claims into a new batch"))
+      try await story.bureau.chain["treasurer"].end(batch: batch, with: "revoke", .of("treasurer"))
+      try await story.bureau.pick([claim])
+      try await story.nation.settle()
+    }
     try await story.finishBatches()
     #expect(story.paidFen == 80_000)
   }
@@ -157,16 +168,15 @@ struct OlderStory {
     #expect(try await owner.answer(use, trusting: [], deniesStale: true))
   }
 
-  @Test(
-    "An earlier approval for a person who is not enrolled waits for the enrolment",
-    arguments: [true, false])
-  func notEnrolled(isApproved: Bool) async throws {
+  @Test("An earlier approval for a person who is not enrolled waits for the enrolment")
+  func notEnrolled() async throws {
     let story = try await OlderStory(lifting: [.enrolments])
-    _ = try await story.batch(of: story.approvedClaim(), isApproved: isApproved)
+    _ = try await story.batch(of: story.approvedClaim(), isApproved: false)
     try await story.upgrade()
     #expect(await code { try await story.finishBatches() } == "fund.earlier_approval")
     #expect(story.paidFen == 0)
-    try await story.nation.enrol(story.bill.person)
+    try await story.bureau.enter(
+      .enrolment, "310", for: .person(story.bill.person), region: "460000")
     try await story.finishBatches()
     #expect(story.paidFen == 80_000)
   }

@@ -110,9 +110,9 @@ import Testing
 
   @Test(
     "Other funds on an exchanged e-invoice's copy are its paid paper's debt, while they count",
-    arguments: [[], ["national"]], [true, false])
-  func otherFunds(older: [String], isExchangedFirst: Bool) async throws {
-    let story = try await story(older: older)
+    arguments: [true, false])
+  func otherFunds(isExchangedFirst: Bool) async throws {
+    let story = try await story()
     let claim = try await story.pay(story.paper, at: story.hainan)
     try await story.nation.record(story.file)
     if isExchangedFirst { try await story.exchange() }
@@ -245,13 +245,11 @@ import Testing
     try await story.pay(story.paper, at: story.hainan, isTyped: false)
   }
 
-  @Test(
-    "Beside an older chain the paper is paid, and an exchange after the move finds it",
-    arguments: ["finance", "national", "beijing"])
-  func olderChain(name: String) async throws {
-    let story = try await story(older: [name])
+  @Test("An exchange after the move finds a paper that was paid before it")
+  func olderChain() async throws {
+    let story = try await story(older: ["beijing"])
     let claim = try await story.pay(story.paper, at: story.beijing)
-    try await story.move([name])
+    try await story.move(["beijing"])
     try await story.nation.record(story.file)
     try await story.exchange()
     try await story.reverse()

@@ -48,14 +48,14 @@ import Testing
     #expect(payee.enteredBy == "insurance" && payee.confirmedBy.isEmpty)
   }
 
-  @Test("A handler who shuts the reviewers out of the invoice gets the payment marked")
+  @Test("A handler who shuts the reviewers out of the invoice gets no review")
   func shutOut() async throws {
     let nation = try await nation()
     try await make(paying: Self.relative, checkedBy: nil, nation)
     let handler = nation["hainan"]["insurance"]
     try await handler.submit(handler.removeReader("review-1", from: visit.invoice))
-    try await pass(Self.relative, nation)
-    #expect(try await marks(nation) == [.uncomparedHolder])
+    #expect(await code { try await pass(Self.relative, nation) } == "claim.not_opened")
+    #expect(try nation.claim(Self.atCounter, on: "hainan").status == .assessed)
   }
 
   @Test("A masked name fits only a holder with its other letters, and is no comparison")
@@ -151,9 +151,13 @@ import Testing
     #expect(try nation.claim(Self.atCounter, on: "hainan").head.version == 8)
   }
 
-  @Test("A proxy needs the patient's act", arguments: [nil, "carrier", "sms"])
+  @Test("A proxy needs the patient's act", arguments: [nil, "sms"])
   func proxy(means: String?) async throws {
     let nation = try await nation()
+    let byCarrier = await code {
+      try await make(paying: Self.relative, checkedBy: "carrier", nation)
+    }
+    #expect(byCarrier == "application.no_check")
     try await make(paying: Self.relative, checkedBy: means, nation)
     let reason = try await objection { try await pass(Self.relative, as: .proxy, nation) }
     #expect(reason.hasPrefix("claim.no_proxy") == (means != "sms"))

@@ -79,7 +79,7 @@ import Testing
       try await hainan.decide(second)
       try await nation.settle()
     }
-    try await assess(second, of: [free, taken], granting: 20_000)
+    try await assess(second, of: [free, taken], granting: 2 * Visit.benefitFen)
     try await beijing.review(first)
     try await beijing.decide(first)
     try await nation.settle()

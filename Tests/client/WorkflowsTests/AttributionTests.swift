@@ -30,7 +30,8 @@ struct AttributionTests {
     #expect(try await listed(on: chain) == 0)
 
     let reviewer = chain["review-1"]
-    try await reviewer.submit(reviewer.confirmPayer(of: asset, person: Self.person))
+    let confirmation = try await reviewer.confirmPayer(of: asset, person: Self.person)
+    try await reviewer.submit(reviewer.naming(Bureau.staff("review-1"), in: confirmation))
     #expect(try await listed(on: chain) == 1)
     #expect(try await finance.unconfirmedInvoices(of: tags, in: 2025).isEmpty)
 

@@ -30,6 +30,7 @@ import Workflows
     ])
   func eligible(_ file: String, _ yuan: String) async throws {
     let notes = try await run(Checkout.fixtures.appending(path: "tables/\(file)"))
+    try await chain.approveChanges(of: name)
     let bytes = try Data(contentsOf: Checkout.fixtures.appending(path: "tables/invoice.xml"))
     let invoice = try InvoiceParser().parse(Array(bytes))
     let divided = try await chain.ledger.assess(
@@ -93,6 +94,7 @@ import Workflows
     -> PublicationCharge?
   {
     let day = try #require(CalendarDate(number: number))
+    try await chain.approveChanges(of: name)
     return try await chain.ledger.terms(of: [code], in: name, on: day).terms[0]?.charge
   }
 

@@ -56,6 +56,7 @@ struct CataloguePageTests {
     let publisher = chain["insurance"]
     try await publisher.submit(publisher.publish("460000:CODES", facts, documents: []))
     try await run("offices/meanings.csv", into: "460000:CODES")
+    try await chain.approveChanges(of: "460000:CODES")
     for page in pages + ["offices/1319.json"] { try await run(page) }
     #expect(try await covered() == "80.68")
   }
@@ -175,6 +176,7 @@ struct CataloguePageTests {
   }
 
   private func covered() async throws -> String? {
+    try await chain.approveChanges(of: Self.name)
     let bytes = try Data(contentsOf: Checkout.fixtures.appending(path: "tables/invoice.xml"))
     return try await chain.ledger.assess(
       InvoiceParser().parse(Array(bytes)), InvoiceVisit(of: []), by: Self.name, codes: nil,

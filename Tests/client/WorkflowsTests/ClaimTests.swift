@@ -44,10 +44,10 @@ import Workflows
 
   @Test("A claim with invoices is never granted what it asks by default")
   func noGuess() async throws {
-    let objection = await #expect(throws: Objection.self) {
+    let code = try await refusal {
       _ = try await AssessClaim(Self.name).prepare(in: chain["insurance"])
     }
-    #expect(objection?.kind == .usage)
+    #expect(code == "application.no_policy")
   }
 
   @Test(

@@ -22,8 +22,13 @@ extension MemoryChain {
 
   static func account(_ claim: Int) -> String { "990000000000010\(claim)" }
 
+  /// The same row with the payee's bank, which a profile needs.
+  static func routedRow(_ claim: Int) -> String { row(claim) + ",招商银行" }
+
   static func table(_ rows: [String]) -> [UInt8] {
-    Array((["payment,claims,name,account,amount"] + rows).joined(separator: "\n").utf8)
+    let bank = rows.first?.hasSuffix(",招商银行") == true ? ",开户行" : ""
+    return Array(
+      (["payment,claims,name,account,amount\(bank)"] + rows).joined(separator: "\n").utf8)
   }
 
   func generate(_ batch: String, _ rows: [String], payer: String? = payer) async throws {

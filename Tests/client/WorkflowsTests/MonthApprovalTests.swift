@@ -30,7 +30,9 @@ struct MonthApprovalTests {
     }
     #expect(try await refusals(of: "accept", by: handler) == 0)
     #expect(try await refusals(of: "assess", by: handler) == 0)
-    #expect(try await refusals(of: "review", by: history.network["review-1"]) == 0)
+    #expect(try await refusals(of: "review", by: history.network["review-1"]) == 1)
+    // An earlier release took the first review without the share.
+    try await history.province.step("review", Claims.asset(name), as: "review-1")
     try history.province.move()
 
     await #expect(throws: Objection.self) {

@@ -49,12 +49,13 @@ import Testing
     let chain = try MemoryChain(rules: TestRules.atLeast(3))
     func enter(at name: String, as member: String) async throws -> String {
       let papers = [try paper(",25462000000012345678", at: name)]
-      let results = try await chain[member].enter(papers, by: nil) { _ in nil }
+      let results = try await chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
       return results.map { "\($0.invoice) \($0.entry?.rawValue ?? "refused")" }.joined()
     }
     var first = try paper(",25462000000012345678", at: "示例药房（东院)")
     first.facts.code = "2546200000"
-    #expect(try await chain["insurance"].enter(first, scan: nil, by: nil) == .entered)
+    let clerk = Bureau.staff("insurance")
+    #expect(try await chain["insurance"].enter(first, scan: nil, by: clerk) == .entered)
     #expect(try await enter(at: "示例药房(西院)", as: "review-1") == "2546200000:0012345678 refused")
     #expect(try await enter(at: "示例药房(东院)", as: "review-1") == "2546200000:0012345678 recorded")
     #expect(try await enter(at: "示例药房（东院）", as: "insurance") == "2546200000:0012345678 known")

@@ -114,7 +114,10 @@ struct SafeguardedConsentTests {
     blanket.kinds = [InvoiceContract.name]
     try await bank.submit(
       bank.requestConsent(Self.number, blanket, code: nil, namesOutlet: false, namesLevels: false))
-    try await chain["review-1"].submit(AuthorisationMethods.accept { $0.name = Self.number })
+    let reviewer = chain["review-1"]
+    try await reviewer.submit(
+      reviewer.decideConsent(Self.number, AuthorisationMethods.approve, reason: ""))
+    try await chain["review-2"].submit(AuthorisationMethods.accept { $0.name = Self.number })
     try chain.move()
     let (use, _) = try await bank.ask(
       for: ["\(MemoryChain.invoiceAsset)"], under: Self.number, purpose: "理赔", by: nil,

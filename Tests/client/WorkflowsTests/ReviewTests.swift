@@ -153,7 +153,7 @@ struct ReviewTests {
 
   @Test("The bank takes the reviewed file once, and no other", arguments: BankOrder.Format.allCases)
   func received(format: BankOrder.Format) async throws {
-    try await chain.generate("B1", [1, 2].map { MemoryChain.row($0) })
+    try await chain.generate("B1", [1, 2].map(MemoryChain.routedRow))
     try await chain.approve(batch: "B1")
     try await chain.orderBeforeUpgrade("B1")
     let file = try await chain.order("B1", in: format)
@@ -232,6 +232,7 @@ struct ReviewTests {
     }
     try await chain["treasurer"].submit(Plan(Funds.name, "generate", generate) + add)
     try await chain.step("accept", Funds.asset(Self.name), as: "treasurer")
+    try chain.move()
     let reason = try await objection { try await chain.review("B1", "review", as: "review-1") }
     #expect(reason.hasPrefix("fund.no_table"))
   }

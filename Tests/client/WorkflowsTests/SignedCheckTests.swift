@@ -78,7 +78,8 @@ struct SignedCheckTests {
       for: ["archive/460000:A1"], under: Self.consent, purpose: "理赔", by: nil,
       named: String(repeating: "b", count: 32), waitSeconds: 0)
 
-    return try await chain["finance"].answer(use, trusting: [], deniesStale: false)
+    return try await chain["finance"].answer(
+      use, trusting: ["insurance-bureau"], deniesStale: false)
   }
 
   @Test("The check of an applicant from another chain counts for its application and person only")

@@ -133,8 +133,9 @@ import Workflows
     #expect(entry.fromDate == 20_250_101 && entry.status == .proposed)
     #expect(try await run(Accounts.self, fixture: "enrolment.xlsx").outcome.known == 1)
     let reviewer = chain["review-1"]
-    try await reviewer.submit(
-      chain["insurance"].change(accountOf: owner, .confirm((.enrolment, entry.number), reason: "")))
+    let confirmation = try await chain["insurance"].change(
+      accountOf: owner, .confirm((.enrolment, entry.number), reason: ""))
+    try await reviewer.submit(reviewer.naming(Bureau.staff("review-1"), in: confirmation))
     #expect(try await run(Accounts.self, fixture: "enrolment.xlsx").outcome.known == 1)
     let list = "证件号码,统筹区,名单类别,开始日期\n990101198001010110,460100,黑名单,2025-02-01\n"
     #expect(try await run(Accounts.self, list).outcome.recorded == 1)
@@ -191,7 +192,8 @@ import Workflows
     var said = ""
     var records = RecordImport(
       try await RecordSubmitter<Kind>(
-        chain.ledger, as: chain["insurance"].identity, owner: nil, person: "", updates: false))
+        chain.ledger, as: chain["insurance"].identity, owner: nil,
+        person: Bureau.staff("insurance"), updates: false))
     records.show = { said += "\($1)\n" }
     records.tableNoted = { said += "\($1)\n" }
     var reading = LinesAndTables()

@@ -161,6 +161,7 @@ import Wording
     }
     #expect(try await chain.ledger.record(Publications.asset(Self.policy)).record == nil)
     for _ in 1...2 { try await run(kind, Self.workbook([head, row])) }
+    try await chain.approveChanges(of: Self.policy)
     let shown = try await PublishedRows(of: Self.policy, on: chain.ledger)
     let cells = shown.rows.flatMap(\.cells).map(\.new)
     #expect(shown.rows.count == 1 && cells.contains(kind == .policy ? "80%" : "示例药"), "\(cells)")
@@ -184,6 +185,7 @@ import Wording
       #expect(try await chain.ledger.record(Publications.asset(Self.policy)).record == nil)
     }
     try await run(.policy, Self.workbook([head, pooled]), Self.workbook([head, other]))
+    try await chain.approveChanges(of: Self.policy)
     #expect(try await PublishedRows(of: Self.policy, on: chain.ledger).rows.count == 2)
   }
 

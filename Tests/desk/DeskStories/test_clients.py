@@ -28,6 +28,8 @@ DRIVERS = pathlib.Path(__file__).resolve().with_name("drivers")
 GENERATOR = ROOT / ".build/desk-venv/bin"
 INVOICE = (FIXTURES / "invoices/0011-blue-46060225-7766385917.xml").read_bytes()
 AMOUNT, AMOUNT_AND_A_FEN = bytes.fromhex("d4c903"), bytes.fromhex("d6c903")  # As `sint64`.
+# This IPv6 form of 127.0.0.1 counts as another machine.
+OTHER_MACHINE = "::ffff:7f00:1"
 NUMBERS = itertools.count(2_000_000_000)
 
 
@@ -269,6 +271,19 @@ class Library:
         self.deceive((307, "moved"))
         self.assertEqual(self.call("show", "invoice", self.key), "MALFORMED")
 
+    def test_plain_http_goes_to_another_machine_only_if_its_host_is_protected(self):
+        self.deceive()
+        self.proxy.last_path = None
+        address = f"[{OTHER_MACHINE}]:{self.proxy.server_port}"
+        for url in f"http://{address}", f"HTTP://{address}", f"http://localhost@{address}":
+            self.assertEqual(self.call("connect", url, "any", 300, None), "MISUSED", url)
+            self.assertEqual(self.call("protect", url, "localhost"), "MISUSED", url)
+        self.assertIsNone(self.call("connect", f"https://{address}", "any", 300, None))
+        self.assertIsNone(self.proxy.last_path)
+        for host in OTHER_MACHINE, f"[{OTHER_MACHINE.upper()}]":
+            self.assertIsNone(self.call("protect", f"http://{address}", host))
+            self.assertEqual(self.call("show", "invoice", self.key)["key"], self.key)
+
 
 class Python(Library, unittest.TestCase):
     @staticmethod
@@ -433,7 +448,8 @@ class Claims(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         guide = (ROOT / "docs/guides/desk.md").read_text(encoding="utf-8")
-        block = guide.split("```console\n")[1].split("```")[0].replace("$ ", "")
+        lines = guide.split("```console\n")[1].split("```")[0].splitlines()
+        block = "\n".join(line[2:] for line in lines if line.startswith("$ "))
         block = block.replace("network create", f"network create --base-port {base_port()}")
         cls.folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.net = cls.folder / "city"

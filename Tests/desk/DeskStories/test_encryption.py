@@ -87,7 +87,9 @@ class Encryption(unittest.TestCase):
         for connection in self.database, "service=desk":
             self.configure(postgresql=connection)
             self.assertIn("needs a certificate", self.refusal(PGSERVICEFILE=str(services)))
-        self.assertIn("not verify-full", self.refusal(PGSERVICEFILE=str(services), PGSSLMODE="allow"))
+        self.assertIn(
+            "not verify-full", self.refusal(PGSERVICEFILE=str(services), PGSSLMODE="allow")
+        )
         for mode in "disable", "prefer", "require":
             self.configure(postgresql=f"{self.database} sslmode={mode}")
             self.assertIn("not verify-full", self.refusal())
@@ -113,7 +115,7 @@ class Encryption(unittest.TestCase):
             postgresql=f"{self.database} sslmode=disable", protectedHosts=[OTHER_MACHINE]
         )
         self.assert_finds_an_invoice()
-        self.assertIn(NUMBER.encode(), self.line.seen)
+        self.assertIn(NUMBER.encode().hex().encode(), self.line.seen)
 
     def test_a_webhook_or_node_without_tls_is_refused(self) -> None:
         address = f"http://{OTHER_MACHINE}:{self.line.port}"

@@ -77,7 +77,7 @@ class Restore(unittest.TestCase):
             self.world.vouch("claim", step, claim, "review-1")
         self.world.vouch("claim", "approve", claim, "review-2")
         terms = "--bank", "bank", "--account", ACCOUNT
-        self.world.yilian("fund", "pick", BATCH, claim, *terms, *by("treasurer"))
+        self.world.yilian("fund", "pick", BATCH, claim, *terms, "--as", "treasurer")
         path = f"/v1/fund/{BATCH}"
         eventually(lambda: self.desk.done(path)["value"]["status"] == "ACCEPTED")
         self.world.review_batch(BATCH)

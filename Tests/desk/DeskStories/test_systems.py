@@ -325,7 +325,7 @@ class Lists(unittest.TestCase):
         named = "white", "E-1", "--person", person
         days = "--from", 20260101, "--to", 20281231
         world.yilian("account", "set", *named, "--place", 460200, *days, *by("review-1"))
-        confirm = "account", "confirm", *named, "--based-on", desk.seen(account)["version"]
+        confirm = "account", "confirm", *named, "--based-on", desk.done(account)["version"]
         with self.assertRaisesRegex(AssertionError, "same_member"):
             world.yilian(*confirm, *by("review-1"))
         world.yilian(*confirm, *by("review-2"))

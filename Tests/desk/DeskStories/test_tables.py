@@ -84,11 +84,13 @@ class Tables(unittest.TestCase):
         publish = "publication publish 460000:YP --sort catalogue --title 目录 --from 20250101"
         self.world.yilian(*publish.split())
         file = (FIXTURES / "tables/drug-list.xlsx").read_bytes()
-        answer = self.desk.done("/v1/publication/460000:YP/items", file)
+        items = "/v1/publication/460000:YP/items"
+        self.assertEqual(self.desk.ask(items, file).body["cause"], "table.no_share")
+        answer = self.desk.done(f"{items}?classBPercent=0", file)
         self.assertEqual(answer["entries"], 2)
         self.assertIn("2025版甲乙类 → 收费项目等级", answer["notes"][0])
         self.assertIn("state no share", answer["notes"][-1])
-        shown = self.desk.done("/v1/tables/catalogue", file)["notes"]
+        shown = self.desk.done("/v1/tables/catalogue?classBPercent=0", file)["notes"]
         self.assertEqual([f"body: {note}" for note in shown], answer["notes"])
         self.world.vouch("publication", "approve", "460000:YP", "review-1")
         self.assertEqual(len(self.desk.done("/v1/publication/460000:YP/rows")["rows"]), 2)

@@ -3,6 +3,7 @@
 import os
 import re
 import shutil
+import time
 import unittest
 from importlib.resources import files
 from pathlib import Path
@@ -44,6 +45,8 @@ NAMES = {"PDF", "OFD", "XML", "CSV", "ZIP", "Excel", "SM2", "SM3", "SM4", "HTTPS
 PATIENCE_MS = int(os.environ.get("WORKBENCH_PATIENCE_MS", 60_000))
 expect.set_options(timeout=PATIENCE_MS)
 WIDE, PHONE = 1440, 390
+# A desk takes 500 requests of one person in ten seconds. This leaves room for the next pages.
+PACE_REQUESTS, PACE_SECONDS = 300, 10
 SOURCES = network.FIXTURES.parents[1] / "Sources/desk/CWorkbench/files"
 
 
@@ -96,6 +99,14 @@ class Clerk:
         self.errors = []
         self.page.on("pageerror", lambda error: self.errors.append(str(error)))
         self.page.on("console", lambda line: line.type == "error" and self.errors.append(line.text))
+        self.asked = []
+        self.page.on("request", lambda one: "/v1/" in one.url and self.asked.append(time.monotonic()))
+
+    def keeps_pace(self):
+        """On a fast machine, a story would ask more than a desk allows a person."""
+        if len(self.asked) >= PACE_REQUESTS:
+            rest = self.asked[-PACE_REQUESTS] + PACE_SECONDS - time.monotonic()
+            self.page.wait_for_timeout(max(0, rest) * 1000)
 
     def words(self, text):
         """Chooses from 'Chinese|English'."""
@@ -117,9 +128,11 @@ class Clerk:
             self.front.locator(f'[name="{name}"]').fill(value)
 
     def presses(self, name):
+        self.keeps_pace()
         self.front.get_by_role("button", name=self.words(name), exact=True).first.click()
 
     def goes_to(self, name):
+        self.keeps_pace()
         if self.page.locator("#more").is_visible():
             self.page.locator("#more").click()
         self.page.locator("nav.side").get_by_text(self.words(name), exact=True).click()

@@ -311,6 +311,19 @@ class Counter(Story):
         reviewer.sees("经办人的理由：“上午和下午各一次”")
         expect(reviewer.page.get_by_text("这是手工核定的")).to_have_count(0)
 
+    def test_a_claim_in_the_other_of_two_insurances_needs_a_reason(self):
+        who = person("310")
+        network.enrol(who, CHAIN, "390")
+        handler = self.at_counter(who, [invoice(who, 300)])
+        self.chooses(handler, insurance="390")
+        handler.sees("此人同时参加险种 310", "手工核定")
+        expect(handler.front.locator('[name="reason"]')).to_have_attribute("required", "")
+        handler.fills(grantedFen="150", reason="职工医保已停缴")
+        handler.inspect("other-enrolment")
+        claim = self.sends(handler)
+        reviewer = self.post("review-1", f"/claim/{claim}", "en", PHONE)
+        reviewer.sees("also enrolled in insurance 310", "职工医保已停缴", "150.00")
+
     def test_a_paper_invoice_is_entered_from_the_counter(self):
         who = person()
         handler = self.at_counter(who, ["46060125:0000123456"])

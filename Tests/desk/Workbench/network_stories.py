@@ -1,5 +1,7 @@
 """Blocks, transactions, and the words of Chinese pages. These stories record nothing."""
 
+from urllib.parse import urlsplit
+
 import network
 from clerk import PHONE, Story
 from playwright.sync_api import expect
@@ -17,7 +19,8 @@ class NetworkStories(Story):
         clerk = self.clerk("finance", "zh").logs_in(f"/invoice/{INVOICE}")
         with clerk.page.expect_response("**/v1/transactions/*") as response:
             clerk.front.locator(".timeline time a").last.click()
-        true = response.value.json()
+        # The page's own answer lacks the links that it knows, so a new page could not check it.
+        true = network.ask("finance", urlsplit(response.value.url).path)
         clerk.sees("已上链", "财政厅", "开具并上链", "已生效", "4375657157")
         clerk.inspect("transaction")
         clerk.front.locator('dd a[href^="/block/"]').click()

@@ -80,7 +80,9 @@ class Points(Office):
         rows = network.ask("review-1", "/v1/months/202509", home=HOME)["rows"]
         total = f"{sum(row['grantedFen'] for row in rows) / 100:.2f}"
         for step, member in (("review", "review-1"), ("approve", "review-2")):
-            network.yilian("month", step, "202509", "--total", total, *network.by(member), home=HOME)
+            network.yilian(
+                "month", step, "202509", "--total", total, *network.by(member), home=HOME
+            )
         self.claims(handler, 2025, "年度清算")
         handler.sees(f"NQ-2025-{PARTY}", "10680.00")
         handler.inspect("year")

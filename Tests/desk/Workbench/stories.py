@@ -456,6 +456,7 @@ class Stories(Story):
         with clerk.page.expect_file_chooser() as chooser:
             clerk.presses("Import a catalogue")
         chooser.value.set_files(FIXTURES / "catalogue.json")
+        clerk.fills(classBPercent="10")
         clerk.presses("Record")
         expect(clerk.page.locator("#news")).to_contain_text(re.compile(r"Proven\d+ entries"))
 

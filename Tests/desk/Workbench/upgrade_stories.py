@@ -60,12 +60,13 @@ class OlderChain(Story):
         self.assertEqual((problem["status"], problem["code"]), (409, "chain.upgrade_needed"))
         self.assertIn(COMMAND, problem["remedy"])
 
-        self.meets_the_notice(self.reviewer("en", PHONE))
+        on_phone = self.reviewer("en", PHONE)
+        self.meets_the_notice(on_phone)
         clerk = self.reviewer("zh", WIDE)
         self.meets_the_notice(clerk)
         self.assertEqual(shown_claim(), before)
 
-        yilian("chain upgrade --yes")
+        yilian("chain upgrade")
         clerk.goes_to("待办")
         expect(clerk.page.locator(".upgrade")).to_have_count(0)
         clerk.page.goto(f"/claim/{CLAIM}")
@@ -74,6 +75,9 @@ class OlderChain(Story):
         with clerk.page.expect_response("**/decide") as answer:
             clerk.presses("确认")
         self.assertEqual(answer.value.status, 200)
+        # The claim's page rehearses the review each time it refreshes itself.
+        for refused_reviewer in (on_phone, clerk):
+            refused_reviewer.was_answered(409)
 
     def meets_the_notice(self, clerk):
         notice = clerk.page.locator(".upgrade")
@@ -88,6 +92,5 @@ class OlderChain(Story):
         clerk.presses("终审通过|Approve")
         clerk.presses("确认|Confirm")
         clerk.sees("chain.upgrade_needed", WAITING, "请管理员运行|Ask your administrator", COMMAND)
-        clerk.was_answered(409)
         clerk.inspect("upgrade-refusal")
         clerk.closes()

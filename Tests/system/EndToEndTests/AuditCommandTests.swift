@@ -90,7 +90,7 @@ extension EndToEnd {
       ).json()
       let reads = findings["entries"].all.filter { $0["action"].text == "read" }
       #expect(!reads.isEmpty && reads.allSatisfy { $0["authorisation"].text == number })
-      #expect(lines(findings).contains("insurance change checkIdentity"))
+      #expect(lines(findings).contains("insurance change recordCheck"))
       #expect(try !Files.read(URL(filePath: path("p.audit"))).contains(Array(person.utf8)))
 
       // The auditor has no index key, and gets the same by the tag.

@@ -103,7 +103,7 @@ extension EndToEnd {
       try await office.done(
         "account set suspension S1 --place 460000 --from 20250101 --person Y1 \(Office.handler)")
       try await office.refused(
-        "fund order 460000:B1 \(Self.order)", says: "fund.payee_suspended", "of 460000:P1 were")
+        "fund order 460000:B1 \(Self.order)", says: "fund.payee_suspended", "of 460000:P1 are")
       #expect(!FileManager.default.fileExists(atPath: office.file("order").path))
       try await office.done("fund stop 460000:B1 P1")
       try await office.done("fund order 460000:B1 \(Self.order) --format icbc", says: "is ordered")

@@ -154,6 +154,18 @@ extension EndToEnd {
       }
     }
 
+    @Test("A chain whose oldest blocks no node has can still be upgraded")
+    func upgrades() async throws {
+      try await ValidatorNetwork.with(isolated: false, options: ["--rules-version", "2"]) {
+        network in
+        try await network.start()
+        try await loseHistory(of: [0, 1, 2, 3], in: network)
+        #expect(try await network.yilian("network", "status").output.contains("chain upgrade"))
+        try await network.yilian("chain", "upgrade")
+        #expect(try await !network.yilian("network", "status").output.contains("chain upgrade"))
+      }
+    }
+
     @Test("Where no peer has the oldest blocks, a validator takes a snapshot, votes, and says so")
     func joins() async throws {
       try await ValidatorNetwork.with(isolated: false) { network in

@@ -47,17 +47,17 @@ final class ValidatorNetwork: Sendable {
   ///   - count: 4 if isolated.
   ///   - observers: Nodes without a vote that have a home; nobody starts them.
   static func with(
-    isolated: Bool, count: Int = count, observers: Int = 0,
+    isolated: Bool, count: Int = count, observers: Int = 0, options: [String] = [],
     _ body: (ValidatorNetwork) async throws -> Void
   ) async throws {
     let folder = FileManager.default.temporaryDirectory.appending(
       path: "yilian-test-\(UUID().uuidString)", directoryHint: .isDirectory)
     defer { try? FileManager.default.removeItem(at: folder) }
-    let made = try await Programs.yilian(
+    let create = [
       "network", "create", "--dir", folder.path, "--desks", "none", "--nodes", "\(count)",
-      "--observers",
-      "\(observers)", "--suite", "intl",
-      "--base-port", "\(try basePort())")
+      "--observers", "\(observers)", "--suite", "intl", "--base-port", "\(try basePort())",
+    ]
+    let made = try await Programs.run(Programs.yilian, create + options)
     try #require(made.status == 0, "\(made)")
     let islands = isolated ? Islands(count: count) : nil
     let network = try ValidatorNetwork(folder: NetworkFolder(folder.path), islands: islands)

@@ -72,7 +72,9 @@ class PlainText(Case):
 
     def test_a_router_names_records_only_to_its_own_machine_or_a_protected_line(self) -> None:
         manifest = ROOT / "genesis/two-provinces.json"
-        yilian("network", "create", "--manifest", manifest, "--dir", self.net, "--base-port", self.base)
+        yilian(
+            "network", "create", "--manifest", manifest, "--dir", self.net, "--base-port", self.base
+        )
         router = Program(min(self.net.rglob("router.json")).parent, self)
         router.configure(statusHost=EXPOSED)
         self.addCleanup(yilian, "network", "stop", "--dir", self.net)

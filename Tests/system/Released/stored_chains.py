@@ -87,9 +87,13 @@ def province():
 
 def check_batch():
     """Version 1 of the rules kept a batch's payee table from its reviewers."""
-    review = approval("fund", "review", "460000:PC-2", "--dir province")
-    said = yilian(f"{review} --as review-1 --dir province").stderr
-    expect("the stored batch gets no review", "fund.no_table" in said and "revoke" in said, said)
+    for step, member in ("review", "review-1"), ("recheck", "review-2"):
+        must(
+            f"{approval('fund', step, '460000:PC-2', '--dir province')} --as {member} --dir province"
+        )
+    last = approval("fund", "approve", "460000:PC-2", "--dir province")
+    said = yilian(f"{last} --as review-3 --dir province").stderr
+    expect("the stored batch gets no last review", "chain.upgrade_needed" in said, said)
     must("fund revoke 460000:PC-2 --reason 升级 --as treasurer --dir province")
 
 

@@ -85,7 +85,8 @@ SWIFT = {
     ),
     # The neighbours of the stories in PromiseTests.
     "nation-bills": suites(
-        "Flows", "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading"
+        "Flows",
+        "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading OlderNeighbour",
     ),
     "nation-debts": suites(
         "Flows",

@@ -28,7 +28,7 @@ import Testing
     let recovery = try await correct(claim, to: 60, in: story)
     let makeUp = try await correct(claim, to: 80, in: story)
     try await story.hainan.withdraw(recovery)
-    try await expectStop(of: makeUp, in: story)
+    try await expectStop(of: makeUp, by: "fund.year_changed", in: story)
   }
 
   @Test(
@@ -86,9 +86,11 @@ import Testing
     #expect(try story.state(new).grantedFen == 90_000, story.trace)
   }
 
-  private func expectStop(of makeUp: String, in story: PaperStory) async throws {
+  private func expectStop(
+    of makeUp: String, by cause: String = "fund.not_approved", in story: PaperStory
+  ) async throws {
     let refusal = await code { try await story.hainan.pay([makeUp], in: story.nation) }
-    try #require(refusal == "fund.not_approved")
+    try #require(refusal == cause)
   }
 
   private func paid(atOrigin: Bool = false) async throws -> (PaperStory, String) {

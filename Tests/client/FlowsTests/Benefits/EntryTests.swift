@@ -22,7 +22,7 @@ import Testing
       try await province.bureau.enter(
         .enrolment, insurance, for: .person(province.person), until: until ?? 0)
     }
-    let name = try await province.bureau.submit(province.bill(1_000_000))
+    let name = try await province.bureau.submit(province.bill(1_000_000) { $0.admitted = $0.day })
     #expect(
       await code {
         try await province.bureau.assess(name) { ($0.policies, $0.typedFen) = ([], 100) }
@@ -32,12 +32,27 @@ import Testing
   @Test("A suspension that is entered after the assessment stops the approval")
   func lateSuspension() async throws {
     let province = try await Province()
-    let name = try await province.bureau.submit(province.bill(1_000_000))
+    let name = try await province.bureau.submit(province.bill(1_000_000) { $0.admitted = $0.day })
     try await province.bureau.assess(name)
     try await province.bureau.pass(name)
     try await province.bureau.enter(
       .suspension, "", for: .person(province.person), from: 20_250_901, until: 20_250_930)
     #expect(await code { try await province.bureau.decide(name) } == "claim.suspended")
+  }
+
+  @Test(
+    "A right that ends after the approval stops the batch's last review, or its order",
+    arguments: [2, 3], [20_250_901, 20_250_905] as [UInt32])
+  func lossAfterApproval(reviews: Int, from day: UInt32) async throws {
+    let province = try await Province()
+    let bill = try await province.bill(1_000_000) { $0.admitted = 20_250_901 }
+    try await province.bureau.pick([province.grant(bill).name])
+    try await province.nation.settle()
+    for _ in 1...reviews { try #require(try await province.bureau.carryOn()) }
+    try await province.bureau.enter(
+      .suspension, "", for: .person(province.person), from: day, until: 20_250_930)
+    #expect(await code { _ = try await province.bureau.carryOn() } == "fund.due_less")
+    #expect(province.bureau.lines.isEmpty)
   }
 
   @Test("A missing grade is named, and the handler may state it")
@@ -97,7 +112,7 @@ import Testing
     if hasEnded { try await take(.end(entry, reason: "")) }
     #expect(await code { try await set(until: 0) } == "record.conflict")
     try await set(until: 20_250_630)
-    let name = try await bureau.submit(province.bill(1_000_000))
+    let name = try await bureau.submit(province.bill(1_000_000) { $0.admitted = $0.day })
     #expect(try await bureau.assess(name).assessment.grantedFen == 800_000)
     try await bureau.confirm(entry, of: owner)
     #expect(await code { try await bureau.pass(name) } == "claim.not_enrolled")

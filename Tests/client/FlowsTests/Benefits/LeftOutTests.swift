@@ -174,6 +174,7 @@ import Testing
     "No general row is guessed for an entry that a row may mean",
     arguments: [
       ("低保户", "救助,310,,,低保,,每次,0,,,50%", true), ("最低生活保障", "救助,310,,,低保,,每次,0,,,50%", true),
+      ("最低生活保障", "统筹,310,,,低保,,每次,0,,,90%", true),
       ("低保", "救助,310,,,低保,,每次,0,,,50%", false), ("低保", "统筹,310,,,退休,,每次,0,,,90%", false),
     ])
   func unmatched(word: String, row: String, stops: Bool) async throws {
@@ -189,12 +190,40 @@ import Testing
   func otherEnrolment() async throws {
     let province = try await Province()
     try await province.bureau.enter(.enrolment, "390", for: .person(province.person))
-    var bill = try await province.bill(100_000) { $0.insurance = "390" }
+    var bill = try await province.bill(100_000) {
+      $0.insurance = "390"
+      $0.accountFen = 100
+    }
     bill.insurance = "310"
     let name = try await province.bureau.submit(bill)
     #expect(await province.stop(of: name) == "claim.other_enrolment")
     try await province.bureau.assess(name)
     try await province.approve(name)
+  }
+
+  @Test("A typed amount above the policy needs a reason, although no policy is named")
+  func aboveChosenPolicy() async throws {
+    let province = try await Province()
+    let name = try await province.bureau.submit(province.bill(100_000))
+    let refusal = await code { try await province.assessAsCommand(name) { $0.typedFen = 90_000 } }
+    #expect(refusal == "claim.above_policy")
+  }
+
+  @Test("A first catalogue that waits for its approval is not left out")
+  func waitingCatalogue() async throws {
+    let nation = try await Nation()
+    let (bureau, bill) = (Bureau(nation["hainan"]), Bill(1, of: Visit(1).person, fen: 100_000))
+    let handler = bureau.chain["insurance"]
+    try await nation.publishPolicy("DY", for: "310", in: "hainan")
+    let facts = PublicationFacts(.catalogue, title: "ML", document: "", from: 20_250_101, until: 0)
+    try await handler.submit(handler.publish("460000:ML", facts, documents: []))
+    try await nation.importItems("目录编码,名称,甲乙类,自付比例\nA1,示例,乙,50%\n", into: "ML", in: "hainan")
+    try await nation.record(bill)
+    var work = AssessClaim(try await bureau.submit(bill))
+    work.decision = Decision(by: Bureau.staff("insurance"))
+    #expect(await code { _ = try await work.prepare(in: handler) } == "claim.catalogue_waits")
+    try await nation.approveChanges(of: "ML", in: "hainan")
+    #expect(try await work.prepare(in: handler).result.assessment.eligibleFen == 50_000)
   }
 
   @Test("Items that leave a paying fund out are refused")

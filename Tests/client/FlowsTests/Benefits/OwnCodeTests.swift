@@ -104,10 +104,13 @@ import Testing
     let plain = try await province.bill(100_000) { $0.funds = ["310100": 80_000] }
     let name = try await bureau.submit(province.bill(9_000_000) { $0.discharged = 10_102_024 })
     #expect(await code { try await bureau.assess(name) } == "claim.no_day")
-    let result = try await bureau.assess(name) { $0.careDate = 20_241_010 }
+    let result = try await bureau.assess(name) {
+      $0.careDate = 20_241_010
+      $0.admissionDate = 20_241_001
+    }
     #expect(result.assessment.grantedFen == 2_000_000)
     let seen = try await chain["review-2"].explain(claim: name)?.notes
-    #expect(seen?.compactMap(\.refusalCode) == ["claim.stated_fact"])
+    #expect(Set(seen?.compactMap(\.refusalCode) ?? []) == ["claim.stated_fact"])
     try await province.approve(name)
 
     let kept = try await province.handler.ledger.settlements(named: [plain.settlement])

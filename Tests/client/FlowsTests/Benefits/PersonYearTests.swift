@@ -134,7 +134,10 @@ import Testing
     let province = try await Province(["统筹,310,,,,,每次,0,,,60%"])
     let later = "基金,险种,累计方式,起付线,支付比例,开始日期\n统筹,310,每次,0,80%,2025-01-01"
     try await province.nation.publish(.policy, "DY", in: "hainan", later, from: 20_240_101)
-    let old = try await province.bill(100_000) { ($0.day, $0.issued) = (20_241_228, 20_250_105) }
+    let old = try await province.bill(100_000) {
+      ($0.day, $0.issued) = (20_241_228, 20_250_105)
+      $0.admitted = 20_241_220
+    }
     let name = try await province.bureau.submit(old, province.bill(900_000) { $0.day = 20_250_110 })
     #expect(try await province.bureau.assess(name).visits.map(\.grantedFen) == [60_000, 720_000])
   }
@@ -147,7 +150,11 @@ import Testing
     try await province.bill(2_000_000) {
       ($0.day, $0.discharged, $0.funds) = (20_250_105, 20_241_230, ["310100": 1_000_000])
     }
-    #expect(try await province.grant(province.bill(1_000_000) { $0.day = day }).fen == fen)
+    let bill = try await province.bill(1_000_000) {
+      $0.day = day
+      $0.admitted = day
+    }
+    #expect(try await province.grant(bill).fen == fen)
   }
 
   @Test("A reviewer's client finds an amount that the policy does not give")

@@ -100,10 +100,13 @@ import Testing
     let province = try await Province(["统筹,310,,,,,每次,0,,10000,80%"])
     let stay = try await province.bill(1_000_000) {
       ($0.discharged, $0.day, $0.funds) = (20_241_220, 20_250_105, ["310100": 800_000])
+      $0.admitted = 20_241_210
     }
     // An assessment lets reviewers read its invoice.
     let first = try await province.bureau.submit(stay)
-    let typed = try await province.bureau.assess(first) { ($0.policies, $0.typedFen) = ([], 100) }
+    let typed = try await province.bureau.assess(first) {
+      ($0.costs, $0.policies, $0.typedFen) = (.whole, [], 100)
+    }
     #expect(typed.notes.compactMap(\.refusalCode).contains("claim.all_pooled"))
     let other = province.bureau.chain["review-1"]
     let kept = try await other.ledger.settlements(named: [stay.settlement])

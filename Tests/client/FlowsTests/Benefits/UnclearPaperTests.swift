@@ -64,6 +64,7 @@ import Testing
     let province = try await Self.province(raisedOn: "2025-01-01")
     let bill = try await province.bill(1_000_000) {
       ($0.day, $0.issued, $0.edits) = (20_241_205, 20_250_106, ["20241205": "2024/12/5"])
+      $0.admitted = 20_241_201
     }
     #expect(try await province.grant(bill).fen == 600_000)
   }

@@ -106,6 +106,7 @@ import Testing
       }
       let bill = try await province.bill(stay.fen) {
         ($0.day, $0.care, $0.insurance, $0.hospital) = (stay.day, stay.care, insurance, hospital)
+        $0.admitted = stay.day
         if stay.isSettled { $0.funds = ["390100": stay.due[0], "390200": stay.due[1]] }
       }
       guard !stay.isSettled else { continue }

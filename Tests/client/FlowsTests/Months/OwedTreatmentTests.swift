@@ -42,14 +42,18 @@ import Testing
     try await settle(11, in: office) { ($0.totalFen, $0.home) = (totalFen, "110100") }
     let refusal = await code { _ = try await care.approveMonth(of: visit) }
     #expect(refusal?.contains("paid the patient") == true, "\(refusal ?? "approved")")
-    _ = try await office.bureau.month(7, as: "insurance").clear(in: "110000", .of("insurance"))
+    for bureau in [care, office.bureau] { try await bureau.claimBetweenProvinces(7) }
+    try await office.nation.settle()
     #expect(try await office.bureau.approveMonth(7, despiteDifferences: true).changedFen == 0)
+    #expect(try office.bureau.claim("110000:QF-202507-310-460000-1")?.status == .assessed)
 
     try await office.bureau.recover(
       Visit.benefitFen, of: office.claim, from: visit.person, as: "110000:Z1")
     try await office.collect("110000:Z1", from: visit)
     try await office.nation.settle()
     #expect(try await !holds(care))
+    try await care.approveMonth(7)
+    try await office.nation.settle()
     #expect(try await office.bureau.approveMonth(7, despiteDifferences: true).changedFen == 40_000)
   }
 

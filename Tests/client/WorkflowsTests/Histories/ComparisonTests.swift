@@ -115,7 +115,7 @@ struct ComparisonTests {
   func lostReceipt(format: BankOrder.Format) async throws {
     let chain = try MemoryChain(rules: rules)
     try await chain.approveAllowances(1)
-    try await chain.approve("B1", paying: MemoryChain.row(1))
+    try await chain.approve("B1", paying: MemoryChain.routedRow(1))
     try await chain.orderBeforeUpgrade("B1")
     let (file, bank) = (try await chain.order("B1", in: format), chain["bank"])
     func receive() async throws -> String? {

@@ -67,8 +67,10 @@ extension History {
     let sends = network.roles(of: treasurer).contains(RelayContract.sender) && random.chance(50)
     let forges = cheats(treasurer)
     var written: [UInt8]?
+    // The format cmb needs the payees' banks, which these tables lack.
+    let format = pick(BankOrder.Format.allCases.map { $0 == .cmb ? .icbc : $0 }) ?? .text
     try await network[treasurer].order(
-      batch: name, as: pick(BankOrder.Format.allCases) ?? .text, from: Holder.fundAccount,
+      batch: name, as: format, from: Holder.fundAccount,
       over: sends && !forges ? Self.toBank : nil, Decision(), checksPayees: true
     ) { file, _ in written = file }
     if forges {

@@ -43,11 +43,20 @@ struct HistoryTests {
       canary: canary)
   }
 
+  @Test("Under version 1 of the rules, contents leave without an event")
+  func firstRules() async throws {
+    try await find(.noEvent, from: 1, rules: 1, canary: nil)
+  }
+
+  /// With clients that pay under version 1, each of these seeds goes wrong in another way.
   @Test(
-    "Under version 1 of the rules, histories release contents and overrun invoices",
-    arguments: [(.beyondInvoice, 53), (.noGround, 12), (.noEvent, 1)] as [(Finding.Kind, UInt64)])
-  func firstRules(kind: Finding.Kind, seed: UInt64) async throws {
-    try await find(kind, from: seed, rules: 1, canary: nil)
+    "Under version 1, clients pay nothing wrongly and share nothing without a ground",
+    arguments: [5, 12, 15, 22, 32, 53] as [UInt64])
+  func heldUnderFirstRules(seed: UInt64) async throws {
+    let history = try await History.played(seed: seed, rules: 1)
+    // Only the contract can stop a dishonest member's own program.
+    let open: [Finding.Kind] = [.noEvent, .forgedOrder]
+    #expect(history.findings.allSatisfy { open.contains($0.kind) }, "\(history.story)")
   }
 
   /// A change of the steps gives each seed another history. The search then takes longer, and

@@ -52,7 +52,7 @@ final class Driver {
         case "routes" -> Stream.of(Routes.class.getMethods()).map(Method::getName).toList();
         case "route" -> route();
         case "protect" -> {
-          var options = new Desk.Options(Duration.ZERO, null, http, Set.of(text(2)));
+          var options = new Desk.Options(Duration.ofMinutes(5), null, http, Set.of(text(2)));
           desk = new Desk(text(1), "any", verifier, options);
           yield null;
         }

@@ -17,6 +17,9 @@ for line in sys.stdin:
                 desk = Desk(
                     url, token, verifier, age_max_seconds=age, description=description, region=region)
                 result = None
+            case "protect", url, host:
+                desk = Desk(url, "any", verifier, protected_hosts=[host])
+                result = None
             case "record", kind, file, parameters:
                 result = desk.record(kind, bytes.fromhex(file), parameters)
             case "route", "events", parameters:

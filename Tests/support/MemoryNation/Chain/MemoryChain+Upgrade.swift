@@ -31,6 +31,16 @@ extension MemoryChain {
     try await session.submit(session.step(method, with: record, head, .of(member)))
   }
 
+  /// A second publisher approves what has changed in a publication, if the chain asks for that.
+  func approveChanges(of name: String) async throws {
+    guard try await ledger.settings().safeguards.contains(.authors) else { return }
+    do {
+      try await step("approve", Publications.asset(name), as: "review-1")
+    } catch let fault as LedgerClientFault where fault.refusalCode == "record.wrong_status" {
+      // Nothing has changed.
+    }
+  }
+
   /// Moves to a later version by joint decisions, and then turns on all its safeguards.
   func move(toRules version: UInt64 = UInt64(TestRules.newest)) throws {
     let settings = try stored.asset(ChainSettings.asset)?.value ?? []

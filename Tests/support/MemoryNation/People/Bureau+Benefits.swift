@@ -165,11 +165,10 @@ extension Bureau {
       .review, .of("review-1"), despiteDifferences: false, totalFen: nil)
     let report = try await month(number, as: "review-2").decide(
       .approve, .of("review-2"), despiteDifferences: despiteDifferences, totalFen: nil)
-    guard hasEarlierRelease else { return report }
+    guard hasEarlierRelease, try await chain.ledger.settings().needsUpgrade else { return report }
     var approved = report.rows
     for (place, row) in report.rows.enumerated() {
-      guard let name = row.claimName,
-        row.refusal?.description.contains(LedgerClientFault.upgradeCode) == true
+      guard let name = row.claimName, row.refusal?.description.contains("chain upgrade") == true
       else { continue }
       try await step("approve", Claims.asset(name), as: "review-2")
       approved[place].refusal = nil

@@ -35,8 +35,8 @@ final class Bureau {
 
   let hasEarlierRelease: Bool
 
-  /// - Parameter hasEarlierRelease: Until the chain moves, its staff approve and order as an earlier
-  ///   release did. That sets up work from before the move.
+  /// - Parameter hasEarlierRelease: Until the chain moves, its staff approve and order as an
+  ///   earlier release did. That sets up work from before the move.
   init(_ chain: MemoryChain, hasEarlierRelease: Bool = false) {
     self.chain = chain
     self.hasEarlierRelease = hasEarlierRelease

@@ -164,14 +164,7 @@ extension Nation {
 
   /// A second publisher approves what has changed, if the chain asks for that.
   func approveChanges(of number: String, in province: String) async throws {
-    let chain = self[province]
-    guard try await chain.ledger.settings().safeguards.contains(.authors) else { return }
-    do {
-      try await Bureau(chain).step(
-        "approve", Publications.asset(chain.recordName(number)), as: "review-1")
-    } catch let fault as LedgerClientFault where fault.refusalCode == "record.wrong_status" {
-      // Nothing has changed.
-    }
+    try await self[province].approveChanges(of: self[province].recordName(number))
   }
 
   /// One publisher changes the items of a publication.
