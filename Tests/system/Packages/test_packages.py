@@ -126,7 +126,8 @@ class Clients(Installed):
     def setUpClass(cls):
         """Starts the network that the guide prepares for its claim."""
         guide = (SHARE / "docs/guides/desk.md").read_text()
-        block = guide.split("```console\n")[1].split("```")[0].replace("$ ", "")
+        lines = guide.split("```console\n")[1].split("```")[0].splitlines()
+        block = "\n".join(line[2:] for line in lines if line.startswith("$ "))
         block = block.replace("network create", f"network create --base-port {next(PORTS)}")
         for name in "Tests", "genesis":
             (FOLDER / name).symlink_to(SHARE / name)
