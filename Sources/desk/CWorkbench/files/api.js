@@ -242,8 +242,8 @@ export function forClerks({ code, cause = '', field, value, remedy }) {
       t('请受理岗在该目录或政策的页面点“查年度差额”，逐张重算，再关闭这条待办。',
         "A handler chooses A year's differences on the publication's page, and corrects each.")];
     case 'fund.due_less':
-      return [t(`目录或政策修改后，这些报销不能按原金额支付：${value}。`,
-        `After a change of policy or catalogue, these amounts do not hold: ${value}.`), remedy];
+      return [t(`目录、政策或待遇资格变更后，这些报销不能按原金额支付：${value}。`,
+        `After a change of policy, catalogue or entitlement, these amounts do not hold: ${value}.`), remedy];
     case 'fund.unadjusted':
       return [t(`这些进账单未扣减应扣款项，或其金额已无法计算：${value}。`,
         `These payments go without a deduction, or their amount cannot be calculated: ${value}.`),
