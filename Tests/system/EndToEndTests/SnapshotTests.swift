@@ -1,3 +1,4 @@
+import Documents
 import Foundation
 import LedgerClient
 import NetworkLayout
@@ -154,7 +155,7 @@ extension EndToEnd {
       }
     }
 
-    @Test("A chain whose oldest blocks no node has can still be upgraded")
+    @Test("A chain whose oldest blocks no node has is upgraded, and guesses no publication")
     func upgrades() async throws {
       try await ValidatorNetwork.with(isolated: false, options: ["--rules-version", "2"]) {
         network in
@@ -163,6 +164,19 @@ extension EndToEnd {
         #expect(try await network.yilian("network", "status").output.contains("chain upgrade"))
         try await network.yilian("chain", "upgrade")
         #expect(try await !network.yilian("network", "status").output.contains("chain upgrade"))
+
+        // Nothing lists the publications from before the loss, so the clerk must name them.
+        let (code, number) = try await network.record("0011")
+        let person = try #require(try Samples.invoice("0011").payer.identifier)
+        let table = network.folder.url.appending(path: "claim.csv")
+        let row = "460000:C1,\(person),零星报销,310,2025-10-09,292.90,100,\(code):\(number)"
+        try Files.write(Array("受理单号,身份证号,业务类别,险种,申请日期,费用总额,申请金额,票据\n\(row)\n".utf8), to: table)
+        try await network.yilian(
+          "invoice", "authorise", code, number, "--grantee", "insurance", "--as", "finance")
+        try await network.yilian("claim", "import", table.path)
+        try await network.yilian("claim", "accept", "460000:C1")
+        let assessed = try await network.run(["claim", "assess", "460000:C1"])
+        #expect(assessed.error.contains("claim.lost_publications"), "\(assessed)")
       }
     }
 
