@@ -65,8 +65,8 @@ package enum ApplicationCause {
     "no catalogue in force lists the invoices' codes: publish it, or assess the claim by hand")
   static let noPolicy: Refusal.Code = Refusal.Code(
     "application.no_policy",
-    "no policy in force has a benefit of this code, or a row for this visit: publish it and have it "
-      + "approved, make the entry that its row asks for, or assess the claim by hand")
+    "no policy in force has a benefit of this code, or a row for this visit: publish it and have "
+      + "it approved, make the entry that its row asks for, or assess the claim by hand")
   static let ambiguous: Refusal.Code = Refusal.Code(
     "application.ambiguous",
     "several publications apply: withdraw or end all but one, or assess the claim by hand")
