@@ -52,7 +52,8 @@ struct FrozenRulesTests {
     let declared: [Refusal.Code] =
       Refusal.Code.ledger + Records.codes + BuiltinContracts.all.flatMap(\.codes)
     var missing = Set(declared.map(\.name)).subtracting(blocks.flatMap(\.codes))
-    let file = Checkout.fixtures.appending(path: "ledgers/rules-absent-refusals.json")
+    let name = version < 4 ? "rules" : "rules-\(version)"
+    let file = Checkout.fixtures.appending(path: "ledgers/\(name)-absent-refusals.json")
     let absences = try JSONDecoder().decode([Absence].self, from: Data(contentsOf: file))
     for absence in absences where absence.versions.contains(version) {
       let wrong = absence.codes.filter { !missing.contains($0) }
