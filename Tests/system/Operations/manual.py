@@ -4,9 +4,13 @@ A block of kind `console` begins with `# on MACHINE, …` or `# on every machine
 `$ `; the lines below a command must be among those that it prints, in this order, and `…` is any
 text. A command must succeed, unless its comment says `fails`. One whose comment says `until` is
 repeated. `<!-- test: NAME ARGUMENT… -->` is an event that the manual has no command for.
+
+Two such lines say which steps run when. What follows `after_the_other_manuals` runs last.
+`repeat MACHINE ANCHOR…` runs on that machine what these sections show for every machine.
 """
 import re
 from dataclasses import dataclass, field
+from pathlib import Path
 
 
 @dataclass
@@ -47,13 +51,34 @@ class Heading:
     title: str
 
 
+def in_order(files: list[Path]) -> list[Block | Event | Heading]:
+    """The steps of manuals that share their machines."""
+    first, last = [], []
+    for file in files:
+        found, sections, section = first, {}, []
+        for step in steps(file):
+            match step:
+                case Event("after_the_other_manuals"):
+                    found = last
+                    continue
+                case Event("repeat", [machine, *names]):
+                    found += [Block([machine], each) for name in names for each in sections[name]]
+                    continue
+                case Heading(title):
+                    section = sections[title.lower().replace(" ", "-")] = []
+                case Block([], typed):
+                    section.append(typed)
+            found.append(step)
+    return first + last
+
+
 def steps(file):
     lines = enumerate(file.read_text().splitlines(), 1)
     for number, line in lines:
         if event := re.fullmatch(r"<!-- test: (\w+)(.*) -->", line):
             yield Event(event[1], event[2].split())
-        elif line.startswith("## "):
-            yield Heading(line[3:])
+        elif line.startswith(("## ", "### ")):
+            yield Heading(line.lstrip("# "))
         elif line == "```console":
             yield _block(file, lines)
         else:

@@ -53,7 +53,7 @@ def perform(step, world, start):
 
 
 def main(packages, root, *manuals):
-    steps = [step for file in manuals for step in manual.steps(Path(file))]
+    steps = manual.in_order([Path(file) for file in manuals])
     start = time.monotonic()
     with tempfile.TemporaryDirectory(prefix="yilian-operations-") as folder:
         kind = Nation if Path(manuals[0]).name == "install.md" else World

@@ -25,19 +25,38 @@ class World:
         self.invoices = sorted(FIXTURES.glob("invoices/*-blue-*.xml"))
         self.site = Site(folder, root, shared)
         self.machines = {}
+        self.numbers: dict[str, int] = {}
 
     def boot(self):
         sh(f"ip address add {STRANGER}/24 dev switch; ip address add {OWN_SYSTEM}/24 dev switch")
         for number, name in enumerate(self.NAMES, 1):
-            addresses = [f"192.0.2.{number}/24", f"10.0.0.{number}/24"]
-            self.machines[name] = Machine(self.site, name, addresses)
-        hosts = "".join(f"192.0.2.{n} {name}.example\n" for n, name in enumerate(self.NAMES, 1))
-        for machine in self.machines.values():
-            machine.log_in()
-            machine.succeed(f"echo '{hosts}' >>/etc/hosts; mkdir /mnt/safe /mnt/backup")
-            machine.succeed(
-                '! ls "$(dirname "$(realpath "$(command -v swift)")")/../lib/swift/linux"'
-            )
+            self._power_on(name, number, label=name)
+        for name in self.NAMES:
+            self._log_in(name)
+
+    def _power_on(self, name: str, number: int, label: str) -> None:
+        self.numbers[name] = number
+        addresses = [f"192.0.2.{number}/24", f"10.0.0.{number}/24"]
+        self.machines[name] = Machine(self.site, label, addresses)
+
+    def _log_in(self, name: str) -> None:
+        machine = self.machines[name]
+        hosts = "".join(f"192.0.2.{n} {host}.example\n" for host, n in self.numbers.items())
+        machine.log_in()
+        machine.succeed(f"echo '{hosts}' >>/etc/hosts; mkdir /mnt/safe /mnt/backup")
+        machine.succeed('! ls "$(dirname "$(realpath "$(command -v swift)")")/../lib/swift/linux"')
+
+    def new_machine(self, name: str, number: str) -> None:
+        self._power_on(name, int(number), label=f"{name}-{number}")
+        self._log_in(name)
+        self.machines[name].succeed(f"hostname {name}")
+
+    def machine_is_replaced(self, name: str, number: str) -> None:
+        """Only the safe survives. From here on the name means an empty machine."""
+        self.machines[name].succeed("cp /mnt/safe/keys.tgz /mnt/own")
+        self.machines[name].power_off()
+        self.new_machine(name, number)
+        self.machines[name].succeed("mv /mnt/own/keys.tgz /mnt/safe")
 
     def new_invoices(self):
         """Five that nobody has recorded take the place of those before."""
@@ -134,6 +153,27 @@ class World:
             readable = machine.run(f"runuser -u {user} -- grep -rls ciphertext: . --include=*.key")
             assert {Path(file).parts[0] for file in readable[1].split()} == {home}, readable
             machine.succeed(f"bash -n /usr/share/bash-completion/completions/yilian-{program}")
+
+    def check_left(self, name: str, codes: str) -> None:
+        """Hainan records in the province's range, and its firewall is closed to the province."""
+        hainan, invoice = self.machines["hainan"], self.invoices.pop(0)
+        code = invoice.name.split("-")[2]
+        text = invoice.read_text("utf-8").replace(code, codes + code[len(codes) :])
+        (self.folder / "own/invoice.xml").write_text(text, "utf-8")
+        said = hainan.succeed("yilian invoice import /mnt/own/invoice.xml --dir . --as $me-finance")
+        assert "1 recorded" in said, said
+        rules = hainan.succeed("nft list table inet yilian")
+        assert "192.0.2.1" in rules and f"192.0.2.{self.numbers[name]}" not in rules, rules
+
+    def check_votes_without(self, name: str) -> None:
+        """While one of four validators is stopped, a block needs the votes of all the others."""
+        self.machines[name].succeed(f"systemctl stop yilian-node@{name}-0")
+        self.new_invoices()
+        said = self.machines["hainan"].succeed(
+            "yilian invoice import /mnt/invoices --dir . --as $me-finance"
+        )
+        assert "5 recorded" in said, said
+        self.machines[name].succeed(f"systemctl start yilian-node@{name}-0")
 
     def check_exchange(self):
         """No private key has left a province, not even an encrypted one."""
