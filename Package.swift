@@ -475,10 +475,11 @@ let testSupport = area(
         "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
+    .target(name: "SlowLines", dependencies: ["Transport"]),
     .target(
       name: "Simulator",
       dependencies: [
-        "TestSupport",
+        "TestSupport", "SlowLines",
         "NodeCore", "Consensus", "Execution", "BuiltinContracts", "LedgerStore",
         "LedgerModel", "Storage", "TransactionPool", "Wire", "Cryptography", "TestLedger",
       ]),
@@ -741,7 +742,7 @@ let relayTests = area(
     .testTarget(
       name: "RelayTests",
       dependencies: [
-        "TestSupport",
+        "TestSupport", "SlowLines",
         "TestLedger", "RouterCore", "BuiltinContracts", "Execution", "LightVerifier",
         "LedgerStore",
         "LedgerModel", "Storage", "Wire", "Cryptography",

@@ -30,7 +30,7 @@ enum LinkFrame {
 
   /// The frame that begins a message, with as much of it as fits.
   static func message(
-    _ urgency: MessageRule.Urgency, kind: UInt8, _ payload: [UInt8]
+    _ urgency: MessageRule.Urgency, kind: UInt8, _ payload: [UInt8], most: Int = byteCountMax
   ) -> [UInt8] {
     let count = UInt32(payload.count)
     let head: [UInt8] = [
@@ -38,14 +38,14 @@ enum LinkFrame {
       UInt8(truncatingIfNeeded: count >> 16), UInt8(truncatingIfNeeded: count >> 8),
       UInt8(truncatingIfNeeded: count),
     ]
-    return joined(head, payload.prefix(byteCountMax - messageHeadByteCount))
+    return joined(head, payload.prefix(most - messageHeadByteCount))
   }
 
   /// A frame with more of a message, of which `sent` bytes have gone.
   static func continuation(
-    _ urgency: MessageRule.Urgency, _ payload: [UInt8], sent: Int
+    _ urgency: MessageRule.Urgency, _ payload: [UInt8], sent: Int, most: Int = byteCountMax
   ) -> [UInt8] {
-    let rest = payload[sent...].prefix(byteCountMax - continuationHeadByteCount)
+    let rest = payload[sent...].prefix(most - continuationHeadByteCount)
     return joined([Form.continuation.rawValue, urgency.rawValue], rest)
   }
 

@@ -4,9 +4,9 @@ internal import NIOCore
 ///
 /// Urgent messages overtake even between two frames of one bulk message.
 /// - Source: docs/spec/15-links.md, rule N6.
-struct SendQueue {
+package struct SendQueue {
   /// What became of a message.
-  enum Outcome {
+  package enum Outcome {
     case queued
     /// The bulk queue is full.
     case dropped
@@ -15,10 +15,10 @@ struct SendQueue {
   }
 
   /// A frame to seal and send.
-  struct Frame {
-    let plaintext: [UInt8]
+  package struct Frame {
+    package let plaintext: [UInt8]
     /// Whether a message ends with it.
-    let endsMessage: Bool
+    package let endsMessage: Bool
   }
 
   private struct Message {
@@ -41,15 +41,15 @@ struct SendQueue {
       byteCount += message.cost
     }
 
-    mutating func nextFrame() -> Frame? {
+    mutating func nextFrame(_ most: Int) -> Frame? {
       guard let message = messages.first else { return nil }
       let plaintext: [UInt8]
       let head: Int
       if message.isBegun {
-        plaintext = LinkFrame.continuation(urgency, message.payload, sent: message.sent)
+        plaintext = LinkFrame.continuation(urgency, message.payload, sent: message.sent, most: most)
         head = LinkFrame.continuationHeadByteCount
       } else {
-        plaintext = LinkFrame.message(urgency, kind: message.kind, message.payload)
+        plaintext = LinkFrame.message(urgency, kind: message.kind, message.payload, most: most)
         head = LinkFrame.messageHeadByteCount
       }
       let sent = message.sent + plaintext.count - head
@@ -72,7 +72,7 @@ struct SendQueue {
   private var urgent = Lane(urgency: .urgent)
   private var bulk = Lane(urgency: .bulk)
 
-  init(urgentBytesMax: Int, bulkBytesMax: Int) {
+  package init(urgentBytesMax: Int, bulkBytesMax: Int) {
     self.urgentBytesMax = urgentBytesMax
     self.bulkBytesMax = bulkBytesMax
   }
@@ -83,7 +83,7 @@ struct SendQueue {
   var messageCount: Int { urgent.messages.count + bulk.messages.count }
 
   /// Adds a message, unless its class is full. One message of any size fits an empty class.
-  mutating func append(
+  package mutating func append(
     kind: UInt8, _ payload: [UInt8], _ urgency: MessageRule.Urgency
   ) -> Outcome {
     let message = Message(kind: kind, payload: payload)
@@ -99,7 +99,10 @@ struct SendQueue {
   }
 
   /// The frame to send next.
-  mutating func nextFrame() -> Frame? { urgent.nextFrame() ?? bulk.nextFrame() }
+  package mutating func nextFrame(byteCountMax: Int = .max) -> Frame? {
+    let most = min(byteCountMax, LinkFrame.byteCountMax)
+    return urgent.nextFrame(most) ?? bulk.nextFrame(most)
+  }
 
   private static func fits(_ message: Message, _ lane: Lane, _ byteCountMax: Int) -> Bool {
     lane.messages.isEmpty || lane.byteCount + message.cost <= byteCountMax

@@ -10,8 +10,9 @@ struct SeedTests {
 
   @Test(
     "Whatever goes wrong, nothing diverges, and all is executed once it heals", arguments: seeds)
-  func run(seed: UInt64) throws {
-    let options = SimulationOptions(seed: seed)
+  func run(seed: UInt64) throws { try run(SimulationOptions(seed: seed, mayHaveLines: true)) }
+
+  private func run(_ options: SimulationOptions) throws {
     let outcome = try Simulation.run(options)
     guard !outcome.faults.isEmpty else { return }
     Issue.record("\(try Simulation.report(options))")
@@ -24,7 +25,7 @@ struct SeedTests {
     "Who takes over a state keeps its word, and blames nobody for a late answer",
     arguments: [97, 154, 193, 348, 3_810, 3_945, 59_618, 430_682, 431_040, 442_724]
       as [UInt64])
-  func joins(seed: UInt64) throws { try run(seed: seed) }
+  func joins(seed: UInt64) throws { try run(SimulationOptions(seed: seed)) }
 
   @Test("A seed repeats a run to the last byte", arguments: [3, 11, 17, 29] as [UInt64])
   func repeats(seed: UInt64) throws {
@@ -41,7 +42,11 @@ struct SeedTests {
 
   @Test("Seeds bring every size, every liar, changes of validators and every fault")
   func covers() {
-    let all = (1...500 as ClosedRange<UInt64>).map { SimulationOptions(seed: $0) }
+    let all = (1...500 as ClosedRange<UInt64>).map {
+      SimulationOptions(seed: $0, mayHaveLines: true)
+    }
+    #expect(all.contains { $0.isOnlySlow && $0.validators == 31 })
+    #expect(all.contains { $0.lines != nil && $0.crashesMs > 0 })
     #expect(Set(all.map(\.validators)) == [1, 4, 5, 7, 10, 16, 31])
     #expect(all.contains { $0.steadyDelay != nil && $0.restartsAtMs > 0 })
     #expect(Set(all.flatMap { $0.disrupters.map(\.kind) }) == Set(Disruption.Kind.allCases))

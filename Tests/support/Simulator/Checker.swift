@@ -13,6 +13,7 @@ package import NodeCore
 /// - K8. New rules hold from the block after the epoch in which they were decided, on every ledger.
 /// - K9. Without liars, the next block comes as soon as the timers allow once everything healed.
 /// - K10. Where nothing goes wrong but what validators say, observers follow closely.
+/// - K11. Where lines are only slow, no node gets more than 1.3 times the bytes that it needs.
 package struct Checker: Sendable {
   struct Height: Hashable {
     let block: Digest

@@ -35,6 +35,16 @@ extension Simulation {
     for number in 0..<options.submissions {
       after(generator.delay(100...options.troubleMs)) { [self] in try submitNew(number) }
     }
+    // An import: all at one node, and early, so that late nodes have it to catch up with.
+    let sizes = options.lines?.transactionBytes ?? []
+    if !sizes.isEmpty {
+      after(generator.delay(100...options.troubleMs / 4)) { [self] in
+        let importer = nodes.filter(\.isRunning).randomElement(using: &generator)
+        for (number, byteCount) in sizes.enumerated() {
+          submit(clients.add(try world.file(number, byteCount: byteCount)), at: importer)
+        }
+      }
+    }
     for (number, change) in options.changes.enumerated() {
       after(generator.delay(100...options.troubleMs)) { [self] in
         let transaction = try world.decision(
@@ -70,11 +80,11 @@ extension Simulation {
   }
 
   /// Submits to some node; tries again later if that comes to nothing.
-  private func submit(_ number: Int) {
+  private func submit(_ number: Int, at chosen: SimulatedNode? = nil) {
     guard clients.submissions[number].standing == .waiting else { return }
     let running = nodes.filter { $0.isRunning && $0.pausedUntilMs <= nowMs }
     if !running.isEmpty {
-      let node = generator.pick(running)
+      let node = chosen ?? generator.pick(running)
       node.waiting.judging.withLock { $0 += 1 }
       after(generator.delay(0...5), at: node) { [self] node in
         node.waiting.judging.withLock { $0 -= 1 }
@@ -82,7 +92,9 @@ extension Simulation {
         tell(node, .work)
       }
     }
-    after(generator.delay(4_000...8_000)) { [self] in submit(number) }
+    let isLarge = clients.submissions[number].transaction.byteCount > 50_000
+    let transferMs = isLarge ? transferMs : 0
+    after(generator.delay(4_000...8_000) + transferMs) { [self] in submit(number) }
   }
 
   private func admit(_ number: Int, _ node: SimulatedNode) throws {

@@ -60,7 +60,7 @@ struct Disrupter {
   ) -> [Parcel] {
     remember(truth)
     switch kind {
-    case .twins: return [truth]
+    case .twins, .drip: return [truth]
     case .dead: return []
     case .withhold:
       if withheld.isEmpty || withheld.contains(truth.kind) { return [] }

@@ -25,6 +25,8 @@ package struct Disruption: Hashable, Sendable {
     case boast
     /// Two nodes with one key.
     case twins
+    /// Gives its large messages a few bytes at a time, where lines have a speed.
+    case drip
   }
 
   package let validator: Int

@@ -9,11 +9,15 @@ internal import TransactionPool
 final class SimulatedNode {
   /// Transactions that clients gave it, shared with its machine.
   final class Waiting: Sendable {
-    let pool = Mutex(
-      TransactionPool(
-        limits: .init(bytes: 16_384, transactionsPerMember: 16, bytesPerMember: 8_192)))
+    let pool: Mutex<TransactionPool>
     /// Submissions that are being judged.
     let judging = Mutex(0)
+
+    init(bytes: Int = 16_384) {
+      pool = Mutex(
+        TransactionPool(
+          limits: .init(bytes: bytes, transactionsPerMember: 16, bytesPerMember: bytes / 2)))
+    }
 
     var intake: NodeCore.Intake {
       NodeCore.Intake(

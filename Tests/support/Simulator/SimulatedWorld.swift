@@ -121,6 +121,18 @@ package struct SimulatedWorld: Sendable {
       key: memberKeys[member][secondKey ? 1 : 0], suite: suite)
   }
 
+  /// A large transaction: a note with a file.
+  func file(_ number: Int, byteCount: Int) throws(CryptographyFault) -> Transaction {
+    let content = [UInt8](repeating: UInt8(number), count: byteCount)
+    let call = Transaction.Call(
+      contract: "note", method: "put", arguments: Notes.value("file-\(number)", "a file"),
+      attachments: [suite.hash(.attachment, content)])
+    return try Transaction(
+      chainID: genesis.chainID, member: Self.member(0), idempotencyKey: Array("f\(number)".utf8),
+      validUntil: 100_000, calls: [call], attachments: [content], key: memberKeys[0][0],
+      suite: suite)
+  }
+
   /// A change of the registry that governance may decide.
   package enum Change: Hashable, Sendable {
     case add(node: Int)

@@ -137,8 +137,11 @@ extension Simulation {
       return nil
     }
     let views = 4 + 2 * UInt64(dead)
-    return 2_500 + options.heartbeatMs + views * options.networkDelayMs
+    return 2_500 + options.heartbeatMs + views * options.networkDelayMs + transferMs
   }
+
+  /// How long the large transactions take to reach all nodes, on the slowest line.
+  var transferMs: UInt64 { options.lines?.transferMs(peers: nodes.count) ?? 0 }
 
   /// How long recovery may take: twice what the timers allow, one after the other.
   ///
@@ -148,7 +151,7 @@ extension Simulation {
   var patienceMs: UInt64 {
     let view = options.heartbeatMs + 4 * options.networkDelayMs
     let rounds = UInt64(options.validators + 2) * view
-    return 2 * (30_000 + rounds * UInt64(1 + options.changes.count))
+    return 2 * (30_000 + transferMs + rounds * UInt64(1 + options.changes.count))
   }
 
   /// Whether every submission is executed everywhere that is honest, and everyone has come to the

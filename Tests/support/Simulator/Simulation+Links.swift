@@ -2,6 +2,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import LedgerStore
 internal import NodeCore
+internal import SlowLines
 internal import TestLedger
 internal import TestSupport
 
@@ -24,6 +25,7 @@ extension Simulation {
   func disconnect(_ one: Int, _ other: Int) {
     guard network.isConnected(one, other) else { return }
     network.disconnect(one, other)
+    lines?.cut(one, other)
     note(nil, "link \(one)-\(other) is down")
     tell(nodes[one], .linkDown(nodes[other].id))
     tell(nodes[other], .linkDown(nodes[one].id))
@@ -70,20 +72,29 @@ extension Simulation {
     }
   }
 
-  /// Loses, doubles, delays.
   func transmit(_ parcel: Parcel, from node: SimulatedNode, to target: SimulatedNode) {
-    let (from, to) = (node.number, target.number)
-    let connection = network.connection(from, to)
+    let way = Way(from: node.number, to: target.number)
+    let connection = network.connection(way.from, way.to)
     guard connection > 0 else { return }
+    let slowedMs: UInt64 = target.slowPeers[node.id, default: 0] > nowMs ? 200 : 0
+    let delaysMs = delays(from: way.from, to: way.to).map { $0 + slowedMs }
+    guard lines == nil else { return queue(Passenger(parcel: parcel, delaysMs: delaysMs), on: way) }
+    for delayMs in delaysMs {
+      at(nowMs + delayMs, .message(parcel, from: way.from, to: way.to, connection: connection))
+    }
+  }
+
+  /// Loses, doubles, delays.
+  private func delays(from: Int, to: Int) -> [UInt64] {
     let delta = options.networkDelayMs
-    var delays = [generator.delay(1...max(2, delta / 4))]
+    var delays = [options.lines?.delayMs ?? generator.delay(1...max(2, delta / 4))]
     if !isHealed {
       if let steady = options.steadyDelay {
         delays[0] = steady.delayMs(
           networkDelayMs: delta, progress: min(1_000, nowMs * 1_000 / options.troubleMs),
           from: from, to: to)
       }
-      if network.isSilenced(from, to) || generator.chance(percent: options.dropPercent) { return }
+      if network.isSilenced(from, to) || generator.chance(percent: options.dropPercent) { return [] }
       if generator.chance(percent: options.slowPercent) {
         delays[0] = generator.delay(1...6 * delta)
       }
@@ -91,10 +102,7 @@ extension Simulation {
         delays.append(generator.delay(1...3 * delta))
       }
     }
-    let slowedMs: UInt64 = target.slowPeers[node.id, default: 0] > nowMs ? 200 : 0
-    for delay in delays {
-      at(nowMs + delay + slowedMs, .message(parcel, from: from, to: to, connection: connection))
-    }
+    return delays
   }
 
   func receive(_ parcel: Parcel, from sender: SimulatedNode, at node: SimulatedNode) throws {

@@ -14,7 +14,8 @@ extension Simulation {
   func start(_ node: SimulatedNode) throws {
     guard !node.isRunning else { return }
     node.life += 1
-    node.waiting = SimulatedNode.Waiting()
+    let roomBytes = options.lines == nil ? 32_768 : 64 << 20
+    node.waiting = SimulatedNode.Waiting(bytes: roomBytes / 2)
     node.toExecute = []
     node.toTell = []
     node.isExecuting = false
@@ -31,7 +32,7 @@ extension Simulation {
       node.ledger = ledger
       try recount(ledger, node)
       var settings = NodeCore.Settings(
-        networkDelayMs: Int(options.networkDelayMs), batchBytes: 32_768)
+        networkDelayMs: Int(options.networkDelayMs), batchBytes: roomBytes)
       // A run ends long before a real node would stop waiting for a dead validator.
       if options.historyLostAt < .max { settings.historyPatienceMs = 6_000 }
       if node.isHonest { settings.sabotage = options.sabotage }

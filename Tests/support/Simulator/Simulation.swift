@@ -3,6 +3,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import LedgerStore
 internal import NodeCore
+internal import SlowLines
 internal import Storage
 internal import Synchronization
 internal import TestLedger
@@ -36,6 +37,8 @@ package final class Simulation {
   /// One, or two that share a key.
   var nodesByID: [PeerID: [SimulatedNode]] = [:]
   var network: SimulatedNetwork
+  var lines: SlowLines<Passenger>?
+  var traffic: Traffic = Traffic()
   var clients = Clients()
   /// What batches say, by their ends, which are signatures: each is read once, whoever gets it.
   var batchesRead: [[UInt8]: (bytes: [UInt8], result: Result<Batch, BatchFault>)] = [:]
@@ -71,6 +74,12 @@ package final class Simulation {
     // A twin comes after all others and has the key of its sibling.
     let keys = Array(0..<count) + twins
     network = SimulatedNetwork(count: keys.count)
+    if let speeds = options.lines {
+      lines = SlowLines(bytesPerSecond: keys.indices.map(speeds.bytesPerSecond))
+      for dripper in options.disrupters where dripper.kind == .drip {
+        lines?.drips[dripper.validator] = speeds.dripBytesPerSecond
+      }
+    }
     for (number, key) in keys.enumerated() {
       let id = PeerID(key: world.key(key).publicKey.encoded)
       let node = SimulatedNode(number: number, id: id, executor: world.executor)
@@ -132,6 +141,7 @@ package final class Simulation {
     let recovery = checker.faults.isEmpty ? try recover() : nil
     if checker.faults.isEmpty { try checkLedgers() }
     checkObservers()
+    checkTraffic()
     return Outcome(
       faults: checker.faults, digest: transcript.digest, height: checker.height,
       epoch: nodes.compactMap { $0.ledger?.epoch.number }.max() ?? 0, recoveryMs: recovery,

@@ -24,6 +24,8 @@ package struct SimulationOptions: Hashable, Sendable {
   package var slowPercent = 0
   /// What every message takes while things go wrong; `nil`: no time worth mentioning.
   package var steadyDelay: SteadyDelay?
+  /// Without them every link carries any number of bytes at once.
+  package var lines: LineOptions?
   /// When all nodes are restarted, one after the other, as an operator does who sees a chain stand.
   package var restartsAtMs: UInt64 = 0
   /// Whether links outlast the trouble, so that nobody repeats what was lost because a link is new.
@@ -57,7 +59,8 @@ package struct SimulationOptions: Hashable, Sendable {
   package var sabotage: NodeCore.Sabotage?
 
   /// Derives everything.
-  package init(seed: UInt64) {
+  /// - Parameter mayHaveLines: Tests that name a seed for another subject leave lines out.
+  package init(seed: UInt64, mayHaveLines: Bool = false) {
     self.seed = seed
     var generator = SeededGenerator(seed: seed &* 2)
     validators = generator.pick([1, 4, 4, 4, 4, 4, 5, 7])
@@ -88,6 +91,7 @@ package struct SimulationOptions: Hashable, Sendable {
     defer {
       chooseSlowness(&generator)
       if latePercent > 0 { historyLostAt = generator.pick([1, 3, 9, .max]) }
+      if mayHaveLines { chooseLines(&generator) }
     }
     if generator.chance(percent: 30) { chooseChanges(&generator) }
     if generator.chance(percent: 15) {
@@ -115,12 +119,38 @@ package struct SimulationOptions: Hashable, Sendable {
     }
   }
 
+  /// Lines with a speed. On most of them nothing else goes wrong, so that their bytes are judged.
+  private mutating func chooseLines(_ generator: inout SeededGenerator) {
+    guard validators > 1, generator.chance(percent: 30) else { return }
+    networkDelayMs = 500
+    if generator.chance(percent: 65) {
+      calm()
+      upgrade = nil
+      historyLostAt = .max
+      keepsLinks = true
+      troubleMs = 20_000
+      latePercent = generator.pick([0, 30])
+      if generator.chance(percent: 10) { validators = generator.pick([10, 16, 31]) }
+      let kind = generator.pick([nil, nil, .dead, .drip] as [Disruption.Kind?])
+      disrupters = kind.map { [Disruption(validator: 1, kind: $0)] } ?? []
+    }
+    lines = LineOptions(nodes: validators + observers, &generator)
+  }
+
   /// Validators that may be faulty.
   package var maxFaulty: Int { (validators - 1) / 3 }
 
   /// Whether nothing goes wrong but what validators say.
-  package var isCalm: Bool {
-    let percentages = [dropPercent, duplicatePercent, slowPercent, latePercent]
+  package var isCalm: Bool { isQuiet && latePercent == 0 && lines == nil }
+
+  /// Whether lines are slow, and at worst some nodes are late, dead or drip.
+  package var isOnlySlow: Bool {
+    isQuiet && lines != nil && keepsLinks && upgrade == nil && historyLostAt == .max
+      && disrupters.allSatisfy { [.dead, .drip].contains($0.kind) }
+  }
+
+  private var isQuiet: Bool {
+    let percentages = [dropPercent, duplicatePercent, slowPercent]
     let times = [crashesMs, linkResetsMs, partitionsMs, pausesMs, clockStepsMs]
     return percentages.allSatisfy { $0 == 0 } && times.allSatisfy { $0 == 0 }
       && changes.isEmpty && !hasAbsurdClocks && steadyDelay == nil && restartsAtMs == 0
@@ -133,13 +163,14 @@ package struct SimulationOptions: Hashable, Sendable {
     changes = []
     hasAbsurdClocks = false
     (steadyDelay, restartsAtMs) = (nil, 0)
+    lines = nil
   }
 
   private mutating func chooseDisrupters(_ generator: inout SeededGenerator) {
     guard maxFaulty > 0, generator.chance(percent: 55) else { return }
     for number in Array(0..<validators).shuffled(using: &generator).prefix(maxFaulty) {
-      disrupters.append(
-        Disruption(validator: number, kind: generator.pick(Disruption.Kind.allCases)))
+      let kinds = Disruption.Kind.allCases.filter { $0 != .drip }
+      disrupters.append(Disruption(validator: number, kind: generator.pick(kinds)))
     }
   }
 

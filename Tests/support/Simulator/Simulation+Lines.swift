@@ -1,0 +1,63 @@
+internal import Cryptography
+internal import LedgerModel
+internal import NodeCore
+internal import SlowLines
+
+/// The large messages that honest nodes have sent to each node, and what had to come.
+struct Traffic {
+  var receivedBytes: [Int: Int] = [:]
+  /// The size of each batch, by its end, which is a signature or random content.
+  var batchBytes: [[UInt8]: Int] = [:]
+}
+
+// Links that have a speed.
+extension Simulation {
+  typealias Way = SlowLines<Passenger>.Way
+
+  /// A message on a line.
+  struct Passenger {
+    let parcel: Parcel
+    /// After each of these times a copy arrives; none if it is lost.
+    let delaysMs: [UInt64]
+  }
+
+  /// Lets a message wait for its link's line.
+  func queue(_ passenger: Passenger, on way: Way) {
+    let parcel = passenger.parcel
+    let kind = PeerMessage.Kind(rawValue: parcel.kind)
+    if kind == .batch { traffic.batchBytes[Array(parcel.bytes.suffix(256))] = parcel.bytes.count }
+    let outcome = lines?.send(
+      passenger, kind: parcel.kind, payload: parcel.bytes, isUrgent: kind?.isUrgent ?? false,
+      on: way)
+    if outcome != .leftOut, kind?.isReadLater == true, nodes[way.from].isHonest {
+      traffic.receivedBytes[way.to, default: 0] += parcel.bytes.count
+    }
+    if outcome == .first { sendFrame(on: way, connection: network.connection(way.from, way.to)) }
+  }
+
+  private func sendFrame(on way: Way, connection: Int) {
+    guard network.connection(way.from, way.to) == connection,
+      let frame = lines?.nextFrame(on: way, nowMs: nowMs)
+    else { return }
+    let parcel = frame.message.parcel
+    at(frame.leftAtMs, .world { [self] in sendFrame(on: way, connection: connection) })
+    guard frame.endsMessage else { return }
+    for delayMs in frame.message.delaysMs {
+      at(
+        frame.leftAtMs + delayMs,
+        .message(parcel, from: way.from, to: way.to, connection: connection))
+    }
+  }
+
+  /// K11.
+  func checkTraffic() {
+    guard options.isOnlySlow else { return }
+    let headerBytes = 500 + 70 * options.validators
+    let neededBytes = traffic.batchBytes.values.reduce(0, +) + Int(checker.height) * headerBytes
+    for node in nodes where node.isHonest {
+      let receivedBytes = traffic.receivedBytes[node.number, default: 0]
+      guard receivedBytes * 10 > neededBytes * 13 else { continue }
+      checker.fault("K11: node \(node.number) got \(receivedBytes) bytes for \(neededBytes)")
+    }
+  }
+}
