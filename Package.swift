@@ -23,6 +23,7 @@ let foundation = area(
     .target(name: "SM2Curve", dependencies: ["CSM2Lanes"]),
     .target(name: "CSM3Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
     .target(name: "Waiting"),
+    .target(name: "Pacing"),
     .target(
       name: "Cryptography",
       dependencies: [
@@ -40,7 +41,7 @@ let foundation = area(
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "Logging", package: "swift-log"),
       ]),
-    .target(name: "Telemetry", dependencies: ["Listening", "Cryptography"]),
+    .target(name: "Telemetry", dependencies: ["Listening", "Cryptography", "Waiting"]),
     .target(
       name: "Transport",
       dependencies: [
@@ -166,7 +167,7 @@ let node = area(
       name: "NodeCore",
       dependencies: [
         "Consensus", "Execution", "LedgerStore", "LightVerifier", "LedgerModel",
-        "Wire", "Cryptography",
+        "Wire", "Cryptography", "Pacing",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .target(
@@ -203,7 +204,7 @@ let node = area(
     .target(
       name: "NodeAssembly",
       dependencies: [
-        "Waiting",
+        "Waiting", "Pacing",
         "Backup", "Buckets", "BucketArchives", "Clocks", "HTTPServer", "CMalloc",
         "RocksStorage", "Storage", "LedgerStore", "BuiltinContracts",
         "Execution", "TransactionPool", "Consensus", "NodeCore", "Listening", "Transport",
@@ -255,6 +256,7 @@ let client = area(
       dependencies: [
         "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wire", "Cryptography",
         "Telemetry", "OutboundHTTP", "ForeignChains", "Clocks", "NetworkLayout", "Merkle",
+        "Pacing",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -329,7 +331,7 @@ let relay = area(
   [
     .target(
       name: "RouterCore",
-      dependencies: ["BuiltinContracts", "LedgerModel", "Wire", "Cryptography"]),
+      dependencies: ["BuiltinContracts", "LedgerModel", "Wire", "Cryptography", "Pacing"]),
     .target(
       name: "GatewayKit",
       dependencies: [

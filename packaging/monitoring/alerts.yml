@@ -154,10 +154,10 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} lacks the history before block {{ $value | printf \"%.0f\" }}"
           summary_zh: "{{ $labels.instance }} 缺少区块 {{ $value | printf \"%.0f\" }} 之前的历史"
-          description: "The node began from a snapshot, or runs without its archive. It votes, but has no older file, trail or receipt."
-          description_zh: "节点从快照启动，或未挂接其归档。它照常投票，但没有更早的文件、轨迹和回执。"
-          remedy: "Restore a backup that begins at block 1, with `yilian node restore`. If a peer has the history, you can instead stop the node, move its data directory away, and start it."
-          remedy_zh: "用 `yilian node restore` 恢复从区块 1 开始的备份。若其他节点有完整历史，也可以停止节点、移走数据目录后再启动。"
+          description: "The node began from a snapshot and has not fetched its history yet, or runs without its archive. It votes, but has no older file, trail or receipt."
+          description_zh: "节点从快照启动且尚未取回历史，或未挂接其归档。它照常投票，但没有更早的文件、轨迹和回执。"
+          remedy: "See `yilian network status --why`. While the node is fetching, wait, and rebuild no other node. If it lacks disk, add some. If no peer has the history, restore a backup that begins at block 1, with `yilian node restore`."
+          remedy_zh: "查看 `yilian network status --why`。节点正在取回历史时，请等待，且不要重建其他节点。磁盘不足时请扩容。若所有节点都没有历史，用 `yilian node restore` 恢复从区块 1 开始的备份。"
 
       - alert: YilianBucketFails
         expr: increase(yilian_bucket_failures_total[5m]) > 0
@@ -182,6 +182,29 @@ groups:
           description_zh: "时钟与其他共识节点相差超过 2 秒，已持续 2 分钟。相差 10 秒起区块会被拒绝。"
           remedy: "Check the time service (`timedatectl`). With fewer than four validators, one wrong clock raises this on all: compare `yilian_peer_clock_ahead_seconds`."
           remedy_zh: "用 `timedatectl` 检查时间同步。共识节点少于四个时，一台的偏差会使所有节点告警，请比较 `yilian_peer_clock_ahead_seconds`。"
+
+      - alert: YilianChainAhead
+        expr: yilian_chain_ahead_seconds > 10
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "the chain's time is {{ $value | humanizeDuration }} ahead of {{ $labels.instance }}"
+          summary_zh: "链上时间比 {{ $labels.instance }} 的时钟快 {{ $value | humanizeDuration }}"
+          description: "The newest block bears a time in the future. Block time never goes back, and other chains refuse its headers until they reach that time."
+          description_zh: "最新区块的时间在未来。区块时间不会倒退，其他链在到达该时间之前会拒绝它的区块头。"
+          remedy: "Check the time service of this machine and of each validator (`timedatectl`). Once all are right, wait until that time is reached."
+          remedy_zh: "用 `timedatectl` 检查本机和各共识节点的时间同步。全部正确后，等待到达该时间。"
+
+      - alert: YilianLogBlocked
+        expr: increase(yilian_dropped_log_lines_total[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} drops lines of its log"
+          summary_zh: "{{ $labels.instance }} 正在丢弃日志"
+          description: "Nothing reads the program's standard error. The program goes on without its log."
+          description_zh: "程序的标准错误输出无人读取。程序继续运行，但日志会丢失。"
+          remedy: "Restart the log's reader, such as `systemd-journald`, or check the disk that it writes to."
+          remedy_zh: "重启日志采集程序（如 `systemd-journald`），或检查它写入的磁盘。"
 
       - alert: YilianMemoryHigh
         expr: process_resident_memory_bytes / yilian_memory_limit_bytes > 0.8

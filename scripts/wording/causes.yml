@@ -93,6 +93,9 @@ connector.unknown_path:
 desk.cannot_open:
   - "the content cannot be decrypted: check that the desk has its member's former keys, or ask the record's owner"
   - 内容无法解密：请确认工作台存有本成员的旧密钥，或联系记录所有者
+desk.log_blocked:
+  - "nothing reads the desk's log, so nothing was done: its operator must restart the log's reader"
+  - 工作台的日志无人读取，本次请求未执行：请运维人员重启日志采集程序
 desk.no_database:
   - "the desk cannot reach its database: check PostgreSQL, and repeat the request"
   - 工作台连不上数据库：请检查 PostgreSQL 后重试

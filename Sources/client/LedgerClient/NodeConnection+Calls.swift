@@ -174,9 +174,9 @@ extension NodeConnection {
   package func readiness(within timeout: Duration) async throws(ClientFault)
     -> (isReady: Bool, text: String)
   {
-    let deadline = NIODeadline.now() + TimeAmount(timeout)
-    let response = try await open(request("/readyz", post: nil), deadline: deadline)
-    let text = String(decoding: try await read(response, deadline: deadline), as: UTF8.self)
+    let transfer = Transfer(timeout: timeout)
+    let response = try await open(request("/readyz", post: nil), deadline: transfer.due)
+    let text = String(decoding: try await read(response, transfer), as: UTF8.self)
     return (response.status.code == 200, text)
   }
 

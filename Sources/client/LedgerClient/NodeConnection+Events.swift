@@ -8,12 +8,12 @@ extension NodeConnection {
   /// An item of no kind stands for records up to its position that the asker may not see. The feed
   /// ends when the node shuts down; go on with the position after the last item.
   public func events(from position: UInt64 = 0) async throws(ClientFault) -> EventFeed {
-    let deadline = NIODeadline.now() + TimeAmount(timeout)
+    let transfer = Transfer(timeout: timeout)
     let response = try await ask(
-      "/v1/events?from=\(position)", isPublic: false, deadline: deadline
+      "/v1/events?from=\(position)", isPublic: false, transfer: transfer
     ) { (response) async throws(ClientFault) in
       guard response.status.code == 200 else {
-        throw refusal(response, try await read(response, deadline: deadline))
+        throw refusal(response, try await read(response, transfer))
       }
       return response
     }

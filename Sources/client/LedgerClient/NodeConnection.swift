@@ -49,7 +49,7 @@ public struct NodeConnection: Sendable {
   ///     A node that presents one of them as its own need not be named by it; any other must be.
   ///   - protectedHosts: Hosts that may be asked over `http://`, because a proxy or a private line
   ///     protects them. Loopback and those of the variable `YILIAN_PROTECTED_HOSTS` always may.
-  ///   - timeout: Bounds each call from its start to the last byte of its answer.
+  ///   - timeout: Bounds each call, from its start or from the newest progress of a large one.
   ///   - connections: How many may be open at once; further calls wait their turn.
   /// - Throws: `ClientFault.unreachable` if the address or the file cannot be used, and
   ///   `ClientFault.refused` if records would travel in the clear.
@@ -162,12 +162,12 @@ public struct NodeConnection: Sendable {
       let member = isPublic ? nil : try asker?.asker.identity()?.member
       return try await responder(path, body, member, knownEpoch)
     }
-    let deadline = NIODeadline.now() + TimeAmount(timeout)
+    let transfer = Transfer(timeout: timeout)
     let turn = asker?.asker.turn
     do {
-      return try await ask(path, post: body, isPublic: isPublic, deadline: deadline) {
+      return try await ask(path, post: body, isPublic: isPublic, transfer: transfer) {
         (response) async throws(ClientFault) in
-        let bytes = try await read(response, deadline: deadline)
+        let bytes = try await read(response, transfer)
         let isProblem = response.headers.first(name: "content-type") == Self.problemType
         if !isProblem, accepting.contains(response.status.code) { return bytes }
         throw refusal(response, bytes)
@@ -183,13 +183,11 @@ public struct NodeConnection: Sendable {
   /// Sends a request, signed unless everybody may ask it.
   /// - Parameter take: Reads the answer, or throws the node's refusal.
   func ask<Value: Sendable>(
-    _ path: String, post body: [UInt8]? = nil, isPublic: Bool, deadline: NIODeadline,
+    _ path: String, post body: [UInt8]? = nil, isPublic: Bool, transfer: Transfer,
     _ take: @escaping @Sendable (HTTPClientResponse) async throws(ClientFault) -> Value
   ) async throws(ClientFault) -> Value {
     func send(_ authorization: String?) async throws(ClientFault) -> Value {
-      var request = request(path, post: body.map { .bytes(ByteBuffer(bytes: $0)) })
-      if let authorization { request.headers.add(name: "authorization", value: authorization) }
-      return try await unlessLeft { [request] in try await take(open(request, deadline: deadline)) }
+      try await unlessLeft { try await take(open(path, post: body, authorization, transfer)) }
     }
     guard !isPublic, let (asker, genesis) = asker, let identity = try asker.identity() else {
       return try await send(nil)
@@ -200,6 +198,26 @@ public struct NodeConnection: Sendable {
       try await send(
         Asker.header(target, body: body, genesis, by: identity.member, key, atMs: timeMs))
     }
+  }
+
+  private func open(
+    _ path: String, post body: [UInt8]?, _ authorization: String?, _ transfer: Transfer
+  ) async throws -> HTTPClientResponse {
+    let isLarge = body?.count ?? 0 > Transfer.sliceBytes
+    var request = request(
+      path,
+      post: body.map { body in
+        isLarge
+          ? .stream(transfer.slices(of: body), length: .known(Int64(body.count)))
+          : .bytes(ByteBuffer(bytes: body))
+      })
+    if let authorization { request.headers.add(name: "authorization", value: authorization) }
+    guard isLarge else { return try await open(request, deadline: transfer.due) }
+    let response = try await transfer.run { [request] in
+      try await open(request, deadline: .distantFuture)
+    }
+    guard let response else { throw ClientFault.timedOut(url: url) }
+    return response
   }
 
   func request(_ path: String, post body: HTTPClientRequest.Body?) -> HTTPClientRequest {
@@ -226,7 +244,7 @@ public struct NodeConnection: Sendable {
 
   /// Reads a body to its end.
   func read(
-    _ response: HTTPClientResponse, deadline: NIODeadline
+    _ response: HTTPClientResponse, _ transfer: Transfer
   ) async throws(ClientFault) -> [UInt8] {
     var bytes: [UInt8] = []
     do {
@@ -235,7 +253,8 @@ public struct NodeConnection: Sendable {
           throw ClientFault.protocolViolation(
             reason: "the answer has more than \(Limits.bundleBytes) bytes")
         }
-        guard NIODeadline.now() < deadline else { throw ClientFault.timedOut(url: url) }
+        transfer.credit(chunk.readableBytes)
+        guard NIODeadline.now() < transfer.due else { throw ClientFault.timedOut(url: url) }
         bytes.append(contentsOf: chunk.readableBytesView)
       }
     } catch {

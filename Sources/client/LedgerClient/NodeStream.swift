@@ -30,12 +30,12 @@ public final class NodeStream: Sendable {
   public init(to connection: NodeConnection) async throws(ClientFault) {
     let (bytes, sending) = AsyncStream<ByteBuffer>.makeStream()
     (self.connection, self.sending) = (connection, sending)
-    let deadline = NIODeadline.now() + TimeAmount(connection.timeout)
+    let transfer = Transfer(timeout: connection.timeout)
     let response = try await connection.open(
       connection.request("/v1/submissions/stream", post: .stream(bytes, length: .unknown)),
-      deadline: deadline)
+      deadline: transfer.due)
     guard response.status.code == 200 else {
-      throw connection.refusal(response, try await connection.read(response, deadline: deadline))
+      throw connection.refusal(response, try await connection.read(response, transfer))
     }
     Task { await run(response.body) }
   }

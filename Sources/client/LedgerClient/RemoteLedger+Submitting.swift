@@ -105,7 +105,7 @@ extension RemoteLedger {
     var (transaction, refused): (Transaction, [PublicKey]) = (transaction, [])
     while true {
       do throws(LedgerClientFault) {
-        return try await submit(transaction.encoded())
+        return try await submitInTurn(transaction)
       } catch {
         guard case .node(let fault) = error, fault.refusesKey,
           let identity = signer ?? connection.identity, identity.member == transaction.member
@@ -129,14 +129,14 @@ extension RemoteLedger {
   }
 
   /// Submits until a node has it executed: to each in turn, and then again after a pause.
-  private func submit(
-    _ bytes: [UInt8]
+  private func submitInTurn(
+    _ transaction: Transaction
   ) async throws(LedgerClientFault) -> WireSubmitResponse {
     var asked = 0
     while true {
       let node = connection
       do throws(ClientFault) {
-        return try await node.submit(bytes)
+        return try await node.submitOnce(transaction)
       } catch {
         asked += 1
         guard asked < max(Self.attempts, nodes.count + 1), error.isTransient, !Task.isCancelled

@@ -4,6 +4,7 @@ internal import NIOCore
 extension LinkHandler {
   /// Most bytes sealed before other connections get their turn.
   private static let burstBytesMax = 1 << 20
+  private static let frameBytesMin: Int = 8 << 10
 
   /// Seals and writes what waits, as long as the network takes it.
   func drain(_ context: ChannelHandlerContext) {
@@ -11,11 +12,15 @@ extension LinkHandler {
     isDraining = true
     var burstBytes = 0
     while context.channel.isWritable, burstBytes < Self.burstBytesMax,
-      let frame = traffic.link.outbox.nextFrame()
+      let frame = traffic.link.outbox.nextFrame(byteCountMax: frameBytes)
     {
       burstBytes += frame.plaintext.count
       write(context, frame.plaintext, of: traffic)
       if frame.endsMessage { traffic.link.record.count { $0.messagesOut += 1 } }
+      if !context.channel.isWritable { flushAndFitFrames(context) }
+      if let ticket = frame.ticket, case .up = phase {
+        table.deliver(.left(traffic.link.peer, ticket: ticket))
+      }
     }
     context.flush()
     isDraining = false
@@ -23,6 +28,13 @@ extension LinkHandler {
     if context.channel.isWritable, traffic.link.outbox.isAwake {
       context.channel.signal(.drain)
     }
+  }
+
+  /// Frames grow as long as the system takes all at once.
+  private func flushAndFitFrames(_ context: ChannelHandlerContext) {
+    context.flush()
+    frameBytes =
+      context.channel.isWritable ? min(2 * frameBytes, LinkFrame.byteCountMax) : Self.frameBytesMin
   }
 
   func write(

@@ -29,6 +29,8 @@ final class LinkHandler: ChannelInboundHandler {
   var timer: Scheduled<Void>?
   var isReadingPaused = false
   var isDraining = false
+  /// The size of the next frame: small while the network is slow, so that a vote waits little.
+  var frameBytes: Int = LinkFrame.byteCountMax
   /// Whether anything was written since the last look at the link.
   var hasWritten = false
   /// Looks in a row that found nothing heard: not a time, because a process that was held up must
@@ -83,7 +85,9 @@ final class LinkHandler: ChannelInboundHandler {
   func channelReadComplete(context: ChannelHandlerContext) {
     switch phase {
     case .ended: return
-    case .up(let traffic): pauseReading(context, traffic)
+    case .up(let traffic):
+      if let event = traffic.arrival(now: .now()) { table.deliver(event) }
+      pauseReading(context, traffic)
     case .opening, .greeting, .handshaking, .awaiting: break
     }
     if !isReadingPaused { context.read() }
@@ -103,6 +107,8 @@ final class LinkHandler: ChannelInboundHandler {
   func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
     switch event as? LinkSignal {
     case .drain: drain(context)
+    case .leftOut(let ticket):
+      if case .up(let traffic) = phase { table.deliver(.left(traffic.link.peer, ticket: ticket)) }
     case .resume: resume(context)
     case .warn:
       guard case .up(let traffic) = phase else { return }
@@ -132,7 +138,8 @@ final class LinkHandler: ChannelInboundHandler {
     _ role: NoiseHandshake.Role
   ) throws(LinkRefusal) -> LinkHandshake {
     try LinkHandshake(
-      role, credentials: table.credentials, expected: dialled?.key, isAllowed: table.isAllowed)
+      role, credentials: table.credentials, expected: dialled?.key, isAllowed: table.isAllowed,
+      mayProveItself: table.mayProveItself)
   }
 
   /// Deals with the next thing that came in full.

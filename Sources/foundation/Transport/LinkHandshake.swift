@@ -26,17 +26,20 @@ struct LinkHandshake {
   private let role: NoiseHandshake.Role
   private let expected: PeerKey?
   private let isAllowed: @Sendable (PeerKey) -> Bool
+  private let mayProveItself: @Sendable (PeerKey) -> Bool
   private var noise: NoiseHandshake
 
   /// - Parameter expected: The only key that may answer, if there is one.
   init(
     _ role: NoiseHandshake.Role, credentials: LinkCredentials, expected: PeerKey?,
-    isAllowed: @escaping @Sendable (PeerKey) -> Bool
+    isAllowed: @escaping @Sendable (PeerKey) -> Bool,
+    mayProveItself: @escaping @Sendable (PeerKey) -> Bool = { _ in false }
   ) throws(LinkRefusal) {
     self.credentials = credentials
     self.role = role
     self.expected = expected
     self.isAllowed = isAllowed
+    self.mayProveItself = mayProveItself
     do { noise = try credentials.handshake(role) } catch { throw LinkRefusal(error) }
   }
 
@@ -68,6 +71,8 @@ struct LinkHandshake {
   ) throws(LinkRefusal) -> PeerKey {
     let peer = try credentials.verify(proof, from: role, holding: staticKey)
     guard peer != credentials.key else { throw .ownKey }
+    // The key that the address names may have been replaced since.
+    if role == .responder, !isAllowed(peer), mayProveItself(peer) { return peer }
     guard expected == nil || peer == expected else { throw .otherKey }
     guard isAllowed(peer) else { throw .notAllowed }
     return peer

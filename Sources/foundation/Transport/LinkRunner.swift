@@ -1,3 +1,4 @@
+internal import Glibc
 internal import Listening
 internal import Logging
 internal import NIOCore
@@ -7,7 +8,10 @@ internal import NIOPosix
 struct LinkRunner {
   /// Bytes written and not yet taken by the network at which sealing pauses and goes on: what an
   /// urgent message waits behind.
-  private static let unsentBytes = 64 << 10...256 << 10
+  private static let unsentBytes = 4 << 10...8 << 10
+  /// The same in the system's buffer, which would otherwise take seconds of a slow line.
+  private static let systemUnsentBytes: Int = 16 << 10
+  private static let systemUnsent: NIOBSDSocket.Option = .init(rawValue: TCP_NOTSENT_LOWAT)
   /// Connections that the system accepts before this process does.
   private static let backlog: Int32 = 128
 
@@ -35,6 +39,7 @@ struct LinkRunner {
         }
       }
       .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
+      .childChannelOption(.tcpOption(Self.systemUnsent), value: Self.systemUnsentBytes)
       .childChannelOption(.autoRead, value: false)
       .childChannelOption(.writeBufferWaterMark, value: Self.waterMark)
       .childChannelInitializer { [table] in Self.prepare($0, table, dialled: nil) }
@@ -66,6 +71,7 @@ struct LinkRunner {
       let channel = try await ClientBootstrap(group: group)
         .connectTimeout(TimeAmount(table.configuration.limits.handshakeTimeout))
         .channelOption(.tcpOption(.tcp_nodelay), value: 1)
+        .channelOption(.tcpOption(Self.systemUnsent), value: Self.systemUnsentBytes)
         .channelOption(.autoRead, value: false)
         .channelOption(.writeBufferWaterMark, value: Self.waterMark)
         .channelInitializer { [table] in Self.prepare($0, table, dialled: address) }

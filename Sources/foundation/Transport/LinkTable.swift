@@ -1,3 +1,4 @@
+internal import Cryptography
 internal import Logging
 internal import NIOCore
 internal import Synchronization
@@ -36,6 +37,7 @@ final class LinkTable: Sendable {
   let configuration: LinkConfiguration
   let credentials: LinkCredentials
   let isAllowed: @Sendable (PeerKey) -> Bool
+  let mayProveItself: @Sendable (PeerKey) -> Bool
   let deliver: @Sendable (LinkEvent) -> Void
   let logger: Logger
   /// Has an element whenever an address may have become due.
@@ -46,11 +48,13 @@ final class LinkTable: Sendable {
   init(
     _ configuration: LinkConfiguration, credentials: LinkCredentials,
     isAllowed: @escaping @Sendable (PeerKey) -> Bool,
+    mayProveItself: @escaping @Sendable (PeerKey) -> Bool = { _ in false },
     deliver: @escaping @Sendable (LinkEvent) -> Void, logger: Logger
   ) {
     self.configuration = configuration
     self.credentials = credentials
     self.isAllowed = isAllowed
+    self.mayProveItself = mayProveItself
     self.deliver = deliver
     self.logger = logger
     (changes, change) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -67,21 +71,22 @@ final class LinkTable: Sendable {
 
   func send(_ messages: [PeerLinks.Outgoing]) {
     var signals: [(channel: any Channel, signal: LinkSignal)] = []
-    for (kind, payload, peers) in messages {
+    for message in messages {
+      let kind = message.kind
+      let payload = message.payload
       let rule = configuration.rule(kind)
       guard payload.count <= rule.byteCountMax else {
         logger.error("a message of kind \(kind) with \(payload.count) bytes is over its limit")
         continue
       }
-      for peer in peers {
+      for peer in message.peers {
         let link = state.withLock { state in
           let link = state.links[peer]
           if link == nil { state.unlinked += 1 }
           return link
         }
-        if let link, let signal = link.outbox.append(kind: kind, payload, rule.urgency) {
-          signals.append((link.channel, signal))
-        }
+        let signal = link?.outbox.append(kind: kind, payload, rule, ticket: message.ticket)
+        if let link, let signal { signals.append((link.channel, signal)) }
       }
     }
     // All links share one event loop, which is woken once everything is queued.
@@ -100,7 +105,7 @@ final class LinkTable: Sendable {
       state.book.forgetWaits()
       return Array(state.links.values)
     }
-    for link in links where !isAllowed(link.peer) {
+    for link in links where !mayStand(link) {
       link.channel.signal(.close(.refused(.notAllowed)))
     }
     let known = state.withLock { Array($0.records.keys) }
@@ -109,6 +114,11 @@ final class LinkTable: Sendable {
       for peer in removed where state.links[peer] == nil { state.records[peer] = nil }
     }
     wakeRunner()
+  }
+
+  private func mayStand(_ link: Link) -> Bool {
+    let isDialled = link.isPreferred == (credentials.key < link.peer)
+    return isAllowed(link.peer) || isDialled && mayProveItself(link.peer)
   }
 
   func setPeers(_ peers: [PeerAddress]) {
@@ -282,7 +292,7 @@ final class LinkTable: Sendable {
       }
     }
     // `recheck` may have gone by between the handshake's question and the link's entry.
-    if case .granted = claim, !isAllowed(link.peer) {
+    if case .granted = claim, !mayStand(link) {
       link.channel.signal(.close(.refused(.notAllowed)))
     }
     return claim

@@ -10,6 +10,7 @@ final class LinkTraffic {
   let account: ReadAccount
   private var session: NoiseSession
   private var assembler: MessageAssembler
+  private var arrivals: ArrivalReports = ArrivalReports()
   /// Called when the peer says that another process uses the key of this one.
   private let warned: () -> Void
 
@@ -42,8 +43,17 @@ final class LinkTraffic {
       return nil
     }
     link.record.count { $0.messagesIn += 1 }
+    if assembler.unfinished == nil { arrivals = ArrivalReports() }
     let credit = account.take(whole.payload.count + SendQueue.messageOverhead)
     return LinkMessage(kind: whole.kind, payload: whole.payload, credit: credit)
+  }
+
+  /// The progress of a bulk message, if it is time to tell of it.
+  func arrival(now: NIODeadline) -> LinkEvent? {
+    guard let (kind, receivedBytes) = assembler.unfinished,
+      let byteCount = arrivals.report(receivedBytes, now: now)
+    else { return nil }
+    return .arriving(link.peer, kind: kind, byteCount: byteCount)
   }
 
   /// Seals the next frame.

@@ -29,6 +29,9 @@ struct MessageAssembler {
 
   init(rule: @escaping @Sendable (UInt8) -> MessageRule) { self.rule = rule }
 
+  /// The bulk message that has begun to come.
+  var unfinished: (kind: UInt8, receivedBytes: Int)? { bulk.map { ($0.kind, $0.bytes.count) } }
+
   /// Takes the plaintext of the next frame.
   /// - Returns: The message that it completes, if it does.
   /// - Throws: `tooLarge` for a message over its kind's limit, `malformed` for any other frame that

@@ -17,9 +17,14 @@ public struct MessageRule: Hashable, Sendable {
   public let urgency: Urgency
   /// Most bytes of a payload, checked before the first of them is kept.
   public let byteCountMax: Int
+  /// Whether a second copy of a message tells its receiver nothing, so that a queue needs only one.
+  public let skipsCopies: Bool
 
   /// Makes a rule; sizes beyond `byteCountMaxMax` are cut to it.
-  public init(_ urgency: Urgency = .bulk, byteCountMax: Int = byteCountMaxDefault) {
+  public init(
+    _ urgency: Urgency = .bulk, byteCountMax: Int = byteCountMaxDefault, skipsCopies: Bool = false
+  ) {
+    self.skipsCopies = skipsCopies
     self.urgency = urgency
     self.byteCountMax = min(max(0, byteCountMax), Self.byteCountMaxMax)
   }

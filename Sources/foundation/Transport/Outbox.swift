@@ -1,3 +1,4 @@
+internal import Cryptography
 internal import Synchronization
 
 /// The send queue of one link, filled by any thread and emptied by the link's event loop.
@@ -28,20 +29,24 @@ final class Outbox: Sendable {
 
   /// Adds a message, or counts it as dropped.
   /// - Returns: What the link's handler must be told, if anything.
-  func append(kind: UInt8, _ payload: [UInt8], _ urgency: MessageRule.Urgency) -> LinkSignal? {
+  func append(kind: UInt8, _ payload: [UInt8], _ rule: MessageRule, ticket: Digest?) -> LinkSignal?
+  {
     var isDropped = false
     let message: LinkSignal? = state.withLock { state in
       guard !state.isClosed else {
         isDropped = true
         return nil
       }
-      switch state.queue.append(kind: kind, payload, urgency) {
+      let outcome = state.queue.append(
+        kind: kind, payload, rule.urgency, skipsCopies: rule.skipsCopies, ticket: ticket)
+      switch outcome {
+      case .known: return ticket.map(LinkSignal.leftOut)
       case .queued:
         defer { state.isAwake = true }
         return state.isAwake ? nil : .drain
       case .dropped:
         isDropped = true
-        return nil
+        return ticket.map(LinkSignal.leftOut)
       case .overflow:
         isDropped = true
         state.isClosed = true
@@ -53,9 +58,9 @@ final class Outbox: Sendable {
   }
 
   /// The frame to send next. After `nil` the next message calls the event loop again.
-  func nextFrame() -> SendQueue.Frame? {
+  func nextFrame(byteCountMax: Int) -> SendQueue.Frame? {
     state.withLock { state in
-      let frame = state.isClosed ? nil : state.queue.nextFrame()
+      let frame = state.isClosed ? nil : state.queue.nextFrame(byteCountMax: byteCountMax)
       if frame == nil { state.isAwake = false }
       return frame
     }

@@ -19,18 +19,20 @@ public final class PeerLinks: Sendable {
   /// - Parameters:
   ///   - identity: The registered signing key of this process, of the configuration's suite.
   ///   - isAllowed: Whether a key may have a link; asked on any thread, must not block.
+  ///   - mayProveItself: Likewise, whether any other key may have one if this process has dialled it.
   ///   - deliver: Gets the events, one at a time on the event loop; must not block.
   /// - Throws: `wrongKey` for a key of another suite or use, `libraryFailure`.
   public init(
     _ configuration: LinkConfiguration, identity: PrivateKey,
     isAllowed: @escaping @Sendable (PeerKey) -> Bool,
+    mayProveItself: @escaping @Sendable (PeerKey) -> Bool = { _ in false },
     deliver: @escaping @Sendable (LinkEvent) -> Void, logger: Logger
   ) throws(CryptographyFault) {
     let credentials = try LinkCredentials(
       suite: configuration.suite, chain: configuration.chain, identity: identity)
     table = LinkTable(
-      configuration, credentials: credentials, isAllowed: isAllowed, deliver: deliver,
-      logger: logger)
+      configuration, credentials: credentials, isAllowed: isAllowed, mayProveItself: mayProveItself,
+      deliver: deliver, logger: logger)
   }
 
   /// Listens, dials and keeps the links until the task is cancelled; then closes everything.
@@ -49,11 +51,24 @@ public final class PeerLinks: Sendable {
   /// Without a link it is dropped and counted; so is bulk when the peer's queue is full. Too much
   /// urgent matter closes the link. A payload over its kind's limit is dropped and logged.
   public func send(kind: UInt8, _ payload: [UInt8], to peer: PeerKey) {
-    send([(kind, payload, [peer])])
+    send([Outgoing(kind: kind, payload, to: [peer])])
   }
 
   /// One message for several peers, which share its bytes.
-  public typealias Outgoing = (kind: UInt8, payload: [UInt8], peers: [PeerKey])
+  public struct Outgoing: Sendable {
+    let kind: UInt8
+    let payload: [UInt8]
+    let peers: [PeerKey]
+    let ticket: Digest?
+
+    /// - Parameter ticket: With one, each peer's link reports `left` or `down`.
+    public init(kind: UInt8, _ payload: [UInt8], to peers: [PeerKey], ticket: Digest? = nil) {
+      self.kind = kind
+      self.payload = payload
+      self.peers = peers
+      self.ticket = ticket
+    }
+  }
 
   /// Sends messages as `send(kind:_:to:)` does, with one write to each peer.
   public func send(_ messages: [Outgoing]) { table.send(messages) }

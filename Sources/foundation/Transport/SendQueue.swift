@@ -1,3 +1,4 @@
+package import Cryptography
 internal import NIOCore
 
 /// What waits to be sent to one peer: two classes, each in order, the urgent one first.
@@ -8,6 +9,8 @@ package struct SendQueue {
   /// What became of a message.
   package enum Outcome {
     case queued
+    /// The same message waits already.
+    case known
     /// The bulk queue is full.
     case dropped
     /// The urgent queue is full: the peer does not read.
@@ -19,11 +22,14 @@ package struct SendQueue {
     package let plaintext: [UInt8]
     /// Whether a message ends with it.
     package let endsMessage: Bool
+    /// That of the message that ends with it, if it has one.
+    package var ticket: Digest?
   }
 
   private struct Message {
     let kind: UInt8
     let payload: [UInt8]
+    let ticket: Digest?
     var isBegun = false
     var sent = 0
 
@@ -60,12 +66,15 @@ package struct SendQueue {
       }
       messages.removeFirst()
       byteCount -= message.cost
-      return Frame(plaintext: plaintext, endsMessage: true)
+      return Frame(plaintext: plaintext, endsMessage: true, ticket: message.ticket)
     }
   }
 
   /// Bytes that a message takes besides its payload, about.
   static let messageOverhead = 64
+
+  /// A shorter message is sent again sooner than it is searched for.
+  private static let searchedBytesMin: Int = 4 << 10
 
   private let urgentBytesMax: Int
   private let bulkBytesMax: Int
@@ -83,10 +92,17 @@ package struct SendQueue {
   var messageCount: Int { urgent.messages.count + bulk.messages.count }
 
   /// Adds a message, unless its class is full. One message of any size fits an empty class.
+  /// - Parameter skipsCopies: Whether to leave it out if the same bulk message waits.
   package mutating func append(
-    kind: UInt8, _ payload: [UInt8], _ urgency: MessageRule.Urgency
+    kind: UInt8, _ payload: [UInt8], _ urgency: MessageRule.Urgency, skipsCopies: Bool = false,
+    ticket: Digest? = nil
   ) -> Outcome {
-    let message = Message(kind: kind, payload: payload)
+    if skipsCopies, payload.count >= Self.searchedBytesMin,
+      bulk.messages.contains(where: { $0.kind == kind && $0.payload == payload })
+    {
+      return .known
+    }
+    let message = Message(kind: kind, payload: payload, ticket: ticket)
     switch urgency {
     case .urgent:
       guard Self.fits(message, urgent, urgentBytesMax) else { return .overflow }

@@ -2,6 +2,7 @@ internal import Cryptography
 internal import LedgerModel
 internal import Merkle
 public import Storage
+internal import Synchronization
 
 // L12: the content of old blocks and their log records can lie in an archive. Headers, certificates
 // and the state stay: they prove everything, and a node needs them.
@@ -82,16 +83,30 @@ extension Ledger {
   public func archive(
     keeping blocks: UInt64, most bytes: Int
   ) throws(LedgerFault) -> (blocks: Int, bytes: Int) {
+    try joining.withLock { (_) throws(LedgerFault) in try moveOldest(keeping: blocks, most: bytes) }
+  }
+
+  private func moveOldest(
+    keeping blocks: UInt64, most bytes: Int
+  ) throws(LedgerFault) -> (blocks: Int, bytes: Int) {
     var moved = (blocks: 0, bytes: 0)
     guard let store = store as? ArchivingStore else { return moved }
     // The newest records make up the open page of the log, which every start reads.
     let open = MerkleLog.firstOpenLeaf(size: executed.logSize)
     let part = try archivedPart() ?? ArchivedPart(height: 0, logSize: 0)
     var (height, start) = (max(part.height, heldFrom - 1), max(part.logSize, recordsHeldFrom))
+    // While the history behind a snapshot is fetched, the archive follows that (L16).
+    var last = UInt64.max
+    let fetched = try fetchedHeight()
+    if fetched > 0, part.height <= fetched {
+      height = part.height
+      start = part.logSize
+      last = fetched
+    }
     // One move for all blocks of a step: small ones then share a sync, or an object of a bucket.
     var entries: [(table: Table, key: [UInt8])] = []
     while moved.bytes < bytes, moved.blocks < Self.blocksMovedAtOnce,
-      height + blocks < executed.height
+      height + blocks < executed.height, height < last
     {
       let size = try stateRecord(at: height + 1).executed.logSize
       guard size <= open, let content = try content(of: height + 1, logFrom: start, to: size)

@@ -107,6 +107,15 @@ extension Ledger {
     try write(batch, sync: true)
   }
 
+  /// What the node last noted of its machine's clock.
+  public func keptClock() throws(LedgerFault) -> [UInt8]? { try get(Tables.meta, Meta.clock) }
+
+  public func keep(clock: [UInt8]) throws(LedgerFault) {
+    var batch = WriteBatch()
+    batch.put(Tables.meta, Meta.clock, clock)
+    try write(batch, sync: false)
+  }
+
   /// Forgets journal records below a number: those of views that are final and executed. The
   /// newest stays, so that numbers never begin anew.
   public func pruneJournal(below number: UInt64) throws(LedgerFault) {

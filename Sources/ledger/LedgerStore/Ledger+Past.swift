@@ -7,6 +7,8 @@ extension Ledger {
   /// The state after the block at `height`, 0 for genesis.
   /// - Throws: `LedgerFault.notAvailable` if that block is not executed yet.
   public func state(asOf height: UInt64) throws(LedgerFault) -> PastState {
+    // The base tables may have a part of the history behind a snapshot.
+    if height > 0, height < now().beginning?.height ?? 0 { throw notHeld("state \(height)") }
     guard height <= executed.height,
       let bytes = try get(Tables.states, height.bigEndianBytes)
     else { throw .notAvailable(what: "state of height \(height)") }

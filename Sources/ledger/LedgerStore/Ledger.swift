@@ -27,7 +27,7 @@ public final class Ledger: Sendable {
   let publicValues = Mutex<[Digest: (address: ValueAddress, value: LeafValue)]>([:])
 
   /// The height of the snapshot that is taken over, if that began in this life of the process; held
-  /// while a part is written.
+  /// while a part of it or of the history behind it is written.
   let joining = Mutex<UInt64?>(nil)
 
   /// What changes from block to block.
@@ -127,6 +127,9 @@ public final class Ledger: Sendable {
   /// Goes on from another state than the one before.
   func begin(from state: Current) { current.withLock { $0 = state } }
 
+  /// The history behind the snapshot is here now.
+  func endBeginning() { current.withLock { $0.beginning = nil } }
+
   /// Keeps the index of these states, however old they become, and no longer of those before.
   public func lend(_ heights: Set<UInt64>) { index.kept.withLock { $0.lend(heights) } }
 
@@ -187,7 +190,11 @@ public final class Ledger: Sendable {
       }
       return (version, next.state.executed)
     }
-    current.withLock { $0 = next }
+    current.withLock { current in
+      // Another thread may have completed the history meanwhile.
+      next.beginning = current.beginning
+      current = next
+    }
     if let block, block.finalization != nil { index.advance(proven: block.header.executed.height) }
     return next.state.executed
   }
@@ -220,6 +227,8 @@ enum Meta {
   static let archived = Array("archived".utf8)
   static let base = Array("base".utf8)
   static let beginning = Array("beginning".utf8)
+  static let fetched: [UInt8] = Array("fetched".utf8)
+  static let clock: [UInt8] = Array("clock".utf8)
   static let snapshot = Array("snapshot".utf8)
   static let numbered = Array("numbered".utf8)
   static let search = Array("search".utf8)

@@ -21,7 +21,8 @@ public enum Tables {
   /// Where contents and receipts are: see `Finder`.
   static let finder = Table("finder", values: .empty)
 
-  // No block adds to the next five: they have what format 1, a snapshot or a first state left.
+  // No block adds to the next five: they have what format 1, a snapshot with the history behind it,
+  // or a first state left.
 
   /// Digest 32 → content.
   static let attachments = Table("attachments", values: .sealed)

@@ -108,12 +108,7 @@ private struct Replay {
     do throws(CatchUpFault) { final = try check.checkNext(bytes) } catch {
       throw damage(reason: "block \(height) is not the chain's: \(error)")
     }
-    let header = final.block.header
-    let result = try executor.execute(
-      final.transactions, height: height, timeMs: header.timeMs, logSize: ledger.executed.logSize,
-      endingEpoch: header.endsEpoch
-        ? EpochEnd(epoch: header.epoch, executedHeight: header.executed.height) : nil,
-      state: ledger)
+    let result = try executor.result(of: final, logSize: ledger.executed.logSize, on: ledger)
     try ledger.prepare(nil, batches: final.batches, journal: [], sync: false)
     // It refuses a header that commits to another state than was computed here (L7).
     try ledger.commit(result, of: final.block, sync: false)

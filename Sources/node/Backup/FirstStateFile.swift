@@ -5,7 +5,7 @@ internal import NetworkLayout
 package import Storage
 
 /// The file with a successor's first state: each entry behind its length in four bytes.
-package struct FirstStateFile {
+package struct FirstStateFile: Sendable {
   private static let bufferBytes: Int = 1 << 20
 
   package let url: URL

@@ -5,8 +5,8 @@ internal import NodeCore
 internal import Synchronization
 internal import Transport
 
-/// The keys that the chain registers for nodes, validators and observers, and those that the
-/// operator names: only these get a link.
+/// The keys that the chain registers for nodes, validators and observers, those that the operator
+/// names, and those that links between epochs have proven: only these get a link.
 final class AllowedPeers: Sendable {
   private struct Keys {
     var registered: [String: PeerKey]
@@ -18,7 +18,20 @@ final class AllowedPeers: Sendable {
     var former: Set<PeerKey>
     /// Whom to dial, as the operator says.
     var configured: [PeerAddress]
+    /// What peers have proven of epochs that this node's ledger has yet to reach.
+    var introductions: [PeerKey: Introduction] = [:]
+    /// The unknown keys that have failed to prove themselves lately.
+    var refusals: [PeerKey: (reason: String, sinceMs: UInt64)] = [:]
+
+    func isWithdrawnLater(_ peer: PeerKey) -> Bool {
+      introductions.values.contains { $0.withdrawn.contains(PeerID(key: peer.bytes)) }
+    }
   }
+
+  /// A ledger whose newest block is younger knows the validators' keys itself.
+  private static let currentMs: UInt64 = 30_000
+  /// How long a key that has failed to prove itself is not linked again.
+  private static let restMs: UInt64 = 10_000
 
   private let ledger: Ledger
   private let keys: Mutex<Keys>
@@ -36,7 +49,45 @@ final class AllowedPeers: Sendable {
   }
 
   func contains(_ peer: PeerKey) -> Bool {
-    keys.withLock { $0.named.contains(peer) || $0.registered.values.contains(peer) }
+    isServed(peer) || keys.withLock { $0.introductions[peer] != nil && !$0.isWithdrawnLater(peer) }
+  }
+
+  /// Whether this node's own ledger or its operator vouches for a key.
+  func isServed(_ peer: PeerKey) -> Bool {
+    keys.withLock { keys in
+      (keys.named.contains(peer) || keys.registered.values.contains(peer))
+        && !keys.isWithdrawnLater(peer)
+    }
+  }
+
+  /// Whether an unknown key at a dialled address may show its links between epochs (N15).
+  func mayProveItself(_ peer: PeerKey, at now: Moment) -> Bool {
+    guard now.wallMs >= (ledger.tip?.header.timeMs ?? 0) + Self.currentMs else { return false }
+    return keys.withLock { keys in
+      let isResting = keys.refusals[peer].map { now.steadyMs < $0.sinceMs + Self.restMs } ?? false
+      return !isResting && !keys.former.contains(peer) && !keys.isWithdrawnLater(peer)
+    }
+  }
+
+  func admit(_ peer: PeerKey, _ introduction: Introduction) {
+    keys.withLock { keys in
+      keys.refusals[peer] = nil
+      guard !keys.former.contains(peer), introduction.epoch > ledger.epoch.number else { return }
+      keys.introductions[peer] = introduction
+    }
+  }
+
+  func refuse(_ peer: PeerKey, because reason: String, at now: Moment) {
+    keys.withLock { keys in
+      keys.refusals = keys.refusals.filter { now.steadyMs < $0.value.sinceMs + 2 * Self.restMs }
+      keys.refusals[peer] = (reason, now.steadyMs)
+    }
+  }
+
+  /// Why the newest peer with an unknown key was not let in; `nil` if none was refused lately.
+  func refusal(at now: Moment) -> String? {
+    let newest = keys.withLock { $0.refusals.values.max { $0.sinceMs < $1.sinceMs } }
+    return newest.flatMap { now.steadyMs < $0.sinceMs + 2 * Self.restMs ? $0.reason : nil }
   }
 
   /// Whether the chain registers a key for a node of this name.
@@ -87,6 +138,7 @@ final class AllowedPeers: Sendable {
       keys.former.formUnion(keys.registered.values)
       keys.registered = newest
       keys.named.subtract(newest.values)
+      keys.introductions = keys.introductions.filter { $0.value.epoch > ledger.epoch.number }
     }
   }
 

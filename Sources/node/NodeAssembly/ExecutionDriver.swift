@@ -115,14 +115,9 @@ final class ExecutionDriver: Sendable {
   }
 
   private func result(of work: FinalBlock) throws(StateFault) -> BlockResult {
-    let header = work.block.header
     let bytes = work.batches.reduce(0) { $0 + $1.byteCount }
     return try stages.execute.time(bytes: bytes) { () throws(StateFault) in
-      try executor.execute(
-        work.transactions, height: header.height, timeMs: header.timeMs, logSize: pending.logSize,
-        endingEpoch: header.endsEpoch
-          ? EpochEnd(epoch: header.epoch, executedHeight: header.executed.height) : nil,
-        state: pending)
+      try executor.result(of: work, logSize: pending.logSize, on: pending)
     }
   }
 

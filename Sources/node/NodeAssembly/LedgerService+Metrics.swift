@@ -64,6 +64,9 @@ extension LedgerService {
     page.gauge(
       "yilian_heartbeat_seconds", "Time between two blocks of an idle chain.",
       Duration.milliseconds(admission.heartbeatMs))
+    page.gauge(
+      "yilian_chain_ahead_seconds", "By how much the newest block's time is ahead of this clock.",
+      Duration.milliseconds(chainAheadMs))
     page.gauge("yilian_log_records", "Records in the operation log.", status.logSize)
     page.gauge("yilian_epoch", "The current epoch of the validator set.", status.epoch)
     page.gauge("yilian_validators", "Validators of the epoch.", status.validators)
@@ -104,6 +107,9 @@ extension LedgerService {
     page.gauge(
       "yilian_held_from_height", "Oldest block whose content is here; above 1, history is missing.",
       status.heldFrom)
+    page.gauge(
+      "yilian_history_fetched_height", "Newest block of the missing history that is fetched.",
+      watch.overview?.fetchedHeight ?? 0)
     page.gauge("yilian_archived_height", "Newest block in the archive.", status.archivedTo)
     page.counter(
       "yilian_bucket_failures_total", "Failed reads and writes of the archive's bucket.",

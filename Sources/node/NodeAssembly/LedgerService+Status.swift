@@ -15,8 +15,8 @@ extension LedgerService {
   /// What keeps this node from getting a transaction ordered.
   var inTheWay: Obstacle? {
     Obstacle(
-      isRegistered: isRegistered(), overview: watch.overview,
-      cutOffMs: watch.cutOffMs(nowMs: Clock.now().steadyMs), heartbeatMs: admission.heartbeatMs)
+      isRegistered: isRegistered(), watch: watch, nowMs: Clock.now().steadyMs,
+      heartbeatMs: admission.heartbeatMs)
   }
 
   /// Whether clients should be sent here.
@@ -97,7 +97,8 @@ extension LedgerService {
     let newestMs = ledger.tip?.header.timeMs ?? ledger.genesis.timeMs
     return [
       doing(count: count, newestMs: newestMs), sharedKeys, overview?.abstention, overview?.damage,
-      clockFault(overview?.clockBehindMs ?? 0), proposedRules.words(atMs: newestMs),
+      strangersFault, clockFault(overview?.clockBehindMs ?? 0), timeFault,
+      proposedRules.words(atMs: newestMs),
       certificateFault, confinement, missingHistory, mixedVersions,
     ].compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: "; ")
   }
@@ -111,6 +112,31 @@ extension LedgerService {
       : "this node's clock is \(seconds) s fast: check its time service (NTP)"
   }
 
+  /// By how much the newest block's time is ahead of this node's clock.
+  var chainAheadMs: UInt64 {
+    let newestMs = ledger.tip?.header.timeMs ?? 0
+    return newestMs - min(newestMs, clock())
+  }
+
+  /// That the chain's time is not this node's.
+  private var timeFault: String? {
+    if chainAheadMs > NodeCore.Bound.clockSkewMs {
+      return "the chain's time is \(chainAheadMs / 1_000) s ahead of this node's clock: if this "
+        + "clock is right, a validator's was wrong, and the chain's time stands until it is reached"
+    }
+    guard let heldBackMs = watch.overview?.heldBackMs, heldBackMs > 0 else { return nil }
+    return "this node's clock is \(heldBackMs / 1_000) s further than expected: its blocks follow "
+      + "within three minutes, unless the clock is set back"
+  }
+
+  private var strangersFault: String? {
+    guard watch.overview?.isCutOff == true, let reason = allowed.refusal(at: Clock.now()) else {
+      return nil
+    }
+    return "a peer answers with a key that this node does not know, and \(reason): if that is its "
+      + "key of today, name it under 'peers' in node.json"
+  }
+
   private var certificateFault: String? {
     guard let days = certificateDaysLeft else { return nil }
     return days < 0
@@ -121,8 +147,9 @@ extension LedgerService {
   private var missingHistory: String? {
     let height = ledger.heldFrom
     guard height > 1 else { return nil }
-    return "this node lacks the history before block \(height): restore a backup that has it with "
-      + "'yilian node restore', or rebuild the node while a peer has it"
+    let lack = "this node lacks the history before block \(height)"
+    if let doing = watch.overview?.history, !doing.isEmpty { return "\(lack): \(doing)" }
+    return "\(lack): restore a backup that has it with 'yilian node restore', here or at a peer"
   }
 
   private var mixedVersions: String? {
@@ -151,6 +178,11 @@ extension LedgerService {
   private func doing(count: Int, newestMs: UInt64) -> String {
     if let error = failure.error {
       return error.isFullDevice ? "only reads are served: \(error)" : "stopping: \(error)"
+    }
+    let hangMs = watch.hangMs(nowMs: Clock.now().steadyMs)
+    if hangMs > Obstacle.hangMs {
+      return "this node has been stuck in one step for \(hangMs / 1_000) s: check that its disk "
+        + "answers, and see its log"
     }
     if !isRegistered() { return notRegistered }
     let ageSeconds = (max(clock(), newestMs) - newestMs) / 1_000
@@ -207,7 +239,7 @@ extension LedgerService {
     return ledger.tip == nil
       ? "no peer links to this node: epoch \(epoch) does not register it. Propose 'yilian "
         + "governance propose ID --add-observer \(name) KEY', or check its 'peers' in node.json "
-        + "if that is decided already"
+        + "and their firewalls if that is decided already"
       : "no peer links to this node: epoch \(epoch) no longer registers it. Stop it if it was "
         + "removed on purpose, or propose 'yilian governance propose ID --add-observer \(name) "
         + "KEY'"

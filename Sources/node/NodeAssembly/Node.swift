@@ -34,6 +34,8 @@ public final class Node: Service {
   /// Files that clients never get: half of them are the database's, the rest is for its log, links
   /// and threads.
   private static let filesKept = 512
+  /// Of each thread that orders or executes.
+  static let stackBytes: Int = 8 * 1_024 * 1_024
 
   /// Where the client API is reachable once `run` has started it.
   public var apiAddress: String { "\(addresses.api)" }
@@ -133,28 +135,34 @@ public final class Node: Service {
     } catch {
       throw .ledger(error)
     }
+    let inbox = PeerInbox(
+      suite: ledger.suite, mailbox: mailbox, watch: watch,
+      strangers: Strangers(ledger: ledger, allowed: allowed, clock: Clock.now), checkers: checkers)
     do {
       links = try PeerLinks(
         parts.linkConfiguration(dialling: allowed.addresses), identity: parts.key,
         // A node that cannot write takes no part: the others do not wait for it.
         isAllowed: { failure.error == nil && allowed.contains($0) },
-        deliver: PeerInbox(suite: ledger.suite, mailbox: mailbox, watch: watch).take,
-        logger: logger)
+        mayProveItself: { failure.error == nil && allowed.mayProveItself($0, at: Clock.now()) },
+        deliver: inbox.take, logger: logger)
     } catch {
       throw .links("\(error)")
     }
+    inbox.connect(links)
     // The others know better than a node that is behind, and link nobody else.
     let isRegistered = { @Sendable in
       allowed.contains(PeerKey(parts.id.key))
         || watch.overview?.peers.contains(where: \.isLinked) ?? false
     }
-    let settings = NodeCore.Settings(
+    var settings = NodeCore.Settings(
       networkDelayMs: parts.configuration.networkDelayMs,
       batchBytes: 2 * parts.configuration.poolBytes,
       // One more than can run: a core does not wait for the ordering thread then.
       checksAtOnce: ProcessInfo.processInfo.activeProcessorCount + 1,
       dialledPeers: allowed.dialled)
-    ordering = { [execution, links] in
+    settings.boot = Clock.boot
+    let history = parts.historyReplay()
+    ordering = { [execution, links, settings] in
       let core: NodeCore
       do throws(NodeCoreFault) {
         core = try NodeCore(
@@ -172,11 +180,12 @@ public final class Node: Service {
         core: core, ledger: ledger,
         batchCheck: BatchCheck(ledger, key: admission.signingKey),
         execution: execution, links: links, checkers: checkers, workers: workers,
-        submissions: submissions,
+        history: history, submissions: submissions,
         watch: watch, stages: stages, logger: logger, mailbox: mailbox, clock: Clock.now,
         epochBegan: { epoch in
           do {
             try allowed.refresh()
+            inbox.epochBegan()
             links.setPeers(allowed.addresses)
             let isBehind = watch.overview?.catchingUpTo != nil
             if !isBehind, !allowed.contains(PeerKey(parts.id.key)) {
@@ -289,6 +298,7 @@ public final class Node: Service {
             group.addTask { try await self.serveOperators() }
             group.addTask { await Warnings.run(self.service, logger: self.logger) }
             group.addTask { await diskWatch.run() }
+            group.addTask { await self.submissions.expireWaits() }
             if let archivist { group.addTask { await archivist.run() } }
             defer { group.cancelAll() }
             try await group.next()
@@ -334,7 +344,7 @@ public final class Node: Service {
       threads.leave()
     }
     thread.name = name
-    thread.stackSize = 8 * 1_024 * 1_024
+    thread.stackSize = Self.stackBytes
     thread.start()
   }
 

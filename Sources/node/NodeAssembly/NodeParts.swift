@@ -194,6 +194,9 @@ struct NodeParts {
     }
   }
 
+  var dataFolder: URL { Self.file(configuration.data, in: home) }
+  var genesisFile: URL { Self.file(configuration.genesis, in: home) }
+
   /// How peers know this node.
   var id: PeerID { PeerID(key: key.publicKey.encoded) }
 
@@ -211,7 +214,8 @@ struct NodeParts {
         guard let kind = PeerMessage.Kind(rawValue: kind) else {
           return MessageRule(.bulk, byteCountMax: 0)
         }
-        return MessageRule(kind.isUrgent ? .urgent : .bulk, byteCountMax: kind.byteLimit)
+        return MessageRule(
+          kind.isUrgent ? .urgent : .bulk, byteCountMax: kind.byteLimit, skipsCopies: true)
       })
   }
 

@@ -33,6 +33,8 @@ final class NodeWatch: Sendable {
     var overview: Overview?
     /// When the overview was made, on the steady clock.
     var overviewMs: UInt64 = 0
+    /// Since when final blocks wait and none is executed, on the steady clock.
+    var unexecutedSinceMs: UInt64?
     var configuration = Configuration()
     /// Since when too few validators are linked, on the steady clock.
     var cutOffSinceMs: UInt64?
@@ -56,8 +58,20 @@ final class NodeWatch: Sendable {
     }
   }
 
+  /// How long the thread that orders, or the one that executes, has not come back from its work.
+  func hangMs(nowMs: UInt64) -> UInt64 {
+    state.withLock { state in
+      guard state.overview != nil else { return 0 }
+      return nowMs - min(nowMs, state.unexecutedSinceMs ?? state.overviewMs)
+    }
+  }
+
   func update(_ overview: Overview, nowMs: UInt64) {
     state.withLock { state in
+      let isWaiting =
+        overview.height > overview.executedHeight
+        && overview.executedHeight == state.overview?.executedHeight
+      state.unexecutedSinceMs = isWaiting ? state.unexecutedSinceMs ?? nowMs : nil
       state.overview = overview
       state.overviewMs = nowMs
       state.cutOffSinceMs = overview.isCutOff ? state.cutOffSinceMs ?? nowMs : nil
@@ -79,7 +93,7 @@ final class NodeWatch: Sendable {
       case .damaged: state.counts.damaged += 1
       case .repaired: state.counts.repaired += 1
       case .beyondRepair, .inspected, .forgotten, .votesAgain, .joining, .joined: break
-      case .deviceFailed, .deviceWorks: break
+      case .deviceFailed, .deviceWorks, .historyFetched, .historyStopped: break
       case .refused(_, let reason):
         let word = String(reason.prefix { $0 != "(" && $0 != ":" })
         let isKept =

@@ -13,23 +13,30 @@ enum Obstacle: String {
   private static let standingMs: UInt64 = 30_000
   /// How long validators may be gone: links come back within seconds.
   private static let cutOffMs: UInt64 = 10_000
+  /// No write of a working disk takes this long.
+  static let hangMs: UInt64 = 15_000
   /// Final blocks that wait for execution only on a node that was away.
   private static let lagBlocks: UInt64 = 100
 
   /// - Parameters:
   ///   - isRegistered: Whether the chain registers this node's key.
-  ///   - cutOffMs: How long fewer validators than a quorum have been linked.
-  init?(isRegistered: Bool, overview: Overview?, cutOffMs: UInt64, heartbeatMs: UInt64) {
+  init?(isRegistered: Bool, watch: NodeWatch, nowMs: UInt64, heartbeatMs: UInt64) {
     guard isRegistered else {
       self = .notRegistered
       return
     }
-    guard let overview else { return nil }
-    if overview.catchingUpTo != nil || overview.height > overview.executedHeight + Self.lagBlocks {
+    guard let overview = watch.overview else { return nil }
+    if watch.hangMs(nowMs: nowMs) > Self.hangMs {
+      self = .chainStands
+    } else if overview.catchingUpTo != nil
+      || overview.height > overview.executedHeight + Self.lagBlocks
+    {
       self = .catchingUp
-    } else if cutOffMs > Self.cutOffMs {
+    } else if watch.cutOffMs(nowMs: nowMs) > Self.cutOffMs {
       self = .cutOff
-    } else if overview.blockAgeMs > Self.heartbeatsMissing * heartbeatMs + Self.standingMs {
+    } else if watch.blockAgeMs(nowMs: nowMs) > Self.heartbeatsMissing * heartbeatMs
+      + Self.standingMs
+    {
       self = .chainStands
     } else {
       return nil

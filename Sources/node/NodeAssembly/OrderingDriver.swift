@@ -33,6 +33,9 @@ final class OrderingDriver {
   /// keeps this node from voting.
   private let checkers: NIOThreadPool
   private let workers: NIOThreadPool
+  private let history: HistoryReplay
+  /// Left when the step of the history that runs has ended.
+  private let replaying: DispatchGroup = DispatchGroup()
   private let submissions: Submissions
   private let watch: NodeWatch
   private let stages: Stages
@@ -55,8 +58,8 @@ final class OrderingDriver {
 
   init(
     core: NodeCore, ledger: Ledger, batchCheck: BatchCheck, execution: ExecutionDriver,
-    links: PeerLinks?, checkers: NIOThreadPool, workers: NIOThreadPool, submissions: Submissions,
-    watch: NodeWatch,
+    links: PeerLinks?, checkers: NIOThreadPool, workers: NIOThreadPool, history: HistoryReplay,
+    submissions: Submissions, watch: NodeWatch,
     stages: Stages, logger: Logger, mailbox: Mailbox<Message>,
     clock: @escaping @Sendable () -> Moment, epochBegan: @escaping @Sendable (Epoch) -> Void
   ) {
@@ -67,6 +70,7 @@ final class OrderingDriver {
     self.links = links
     self.checkers = checkers
     self.workers = workers
+    self.history = history
     self.submissions = submissions
     self.watch = watch
     self.stages = stages
@@ -78,6 +82,7 @@ final class OrderingDriver {
 
   /// The thread's loop: until told to stop or the node cannot go on.
   func run() throws {
+    defer { replaying.wait() }
     try core.handle(.start, at: clock())
     try flush()
     while true {
@@ -101,7 +106,6 @@ final class OrderingDriver {
       }
       if messages.isEmpty { try core.handle(.tick, at: clock()) }
       try flush()
-      submissions.expire(nowMs: clock().steadyMs)
     }
   }
 
@@ -117,11 +121,7 @@ final class OrderingDriver {
       try core.flush()
     }
     // What one step decided leaves together, so a small batch travels with its proposal.
-    var outgoing: [PeerLinks.Outgoing] = []
-    for case .send(let message, let peers) in actions {
-      outgoing.append((message.kind.rawValue, message.encoded, peers.map { PeerKey($0.key) }))
-    }
-    links?.send(outgoing)
+    links?.send(actions.compactMap(\.outgoing))
     for action in actions { perform(action) }
     let now = clock().steadyMs
     if now >= overviewDueMs {
@@ -134,7 +134,7 @@ final class OrderingDriver {
 
   private func perform(_ action: NodeCore.Action) {
     switch action {
-    case .send: break  // Before all others.
+    case .send, .sendAndTell: break  // Before all others.
     case .readBatch(let bytes, let peer):
       work(isQuick: bytes.count <= Self.smallBatch.bytes) { [ledger, stages] in
         let result = stages.verify.time(bytes: bytes.count) {
@@ -191,6 +191,15 @@ final class OrderingDriver {
       workers.submit { [mailbox] state in
         if state == .active { mailbox.send(.event(.joined(step.run()))) }
       }
+    case .replayHistory(let answer):
+      // On a thread of its own: clients and peers wait for the workers.
+      replaying.enter()
+      let thread = Thread { [history, mailbox, replaying] in
+        mailbox.send(.event(.replayed(history.step(answer))))
+        replaying.leave()
+      }
+      thread.stackSize = Node.stackBytes
+      thread.start()
     case .inspect(let inspection):
       // On the workers: it reads much, and nothing waits for it.
       workers.submit { [mailbox, submissions] state in
@@ -304,6 +313,13 @@ final class OrderingDriver {
       logger.notice(
         "joined: this node holds the ledger from the next block on",
         metadata: ["height": "\(height)"])
+    case .historyFetched(let height):
+      logger.notice(
+        "the history behind the snapshot is here: this node holds every block",
+        metadata: ["height": "\(height)"])
+    case .historyStopped(let reason):
+      logger.error(
+        "cannot fetch the history behind the snapshot", metadata: ["reason": "\(reason)"])
     case .damaged(let height, let fault):
       guard let leftOut = worthTelling(nil, "damaged") else { return }
       logger.error(
@@ -338,6 +354,23 @@ final class OrderingDriver {
       logger.info(
         height == 1 ? "scan of stored blocks finished" : "scanning stored blocks",
         metadata: ["down to": "\(height)"])
+    }
+  }
+}
+
+extension NodeCore.Action {
+  fileprivate var outgoing: PeerLinks.Outgoing? {
+    func outgoing(_ message: PeerMessage, _ peers: [PeerID], _ ticket: Digest?)
+      -> PeerLinks.Outgoing
+    {
+      PeerLinks.Outgoing(
+        kind: message.kind.rawValue, message.encoded, to: peers.map { PeerKey($0.key) },
+        ticket: ticket)
+    }
+    switch self {
+    case .send(let message, let peers): return outgoing(message, peers, nil)
+    case .sendAndTell(let message, let batch, let peers): return outgoing(message, peers, batch)
+    default: return nil
     }
   }
 }

@@ -73,8 +73,6 @@ final class Submissions: Sendable {
     var waiters: [Digest: [Waiter]] = [:]
     /// Those with a transaction that was accepted: strangers take no place.
     var requests: Set<ObjectIdentifier> = []
-    /// When one may next have waited for too long.
-    var nextExpiryMs: UInt64 = 0
     /// What everyone is told from now on.
     var closing: Problem?
   }
@@ -116,11 +114,14 @@ final class Submissions: Sendable {
     }
   }
 
-  /// Answers those who have waited for too long. Called at least once a second.
-  func expire(nowMs: UInt64) {
+  /// Answers those who have waited for too long, also while the ordering thread hangs, until the
+  /// task is cancelled.
+  func expireWaits() async {
+    while (try? await Task.sleep(for: .seconds(1))) != nil { expire(nowMs: Clock.now().steadyMs) }
+  }
+
+  private func expire(nowMs: UInt64) {
     let expired: [Waiter] = state.withLock { state in
-      guard nowMs >= state.nextExpiryMs else { return [] }
-      state.nextExpiryMs = nowMs + 1_000
       var expired: [Waiter] = []
       for (id, waiters) in state.waiters {
         let patient = waiters.filter { nowMs < $0.sinceMs + Self.patienceMs }

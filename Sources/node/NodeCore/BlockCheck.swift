@@ -21,7 +21,7 @@ struct BlockCheck {
   let parent: Digest?
   let sinceMs: UInt64
   var wait: Wait?
-  var askedAtMs: UInt64?
+  var asksAgainAtMs: UInt64?
   var attempts = 0
 
   init(proposal: Proposal, parent: Digest?, sinceMs: UInt64) {
@@ -242,8 +242,7 @@ extension NodeCore {
     let isNew = check.wait != wait
     check.wait = wait
     defer { checks[proposal] = check }
-    let retryMs = settings.patienceMs(Bound.retryMs)
-    if !isNew, let asked = check.askedAtMs, now.steadyMs < asked + retryMs { return }
+    if !isNew, let againMs = check.asksAgainAtMs, now.steadyMs < againMs { return }
     let message: PeerMessage
     switch wait {
     case .block: message = .blockRequest(proposal.block)
@@ -251,19 +250,23 @@ extension NodeCore {
       // N11: a proposal overtakes its batches. Those that are being checked have come already.
       let absent = digests.filter { checking[$0] == nil }
       guard !absent.isEmpty, now.steadyMs >= check.sinceMs + graceMs else { return }
+      // N12. A node that is catching up gets them with their block.
+      guard !waitsForBatches(), !lacksFinalBlocks || catchUp.request == nil else { return }
+      inflow.askForCopy(nowMs: now.steadyMs)
       message = .batchRequest(absent)
     case .parent:
       guard let parent = check.parent else { return }
       message = .blockRequest(parent)
     case .execution: return
     }
-    check.askedAtMs = now.steadyMs
     let peers = validatorPeers
     let leader = epoch.validators.leader(epoch: epoch.number, view: proposal.view)
     var asked = peers.isEmpty ? nil : peers[(leader + check.attempts) % peers.count]
     if check.attempts == 0, let first = peer(ofValidator: leader), links[first] != nil {
       asked = first
     }
+    let roundTripMs = min(asked.flatMap(clocks.roundTripMs) ?? 0, UInt64(networkDelayMs))
+    check.asksAgainAtMs = now.steadyMs + settings.patienceMs(Bound.retryMs) + roundTripMs
     if let asked {
       send(message, to: [asked])
       if case .batchRequest(let digests) = message {

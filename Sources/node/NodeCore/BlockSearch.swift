@@ -1,6 +1,6 @@
 /// Which peers lack the block that a node needs next, and whether another may still have it (N10).
 ///
-/// A snapshot loses the history for good, so no single answer decides on one.
+/// Without a peer that has the history, a snapshot loses it, so no single answer decides on one.
 struct BlockSearch {
   /// A peer's answers without the block, which it has executed by its own word.
   private struct Lack {
@@ -21,6 +21,11 @@ struct BlockSearch {
   private var firstHeights: [PeerID: UInt64] = [:]
   /// Since when enough peers lack the first block.
   private var waitingSinceMs: UInt64?
+  /// The linked peers that have given the first block, and when the first of them did.
+  private(set) var holders: Set<PeerID> = []
+  private(set) var firstHolderMs: UInt64 = 0
+  /// No peer had a snapshot to give.
+  private(set) var isWithoutSnapshots: Bool = false
 
   init(patienceMs: UInt64) { self.patienceMs = patienceMs }
 
@@ -43,9 +48,23 @@ struct BlockSearch {
   }
 
   /// A peer that comes back may have been restored from a backup, so its answers count no more.
-  mutating func lose(_ peer: PeerID) { lacks[peer] = nil }
+  mutating func lose(_ peer: PeerID) {
+    lacks[peer] = nil
+    holders.remove(peer)
+  }
 
-  mutating func forgetLacks() {
+  mutating func noteHolder(_ peer: PeerID, nowMs: UInt64) {
+    if holders.isEmpty { firstHolderMs = nowMs }
+    holders.insert(peer)
+  }
+
+  /// Nobody has a snapshot to give, so the search for blocks begins again.
+  mutating func goWithoutSnapshots() {
+    isWithoutSnapshots = true
+    forgetLacks()
+  }
+
+  private mutating func forgetLacks() {
     lacks = [:]
     waitingSinceMs = nil
   }

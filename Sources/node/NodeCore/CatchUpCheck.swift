@@ -110,6 +110,14 @@ public struct CatchUpCheck: Sendable {
     return FinalBlock(block: block, batches: batches)
   }
 
+  /// The height that an answer was asked for, which is its first field. The rest is not read.
+  static func firstHeight(of bytes: [UInt8]) -> UInt64? {
+    guard let last = bytes.prefix(11).dropFirst().firstIndex(where: { $0 < 0x80 }) else {
+      return nil
+    }
+    return try? WireCatchUpResponse(serializedBytes: Array(bytes[...last])).fromHeight
+  }
+
   static func decode(_ bytes: [UInt8]) throws(CatchUpFault) -> WireCatchUpResponse {
     do {
       return try WireCatchUpResponse(strict: bytes, limit: responseBytesMax, counts: .catchUp)

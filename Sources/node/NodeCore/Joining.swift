@@ -1,11 +1,15 @@
 internal import LedgerModel
 internal import LedgerStore
+internal import Pacing
 
 /// How a node without blocks takes over the newest state: from whom it asks what (N10).
 struct Joining {
   private struct Request {
     /// Of the index; empty if the peer was asked for a state.
     let place: [UInt8]
+    /// From then on another peer is asked for the same.
+    var patience: MovingDeadline
+    var deadline: MovingDeadline
     let sinceMs: UInt64
     /// The answer has come and is being judged.
     var isJudged = false
@@ -33,7 +37,7 @@ struct Joining {
 
   /// Places that somebody was asked for a short time ago: others are asked for different ones.
   func placesAsked(nowMs: UInt64) -> Set<[UInt8]> {
-    Set(requests.values.filter { $0.isJudged || nowMs < $0.sinceMs + Self.patienceMs }.map(\.place))
+    Set(requests.values.filter { $0.isJudged || !$0.patience.hasPassed(atMs: nowMs) }.map(\.place))
   }
 
   /// Whether an answer is being judged, and written if it is good.
@@ -41,22 +45,41 @@ struct Joining {
 
   /// After this time another peer is asked for the same.
   private static let patienceMs: UInt64 = 5_000
-  /// After this time a peer counts as silent: a part has some 2 MB, and lines may be slow.
+  /// After this time a peer counts as silent.
   private static let timeoutMs: UInt64 = 30_000
+  /// On a slow line, more parts at once would each take longer than a peer keeps the state.
+  private static let requestsMax: Int = 6
 
   /// Those of `peers` that may be asked now.
   mutating func free(_ peers: [PeerID], nowMs: UInt64) -> [PeerID] {
     for (peer, request) in requests
-    where !request.isJudged && nowMs >= request.sinceMs + Self.timeoutMs {
+    where !request.isJudged && request.deadline.hasPassed(atMs: nowMs) {
       fail(peer, nowMs: nowMs)
     }
     let free = peers.filter { requests[$0] == nil }.sorted()
     let rested = rests.rested(free, nowMs: nowMs)
-    return rested.isEmpty && requests.isEmpty ? rests.lastResort(free, nowMs: nowMs) : rested
+    if rested.isEmpty, requests.isEmpty { return rests.lastResort(free, nowMs: nowMs) }
+    let awaited = requests.values.count { !$0.patience.hasPassed(atMs: nowMs) }
+    return Array(rested.prefix(max(0, Self.requestsMax - awaited)))
   }
 
   mutating func ask(_ peer: PeerID, for place: [UInt8], nowMs: UInt64) {
-    requests[peer] = Request(place: place, sinceMs: nowMs)
+    requests[peer] = Request(
+      place: place, patience: MovingDeadline(dueMs: nowMs + Self.patienceMs),
+      deadline: MovingDeadline(dueMs: nowMs + Self.timeoutMs), sinceMs: nowMs)
+  }
+
+  /// Bytes of a peer's answer have come. The open requests share this node's line.
+  mutating func arrived(_ byteCount: Int, from peer: PeerID, nowMs: UInt64) {
+    guard var request = requests[peer] else { return }
+    let expected = MovingDeadline.slowestLine / requests.count
+    request.patience.credit(
+      byteCount, bytesPerSecond: expected, silenceMs: Self.patienceMs, nowMs: nowMs)
+    // Another peer must be asked before all have given the state up.
+    request.patience.limit(toMs: request.sinceMs + NodeCore.Bound.lendingRestMs * 3 / 4)
+    request.deadline.credit(
+      byteCount, bytesPerSecond: expected, silenceMs: Self.timeoutMs, nowMs: nowMs)
+    requests[peer] = request
   }
 
   /// The place that a peer was asked for, if its answer is one to that; then it is judged. Others
@@ -137,7 +160,7 @@ struct Joining {
   /// When time alone may bring about another request.
   var dueMs: [UInt64] {
     requests.values.filter { !$0.isJudged }
-      .flatMap { [$0.sinceMs + Self.patienceMs, $0.sinceMs + Self.timeoutMs] } + rests.dueMs
+      .flatMap { [$0.patience.dueMs, $0.deadline.dueMs] } + rests.dueMs
   }
 
   var words: String {

@@ -7,6 +7,7 @@ extension NodeCore {
   /// again, and what a proposal names is asked for.
   mutating func take(batch bytes: [UInt8], from peer: PeerID) {
     let isTaken = waiting.add(bytes, from: peer, peers: links.count, nowMs: now.steadyMs)
+    inflow.received(bytes.count, from: peer, isRead: isTaken, nowMs: now.steadyMs)
     if !isTaken { wasRead(inVainFrom: peer) }
   }
 
@@ -59,6 +60,7 @@ extension NodeCore {
   mutating func batchRead(
     _ result: Result<Batch, BatchFault>, byteCount: Int, from peer: PeerID
   ) {
+    inflow.read(byteCount)
     waiting.charge(1 + byteCount / Bound.bytesPerCheck, to: peer)
     switch result {
     case .failure(let fault):
@@ -79,9 +81,9 @@ extension NodeCore {
     }
   }
 
-  /// Whether a proposal that is being checked waits for the batch.
+  /// Whether a proposal that is being checked waits for the batch, or the next final block.
   private func isWanted(_ batch: Digest) -> Bool {
-    checks.values.contains { $0.isWaiting(for: batch) }
+    checks.values.contains { $0.isWaiting(for: batch) } || missingForDelivery.contains(batch)
   }
 
   /// Has a batch checked, in the place of a job that ran.
@@ -140,6 +142,7 @@ extension NodeCore {
         batch, author: author, isWanted: isWanted, peers: links.count, atMs: now.steadyMs)
       if isHeld {
         lastWorkMs = now.steadyMs
+        if isWanted { inflow.endWait() }
         return
       }
     }

@@ -153,12 +153,16 @@ extension NodeCore {
     }
     guard best > height else { return }
     let isFarBehind = best > height + Bound.blocksBehind
-    guard replica == nil || lacksFinalBlocks || isFarBehind || isStuck else { return }
+    guard replica == nil || lacksFinalBlocks || isFarBehind || isStuck, !isDeliveryOnItsWay()
+    else { return }
+    // The block after one with transactions follows at once.
+    if agreed > height, !isToldByFew { catchUp.confirm(height: agreed + 1) }
     // The only peer that has the block may also be the one that is furthest ahead.
-    let highest = search.isMissed(height + 1) ? .max : best
+    let highest = search.isMissed(height + 1) || seeksSecondHolder ? .max : best
     let ahead = told.filter {
       height < $0.height && $0.height <= highest && $0.peer != inspection.peers.request?.peer
         && !isDeadEnd($0.peer, executedHeight: $0.height, agreedHeight: agreed)
+        && !isKnownHolder($0.peer)
     }
     if let peer = catchUp.next(
       from: height + 1, peers: ahead, nowMs: now.steadyMs,
@@ -189,15 +193,17 @@ extension NodeCore {
       }
     case .success(let blocks):
       catchUp.succeed(peer)
-      if joining == nil { try take(blocks) }
+      if joining == nil, !prefersSnapshot(holder: peer) { try take(blocks) }
     }
   }
 
   /// Takes final blocks by height; some may have come another way meanwhile.
   private mutating func take(_ blocks: [FinalBlock]) throws(NodeCoreFault) {
     for certificate in blocks.compactMap(\.block.finalization) { try recall(certificate) }
-    for block in blocks where block.block.header.height == (finalised?.height ?? 0) + 1 {
+    for var block in blocks where block.block.header.height == (finalised?.height ?? 0) + 1 {
       let header = block.block.header
+      // The last block's sync covers those before it.
+      block.isDurable = header.hash != blocks.last?.block.header.hash
       guard header.parent == finalised?.hash ?? ledger.genesis.chainID else { return }
       if undelivered.first == header.hash { undelivered.removeFirst() }
       try handOver(block)

@@ -1,11 +1,40 @@
 internal import LedgerModel
 
-// N10: a node executes every block, and takes a snapshot only if no peer has the first one.
+// N10: whether a node without blocks begins with the first block, or with a snapshot.
 extension NodeCore {
-  private var nextHeight: UInt64 { (finalised?.height ?? 0) + 1 }
+  var nextHeight: UInt64 { (finalised?.height ?? 0) + 1 }
 
-  /// Whether this node has no block, and no peer will give it the first one.
+  /// Whether executing every block first would keep a node without blocks away for long.
+  private var isChainLong: Bool {
+    guard finalised == nil, !search.isWithoutSnapshots else { return false }
+    let longest = settings.longChain
+    return min(toldByMost(\.executedHeight), longest) + min(toldByMost(\.logSize), longest)
+      >= longest
+  }
+
+  /// Whether one peer has given the first block of a long chain, and another still may.
+  var seeksSecondHolder: Bool {
+    guard isChainLong, search.holders.count == 1 else { return false }
+    let endMs = search.firstHolderMs + Bound.secondHolderMs
+    let isPatient =
+      now.steadyMs < endMs || catchUp.awaits(askedBeforeMs: endMs, nowMs: now.steadyMs)
+    return isPatient && !possibleHolders.isSubset(of: search.holders)
+  }
+
+  func isKnownHolder(_ peer: PeerID) -> Bool { search.holders.contains(peer) && seeksSecondHolder }
+
+  /// Notes that a peer has given the first blocks.
+  /// - Returns: Whether to leave them for later. That takes two peers with the history, so that it
+  ///   outlasts the next node that is rebuilt.
+  mutating func prefersSnapshot(holder: PeerID) -> Bool {
+    guard isChainLong else { return false }
+    search.noteHolder(holder, nowMs: now.steadyMs)
+    return search.holders.count > 1 || seeksSecondHolder
+  }
+
+  /// Whether this node has no block, and the history can wait, or no peer will give it.
   mutating func needsSnapshot() -> Bool {
+    if search.holders.count > 1, isChainLong { return true }
     guard finalised == nil, search.isMissed(1) else { return false }
     var witnesses = epoch.validators.maxFaulty + 1
     // An observer may be allowed to reach only a few nodes.

@@ -1,5 +1,6 @@
 internal import LedgerModel
 internal import LedgerStore
+internal import Pacing
 
 /// How far the search for damage has come, and what it is doing.
 struct InspectionState {
@@ -169,7 +170,7 @@ extension NodeCore {
     switch inspection.step {
     case .resting(let untilMs): inspection.height > 0 ? untilMs : nil
     case .running: nil
-    case .asking: inspection.peers.request?.deadlineMs
+    case .asking: inspection.peers.request?.deadline.dueMs
     }
   }
 

@@ -2,8 +2,7 @@ internal import Consensus
 internal import LedgerModel
 internal import LedgerStore
 
-// N10: a node that no peer can give the first block takes over the newest state, and goes on from
-// there with its peers.
+// N10: a node without blocks takes over the newest state, and goes on from there with its peers.
 extension NodeCore {
   /// Asks peers for what is missing, each for something else.
   mutating func join() throws(NodeCoreFault) {
@@ -16,8 +15,7 @@ extension NodeCore {
     // What is being judged may be a state: once it is in the store, blocks are of no use.
     if !peers.isEmpty, !joining.isJudging, joining.without.isSuperset(of: peers.keys) {
       if joining.snapshot == nil, !hasBegunJoining {
-        // Nobody has a state to give: the search for blocks begins again.
-        search.forgetLacks()
+        search.goWithoutSnapshots()
         self.joining = nil
         return
       }
@@ -80,6 +78,8 @@ extension NodeCore {
     case .failed(let fault): throw .ledger(fault)
     case .ended:
       joining = nil
+      joinedMs = now.steadyMs
+      history = try HistoryFetch(of: ledger)
       executed = ledger.executed
       states = [executed.height: executed]
       finalised = ledger.tip?.header
@@ -112,9 +112,13 @@ extension NodeCore {
     var height: UInt64
     let sinceMs: UInt64
     var askedMs: UInt64
+    let parts: UInt64
 
-    /// Whether the state is still kept; a peer that asks for hours on end gets no more.
-    func lasts(atMs now: UInt64) -> Bool { now < sinceMs + Bound.lendingMs }
+    /// Whether the state is still kept. A large one takes days, so each part earns time.
+    func lasts(atMs now: UInt64) -> Bool {
+      let earnedMs = Bound.lendingMs + parts * Bound.lendingPerPartMs
+      return now < sinceMs + min(earnedMs, Bound.lendingMsMax)
+    }
   }
 
   /// Has a part of a state read for a peer.
@@ -130,7 +134,8 @@ extension NodeCore {
       executed.height - height <= Ledger.versionsKept || lentHeights.contains(height)
     else { return }
     loans[peer] = Loan(
-      height: height, sinceMs: loans[peer]?.sinceMs ?? now.steadyMs, askedMs: now.steadyMs)
+      height: height, sinceMs: loans[peer]?.sinceMs ?? now.steadyMs, askedMs: now.steadyMs,
+      parts: (loans[peer]?.parts ?? 0) + 1)
     ledger.lend(lentHeights)
   }
 

@@ -7,7 +7,9 @@ internal import LedgerStore
 // Messages in, links, and who is who.
 extension NodeCore {
   /// Validators that are linked, this node excepted.
-  var validatorPeers: [PeerID] { office.filter { $0 != identity.id && links[$0] != nil } }
+  var validatorPeers: [PeerID] {
+    office.filter { $0 != identity.id && links[$0] != nil && !guests.contains($0) }
+  }
 
   /// Linked nodes that do not vote.
   var observers: [PeerID] {
@@ -33,21 +35,22 @@ extension NodeCore {
   }
 
   mutating func send(_ message: PeerMessage, to peers: [PeerID]) {
-    if !peers.isEmpty { actions.append(.send(message, to: peers)) }
+    var peers = peers
     switch message {
     case .catchUpRequest, .snapshotRequest:
       for peer in peers { links[peer]?.answersOwed += 1 }
-    default: break
+    default: if !guests.isEmpty { peers.removeAll(where: guests.contains) }
     }
+    if !peers.isEmpty { actions.append(.send(message, to: peers)) }
   }
 
   mutating func linkUp(_ peer: PeerID) {
-    links[peer] = Link()
+    if guests.remove(peer) == nil { links[peer] = Link() }
     lostAtMs[peer] = nil
     send(.status(status), to: [peer])
     // What the peer may have missed while it was away.
-    for batch in held.all where batch.author == nil {
-      send(.batch(BatchCheck.encode(batch.batch.batch)), to: [peer])
+    for own in held.all where own.author == nil && isValidator(peer) {
+      spread(own.batch, to: [peer])
     }
     if let replica {
       let votes = replica.unsettledVotes.map(PeerMessage.vote)
@@ -59,6 +62,9 @@ extension NodeCore {
 
   mutating func linkDown(_ peer: PeerID) {
     links[peer] = nil
+    guests.remove(peer)
+    inflow.lose(peer)
+    outflow.lose(peer)
     clocks.forget(peer)
     search.lose(peer)
     // Only a validator is missed.
@@ -67,6 +73,8 @@ extension NodeCore {
     }
     catchUp.fail(peer, .link, nowMs: now.steadyMs)
     inspection.peers.fail(peer, .link, nowMs: now.steadyMs)
+    history?.peers.fail(peer, .link, nowMs: now.steadyMs)
+    history?.lacking.remove(peer)
     joining?.lose(peer, nowMs: now.steadyMs)
   }
 
@@ -113,16 +121,6 @@ extension NodeCore {
     reviewBatches()
   }
 
-  /// A batch may be lost on its way, or meet a bound of a peer; an observer never proposes its own.
-  private mutating func resendOwnBatches() {
-    let late = held.all.lazy.filter { [now] batch in
-      batch.author == nil && batch.sinceMs + Bound.resendMs <= now.steadyMs
-    }
-    for batch in Array(late.prefix(4)) {
-      send(.batch(BatchCheck.encode(batch.batch.batch)), to: validatorPeers)
-    }
-  }
-
   mutating func receive(_ message: PeerMessage, from peer: PeerID) throws(NodeCoreFault) {
     guard links[peer] != nil else { return }
     if message.kind.isUrgent { countUrgent(from: peer) }
@@ -148,7 +146,7 @@ extension NodeCore {
       guard isOfThisEpoch(certificate.subject.epoch, message, peer) else { return }
       try receive(certificate, from: peer)
     case .batch(let bytes):
-      take(batch: bytes, from: peer)
+      if !guests.contains(peer) { take(batch: bytes, from: peer) }
     case .batchRequest(let digests):
       if mayAsk(peer) { serve(digests, to: peer) }
     case .blockRequest(let hash):
@@ -175,8 +173,11 @@ extension NodeCore {
     case .snapshotPart(let bytes):
       if isAnswer(bytes, of: peer) { joinWith(bytes, isPart: true, from: peer) }
     case .catchUp(let bytes):
-      if !isAnswer(bytes, of: peer) || repair(with: bytes, from: peer) { return }
-      guard catchUp.isExpected(from: peer) else { return }
+      guard isAnswer(bytes, of: peer), !replay(bytes, from: peer), !repair(with: bytes, from: peer)
+      else { return }
+      let isExpected = catchUp.isExpected(from: peer, byteCount: bytes.count, nowMs: now.steadyMs)
+      // A late answer is as good as any, if it still has the next block.
+      guard isExpected || CatchUpCheck.firstHeight(of: bytes) == nextHeight else { return }
       let check = CatchUpCheck(
         parent: finalised, epoch: epoch, chainID: ledger.genesis.chainID, suite: ledger.suite)
       actions.append(.checkBlocks(bytes, check, from: peer))
@@ -204,7 +205,8 @@ extension NodeCore {
 
   /// Whether a peer's request is still within what is answered in a while (N6).
   private mutating func mayAsk(_ peer: PeerID) -> Bool {
-    guard loads[peer, default: Load()].requests < Bound.requestsPerStatus else { return false }
+    guard !guests.contains(peer), loads[peer, default: Load()].requests < Bound.requestsPerStatus
+    else { return false }
     loads[peer, default: Load()].requests += 1
     return true
   }

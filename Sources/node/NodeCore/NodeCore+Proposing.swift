@@ -17,11 +17,11 @@ extension NodeCore {
     guard !isGathering, held.bytes(of: nil) < settings.batchBytes, !isFarBehind else {
       return
     }
-    waitingSinceMs = nil
-    while true {
+    while !isLineFull {
+      waitingSinceMs = nil
       let taken = intake.take(
         BatchCheck.transactionsMax, min(BatchCheck.callsMax, Int(rules.blockCalls)),
-        Int(rules.blockBytes))
+        min(Bound.batchBytes, Int(rules.blockBytes)))
       guard !taken.transactions.isEmpty else { return }
       // A client that asked again is answered once the batch is ordered that has it already.
       let transactions = taken.transactions.filter { !held.isOwn($0.id) }
@@ -39,9 +39,7 @@ extension NodeCore {
   mutating func hold(own batch: CheckedBatch) {
     let isNew = held.add(
       batch, author: nil, isWanted: true, peers: links.count, atMs: now.steadyMs)
-    guard isNew else { return }
-    let peers = validatorPeers
-    if !peers.isEmpty { send(.batch(BatchCheck.encode(batch.batch)), to: peers) }
+    if isNew { spread(batch, to: validatorPeers) }
   }
 
   private var isGathering: Bool {
@@ -79,10 +77,11 @@ extension NodeCore {
     guard !batches.isEmpty || emptyBlockIsDue(on: parent, request) else { return }
     self.request = nil
     let digests = batches.map(\.digest)
+    let timeMs = blockClock?.timeMs(at: now) ?? now.wallMs
     let header = BlockHeader(
       chainID: ledger.genesis.chainID, suite: ledger.suite, epoch: epoch.number, height: height,
       view: request.view, parent: request.parent,
-      timeMs: max(parent.timeMs + 1, now.wallMs), batches: digests, executed: executed,
+      timeMs: max(parent.timeMs + 1, timeMs), batches: digests, executed: executed,
       validatorSet: epoch.hash, nextValidatorSet: try nextValidatorSet(asOf: executed.height))
     let block = StoredBlock(header: header, batches: digests)
     proposed[header.hash] = block
@@ -124,8 +123,10 @@ extension NodeCore {
       below.formUnion(block.batches)
       hash = block.header.parent
     }
+    let passedOver = below.union(unspread.keys)
     var lines = held.lines.map { line in
-      line.filter { $0.batch.epoch == epoch.number && !below.contains($0.batch.batch.digest) }[...]
+      line.filter { $0.batch.epoch == epoch.number && !passedOver.contains($0.batch.batch.digest) }[
+        ...]
     }
     lines.removeAll(where: \.isEmpty)
     guard !lines.isEmpty else { return [] }
@@ -177,7 +178,10 @@ extension NodeCore {
 
   /// With something to order, leaders are given less time.
   mutating func tellWhetherWorkWaits() throws(NodeCoreFault) {
-    let waits = !held.isEmpty || !intake.isEmpty() || isClosingNeeded || finalised == nil
+    // No leader can propose what still waits for this node's line.
+    let unspreadCount = unspread.keys.count { held[$0] != nil }
+    let hasWork = held.count > unspreadCount || !intake.isEmpty() && !isLineFull
+    let waits = hasWork || isClosingNeeded || finalised == nil
     guard waits != toldWorkWaits, replica != nil else { return }
     toldWorkWaits = waits
     try tell(.workWaiting(waits))
@@ -188,7 +192,7 @@ extension NodeCore {
     var due = [lastStatusMs + Bound.statusMs]
     due += timers.values.map(\.atMs)
     due += lostAtMs.values.map { $0 + Bound.lossMs }
-    due += checks.values.compactMap(\.askedAtMs).map { $0 + Bound.retryMs }
+    due += checks.values.compactMap(\.asksAgainAtMs) + inflow.dueMs + (history?.dueMs ?? [])
     due += checks.values.map { $0.sinceMs + graceMs }
     if !heldCertificates.isEmpty { due.append(certificatesDueMs) }
     if let waitingSinceMs { due.append(waitingSinceMs + Bound.gatheringMs) }
@@ -208,6 +212,10 @@ extension NodeCore {
 }
 
 extension BlockCheck {
+  var isWaitingForBatches: Bool {
+    if case .batches = wait { true } else { false }
+  }
+
   func isWaiting(for batch: Digest) -> Bool {
     if case .batches(let digests) = wait { digests.contains(batch) } else { false }
   }

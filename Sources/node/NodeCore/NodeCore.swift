@@ -20,8 +20,12 @@ public import LedgerStore
 /// - N7. Stored blocks are looked through for damage, and damaged ones fetched from peers.
 /// - N8. A node that may have forgotten its votes votes only in views above those.
 /// - N9. A lie of a validator that this node can prove is reported to the ledger.
-/// - N10. A node executes every block. It takes a snapshot only if no peer has the first one.
+/// - N10. A node without blocks takes a snapshot of a long chain, or if no peer has the first block.
 /// - N11. Certificates and requests for batches wait a moment, in which most become needless.
+/// - N12. Nothing large is sent again while it is on its way, and a deadline follows progress.
+/// - N13. A node fetches the history behind its snapshot.
+/// - N14. A block's time follows a jump of the leader's clock only once that has lasted.
+/// - N15. A peer that only its links between epochs vouch for is asked, and is served nothing.
 ///
 /// - Source: docs/spec/17-peers.md.
 public struct NodeCore {
@@ -32,7 +36,14 @@ public struct NodeCore {
     case message(PeerMessage, from: PeerID)
     /// A peer sent so many bytes that are no message.
     case nonsense(byteCount: Int, from: PeerID)
+    /// So many further bytes have come of a large message.
+    case arriving(PeerMessage.Kind, byteCount: Int, from: PeerID)
+    /// Answers `sendAndTell`.
+    case left(Digest, for: PeerID)
+    /// A peer is linked, or a guest is registered now.
     case linkUp(PeerID)
+    /// A peer is linked that the ledger does not register yet (N15).
+    case guestUp(PeerID)
     case linkDown(PeerID)
     /// Transactions may wait in the intake, or nothing more is being judged.
     case work
@@ -48,6 +59,8 @@ public struct NodeCore {
     case inspected(Inspection.Finding)
     /// Answers `join`.
     case joined(JoiningStep.Outcome)
+    /// Answers `replayHistory`.
+    case replayed(HistoryReplay.Outcome)
     /// Answers `serveBlocks`, `serveBatches` and `serveSnapshot`: so many bytes were read and sent.
     case served(Int, to: PeerID)
     /// The block of this height is executed and written.
@@ -60,6 +73,8 @@ public struct NodeCore {
   public enum Action: Sendable {
     /// Send once to each of these peers, as far as they are linked.
     case send(PeerMessage, to: [PeerID])
+    /// Send a batch, and answer `left` for each peer once it waits in that link's queue no longer.
+    case sendAndTell(PeerMessage, Digest, to: [PeerID])
     /// Decode a peer's batch and answer `batchRead`.
     case readBatch([UInt8], from: PeerID)
     /// Judge a batch with `BatchCheck` and answer `batchChecked`.
@@ -81,6 +96,8 @@ public struct NodeCore {
     case inspect(Inspection)
     /// Run this, which takes long, and answer `joined`.
     case join(JoiningStep)
+    /// Run a step of `HistoryReplay`, which takes long, and answer `replayed`.
+    case replayHistory([UInt8]?)
     /// Read little at a time from a peer for a while.
     case readSlowly(from: PeerID)
     /// Other validators hold office from now on: see who may stay linked.
@@ -112,6 +129,9 @@ public struct NodeCore {
     case joining(height: UInt64)
     /// It is whole, and this node goes on from it.
     case joined(height: UInt64)
+    /// The history behind that state is here now.
+    case historyFetched(height: UInt64)
+    case historyStopped(reason: String)
     /// Something stored of the block at this height is not what the chain names.
     case damaged(height: UInt64, LedgerFault)
     case repaired(height: UInt64)
@@ -227,6 +247,10 @@ public struct NodeCore {
   var waiting: CheckQueue
   /// Batches that are being checked, with all who sent them; `nil` stands for this node.
   var checking: [Digest: [PeerID?]] = [:]
+  var inflow: Inflow = Inflow()
+  var outflow: Outflow = Outflow()
+  /// `nil` before the first event.
+  var blockClock: BlockClock?
   var lastWorkMs: UInt64 = 0
   var waitingSinceMs: UInt64?
   var toldWorkWaits = false
@@ -244,6 +268,10 @@ public struct NodeCore {
   var catchUp = CatchUp()
   /// Set while this node takes over a state.
   var joining: Joining?
+  /// When it had done so, in this life.
+  var joinedMs: UInt64 = 0
+  /// Set while this node lacks the history behind that state.
+  var history: HistoryFetch?
   var search: BlockSearch
   var inspection: InspectionState
   /// Set while this node may have forgotten votes of its own.
@@ -257,6 +285,8 @@ public struct NodeCore {
 
   // Peers.
   var links: [PeerID: Link] = [:]
+  /// Those of them that the ledger does not register yet.
+  var guests: Set<PeerID> = []
   var loads: [PeerID: Load] = [:]
   /// Answers that are being read for each peer.
   var answers: [PeerID: Int] = [:]
@@ -327,6 +357,7 @@ public struct NodeCore {
     } catch {
       throw .ledger(error)
     }
+    history = try HistoryFetch(of: ledger)
     let stored: [JournalEntry]
     do {
       stored = try ledger.journal()
@@ -347,6 +378,7 @@ public struct NodeCore {
   /// Takes what happened. What follows from it comes out of `flush`.
   public mutating func handle(_ event: Event, at moment: Moment) throws(NodeCoreFault) {
     now = moment
+    try readClock()
     switch event {
     case .start:
       // After a standstill nobody waits a heartbeat for the block that shows that the chain lives.
@@ -357,7 +389,12 @@ public struct NodeCore {
     case .message(let message, let peer): try receive(message, from: peer)
     case .nonsense(let byteCount, let peer): charge(byteCount, readInVainFrom: peer)
     case .readFailed: inspection.suspect(atMs: now.steadyMs)
+    case .arriving(let kind, let byteCount, let peer): arriving(kind, byteCount, from: peer)
+    case .left(let batch, let peer): outflow.left(batch, for: peer)
     case .linkUp(let peer): linkUp(peer)
+    case .guestUp(let peer):
+      links[peer] = Link()
+      guests.insert(peer)
     case .linkDown(let peer): linkDown(peer)
     case .work:
       if waitingSinceMs == nil { waitingSinceMs = now.steadyMs }
@@ -367,6 +404,7 @@ public struct NodeCore {
     case .blocksChecked(let result, let peer): try blocksChecked(result, from: peer)
     case .inspected(let finding): try inspected(finding)
     case .joined(let outcome): try joined(outcome)
+    case .replayed(let outcome): replayed(outcome)
     case .served(let byteCount, let peer): served(byteCount, to: peer)
     case .executed(let state): try executed(state)
     case .tick: break
@@ -426,7 +464,9 @@ public struct NodeCore {
     if joining == nil {
       try deliver()
       requestCatchUp()
+      fetchHistory()
     }
+    endWaitUnlessMissing()
     inspect()
     sendStatus()
   }

@@ -43,6 +43,12 @@ public struct Overview: Sendable {
   public let joining: String
   /// That peers lack the block that it needs next, in words; empty if none is known to.
   public let missingBlock: String
+  /// What it does about the history behind its snapshot, in words; empty if nothing.
+  public let history: String
+  /// The newest block of that history that it has fetched; `nil` unless it is fetching.
+  public let fetchedHeight: UInt64?
+  /// The jump of its clock that its blocks do not follow yet; 0 if there is none.
+  public let heldBackMs: UInt64
   /// What ordering waits for, in words; empty if for nothing but work.
   public let waitsFor: String
   /// Lies of validators that this node holds proof of.
@@ -77,7 +83,9 @@ extension NodeCore {
       blockAgeMs: now.steadyMs - min(now.steadyMs, lastBlockMs), batches: held.count,
       batchBytes: held.byteCount, quorum: epoch.validators.quorum, reachable: reachable,
       peers: peers, catchingUpTo: best > height + Bound.blocksBehind ? best : nil,
-      joining: joining?.words ?? "", missingBlock: missingBlockInWords, waitsFor: waitsFor,
+      joining: joining?.words ?? "", missingBlock: missingBlockInWords, history: historyInWords,
+      fetchedHeight: fetchedHeight, heldBackMs: blockClock?.heldBackMs(at: now) ?? 0,
+      waitsFor: waitsFor,
       evidence: evidence.count, damage: damageInWords,
       abstention: me == nil || mayVote
         ? signingOutage?.words ?? ""

@@ -18,6 +18,9 @@ struct PeerClocks {
   /// Δ at most this many times as long as configured: a wait must end some day.
   private static let longestFactor = 32
 
+  /// After a longer round trip, only a difference that no delay explains is believed.
+  private static let quickMs: UInt64 = 1_000
+
   mutating func ask(_ peer: PeerID, atMs now: UInt64) {
     var reading = readings[peer] ?? Reading()
     reading.askedAtMs = now
@@ -33,12 +36,17 @@ struct PeerClocks {
     let roundTrip = now.steadyMs - min(now.steadyMs, askedMs)
     reading.roundTripMs = roundTrip
     reading.openSinceMs = askedMs == reading.askedAtMs ? nil : askedMs + 1
-    reading.aheadMs =
-      Int64(clamping: wallMs) - Int64(clamping: now.wallMs) + Int64(clamping: roundTrip / 2)
+    // The peer read its clock at some time within the round trip.
+    let leastMs = Int64(clamping: wallMs) - Int64(clamping: now.wallMs)
+    let isQuick = roundTrip <= Self.quickMs
+    let sinceReadMs = isQuick ? roundTrip / 2 : min(roundTrip, UInt64(clamping: -leastMs))
+    reading.aheadMs = leastMs + Int64(clamping: sinceReadMs)
     readings[peer] = reading
   }
 
   mutating func forget(_ peer: PeerID) { readings[peer] = nil }
+
+  func roundTripMs(_ peer: PeerID) -> UInt64? { readings[peer]?.roundTripMs }
 
   func aheadMs(_ peer: PeerID) -> Int64? { readings[peer]?.aheadMs }
 

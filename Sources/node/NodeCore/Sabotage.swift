@@ -16,6 +16,8 @@ extension NodeCore {
     case askOnce
     /// N9: lies are not reported.
     case concealLies
+    /// N12: deadlines do not follow the bytes that arrive.
+    case ignoreProgress
   }
 }
 

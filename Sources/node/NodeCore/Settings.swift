@@ -14,6 +14,12 @@ extension NodeCore {
     /// How long a node without blocks waits for a peer that may have the oldest ones, before it
     /// takes a snapshot: longer than the restart of a machine.
     package var historyPatienceMs: UInt64 = 10 * 60 * 1_000
+    /// Blocks and log records together, from which on a node without blocks takes a snapshot first.
+    /// Fewer are executed within about a minute.
+    package var longChain: UInt64 = 65_536
+    /// Names this boot of the machine, at which the steady clock began. Without it, the first
+    /// reading of the time of day is trusted.
+    public var boot: [UInt8]?
     /// Only tests of tests set it.
     package var sabotage: Sabotage?
 
@@ -32,6 +38,18 @@ extension NodeCore {
   public enum Bound {
     /// Transactions of one block: their signatures are checked within some 200 ms on one core.
     public static let transactionsPerBlock = 1_024
+    /// From this size on, a message takes a slow line long enough to be followed.
+    static let largeBytes: Int = 64 << 10
+    /// Bytes of a batch with several transactions: smaller batches reach all validators at about the
+    /// same time.
+    static let batchBytes: Int = 2 << 20
+    /// How long a missing batch is waited for while batches arrive, as long as the chain goes on.
+    static let arrivalMs: UInt64 = 30_000
+    /// Views without a final block that show that the chain does not: one is this node's own.
+    static let viewsFailing: UInt64 = 2
+    static let resendsPerStatus: Int = 4
+    /// How long a second peer with the first block is searched for.
+    static let secondHolderMs: UInt64 = 10_000
     /// Blocks between a header and the newest executed state; below the rule's 8, for a margin.
     public static let blocksInFlight: UInt64 = 6
     /// Final blocks that wait for execution before this node forms no further batches.
@@ -90,7 +108,7 @@ extension NodeCore {
     public static let messagesOfObserver = 1_024
     /// By how much a leader's clock may be ahead of ours.
     public static let clockSkewMs: UInt64 = 10_000
-    /// An answer to a catch-up request takes no longer, or another peer is asked.
+    /// A peer that is asked for blocks is silent for no longer, or it has failed.
     public static let catchUpTimeoutMs: UInt64 = 5_000
     /// How long a peer rests that had no blocks to give yet.
     public static let emptyAnswerMs: UInt64 = 50
@@ -98,8 +116,10 @@ extension NodeCore {
     public static let statesLent = 4
     /// How long a state is kept after somebody asked for a part of it: longer than a restart takes.
     public static let lendingRestMs: UInt64 = 2 * 60 * 1_000
-    /// How long it is kept at the most.
+    /// How long it is kept for a peer that goes on asking, what each part adds, and the most.
     public static let lendingMs: UInt64 = 6 * 3_600 * 1_000
+    static let lendingPerPartMs: UInt64 = 10_000
+    static let lendingMsMax: UInt64 = 14 * 24 * 3_600 * 1_000
     /// Blocks looked at in one go for damage: some have 64 MiB.
     public static let blocksPerLook: UInt64 = 16
     /// How many times as long as a look took the search then rests: it takes a quarter of one core.

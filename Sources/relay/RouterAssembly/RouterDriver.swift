@@ -103,6 +103,9 @@ actor RouterDriver {
         answers[key]?.cancel()
       }
       handle(.unlinked(router))
+    case .arriving(let peer, _, let byteCount):
+      handle(.arriving(byteCount: byteCount, from: RouterID(key: peer.bytes)))
+    case .left: break
     case .message(let peer, let message):
       let router = RouterID(key: peer.bytes)
       // An answer to no question is not even read.

@@ -43,6 +43,9 @@ struct Passage: Sendable {
   var open = OpenPackets()
   /// Routers that failed, until when they are not asked, and for how long the last time.
   var resting: [RouterID: (untilMs: UInt64, restMs: UInt64)] = [:]
+  /// How the own chain has refused what each router brought last.
+  var refusals: [RouterID: RepeatedRefusal] = [:]
+  var transfers: Transfers = Transfers()
   /// Who was blamed for which packet, so that it is done once.
   var blamed: Set<Blamed> = []
   /// Questions so far: the routers of the other chain are asked in turn.

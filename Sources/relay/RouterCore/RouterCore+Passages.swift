@@ -6,6 +6,7 @@ internal import Wire
 extension RouterCore {
   mutating func looked(_ view: ChannelView) {
     guard var passage = passages[view.id] else { return }
+    if view.state.received != passage.shown?.state.received { passage.refusals = [:] }
     passage.view = view
     passage.shown = view
     if let known = passage.knownSent, view.state.sent > known {
@@ -82,6 +83,7 @@ extension RouterCore {
 
   mutating func refused(_ refusal: WireRouterRefusal, _ router: RouterID) {
     guard case .asked(refusal.number, router, _) = passages[refusal.channel]?.phase else { return }
+    passages[refusal.channel]?.refusals[router] = nil
     note(
       .refused(
         router, channel: refusal.channel, question: refusal.number, code: refusal.code))
@@ -108,6 +110,7 @@ extension RouterCore {
         return
       }
       guard judgement.calls.isEmpty else { return submit(judgement.calls, channel, router) }
+      passages[channel]?.refusals[router] = nil
       // What is known of the own chain grows old while nothing happens.
       return pause(channel, settings.pauseMs)
     }
@@ -151,13 +154,17 @@ extension RouterCore {
       }
     }
     let isUseful = outcomes.contains { $0.refusal == nil && $0.kind.sequence != nil }
-    if isUseful, blame == nil, let router { passages[channel]?.resting[router] = nil }
+    if isUseful, blame == nil, let router {
+      passages[channel]?.resting[router] = nil
+      passages[channel]?.transfers.cutOffCount = 0
+    }
     if let blame, let router {
       note(
         .blamed(
           router, channel: channel, reason: "\(blame.code) \(blame.field) \(blame.value)"))
       rest(router, channel)
     }
+    if let router { backOff(router, channel, isUseful ? [] : outcomes) }
     pause(channel, isUseful ? 0 : settings.restMs.lowerBound)
   }
 
@@ -220,7 +227,9 @@ extension RouterCore {
       if now.steadyMs >= untilMs { askNext(channel, passage) }
     case .asked(let number, let router, let untilMs):
       guard now.steadyMs >= untilMs else { return }
+      passages[channel]?.refusals[router] = nil
       note(.silent(router, channel: channel, question: number))
+      giveUpTransfer(of: router, channel)
       rest(router, channel)
     case .yielding(let calls, let router, let untilMs):
       guard now.steadyMs >= untilMs else { return }
@@ -260,24 +269,30 @@ extension RouterCore {
         view.routers.isEmpty
         ? "the terms name no router of \(view.chain.name)"
         : "no router of \(view.chain.name) is linked and answers"
-      stall(channel, reason)
+      // A refusal that has come only twice may be another router's being quicker.
+      let isBackingOff = passage.refusals.keys.contains(where: linked.contains)
+      stall(channel, isBackingOff ? lastingRefusal(passage, view) : reason)
       // The terms may have changed.
       passages[channel]?.view = nil
       passages[channel]?.phase = .idle(untilMs: now.steadyMs + settings.restMs.lowerBound)
       return
     }
-    stall(channel, passage.deviceFault ?? overdue(passage, view))
+    stall(channel, passage.deviceFault ?? lastingRefusal(passage, view) ?? overdue(passage, view))
     passages[channel]?.turn += 1
     fetchOld(channel, passage)
     let ask = ask(view, passage)
     let untilMs = now.steadyMs + UInt64(settings.waitMs) + patience(router, passage, view)
     passages[channel]?.phase = .asked(number: ask.number, router, untilMs: untilMs)
+    passages[channel]?.transfers.askedMs = now.steadyMs
+    passages[channel]?.transfers.hasBegun = false
     effects.append(.ask(ask, of: router))
   }
 
   /// Those that did not fail lately take turns: one that withholds holds up no channel.
   private func nextRouter(_ passage: Passage, _ view: ChannelView) -> RouterID? {
-    let candidates = candidates(passage, view)
+    let all = candidates(passage, view)
+    let quick = all.filter { passage.transfers.slowUntilMs[$0, default: 0] <= now.steadyMs }
+    let candidates = quick.isEmpty ? all : quick
     return candidates.isEmpty ? nil : candidates[passage.turn % candidates.count]
   }
 

@@ -6,7 +6,7 @@ public import Wire
 /// they answer. Pure: events in, effects out.
 ///
 /// It keeps nothing that the chain does not have: after a start everything is found again.
-/// - Source: docs/spec/21-routers.md, rules Q1 to Q9.
+/// - Source: docs/spec/21-routers.md, rules Q1 to Q9, Q15 and Q16.
 public struct RouterCore: Sendable {
   /// What happened.
   public enum Event: Sendable {
@@ -24,6 +24,8 @@ public struct RouterCore: Sendable {
     case settled(channel: String, [UInt64])
     case linked(RouterID)
     case unlinked(RouterID)
+    /// So many further bytes have come of an answer.
+    case arriving(byteCount: Int, from: RouterID)
     case answered(WireRouterAnswer, by: RouterID)
     case refused(WireRouterRefusal, by: RouterID)
     /// An answer was judged.
@@ -162,6 +164,7 @@ public struct RouterCore: Sendable {
     case .settled(let channel, let sequences): settled(channel, sequences)
     case .linked(let router): linked.insert(router)
     case .unlinked(let router): unlinked(router)
+    case .arriving(let byteCount, let router): arriving(byteCount, from: router)
     case .answered(let answer, let router): answered(answer, router)
     case .refused(let refusal, let router): refused(refusal, router)
     case .judged(let channel, let judgement): judged(channel, judgement)

@@ -87,7 +87,7 @@ final class ChainNodes: Sendable {
         calls, attachments: attachments, allOrNothing: calls.count > 1,
         validUntil: overflow ? .max : last, by: identity)
       _ = try await node { () async throws(ClientFault) in
-        try await ledger.connection.submit(transaction.encoded())
+        try await ledger.connection.submitOnce(transaction)
       }
       return (ledger, transaction)
     }

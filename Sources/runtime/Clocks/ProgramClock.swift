@@ -5,10 +5,10 @@ internal import Glibc
 package struct ProgramClock: Sendable {
   /// The time of day, in milliseconds since 1970. It can be set back.
   package var nowMs: @Sendable () -> UInt64 = { UInt64(Date().timeIntervalSince1970 * 1_000) }
-  /// Milliseconds that only ever rise, for deadlines.
+  /// Milliseconds since the boot, which only ever rise, for deadlines.
   package var steadyMs: @Sendable () -> UInt64 = {
     var time = timespec()
-    unsafe clock_gettime(CLOCK_MONOTONIC, &time)
+    unsafe clock_gettime(CLOCK_BOOTTIME, &time)
     return UInt64(time.tv_sec) * 1_000 + UInt64(time.tv_nsec) / 1_000_000
   }
   package var sleep: @Sendable (Duration) async throws -> Void = { try await Task.sleep(for: $0) }

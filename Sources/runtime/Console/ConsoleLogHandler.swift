@@ -2,11 +2,15 @@ internal import Foundation
 internal import Glibc
 internal import Logging
 internal import Synchronization
+internal import Telemetry
 
-/// Writes a program's log to standard error.
+/// Writes a program's log to standard error, through the process's queue.
 struct ConsoleLogHandler: LogHandler {
   /// One level for all loggers of the process: they are values, and a reload must reach each copy.
   static let level = Mutex(Logger.Level.info)
+
+  /// Whether a thread writes the queue's lines.
+  static let isStarted: Atomic<Bool> = Atomic(false)
 
   var logLevel: Logger.Level {
     get { Self.level.withLock { $0 } }
@@ -36,15 +40,40 @@ struct ConsoleLogHandler: LogHandler {
   func log(event: LogEvent) {
     let facts = metadata.merging(metadataProvider?.get() ?? [:]) { $1 }
       .merging(event.metadata ?? [:]) { $1 }
+    let line = line(event.level, "\(event.message)", module: event.source, facts)
+    // The desk's own lines say who did and read what.
+    LogQueue.shared.add(line, isAudit: event.source == "Desk")
+  }
+
+  /// Writes the queue's lines for as long as the process lives.
+  func writeForEver() {
+    while true {
+      LogQueue.shared.writeNext { portion in
+        portion.lines.forEach(Self.write)
+        guard portion.droppedCount > 0 else { return }
+        let facts: Logger.Metadata = ["count": "\(portion.droppedCount)"]
+        Self.write(
+          line(.warning, "lines were dropped: nothing read the log", module: "Console", facts))
+      }
+    }
+  }
+
+  /// One write for each line, so that lines of several processes do not mix. A log that cannot be
+  /// written, as on a closed terminal, stops nothing.
+  private static func write(_ line: String) {
+    try? FileHandle.standardError.write(contentsOf: Data(line.utf8))
+  }
+
+  private func line(
+    _ level: Logger.Level, _ message: String, module: String, _ facts: Logger.Metadata
+  ) -> String {
     let time = Date(timeIntervalSince1970: Double(nowMs()) / 1_000)
     let line = LogLine(
       time: time.formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true)),
-      level: "\(event.level)", program: program, module: event.source,
-      message: "\(event.message)", facts: facts.mapValues { "\($0)" })
-    let prefix = isInJournal ? "<\(event.level.priority)>" : ""
-    // One write for each line, so that lines of several threads do not mix. A log that cannot be
-    // written, as on a closed terminal, stops nothing.
-    try? FileHandle.standardError.write(contentsOf: Data("\(prefix)\(line.text(format))\n".utf8))
+      level: "\(level)", program: program, module: module, message: message,
+      facts: facts.mapValues { "\($0)" })
+    let prefix = isInJournal ? "<\(level.priority)>" : ""
+    return "\(prefix)\(line.text(format))\n"
   }
 
   /// Whether standard error is the stream that systemd names: `device:inode`.

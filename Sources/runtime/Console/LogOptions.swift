@@ -1,4 +1,5 @@
 public import ArgumentParser
+internal import Foundation
 public import Logging
 internal import Synchronization
 
@@ -16,9 +17,10 @@ public struct LogOptions: ParsableArguments, Sendable {
   /// - Parameter nowMs: The time of a line, in milliseconds since 1970.
   /// - Returns: The program's logger.
   public func start(_ program: String, nowMs: @escaping @Sendable () -> UInt64) -> Logger {
-    LoggingSystem.bootstrap { [logFormat] _ in
-      ConsoleLogHandler(program, logFormat, nowMs: nowMs)
-    }
+    let handler = ConsoleLogHandler(program, logFormat, nowMs: nowMs)
+    LoggingSystem.bootstrap { _ in handler }
+    Thread.detachNewThread { handler.writeForEver() }
+    ConsoleLogHandler.isStarted.store(true, ordering: .relaxed)
     setLevel(nil)
     return Logger(label: program)
   }

@@ -2,6 +2,8 @@ public import ArgumentParser
 internal import Cryptography
 internal import Foundation
 internal import LedgerModel
+internal import Synchronization
+internal import Telemetry
 public import Wording
 
 extension AsyncParsableCommand {
@@ -42,6 +44,7 @@ extension ParsableCommand {
   /// while other threads may still use it, if only to release a cancelled task's keys. That would
   /// end the process with SIGSEGV or SIGABRT. Data that must last is synced before.
   package static func leave(_ code: Int32) -> Never {
+    LogQueue.shared.drain(withinMs: 2_000)
     fflush(nil)
     _exit(code)
   }
@@ -70,6 +73,11 @@ extension ParsableCommand {
   /// Why the program ends: one line on standard error.
   fileprivate static func complain(_ reason: Words) {
     let line: Words = "\(configuration.commandName ?? _commandName): \(reason)"
-    FileHandle.standardError.write(Data("\(line.description.plain)\n".utf8))
+    let text = "\(line.description.plain)\n"
+    // After the log's lines, and a log that nobody reads must not keep the program from ending.
+    guard !ConsoleLogHandler.isStarted.load(ordering: .relaxed) else {
+      return LogQueue.shared.add(text, isAudit: true)
+    }
+    FileHandle.standardError.write(Data(text.utf8))
   }
 }

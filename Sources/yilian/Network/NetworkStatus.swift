@@ -176,7 +176,8 @@ struct NodeStatus: Encodable {
   var missingHistory: Words? {
     guard let heldFrom, heldFrom > 1 else { return nil }
     return "node \(name) lacks the history before block \(heldFrom): restore a backup that has it "
-      + "with 'yilian node restore', or rebuild the node while a peer has it"
+      + "with 'yilian node restore', unless 'yilian network status --why' says that the node is "
+      + "fetching it"
   }
 
   /// The version in force of those that the program has.

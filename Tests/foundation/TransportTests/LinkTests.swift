@@ -51,7 +51,7 @@ struct LinkTests {
     }
     try await eventually("all are linked") { others.allSatisfy { hub.recorder.isUp($0.key) } }
     let stranger = PeerKey([1])
-    hub.links.send([(TestNode.vote, [7], others.map(\.key) + [stranger])])
+    hub.links.send([.init(kind: TestNode.vote, [7], to: others.map(\.key) + [stranger])])
     for other in others {
       try await eventually("the vote arrives") {
         other.recorder.messages(from: hub.key).map(\.payload) == [[7]]

@@ -1,3 +1,4 @@
+import Cryptography
 import Synchronization
 
 @testable import Transport
@@ -8,6 +9,8 @@ final class Recorder: Sendable {
     var messages: [PeerKey: [LinkMessage]] = [:]
     var ups: [PeerKey: Int] = [:]
     var downs: [PeerKey: [String]] = [:]
+    var arrivingBytes = 0
+    var tickets: [Digest] = []
   }
 
   private let state = Mutex(State())
@@ -18,6 +21,8 @@ final class Recorder: Sendable {
       case .up(let peer): state.ups[peer, default: 0] += 1
       case .down(let peer, let reason): state.downs[peer, default: []].append(reason)
       case .message(let peer, let message): state.messages[peer, default: []].append(message)
+      case .arriving(_, _, let byteCount): state.arrivingBytes += byteCount
+      case .left(_, let ticket): state.tickets.append(ticket)
       }
     }
   }
@@ -25,6 +30,9 @@ final class Recorder: Sendable {
   func messages(from peer: PeerKey) -> [LinkMessage] {
     state.withLock { $0.messages[peer] ?? [] }
   }
+
+  var arrivingBytes: Int { state.withLock { $0.arrivingBytes } }
+  var tickets: [Digest] { state.withLock { $0.tickets } }
 
   func ups(of peer: PeerKey) -> Int { state.withLock { $0.ups[peer] ?? 0 } }
   func downs(of peer: PeerKey) -> [String] { state.withLock { $0.downs[peer] ?? [] } }

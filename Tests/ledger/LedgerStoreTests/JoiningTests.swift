@@ -12,7 +12,7 @@ import Wire
 /// A state that is taken over from others, part by part (L11).
 struct JoiningTests {
   /// A ledger with `blocks` blocks of random notes, some without certificate, in three epochs.
-  private func source(_ blocks: Int, seed: UInt64) throws -> TestLedger {
+  func source(_ blocks: Int, seed: UInt64) throws -> TestLedger {
     var ledger = try TestLedger(try TestWorld(validators: 4), bounds: .tiny)
     var random = SeededGenerator(seed: seed)
     for number in 1...blocks {
@@ -47,7 +47,7 @@ struct JoiningTests {
     }
   }
 
-  private func joined(
+  func joined(
     _ source: TestLedger, _ store: any KeyValueStore = MemoryStore()
   ) throws -> TestLedger {
     let joined = try TestLedger(source.world, store: store, bounds: .tiny)
@@ -59,7 +59,7 @@ struct JoiningTests {
   }
 
   /// Executes the source's blocks that the other lacks.
-  private func follow(_ source: TestLedger, _ other: Ledger) throws {
+  func follow(_ source: TestLedger, _ other: Ledger) throws {
     while other.executed.height < source.height {
       let height = Int(other.executed.height + 1)
       let block = try #require(try source.ledger.block(at: UInt64(height)))

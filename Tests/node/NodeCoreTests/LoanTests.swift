@@ -37,4 +37,12 @@ struct LoanTests {
     #expect(node.core.loans[peer]?.lasts(atMs: 3_600_000) == true)
     #expect(node.core.loans[peer]?.lasts(atMs: 7 * 3_600_000) == false)
   }
+
+  @Test("A large state is kept for days, as long as its parts are asked for")
+  func large() {
+    let day: UInt64 = 24 * 3_600_000
+    let loan = NodeCore.Loan(height: 8, sinceMs: 0, askedMs: 0, parts: 500_000)
+    #expect(loan.lasts(atMs: 13 * day))
+    #expect(!loan.lasts(atMs: 14 * day))
+  }
 }

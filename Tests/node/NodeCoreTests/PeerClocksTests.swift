@@ -53,10 +53,26 @@ struct PeerClocksTests {
 
   @Test("One wrong clock among the others is theirs; if more than f differ, it is this node's")
   func findsOwnFault() {
-    #expect(measured([2, 2, 2], ahead: [60_000, 0, 0]).behindMs(others: others, maxFaulty: 1) == 0)
+    #expect(
+      measured([2, 2, 2], ahead: [60_000, 0, 0]).behindMs(others: others, maxFaulty: 1) == 0)
     let behind = measured([2, 2, 2], ahead: [60_000, 59_000, 61_000])
     #expect(behind.behindMs(others: others, maxFaulty: 1) == 60_000)
     let ahead = measured([2, 2, 2], ahead: [-60_000, -59_000, 0])
     #expect(ahead.behindMs(others: others, maxFaulty: 1) == -59_000)
+  }
+
+  @Test("A slow answer is no wrong clock, and a wrong clock shows through a slow answer")
+  func slowAnswer() {
+    let peer = PeerID(key: [1])
+    // It read its clock 500 ms after the question, and the answer took 7.5 s more.
+    let expectedMs: [Int64: Int64] = [0: 0, 60_000: 52_500, -60_000: -59_500]
+    for (errorMs, aheadMs) in expectedMs {
+      var clocks = PeerClocks()
+      clocks.ask(peer, atMs: 1_000)
+      clocks.answered(
+        peer, askedMs: 1_000, wallMs: UInt64(101_500 + errorMs),
+        at: Moment(wallMs: 109_000, steadyMs: 9_000))
+      #expect(clocks.aheadMs(peer) == aheadMs)
+    }
   }
 }

@@ -19,6 +19,9 @@ struct RepairingNode {
   private(set) var asked: [(peer: PeerID, height: UInt64)] = []
   private(set) var notes: [NodeCore.Note] = []
   private(set) var votes: [Vote] = []
+  /// The kinds of all messages that it has sent, by receiver.
+  private(set) var sent: [PeerID: Set<PeerMessage.Kind>] = [:]
+  private(set) var servedCount = 0
   private let executor: BlockExecutor
 
   /// - Parameters:
@@ -145,7 +148,11 @@ struct RepairingNode {
       events.removeFirst()
       try core.handle(next, at: Moment(wallMs: ledger.genesis.timeMs + nowMs, steadyMs: nowMs))
       for action in try core.flush() {
+        if case .send(let message, let peers) = action {
+          for peer in peers { sent[peer, default: []].insert(message.kind) }
+        }
         switch action {
+        case .serveBlocks, .serveBatches, .serveSnapshot: servedCount += 1
         case .send(.catchUpRequest(let height), let peers):
           for peer in peers { asked.append((peer, height)) }
         case .send(.vote(let vote), _), .send(.proposal(_, _, let vote), _): votes.append(vote)

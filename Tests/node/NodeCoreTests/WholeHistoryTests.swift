@@ -43,7 +43,7 @@ private struct Newcomer {
   }
 }
 
-@Suite("A node takes a snapshot only if no peer has the first block (N10)")
+@Suite("A node takes a snapshot only where the history is safe, or lost (N10)")
 struct WholeHistoryTests {
   @Test("An empty node executes every block, however far the others are")
   func replays() throws {
@@ -53,6 +53,34 @@ struct WholeHistoryTests {
 
     #expect(newcomer.height == 12)
     #expect(newcomer.node.ledger.heldFrom == 1)
+  }
+
+  private var longChain: NodeCore.Settings {
+    var settings = NodeCore.Settings()
+    settings.longChain = 5_000
+    return settings
+  }
+
+  @Test("A long chain's snapshot comes first, once two peers have shown the history")
+  func snapshotFirst() throws {
+    var newcomer = try Newcomer([2: .gives, 3: .lacks, 4: .gives], settings: longChain)
+
+    try newcomer.run(seconds: 5)
+
+    #expect(newcomer.takesSnapshot)
+    #expect(newcomer.height == 0)
+  }
+
+  @Test(
+    "While one peer alone has the history, a node is not back before it has that too",
+    arguments: [false, true])
+  func lastHolder(areOthersSilent: Bool) throws {
+    let other: Newcomer.Conduct = areOthersSilent ? .isSilent : .lacks
+    var newcomer = try Newcomer([2: other, 3: .gives, 4: other], settings: longChain)
+
+    try newcomer.run(seconds: 60)
+
+    #expect(newcomer.height == 12)
   }
 
   @Test(

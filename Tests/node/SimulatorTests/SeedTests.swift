@@ -10,7 +10,7 @@ struct SeedTests {
 
   @Test(
     "Whatever goes wrong, nothing diverges, and all is executed once it heals", arguments: seeds)
-  func run(seed: UInt64) throws { try run(SimulationOptions(seed: seed, mayHaveLines: true)) }
+  func run(seed: UInt64) throws { try run(SimulationOptions(seed: seed, inFull: true)) }
 
   private func run(_ options: SimulationOptions) throws {
     let outcome = try Simulation.run(options)
@@ -43,7 +43,7 @@ struct SeedTests {
   @Test("Seeds bring every size, every liar, changes of validators and every fault")
   func covers() {
     let all = (1...500 as ClosedRange<UInt64>).map {
-      SimulationOptions(seed: $0, mayHaveLines: true)
+      SimulationOptions(seed: $0, inFull: true)
     }
     #expect(all.contains { $0.isOnlySlow && $0.validators == 31 })
     #expect(all.contains { $0.lines != nil && $0.crashesMs > 0 })

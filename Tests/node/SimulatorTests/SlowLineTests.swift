@@ -33,4 +33,49 @@ struct SlowLineTests {
     options.observers = 1
     #expect(try Simulation.run(options).faults == [])
   }
+
+  @Test("A validator on a slow line gets each batch once, while the others go on without it")
+  func laggard() throws {
+    let options = options([100, 100, 100, 2], Array(repeating: 900_000, count: 4), seed: 3)
+    #expect(try Simulation.run(options).faults == [])
+  }
+
+  @Test("Thirty-one validators share one author's line")
+  func many() throws {
+    var options = options([10], [400_000], seed: 4)
+    options.validators = 31
+    options.submissions = 3
+    options.troubleMs = 4_000
+    #expect(try Simulation.run(options).faults == [])
+  }
+
+  @Test(
+    "A peer that drips its answers keeps no observer from the chain",
+    arguments: [1_000, 20_000, 80_000])
+  func dripping(bytesPerSecond: Int) throws {
+    var options = options([100], Array(repeating: 900_000, count: 4), seed: 5)
+    options.observers = 2
+    options.disrupters = [Disruption(validator: 1, kind: .drip)]
+    options.lines?.dripBytesPerSecond = bytesPerSecond
+    let outcome = try Simulation.run(options)
+    #expect(outcome.faults == [])
+    #expect(outcome.observersLateMs < 30_000)
+  }
+
+  @Test("The judge notices a node whose deadlines do not follow the bytes")
+  func canary() throws {
+    var options = options([100, 100, 100, 100, 1], [900_000, 900_000], seed: 1)
+    options.observers = 1
+    options.sabotage = .ignoreProgress
+    #expect(try Simulation.run(options).faults.contains { $0.hasPrefix("K11") })
+  }
+
+  @Test("Late nodes take a snapshot and fetch its history, whatever goes wrong meanwhile")
+  func histories() throws {
+    let all = (1...200 as ClosedRange<UInt64>).map { SimulationOptions(seed: $0, inFull: true) }
+    let chosen = all.filter { $0.longChain < .max && $0.latePercent == 30 && $0.validators <= 7 }
+    let outcomes = try chosen.prefix(5).map(Simulation.run)
+    #expect(outcomes.flatMap(\.faults) == [])
+    #expect(outcomes.contains { $0.historiesFetched > 0 })
+  }
 }

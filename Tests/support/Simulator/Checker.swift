@@ -14,6 +14,7 @@ package import NodeCore
 /// - K9. Without liars, the next block comes as soon as the timers allow once everything healed.
 /// - K10. Where nothing goes wrong but what validators say, observers follow closely.
 /// - K11. Where lines are only slow, no node gets more than 1.3 times the bytes that it needs.
+/// - K12. A node that took a snapshot has the whole history in the end, if its peers give it.
 package struct Checker: Sendable {
   struct Height: Hashable {
     let block: Digest

@@ -51,6 +51,9 @@ final class SimulatedNode {
   /// Its liar's mind, if it is faulty.
   var disrupter: Disrupter?
   let disk = SimulatedDisk()
+  /// Of the second ledger, on which it replays the history behind a snapshot.
+  let historyDisk: SimulatedDisk = SimulatedDisk()
+  var history: HistoryReplay?
   /// Counts its lives: answers to an earlier one are void.
   var life = 0
   /// Of the release that it runs.

@@ -164,7 +164,10 @@ extension Simulation {
     let isThere = nodes.allSatisfy { node in
       !node.isHonest || node.ledger.map { $0.executed.height >= height } ?? false
     }
-    return try isThere && missingProofs().isEmpty
+    let isWhole = nodes.allSatisfy { node in
+      !node.isHonest || node.ledger?.heldFrom == 1 || options.historyLostAt < .max
+    }
+    return try isThere && isWhole && missingProofs().isEmpty
   }
 
   /// What keeps the network from being well, in words.
@@ -184,7 +187,7 @@ extension Simulation {
       parts.append(
         "node \(node.number)\(node.isHonest ? "" : "*"): epoch \(overview.epoch), view "
           + "\(overview.view), height \(overview.height), executed \(overview.executedHeight), "
-          + "\(overview.batches) batches, \(overview.waitsFor)")
+          + "\(overview.batches) batches, \(overview.waitsFor) \(overview.history)")
     }
     return parts.joined(separator: "; ")
   }

@@ -19,6 +19,12 @@ extension Simulation {
     let parcel: Parcel
     /// After each of these times a copy arrives; none if it is lost.
     let delaysMs: [UInt64]
+    /// Set if its sender wants to know when it has left.
+    let ticket: Digest?
+  }
+
+  func tellLeft(_ batch: Digest, _ node: SimulatedNode, for peer: PeerID) {
+    after(0, at: node) { [self] node in tell(node, .left(batch, for: peer)) }
   }
 
   /// Lets a message wait for its link's line.
@@ -32,6 +38,9 @@ extension Simulation {
     if outcome != .leftOut, kind?.isReadLater == true, nodes[way.from].isHonest {
       traffic.receivedBytes[way.to, default: 0] += parcel.bytes.count
     }
+    if outcome == .leftOut, let ticket = passenger.ticket {
+      tellLeft(ticket, nodes[way.from], for: nodes[way.to].id)
+    }
     if outcome == .first { sendFrame(on: way, connection: network.connection(way.from, way.to)) }
   }
 
@@ -41,11 +50,27 @@ extension Simulation {
     else { return }
     let parcel = frame.message.parcel
     at(frame.leftAtMs, .world { [self] in sendFrame(on: way, connection: connection) })
-    guard frame.endsMessage else { return }
+    guard frame.endsMessage else { return report(frame, on: way, connection: connection) }
+    if let ticket = frame.message.ticket {
+      after(frame.leftAtMs - nowMs, at: nodes[way.from]) { [self] node in
+        tell(node, .left(ticket, for: nodes[way.to].id))
+      }
+    }
     for delayMs in frame.message.delaysMs {
       at(
         frame.leftAtMs + delayMs,
         .message(parcel, from: way.from, to: way.to, connection: connection))
+    }
+  }
+
+  /// Tells the receiver of a frame that leaves its message unfinished.
+  private func report(_ frame: SlowLines<Passenger>.Frame, on way: Way, connection: Int) {
+    guard let kind = PeerMessage.Kind(rawValue: frame.message.parcel.kind),
+      let delayMs = frame.message.delaysMs.first
+    else { return }
+    after(frame.leftAtMs + delayMs - nowMs, at: nodes[way.to]) { [self] node in
+      guard network.connection(way.from, way.to) == connection else { return }
+      tell(node, .arriving(kind, byteCount: frame.byteCount, from: nodes[way.from].id))
     }
   }
 

@@ -37,16 +37,21 @@ extension Simulation {
     at(nowMs + (isHealed ? 1 : generator.delay(1...800)), .connect(one, other))
   }
 
-  func send(_ message: PeerMessage, from node: SimulatedNode, to peers: [PeerID]) {
+  func send(
+    _ message: PeerMessage, from node: SimulatedNode, to peers: [PeerID], ticket: Digest? = nil
+  ) {
     if node.isHonest { check(message, of: node) }
     let truth = Parcel(message)
+    // A liar's batches need not wait for its line.
+    let waits = lines != nil && node.isHonest
     for peer in peers {
+      if let ticket, !waits { tellLeft(ticket, node, for: peer) }
       for target in nodesByID[peer, default: []] {
         if node.disrupter != nil {
           let lies = node.disrupter?.tell(message, truth, to: target.number, self) ?? []
           for lie in lies { transmit(lie, from: node, to: target) }
         } else {
-          transmit(truth, from: node, to: target)
+          transmit(truth, from: node, to: target, ticket: waits ? ticket : nil)
         }
       }
     }
@@ -72,13 +77,17 @@ extension Simulation {
     }
   }
 
-  func transmit(_ parcel: Parcel, from node: SimulatedNode, to target: SimulatedNode) {
+  func transmit(
+    _ parcel: Parcel, from node: SimulatedNode, to target: SimulatedNode, ticket: Digest? = nil
+  ) {
     let way = Way(from: node.number, to: target.number)
     let connection = network.connection(way.from, way.to)
     guard connection > 0 else { return }
     let slowedMs: UInt64 = target.slowPeers[node.id, default: 0] > nowMs ? 200 : 0
     let delaysMs = delays(from: way.from, to: way.to).map { $0 + slowedMs }
-    guard lines == nil else { return queue(Passenger(parcel: parcel, delaysMs: delaysMs), on: way) }
+    guard lines == nil else {
+      return queue(Passenger(parcel: parcel, delaysMs: delaysMs, ticket: ticket), on: way)
+    }
     for delayMs in delaysMs {
       at(nowMs + delayMs, .message(parcel, from: way.from, to: way.to, connection: connection))
     }
@@ -94,7 +103,9 @@ extension Simulation {
           networkDelayMs: delta, progress: min(1_000, nowMs * 1_000 / options.troubleMs),
           from: from, to: to)
       }
-      if network.isSilenced(from, to) || generator.chance(percent: options.dropPercent) { return [] }
+      if network.isSilenced(from, to) || generator.chance(percent: options.dropPercent) {
+        return []
+      }
       if generator.chance(percent: options.slowPercent) {
         delays[0] = generator.delay(1...6 * delta)
       }

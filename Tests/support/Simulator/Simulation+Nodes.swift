@@ -4,6 +4,7 @@ internal import Execution
 internal import LedgerModel
 internal import LedgerStore
 internal import NodeCore
+internal import Storage
 internal import Synchronization
 internal import TestLedger
 internal import TestSupport
@@ -35,6 +36,9 @@ extension Simulation {
         networkDelayMs: Int(options.networkDelayMs), batchBytes: roomBytes)
       // A run ends long before a real node would stop waiting for a dead validator.
       if options.historyLostAt < .max { settings.historyPatienceMs = 6_000 }
+      settings.longChain = options.longChain
+      settings.boot = [UInt8(truncatingIfNeeded: node.life)]
+      node.history = historyReplay(of: ledger, at: node)
       if node.isHonest { settings.sabotage = options.sabotage }
       node.machine = .init(
         try NodeCore(
@@ -51,13 +55,22 @@ extension Simulation {
     }
   }
 
+  private func historyReplay(of ledger: Ledger, at node: SimulatedNode) -> HistoryReplay {
+    let workspace = HistoryReplay.Workspace(
+      open: { [world, disk = node.historyDisk] in try world.ledger(disk) }, discard: {},
+      freeBytes: { .max })
+    return HistoryReplay(ledger, executor: node.executor, in: workspace)
+  }
+
   /// Ends a life. What waited there is submitted elsewhere by its clients.
   func crash(_ node: SimulatedNode, _ crash: SimulatedDisk.Crash, isForEver: Bool = false) throws {
     guard node.isRunning else { return }
     node.machine = nil
     node.ledger = nil
+    node.history = nil
     node.life += 1
     let lost = try node.disk.crash(crash, using: &generator)
+    _ = try node.historyDisk.crash(crash, using: &generator)
     note(node.number, "crashes (\(crash)), \(lost) batches lost")
     for other in nodes where network.isConnected(node.number, other.number) {
       disconnect(node.number, other.number)
@@ -136,6 +149,14 @@ extension Simulation {
   private func perform(_ action: NodeCore.Action, _ node: SimulatedNode) {
     switch action {
     case .send(let message, let peers): send(message, from: node, to: peers)
+    case .sendAndTell(let message, let batch, let peers):
+      send(message, from: node, to: peers, ticket: batch)
+    case .replayHistory(let answer):
+      after(generator.delay(0...8), at: node) { [self] node in
+        guard let outcome = node.history?.step(answer) else { return }
+        guard !node.disk.isDead else { return fail(node, LedgerFault.storage(.failed(reason: ""))) }
+        tell(node, .replayed(outcome))
+      }
     case .readBatch(let bytes, let peer):
       after(generator.delay(0...2), at: node) { [self] node in
         tell(node, .batchRead(read(bytes), byteCount: bytes.count, from: peer))
@@ -235,12 +256,8 @@ extension Simulation {
       let block = node.toExecute.removeFirst()
       let header = block.block.header
       do {
-        let result = try node.executor.execute(
-          block.transactions, height: header.height, timeMs: header.timeMs,
-          logSize: ledger.executed.logSize,
-          endingEpoch: header.endsEpoch
-            ? EpochEnd(epoch: header.epoch, executedHeight: header.executed.height) : nil,
-          state: ledger)
+        let result = try node.executor.result(
+          of: block, logSize: ledger.executed.logSize, on: ledger)
         try ledger.commit(result, of: block.block, sync: !block.isDurable)
         // A ledger outlives a checkpoint that fails, but a crash in one ends the node.
         try node.disk.checkAlive()
@@ -308,13 +325,18 @@ extension Simulation {
       }
     case .joining(let height):
       self.note(node.number, "takes over the state of height \(height)")
-      if node.isHonest, options.historyLostAt == .max {
+      if node.isHonest, options.historyLostAt == .max, options.longChain == .max {
         checker.fault("K4: node \(node.number) takes a snapshot, though its peers have every block")
       }
     case .joined(let height):
       self.note(node.number, "goes on from height \(height)")
       joined += 1
       node.countedHeight = height
+    case .historyFetched: historiesFetched += 1
+    case .historyStopped(let reason):
+      if node.isHonest, options.upgrade == nil {
+        checker.fault("K12: node \(node.number) stops fetching its history: \(reason)")
+      }
     case .epochBegan, .damaged, .repaired, .beyondRepair, .inspected, .votesAgain: break
     case .deviceFailed, .deviceWorks: break
     }

@@ -51,6 +51,7 @@ package final class Simulation {
   var proofs = 0
   /// How often a node took over a state.
   var joined = 0
+  var historiesFetched: Int = 0
   /// Notes by the version of the rules under which they were written.
   var notes: [UInt64: Int] = [:]
   /// When the first honest node had executed each height.
@@ -110,6 +111,8 @@ package final class Simulation {
     package let proofs: Int
     /// How often a node took over a state.
     package let joined: Int
+    /// How often one then fetched the history behind it.
+    package let historiesFetched: Int
     /// Notes by the version of the rules under which they were written.
     package let notes: [UInt64: Int]
     /// By how much an observer had a block later than the first node, at the worst.
@@ -145,7 +148,8 @@ package final class Simulation {
     return Outcome(
       faults: checker.faults, digest: transcript.digest, height: checker.height,
       epoch: nodes.compactMap { $0.ledger?.epoch.number }.max() ?? 0, recoveryMs: recovery,
-      patienceMs: patienceMs, virtualMs: nowMs, proofs: proofs, joined: joined, notes: notes,
+      patienceMs: patienceMs, virtualMs: nowMs, proofs: proofs, joined: joined,
+      historiesFetched: historiesFetched, notes: notes,
       observersLateMs: observersLateMs, longestWaitMs: longestWaitMs)
   }
 

@@ -51,6 +51,8 @@ package struct SimulationOptions: Hashable, Sendable {
   /// The proven height from which a node gives the first block to nobody, as if it had lost it. A
   /// node without blocks must then take a snapshot.
   package var historyLostAt: UInt64 = .max
+  /// The blocks and log records from which on a node without blocks takes a snapshot first.
+  package var longChain: UInt64 = .max
   /// Changes of the validators and of a member's key.
   package var changes: [SimulatedWorld.Change] = []
   /// Whether and how the nodes get a release with other rules.
@@ -59,8 +61,9 @@ package struct SimulationOptions: Hashable, Sendable {
   package var sabotage: NodeCore.Sabotage?
 
   /// Derives everything.
-  /// - Parameter mayHaveLines: Tests that name a seed for another subject leave lines out.
-  package init(seed: UInt64, mayHaveLines: Bool = false) {
+  /// - Parameter inFull: Also draws lines with a speed, and early snapshots. Tests that name a seed
+  ///   for another subject leave these out.
+  package init(seed: UInt64, inFull: Bool = false) {
     self.seed = seed
     var generator = SeededGenerator(seed: seed &* 2)
     validators = generator.pick([1, 4, 4, 4, 4, 4, 5, 7])
@@ -91,7 +94,11 @@ package struct SimulationOptions: Hashable, Sendable {
     defer {
       chooseSlowness(&generator)
       if latePercent > 0 { historyLostAt = generator.pick([1, 3, 9, .max]) }
-      if mayHaveLines { chooseLines(&generator) }
+      if inFull { chooseLines(&generator) }
+      if inFull, latePercent > 0, !isOnlySlow, historyLostAt > 1, generator.chance(percent: 70) {
+        historyLostAt = .max
+        longChain = 4
+      }
     }
     if generator.chance(percent: 30) { chooseChanges(&generator) }
     if generator.chance(percent: 15) {

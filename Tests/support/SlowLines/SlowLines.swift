@@ -39,7 +39,7 @@ package struct SlowLines<Message> {
     var isSending: Bool = false
   }
 
-  private static var frameBytes: Int { 16 << 10 }
+  private static var frameBytes: Int { 8 << 10 }
   private static var dripsPerSecond: Int { 10 }
 
   private let bytesPerSecond: [Int]
@@ -65,9 +65,9 @@ package struct SlowLines<Message> {
       ?? Link(
         queue: SendQueue(urgentBytesMax: limits.urgentBytesMax, bulkBytesMax: limits.bulkBytesMax))
     defer { links[way] = link }
-    guard link.queue.append(kind: kind, payload, isUrgent ? .urgent : .bulk) == .queued else {
-      return .leftOut
-    }
+    let outcome = link.queue.append(
+      kind: kind, payload, isUrgent ? .urgent : .bulk, skipsCopies: true)
+    guard outcome == .queued else { return .leftOut }
     if isUrgent { link.urgent.append(message) } else { link.bulk.append(message) }
     defer { link.isSending = true }
     return link.isSending ? .queued : .first

@@ -55,6 +55,7 @@ struct Arguments {
     var rules: [String: NodeCore.Sabotage] = [
       "skipJournal": .skipJournal, "skipSync": .skipSync, "voteWithoutData": .voteWithoutData,
       "forgetVotes": .forgetVotes, "askOnce": .askOnce, "concealLies": .concealLies,
+      "ignoreProgress": .ignoreProgress,
     ]
     for rule in BrokenRule.allCases { rules["\(rule)"] = .consensus(rule) }
     return rules

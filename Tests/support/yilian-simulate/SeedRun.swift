@@ -74,7 +74,7 @@ final class SeedRun: Sendable {
   }
 
   private func run(_ seed: UInt64) {
-    var options = SimulationOptions(seed: seed, mayHaveLines: true)
+    var options = SimulationOptions(seed: seed, inFull: true)
     options.sabotage = arguments.sabotage
     let fault: String?
     do {

@@ -10,7 +10,7 @@ do {
 }
 if arguments.isTraced {
   for seed in arguments.seeds {
-    var options = SimulationOptions(seed: seed, mayHaveLines: true)
+    var options = SimulationOptions(seed: seed, inFull: true)
     options.sabotage = arguments.sabotage
     print(try Simulation.report(options, events: arguments.events))
   }

@@ -24,6 +24,7 @@ final class FloodingObserver: Sendable {
       switch event {
       case .up(let peer): state.withLock { _ = $0.linked.insert(peer) }
       case .down(let peer, _): state.withLock { _ = $0.linked.remove(peer) }
+      case .arriving, .left: break
       case .message(_, let message):
         guard message.kind == PeerMessage.Kind.catchUp.rawValue,
           let answer = try? WireCatchUpResponse(strict: message.payload, limit: .max)
@@ -93,6 +94,6 @@ final class FloodingObserver: Sendable {
 
   func send(_ message: PeerMessage) {
     let peers = memory.state.withLock { $0.linked }
-    links.send([(message.kind.rawValue, message.encoded, Array(peers))])
+    links.send([.init(kind: message.kind.rawValue, message.encoded, to: Array(peers))])
   }
 }

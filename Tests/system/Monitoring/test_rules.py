@@ -86,6 +86,8 @@ STORIES = {
     "a bucket is away": Story({"yilian_bucket_failures_total": "+1"}, {"BucketFails": 10}),
     "a clock is slow": Story({"yilian_clock_behind_seconds": 2.1}, {"ClockWrong": 2}),
     "a clock is fast": Story({"yilian_clock_behind_seconds": -2.1}, {"ClockWrong": 2}),
+    "the chain is ahead": Story({"yilian_chain_ahead_seconds": 11}, {"ChainAhead": 2}),
+    "nothing reads the log": Story({"yilian_dropped_log_lines_total": "+1"}, {"LogBlocked": 0}),
     "memory grows": Story({"process_resident_memory_bytes": 801}, {"MemoryHigh": 10}),
     "a certificate has 21 days left": Story(
         {}, {"CertificateExpires": 10}, {"yilian_certificate_expiry_timestamp_seconds": 21 * DAY + (CALM + 9) * 60}),

@@ -37,11 +37,11 @@ SWIFT = {
     "overload": end_to_end("Overload PeerWork/flood"),
     "node-faults": end_to_end(
         "BadDisks BadRequests BadStarts Chaos DamagedFiles Kills Lies LossyWires PeerWork SlowPhase"
-        " Strangers"
+        " Strangers Hangs"
     ),
     "node-life": end_to_end(
         "Archive Backups BlockCost Evidence Feed KeyRotation Listed LongHistories Membership"
-        " MixedVersions OldData Readiness Settings SharedRequests Snapshot UnknownRules"
+        " MixedVersions OldData Readiness Settings SharedRequests Snapshot UnknownRules Years"
     ),
     "routers": end_to_end(
         "BankPlace ChainGateway Chains ForeignChainStories Forwarding Identities Ministry"

@@ -82,9 +82,8 @@ extension Session {
     }
   }
 
-  /// The chain itself sees to it that those who stay make a quorum (V4), but one or two validators
-  /// are too few for that. There, a new key votes from the next block on, or nothing is ordered any
-  /// more, not even the way back.
+  /// The chain cannot know which nodes run (V4). If too few of the next validators vote, nothing is
+  /// ordered any more, not even the way back.
   private func check(_ changes: [WireChange], _ standstill: Standstill) async throws {
     guard let (reason, stopsChain) = try await ledger.absentValidators(after: changes) else {
       return
@@ -94,9 +93,7 @@ extension Session {
     case .warn: notify("warning: \(reason)")
     case .refuse: throw Objection(reason)
     case .refuseUnlessForced:
-      throw Objection(
-        "\(reason). Add the node as an observer first (--add-observer), or use --force and start "
-          + "it with that key at once")
+      throw Objection("\(reason), or use --force and start what is missing at once")
     }
   }
 }

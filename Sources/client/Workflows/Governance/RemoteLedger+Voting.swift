@@ -57,7 +57,7 @@ extension RemoteLedger {
       .checkOrganisations(among: standing.roster.active + standing.roster.suspended + added)
   }
 
-  /// Says which new validators have no node yet; `nil` if all have one.
+  /// Says which of the validators after a change of them would not vote; `nil` if all would.
   /// - Returns: Also whether the others are too few for a quorum.
   package func absentValidators(
     after changes: [WireChange]
@@ -76,22 +76,34 @@ extension RemoteLedger {
       default: break
       }
     }
-    let newcomers = next.filter { !known.contains($0.key) }
-    guard !newcomers.isEmpty, let committee = Committee(count: next.count) else { return nil }
-    let linked = Set(try await connection.status().peers.filter(\.isLinked).map { $0.key.octets })
-    let absent = newcomers.filter { !linked.contains($0.key) }.map(\.name)
+    guard Set(next.map(\.key)) != known, let committee = Committee(count: next.count) else {
+      return nil
+    }
+    let voting = VotingNodes(try await connection.status(), among: record)
+    let absent = next.filter { !voting.contains($0.key) }
     guard !absent.isEmpty else { return nil }
-    let names = absent.joined(separator: ", ")
-    guard next.count - absent.count < committee.quorum else {
-      let warning: Words =
-        "warning: no node with the new key of \(names) is linked yet: until one runs, the chain "
-        + "tolerates fewer faults"
-      return (warning, false)
+    let dead = absent.filter { known.contains($0.key) }.map(\.name).joined(separator: ", ")
+    let new = absent.filter { !known.contains($0.key) }.map(\.name).joined(separator: ", ")
+    let cause: Words =
+      if dead.isEmpty {
+        "no node with the new key of \(new) is linked and caught up"
+      } else if new.isEmpty {
+        "\(dead) does not vote"
+      } else {
+        "\(dead) does not vote, and no node with the new key of \(new) is linked and caught up"
+      }
+    let count = next.count - absent.count
+    guard count < committee.quorum else {
+      return ("warning: \(cause): until that changes, the chain tolerates fewer faults", false)
     }
     let reason: Words =
-      "no node with the new key of \(names) is linked; without it, the chain stops when the "
-      + "decision takes effect: \(committee.quorum) of \(next.count) validators must vote"
-    return (reason, true)
+      "\(cause), so the chain stops when the decision takes effect: \(committee.quorum) of "
+      + "\(next.count) validators must vote, and \(count) would"
+    let remedy: Words =
+      dead.isEmpty
+      ? "Add the node as an observer first (--add-observer)"
+      : "Start \(dead) again, or remove it first (--remove-validator)"
+    return ("\(reason). \(remedy)", true)
   }
 
   /// Whether a keeper's key at hand can open the index key that these changes give it.

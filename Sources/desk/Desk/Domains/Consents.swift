@@ -45,7 +45,7 @@ extension Desk {
   }
 
   private func find(_ call: Call) async throws -> WebResponse {
-    logger.info("looks a person up", metadata: ["operator": "\(call.user.name)"])
+    try audit("looks a person up", by: call)
     let known = try call.accountTag()
     let tags = if let known { [known] } else { try await session.tags(of: call.owner()) }
     let now = today.number / 10_000
@@ -81,8 +81,7 @@ extension Desk {
       throw Problem.invalid("purpose", "", remedy: "send at most \(1_024) bytes")
     }
     let reason = AuthorisationReason(purpose, by: call.user.name)
-    logger.info(
-      "opens", metadata: ["operator": "\(call.user.name)", "kind": "\(record.namespace)"])
+    try audit("opens", by: call, ["kind": "\(record.namespace)"])
     // The name is on disk before it leaves, so a request that is repeated is the same use.
     var attempt = call.attempt
     let name = attempt?.kept.use ?? randomBytes(16).hex

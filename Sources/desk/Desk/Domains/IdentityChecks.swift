@@ -73,7 +73,7 @@ extension Desk {
 
   private func checkPerson(_ call: Call) async throws -> WebResponse {
     let evidence = try call.evidence()
-    logger.info("has a person checked", metadata: ["operator": "\(call.user.name)"])
+    try audit("has a person checked", by: call)
     let outcome: CheckOutcome
     let check: JSON
     if let application = try call.application() {

@@ -57,6 +57,8 @@ extension Desk {
       "request.unknown_route", status: 404, field: "path",
       value: "\(request.method) \(request.path)",
       remedy: "/v1/openapi.json lists what the desk answers")
+    // A request that changes something is logged on its way, when it is too late to refuse it.
+    if !["GET", "HEAD"].contains(request.method) { try requireLog() }
     switch (request.method, request.path) {
     case ("POST", "/v1/sessions"): return try await logIn(request)
     case ("GET", "/v1/openapi.json"): return OpenAPI.response

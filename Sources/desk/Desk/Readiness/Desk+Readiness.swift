@@ -10,7 +10,9 @@ extension Desk {
   private static let leaseLane: ThreadLane = ThreadLane("lease", threads: 1)
 
   /// Why the desk should get no requests, and leave the flows to a standby. It waits for nothing.
-  var obstacles: [String] { Need.allCases.flatMap(obstacles(to:)) }
+  var obstacles: [String] {
+    Need.allCases.flatMap(obstacles(to:)) + (isLogBlocked ? [Self.logIsBlocked] : [])
+  }
 
   func obstacles(to need: Need) -> [String] {
     if let failure = probes[need]?.failure { return [need.obstacle(for: failure)] }

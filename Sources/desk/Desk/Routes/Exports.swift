@@ -68,11 +68,7 @@ extension Desk {
     let limit = try call.number("limit", in: 1...Self.exportedMax) ?? Self.exportedMax
     let found = try await find(kind, call, limit: Int(limit))
     let records = found.records
-    logger.info(
-      "exports",
-      metadata: [
-        "operator": "\(call.user.name)", "kind": "\(kind.name)", "records": "\(records.count)",
-      ])
+    try audit("exports", by: call, ["kind": "\(kind.name)", "records": "\(records.count)"])
     var response: WebResponse
     if form.isWorkbook {
       let file = try await blocking {

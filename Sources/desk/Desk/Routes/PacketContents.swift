@@ -45,7 +45,7 @@ extension Desk {
     guard purpose.utf8.count <= 1_024 else {
       throw .invalid("purpose", "", remedy: "send at most \(1_024) bytes")
     }
-    logger.info("opens", metadata: ["operator": "\(call.user.name)", "kind": "\(kind)"])
+    try audit("opens", by: call, ["kind": "\(kind)"])
     return AuthorisationReason(purpose, by: call.user.name)
   }
 }

@@ -130,7 +130,7 @@ extension Desk {
     let cursor = try call.number("cursor").map { UInt64($0) }
     if text != nil {
       try call.user.need(.only(.opener))
-      logger.info("searches texts", metadata: ["operator": "\(call.user.name)"])
+      try audit("searches texts", by: call)
     }
     guard text == nil || rules.current.index.contains(kind.name) else {
       throw Problem.invalid(
@@ -195,7 +195,7 @@ extension Desk {
   {
     try list.check(call.key)
     if list.isOfPersons {
-      logger.info("reads a person's list", metadata: ["operator": "\(call.user.name)"])
+      try audit("reads a person's list", by: call)
     }
     let parts = try await self.parts(of: AssetID(namespace: list.namespace, key: call.key))
     var (totals, events, trails) = (RecordTotals(), [AssetEvent](), [WireProofBundle]())

@@ -3,6 +3,7 @@ import Cryptography
 import LedgerModel
 import LedgerStore
 import RouterCore
+import SlowLines
 import TestLedger
 import TestSupport
 import Wire
@@ -36,6 +37,8 @@ final class RouterWorld {
     case ask(WireRouterAsk, from: Int, to: Int, life: Int)
     case waiting(WireRouterAsk, from: Int, to: Int, life: Int, untilMs: UInt64)
     case block(chain: Int)
+    /// The line of a link is free for its next frame.
+    case frame(SlowLines<Happening>.Way)
     case tick
     case crash
     case send(chain: Int)
@@ -57,6 +60,12 @@ final class RouterWorld {
   private(set) var contents: [[UInt8]: [UInt8]] = [:]
   private(set) var notes: [RouterCore.Note] = []
   private var keysUsed = 0
+  /// Without them, an answer of any size comes at once.
+  var lines: SlowLines<Happening>?
+  /// The bytes of all answers that were put on lines, by the router that asked.
+  private(set) var answeredBytes: [Int: Int] = [:]
+  /// Bytes that every content has besides its random ones.
+  var contentBytes = 0
   private var isSending = true
   /// Up to which packet the clerk of each chain has looked at what came.
   private var looked: [UInt64] = [0, 0]
@@ -165,6 +174,7 @@ extension RouterWorld {
     case .block(let index):
       try block(index)
       happen(after: Self.blockMs, .block(chain: index))
+    case .frame(let way): sendFrame(on: way)
     case .tick:
       for id in routers.indices
       where routers[id].core.nextWakeMs ?? .max <= moment(routers[id]).steadyMs {
@@ -269,8 +279,32 @@ extension RouterWorld {
       if lie == .plaintext { try? routers[to].exchangeContent(in: &answer, for: routers[from]) }
     }
     let told = answer
+    if lines != nil {
+      let event = RouterCore.Event.answered(told, by: routers[to].keys.id)
+      return queue(told.encoded, .event(router: from, life: life, event), .init(from: to, to: from))
+    }
     pass {
       .event(router: from, life: life, .answered(told, by: self.routers[to].keys.id))
+    }
+  }
+
+  private func queue(_ answer: [UInt8], _ arrival: Happening, _ way: SlowLines<Happening>.Way) {
+    answeredBytes[way.to, default: 0] += answer.count
+    if lines?.send(arrival, kind: 2, payload: answer, isUrgent: false, on: way) == .first {
+      sendFrame(on: way)
+    }
+  }
+
+  private func sendFrame(on way: SlowLines<Happening>.Way) {
+    guard let frame = lines?.nextFrame(on: way, nowMs: nowMs) else { return }
+    let sendingMs = frame.leftAtMs - nowMs
+    happen(after: sendingMs, .frame(way))
+    let progress = RouterCore.Event.arriving(
+      byteCount: frame.byteCount, from: routers[way.from].keys.id)
+    if frame.endsMessage {
+      happen(after: sendingMs + faults.delayMs, frame.message)
+    } else {
+      tell(progress, to: way.to, after: sendingMs + faults.delayMs)
     }
   }
 
@@ -368,11 +402,12 @@ extension RouterWorld {
     let isConfirmed = faults.confirmed > 0 && random.next() % 100 < UInt64(faults.confirmed)
     let content = (0..<Int(random.next() % 200)).map { _ in UInt8(truncatingIfNeeded: random.next())
     }
+    let padding = [UInt8](repeating: 0, count: contentBytes)
     let (request, commitment) = try Self.send(
-      content, key: key, to: recipient, from: chains[index], over: chains[1 - index],
+      content + padding, key: key, to: recipient, from: chains[index], over: chains[1 - index],
       timeoutMs: RelayChain.start + nowMs + (isConfirmed ? 4_000 : timeoutMs),
       type: isConfirmed ? "notice.confirmed" : "notice")
-    contents[commitment] = content
+    contents[commitment] = content + padding
     pools[index].append((try chains[index].transaction("sender", [request]), nil, 0, []))
   }
 

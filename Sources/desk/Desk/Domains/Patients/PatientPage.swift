@@ -117,6 +117,7 @@ final class PatientPage: Sendable {
     guard let operation = PatientOperation.all["\(request.method) \(request.path)"] else {
       throw Problem.patient("unknown", 404)
     }
+    try desk.requireLog()
     let patient = try operation.scope.map { scope in
       try visitors.withLock { try $0.admit(request.token, to: scope, atMs: steadyMs) }
     }

@@ -1,0 +1,78 @@
+internal import Waiting
+
+/// The log lines that wait for their writer. Whoever logs never waits, so a reader that has stopped
+/// holds up no program.
+package final class LogQueue: Sendable {
+  /// That of the process. It stays empty in a program that writes no log.
+  package static let shared: LogQueue = LogQueue()
+
+  /// Lines that were taken together, and the count of those that had no room after them.
+  package struct Portion: Sendable {
+    package var lines: [String] = []
+    package var droppedCount: Int = 0
+  }
+
+  private struct State {
+    var waiting: Portion = Portion()
+    var isWriting: Bool = false
+    var ordinaryBytes: Int = 0
+    var auditBytes: Int = 0
+    var droppedCount: UInt64 = 0
+  }
+
+  /// Requests that were let in may add so many times the room for audit lines.
+  private static let auditReserve: Int = 16
+
+  private let roomBytes: Int
+  private let state: Monitor<State> = Monitor(State())
+  /// Wakes who waits for the writer: a monitor has one waiter.
+  private let written: Monitor<Void> = Monitor(())
+
+  /// - Parameter roomBytes: For ordinary lines; audit lines have as much.
+  package init(roomBytes: Int = 1 << 20) {
+    self.roomBytes = roomBytes
+  }
+
+  /// Whether the audit lines of one more request can be queued.
+  package var hasRoomForAudit: Bool { read { $0.auditBytes < roomBytes } }
+
+  /// The lines that were dropped since the start.
+  package var droppedCount: UInt64 { read(\.droppedCount) }
+
+  package func add(_ line: String, isAudit: Bool) {
+    state.change { state in
+      let hasRoom =
+        isAudit
+        ? state.auditBytes < Self.auditReserve * roomBytes : state.ordinaryBytes < roomBytes
+      guard hasRoom else {
+        state.waiting.droppedCount += 1
+        state.droppedCount += 1
+        return
+      }
+      if isAudit { state.auditBytes += line.utf8.count }
+      if !isAudit { state.ordinaryBytes += line.utf8.count }
+      state.waiting.lines.append(line)
+    }
+  }
+
+  /// Waits for lines, and has them written. For one thread, which `write` may block.
+  package func writeNext(_ write: (Portion) -> Void) {
+    let portion = state.wait(upToMs: 3_600_000, until: { !$0.waiting.lines.isEmpty }) { state in
+      defer { state = State(isWriting: true, droppedCount: state.droppedCount) }
+      return state.waiting
+    }
+    write(portion)
+    state.change { $0.isWriting = false }
+    written.change { _ in }
+  }
+
+  /// Waits until all is written, but not for a reader that has stopped.
+  package func drain(withinMs milliseconds: Int) {
+    func isDrained(_: Void) -> Bool { read { $0.waiting.lines.isEmpty && !$0.isWriting } }
+    written.wait(upToMs: milliseconds, until: isDrained) { _ in }
+  }
+
+  private func read<Value>(_ body: (State) -> Value) -> Value {
+    state.wait(upToMs: 0, until: { _ in true }) { body($0) }
+  }
+}
