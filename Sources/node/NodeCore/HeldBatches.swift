@@ -18,6 +18,8 @@ struct HeldBatches {
     fileprivate var openCount: Int
     /// Of its arrival: a batch that was taken out and came again has a new one.
     fileprivate let number: UInt64
+
+    var isLarge: Bool { batch.byteCount >= NodeCore.Bound.largeBytes }
   }
 
   /// A transaction as a held batch has it: a body may be signed more than once.
@@ -57,6 +59,8 @@ struct HeldBatches {
 
   /// Every held batch, oldest first.
   var all: [Held] { order.compactMap { current($0) } }
+
+  var oldestSinceMs: UInt64? { order.lazy.compactMap(current).first?.sinceMs }
 
   /// A line for each author, oldest batch first; the line that begins with the oldest comes first.
   var lines: [[Held]] {

@@ -9,6 +9,9 @@ struct Inflow {
   private static let silenceMs: UInt64 = 3_000
   /// How long the next batch of a link may take to show.
   private static let gapMs: UInt64 = 1_000
+  /// How long a missing batch is waited for, and the most that a busy line adds to that.
+  private static let patienceMs: UInt64 = 30_000
+  private static let earnedMsMax: UInt64 = 270_000
   private static let doublingsMax: UInt64 = 5
 
   private var streams: [PeerID: MovingDeadline] = [:]
@@ -20,6 +23,7 @@ struct Inflow {
   private var waitingSinceMs: UInt64?
   /// The copies that were asked for since then, although batches were arriving.
   private var copiesAsked: UInt64 = 0
+  private var bytesWhileWaiting: UInt64 = 0
 
   /// - Parameter receivers: The validators among which an author's line is shared.
   mutating func arrived(_ byteCount: Int, from peer: PeerID, receivers: Int, nowMs: UInt64) {
@@ -28,6 +32,7 @@ struct Inflow {
       byteCount, bytesPerSecond: MovingDeadline.slowestLine / max(1, receivers),
       silenceMs: Self.silenceMs, nowMs: nowMs)
     streams[peer] = stream
+    if waitingSinceMs != nil { bytesWhileWaiting += UInt64(byteCount) }
   }
 
   /// A whole batch has come.
@@ -47,12 +52,15 @@ struct Inflow {
     lastEnds[peer] = nil
   }
 
-  /// Whether to ask for no copy now.
-  /// - Parameter patienceMs: Doubles with each copy that was asked for.
-  mutating func isWorthWaiting(patienceMs: UInt64, nowMs: UInt64) -> Bool {
+  /// Whether to ask for no copy now. The patience doubles with each copy that was asked for.
+  /// - Parameter hurriedMs: The patience of a node that others wait for.
+  mutating func isWorthWaiting(hurriedMs: UInt64?, nowMs: UInt64) -> Bool {
     let sinceMs = waitingSinceMs ?? nowMs
     waitingSinceMs = sinceMs
-    let endMs = sinceMs + patienceMs << min(copiesAsked, Self.doublingsMax)
+    // A copy would only share a line that is busy.
+    let earnedMs = bytesWhileWaiting * 1_000 / UInt64(2 * MovingDeadline.slowestLine)
+    let patienceMs = hurriedMs ?? Self.patienceMs + min(earnedMs, Self.earnedMsMax)
+    let endMs = sinceMs + (patienceMs << min(copiesAsked, Self.doublingsMax))
     return isFlowing(atMs: nowMs) && nowMs < endMs
   }
 
@@ -64,6 +72,7 @@ struct Inflow {
   mutating func endWait() {
     waitingSinceMs = nil
     copiesAsked = 0
+    bytesWhileWaiting = 0
   }
 
   /// When time alone may end the wait.

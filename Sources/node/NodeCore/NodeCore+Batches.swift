@@ -142,7 +142,9 @@ extension NodeCore {
         batch, author: author, isWanted: isWanted, peers: links.count, atMs: now.steadyMs)
       if isHeld {
         lastWorkMs = now.steadyMs
-        if isWanted { inflow.endWait() }
+        // A copy that was asked for shows nothing of what is on its way.
+        let isCopy = askedForDelivery.map { $0.block == undelivered.first } ?? false
+        if isWanted, !isCopy { inflow.endWait() }
         return
       }
     }

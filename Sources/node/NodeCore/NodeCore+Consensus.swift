@@ -68,6 +68,7 @@ extension NodeCore {
     case .finalized(let blocks, let certificate):
       if let newest = blocks.last { finalisations[newest] = certificate }
       undelivered += blocks
+      lastFinalMs = now.steadyMs
     case .epochEnded:
       sendHeldCertificates()  // The next epoch begins when the block is executed.
     case .armTimer(let timer, let view, let milliseconds):

@@ -18,22 +18,34 @@ extension NodeCore {
     }
   }
 
-  /// The sizes of own batches that have not left for a quorum: proposing one would waste a view.
-  var unspread: [Digest: Int] {
-    outflow.unspread(spare: max(0, validatorPeers.count + (me == nil ? 0 : 1) - quorum))
+  /// Gives a validator what it has missed without a link. If the others are a quorum, they order a
+  /// large batch before it could arrive, and the validator gets it with its block.
+  mutating func spreadOwnBatches(to peer: PeerID) {
+    for own in held.all where own.author == nil && (spareCount == 0 || !own.isLarge) {
+      spread(own.batch, to: [peer])
+    }
   }
 
-  private var quorum: Int { epoch.validators.quorum }
+  /// The sizes of own batches that have not left for a quorum: proposing one would waste a view.
+  var unspread: [Digest: Int] { outflow.unspread(spare: spareCount) }
+
+  /// The linked validators beyond a quorum.
+  private var spareCount: Int {
+    let reachable = validatorPeers.count + (me == nil ? 0 : 1)
+    return max(0, reachable - epoch.validators.quorum)
+  }
 
   /// Whether further transactions wait in the pool, and not in the links' queues.
   var isLineFull: Bool { unspread.values.reduce(0, +) >= Bound.largeBytes }
 
-  /// A batch may be lost on its way, or meet a bound of a peer; an observer never proposes its own.
+  /// A batch may be lost on its way, or meet a bound of a peer. A node that votes proposes its large
+  /// batches in its own view, and who lacks one asks for it then.
   mutating func resendOwnBatches() {
     outflow.forgetRepeats { [held] in held[$0] != nil }
     let unspread = unspread
     var count = 0
     for own in held.all where own.author == nil && count < Bound.resendsPerStatus {
+      guard replica == nil || !own.isLarge else { continue }
       let digest = own.batch.batch.digest
       let isDue = outflow.isDueAgain(
         own, isSpread: unspread[digest] == nil, lastBlockMs: lastBlockMs, nowMs: now.steadyMs)
@@ -60,13 +72,14 @@ extension NodeCore {
     }
   }
 
-  /// Whether a missing batch is probably on its way. A node waits less where views fail meanwhile,
-  /// because the others may need its vote.
+  /// Whether a missing batch is probably on its way. A node waits less while the chain stands with
+  /// work that this node holds, because the others may need its vote.
   mutating func waitsForBatches() -> Bool {
-    let failedViews = replica.map { $0.view - min($0.view, $0.finalizedTip.view + 1) } ?? 0
-    let patienceMs =
-      failedViews >= Bound.viewsFailing ? 8 * UInt64(settings.networkDelayMs) : Bound.arrivalMs
-    return inflow.isWorthWaiting(patienceMs: patienceMs, nowMs: now.steadyMs)
+    let standstillMs = 8 * UInt64(settings.networkDelayMs)
+    let stoodSinceMs = max(lastFinalMs, held.oldestSinceMs ?? now.steadyMs)
+    let hasViewFailed = replica.map { $0.view > $0.finalizedTip.view + 1 } ?? false
+    let isNeeded = hasViewFailed && now.steadyMs >= stoodSinceMs + standstillMs
+    return inflow.isWorthWaiting(hurriedMs: isNeeded ? standstillMs : nil, nowMs: now.steadyMs)
   }
 
   /// The batches that keep the next final block from being executed.
@@ -79,7 +92,21 @@ extension NodeCore {
   mutating func isDeliveryOnItsWay() -> Bool {
     let missing = missingForDelivery
     guard !missing.isEmpty else { return false }
-    return missing.allSatisfy { checking[$0] != nil } || waitsForBatches()
+    return missing.allSatisfy { checking[$0] != nil } || waitsForBatches() || askAlone(for: missing)
+  }
+
+  /// Asks once for a final block's missing batches, where whole blocks would bring large ones again.
+  /// - Returns: Whether the answer is awaited.
+  private mutating func askAlone(for missing: [Digest]) -> Bool {
+    guard let block = undelivered.first, held.byteCount >= Bound.largeBytes else { return false }
+    if let asked = askedForDelivery, asked.block == block { return now.steadyMs < asked.untilMs }
+    let holders = validatorPeers.filter { links[$0]?.status?.executedHeight ?? 0 >= nextHeight }
+    guard !holders.isEmpty else { return false }
+    let peer = holders[Int(nextHeight % UInt64(holders.count))]
+    send(.batchRequest(missing), to: [peer])
+    waiting.expect(missing.count, from: peer, nowMs: now.steadyMs)
+    askedForDelivery = (block, now.steadyMs + UInt64(networkDelayMs))
+    return true
   }
 
   mutating func endWaitUnlessMissing() {

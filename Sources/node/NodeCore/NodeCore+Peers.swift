@@ -49,9 +49,7 @@ extension NodeCore {
     lostAtMs[peer] = nil
     send(.status(status), to: [peer])
     // What the peer may have missed while it was away.
-    for own in held.all where own.author == nil && isValidator(peer) {
-      spread(own.batch, to: [peer])
-    }
+    if isValidator(peer) { spreadOwnBatches(to: peer) }
     if let replica {
       let votes = replica.unsettledVotes.map(PeerMessage.vote)
       let entrance = replica.certificates(inView: replica.view - 1).map(PeerMessage.certificate)

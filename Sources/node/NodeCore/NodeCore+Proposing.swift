@@ -203,6 +203,7 @@ extension NodeCore {
         request.sinceMs + 2 * UInt64(networkDelayMs),
       ]
     }
+    if let askedForDelivery { due.append(askedForDelivery.untilMs) }
     if waiting.isHeldBack { due.append(now.steadyMs + Bound.allowanceMs) }
     due += catchUp.dueMs + (joining?.dueMs ?? [])
     if let inspectionDueMs { due.append(inspectionDueMs) }

@@ -265,6 +265,10 @@ public struct NodeCore {
   var states: [UInt64: ExecutedState] = [:]
   var bytesInExecution: [UInt64: Int] = [:]
   var lastBlockMs: UInt64 = 0
+  /// When a block last became final, be it one that is not here.
+  var lastFinalMs: UInt64 = 0
+  /// The final block whose batches were asked for alone, and until when they are awaited.
+  var askedForDelivery: (block: Digest, untilMs: UInt64)?
   var catchUp = CatchUp()
   /// Set while this node takes over a state.
   var joining: Joining?

@@ -60,8 +60,7 @@ struct Outflow {
     var last = repeats[digest] ?? Repeat(sinceMs: batch.sinceMs, restMs: NodeCore.Bound.resendMs)
     defer { repeats[digest] = last }
     if !isSpread { last.sinceMs = nowMs }
-    let isLarge = batch.batch.byteCount >= NodeCore.Bound.largeBytes
-    guard (isLarge ? lastBlockMs : nowMs) >= last.sinceMs + last.restMs else { return false }
+    guard (batch.isLarge ? lastBlockMs : nowMs) >= last.sinceMs + last.restMs else { return false }
     last = Repeat(sinceMs: nowMs, restMs: min(2 * last.restMs, Self.restMsMax))
     return true
   }

@@ -43,10 +43,6 @@ extension NodeCore {
     /// Bytes of a batch with several transactions: smaller batches reach all validators at about the
     /// same time.
     static let batchBytes: Int = 2 << 20
-    /// How long a missing batch is waited for while batches arrive, as long as the chain goes on.
-    static let arrivalMs: UInt64 = 30_000
-    /// Views without a final block that show that the chain does not: one is this node's own.
-    static let viewsFailing: UInt64 = 2
     static let resendsPerStatus: Int = 4
     /// How long a second peer with the first block is searched for.
     static let secondHolderMs: UInt64 = 10_000

@@ -40,6 +40,13 @@ struct SlowLineTests {
     #expect(try Simulation.run(options).faults == [])
   }
 
+  @Test("So does one whose vote the others need")
+  func neededLaggard() throws {
+    var options = options([100, 100, 100, 2], Array(repeating: 1_900_000, count: 2), seed: 3)
+    options.disrupters = [Disruption(validator: 1, kind: .dead)]
+    #expect(try Simulation.run(options).faults == [])
+  }
+
   @Test("Thirty-one validators share one author's line")
   func many() throws {
     var options = options([10], [400_000], seed: 4)

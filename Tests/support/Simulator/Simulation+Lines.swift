@@ -6,8 +6,14 @@ internal import SlowLines
 /// The large messages that honest nodes have sent to each node, and what had to come.
 struct Traffic {
   var receivedBytes: [Int: Int] = [:]
-  /// The size of each batch, by its end, which is a signature or random content.
+  /// The size of each batch, by that size and its last bytes.
   var batchBytes: [[UInt8]: Int] = [:]
+  /// The nodes that formed each large batch: a client may have turned to a second one.
+  var authors: [[UInt8]: Set<Int>] = [:]
+
+  var neededBytes: Int {
+    batchBytes.reduce(0) { $0 + $1.value * max(1, authors[$1.key]?.count ?? 0) }
+  }
 }
 
 // Links that have a speed.
@@ -31,7 +37,11 @@ extension Simulation {
   func queue(_ passenger: Passenger, on way: Way) {
     let parcel = passenger.parcel
     let kind = PeerMessage.Kind(rawValue: parcel.kind)
-    if kind == .batch { traffic.batchBytes[Array(parcel.bytes.suffix(256))] = parcel.bytes.count }
+    if kind == .batch {
+      let end = UInt64(parcel.bytes.count).bigEndianBytes + parcel.bytes.suffix(256)
+      traffic.batchBytes[end] = parcel.bytes.count
+      if passenger.ticket != nil { traffic.authors[end, default: []].insert(way.from) }
+    }
     let outcome = lines?.send(
       passenger, kind: parcel.kind, payload: parcel.bytes, isUrgent: kind?.isUrgent ?? false,
       on: way)
@@ -77,8 +87,9 @@ extension Simulation {
   /// K11.
   func checkTraffic() {
     guard options.isOnlySlow else { return }
-    let headerBytes = 500 + 70 * options.validators
-    let neededBytes = traffic.batchBytes.values.reduce(0, +) + Int(checker.height) * headerBytes
+    // A small answer may be asked of a second peer.
+    let headerBytes = 2 * (500 + 70 * options.validators)
+    let neededBytes = traffic.neededBytes + Int(checker.height) * headerBytes
     for node in nodes where node.isHonest {
       let receivedBytes = traffic.receivedBytes[node.number, default: 0]
       guard receivedBytes * 10 > neededBytes * 13 else { continue }

@@ -193,8 +193,7 @@ extension Simulation {
         guard let ledger = node.ledger else { return }
         var byteCount = 0
         for digest in digests where try ledger.hasBatch(digest) {
-          let batch = Batch(try ledger.transactions(ofBatch: digest), suite: world.suite)
-          let answer = BatchCheck.encode(batch)
+          let answer = BatchCheck.encode(try ledger.submitted(digest))
           byteCount += answer.count
           send(.batch(answer), from: node, to: [peer])
         }
