@@ -11,7 +11,8 @@ FUNCTIONS = {"ValidationError", "Code", "Self", "malformedPart", "Objection", "C
 SPEAKERS = set(
     """description words wordsForOperators why doing waitsFor votes names seconds lastResort
     notRegistered standstill sharedKeys clockFault damageInWords replaceData overdue
-    certificateFault mixedVersions confinement missingHistory missingBlockInWords""".split()
+    certificateFault mixedVersions confinement missingHistory missingBlockInWords
+    timeFault strangersFault historyInWords lackOfRoom logIsBlocked""".split()
 )
 
 WORDS_NAME = re.compile(r"\b(?:(\w+) )?(\w+): [^=:,{()]*(?:\([^)]*\) -> )?\bWords\b")

@@ -20,6 +20,8 @@ LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
     Sources/node/NodeCore/Overview.swift Sources/node/NodeCore/Joining.swift
     Sources/node/NodeCore/Abstention.swift Sources/node/NodeCore/NodeCore+Inspection.swift
     Sources/node/NodeCore/NodeCore+Signing.swift Sources/node/NodeCore/NodeCore+History.swift
+    Sources/node/NodeCore/NodeCore+Replay.swift Sources/node/NodeCore/HistoryReplay.swift
+    Sources/node/NodeCore/Introduction.swift
     Sources/foundation/Cryptography Sources/runtime/NetworkLayout Sources/foundation/Listening
     Sources/runtime/Buckets Sources/runtime/BackupStore Sources/node/BucketArchives
     Sources/node/Backup Sources/node/Succession Sources/desk Sources/documents/Layout

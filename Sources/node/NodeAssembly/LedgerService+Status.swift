@@ -147,9 +147,11 @@ extension LedgerService {
   private var missingHistory: String? {
     let height = ledger.heldFrom
     guard height > 1 else { return nil }
-    let lack = "this node lacks the history before block \(height)"
-    if let doing = watch.overview?.history, !doing.isEmpty { return "\(lack): \(doing)" }
-    return "\(lack): restore a backup that has it with 'yilian node restore', here or at a peer"
+    guard let doing = watch.overview?.history, !doing.isEmpty else {
+      return "this node lacks the history before block \(height): restore a backup that has it with "
+        + "'yilian node restore', here or at a peer"
+    }
+    return "this node lacks the history before block \(height): \(doing)"
   }
 
   private var mixedVersions: String? {

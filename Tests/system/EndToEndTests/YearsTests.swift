@@ -42,7 +42,7 @@ extension EndToEnd {
         for command in [["governance", "propose", "late"] + add, vote] {
           let refused = try await network.run(command + governor)
           #expect(refused.status == 1, "\(refused)")
-          #expect(refused.error.contains("Start node-3 again, or remove it first"), "\(refused)")
+          #expect(refused.error.contains("start node-3 again, or remove it first"), "\(refused)")
         }
         let two = try await network.run(removal + ["--remove-validator", "node-2"] + governor)
         #expect(two.status == 1 && two.error.contains("node-3 does not vote"), "\(two)")

@@ -101,9 +101,9 @@ extension RemoteLedger {
       + "\(next.count) validators must vote, and \(count) would"
     let remedy: Words =
       dead.isEmpty
-      ? "Add the node as an observer first (--add-observer)"
-      : "Start \(dead) again, or remove it first (--remove-validator)"
-    return ("\(reason). \(remedy)", true)
+      ? "add the node as an observer first (--add-observer)"
+      : "start \(dead) again, or remove it first (--remove-validator)"
+    return ("\(reason); \(remedy)", true)
   }
 
   /// Whether a keeper's key at hand can open the index key that these changes give it.
