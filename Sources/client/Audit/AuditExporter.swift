@@ -1,5 +1,6 @@
 public import Cryptography
 internal import Foundation
+internal import LedgerClient
 public import LedgerModel
 internal import Merkle
 internal import SwiftProtobuf
@@ -138,11 +139,13 @@ public struct AuditExporter {
   /// newest does not.
   ///
   /// It searches backwards in growing steps, because a node may not hold the oldest records.
+  /// Those count as too early: the record before a period is proven afterwards.
   private mutating func firstPosition(where holds: (UInt64) -> Bool) async throws -> UInt64 {
     var (low, high, step) = (UInt64(0), evidence.logSize, UInt64(1))
     while low < high {
       let probe = high - min(step, (high - low + 1) / 2)
-      if holds(try await time(at: probe)) {
+      let timeMs: UInt64? = try await unlessLost { try await time(at: probe) }
+      if let timeMs, holds(timeMs) {
         (high, step) = (probe, min(2 * step, evidence.logSize))
       } else {
         low = probe + 1

@@ -27,7 +27,9 @@ extension RemoteLedger: AuditSource {
   }
 
   public func proveLogRecord(at position: UInt64) async throws -> WireProofBundle {
-    try await connection.logRecord(at: position)
+    try await asking { () async throws(ClientFault) in
+      try await connection.logRecord(at: position)
+    }
   }
 
   public func proveHeader(at height: UInt64) async throws -> WireHeaderProof {
@@ -37,7 +39,7 @@ extension RemoteLedger: AuditSource {
   public func logRecords(_ positions: Range<UInt64>) async throws -> [LogRecord] {
     guard !positions.isEmpty else { return [] }
     var (records, size) = ([LogRecord](), 0)
-    for try await item in try await connection.events(from: positions.lowerBound) {
+    for try await item in try await feed(from: positions.lowerBound) {
       // A node leaves out what the asker may not see.
       guard item.position == positions.lowerBound + UInt64(records.count),
         let record = LogRecord(kind: UInt8(clamping: item.kind.rawValue), bytes: item.record.octets)

@@ -354,6 +354,11 @@ public struct RemoteLedger: Sendable {
   /// The newest state that this client has seen proven.
   var seenState: SeenState.Mark { seen.mark }
 
+  /// The log from a position on, as the first node that has that position tells it.
+  package func feed(from position: UInt64) async throws(LedgerClientFault) -> EventFeed {
+    try await asking { () async throws(ClientFault) in try await connection.events(from: position) }
+  }
+
   package func asking<Value>(
     _ body: () async throws(ClientFault) -> Value
   ) async throws(LedgerClientFault) -> Value {

@@ -15,6 +15,8 @@ package final class LogQueue: Sendable {
   private struct State {
     var waiting: Portion = Portion()
     var isWriting: Bool = false
+    var isWritingAudit: Bool = false
+    var isFailing: Bool = false
     var ordinaryBytes: Int = 0
     var auditBytes: Int = 0
     var droppedCount: UInt64 = 0
@@ -34,7 +36,13 @@ package final class LogQueue: Sendable {
   }
 
   /// Whether the audit lines of one more request can be queued.
-  package var hasRoomForAudit: Bool { read { $0.auditBytes < roomBytes } }
+  package var hasRoomForAudit: Bool { read { !$0.isFailing && $0.auditBytes < roomBytes } }
+
+  /// Whether audit lines are not written yet.
+  package var holdsAudit: Bool { read { $0.auditBytes > 0 || $0.isWritingAudit } }
+
+  /// The writer tells that the log refuses a line, or takes it again.
+  package func note(isFailing: Bool) { state.change { $0.isFailing = isFailing } }
 
   /// The lines that were dropped since the start.
   package var droppedCount: UInt64 { read(\.droppedCount) }
@@ -58,11 +66,16 @@ package final class LogQueue: Sendable {
   /// Waits for lines, and has them written. For one thread, which `write` may block.
   package func writeNext(_ write: (Portion) -> Void) {
     let portion = state.wait(upToMs: 3_600_000, until: { !$0.waiting.lines.isEmpty }) { state in
-      defer { state = State(isWriting: true, droppedCount: state.droppedCount) }
-      return state.waiting
+      let portion = state.waiting
+      state = State(
+        isWriting: true, isWritingAudit: state.auditBytes > 0, droppedCount: state.droppedCount)
+      return portion
     }
     write(portion)
-    state.change { $0.isWriting = false }
+    state.change { state in
+      state.isWriting = false
+      state.isWritingAudit = false
+    }
     written.change { _ in }
   }
 

@@ -54,11 +54,15 @@ extension Exposition {
       ProcessUsage.memoryLimitBytes)
     gauge("process_open_fds", "Open files and connections.", OpenFiles.count)
     gauge("process_max_fds", "Limit of open files and connections.", OpenFiles.limit)
-    counter(
-      "yilian_dropped_log_lines_total", "Log lines that were dropped, as nothing read the log.",
-      LogQueue.shared.droppedCount)
+    addDroppedLogLines()
     if let tracer = Tracer.shared {
       counter("yilian_dropped_spans_total", "Spans that reached no collector.", tracer.dropped)
     }
+  }
+
+  public mutating func addDroppedLogLines() {
+    counter(
+      "yilian_dropped_log_lines_total", "Log lines that were dropped, as nothing read the log.",
+      LogQueue.shared.droppedCount)
   }
 }

@@ -41,7 +41,8 @@ extension BackupFolder {
   ///   - key: The sealing key that will open the backup.
   ///   - progress: Gets the height of each block.
   /// - Returns: The index before and after.
-  /// - Throws: `BackupFault`; the backup is then as sound as it was.
+  /// - Throws: `BackupFault`; the backup is then as sound as it was. A backup that lacks old blocks
+  ///   of the ledger gets the new ones, and does not count as made.
   @discardableResult
   public func add(
     from ledger: Ledger, to key: PublicKey, fileBytes: UInt64 = fileBytes,
@@ -58,6 +59,12 @@ extension BackupFolder {
         var run = Run(
           folder: self, ledger: ledger, key: key, fileBytes: fileBytes, index: before)
         try run.addAll(progress)
+        guard run.index.firstHeight <= 1 || ledger.heldFrom > 1 else {
+          throw BackupFault.refused(
+            reason: "the new blocks are in \(location), but it lacks those before block "
+              + "\(run.index.firstHeight), which the node has now: begin a whole backup in "
+              + "another folder, with --new")
+        }
         return (before, run.index)
       }
     }

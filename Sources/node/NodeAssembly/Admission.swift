@@ -277,7 +277,8 @@ extension Problem {
     case .notHeld(let what, let height):
       self.init(
         "ledger.not_held", status: 503, field: "request", value: what,
-        remedy: "this node holds the ledger from height \(height) on: ask another node")
+        remedy: "this node holds the ledger from height \(height) on: ask another node, or wait "
+          + "until this one has fetched the older blocks")
     case _ where fault.isArchiveAway:
       self.init(
         "node.archive_away", status: 503, field: "archive", value: "",

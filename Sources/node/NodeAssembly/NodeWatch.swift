@@ -93,7 +93,7 @@ final class NodeWatch: Sendable {
       case .damaged: state.counts.damaged += 1
       case .repaired: state.counts.repaired += 1
       case .beyondRepair, .inspected, .forgotten, .votesAgain, .joining, .joined: break
-      case .deviceFailed, .deviceWorks, .historyFetched, .historyStopped: break
+      case .deviceFailed, .deviceWorks, .fetchingHistory, .historyFetched, .historyStopped: break
       case .refused(_, let reason):
         let word = String(reason.prefix { $0 != "(" && $0 != ":" })
         let isKept =

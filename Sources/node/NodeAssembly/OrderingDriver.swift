@@ -313,6 +313,8 @@ final class OrderingDriver {
       logger.notice(
         "joined: this node holds the ledger from the next block on",
         metadata: ["height": "\(height)"])
+    case .fetchingHistory(let height):
+      logger.notice("fetching the history behind the snapshot", metadata: ["from": "\(height)"])
     case .historyFetched(let height):
       logger.notice(
         "the history behind the snapshot is here: this node holds every block",

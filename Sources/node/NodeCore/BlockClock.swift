@@ -8,11 +8,20 @@ struct BlockClock: Equatable {
   static let holdMs: UInt64 = 3 * 60 * 1_000
   /// Smaller steps are followed at once.
   private static let stepMs: UInt64 = NodeCore.Bound.clockSkewMs
+  /// Further jumps begin their wait when earlier ones have ended theirs.
+  private static let jumpsMax: Int = 8
+
+  /// The time of day has been at least so far ahead since this time of the steady clock.
+  private struct Jump: Equatable {
+    let originMs: Int64
+    let sinceMs: UInt64
+  }
 
   /// The time of day at which the steady clock began, as far as it is trusted.
   private var originMs: Int64
-  /// Since when the time of day has been ahead of that, or behind, by the steady clock.
-  private var aheadSinceMs: UInt64?
+  /// Each is later and further ahead than the one before, and has its own wait.
+  private var jumps: [Jump] = []
+  /// Since when the time of day has been behind the trusted one, by the steady clock.
   private var behindSinceMs: UInt64?
 
   /// Trusts this reading.
@@ -27,41 +36,59 @@ struct BlockClock: Equatable {
     let earliestMs = Int64(clamping: newestBlockMs)
     guard now.steadyMs < Self.holdMs, originMs - earliestMs > Self.holdMs else { return }
     originMs = earliestMs
-    aheadSinceMs = 0
+    jumps = [Jump(originMs: now.originMs, sinceMs: 0)]
   }
 
   /// Takes a reading. A jump is trusted once it has lasted, or the chain has made it too.
   mutating func read(_ now: Moment, newestBlockMs: UInt64) {
-    let jumpMs = now.originMs - originMs
-    let isJump = jumpMs.magnitude > Self.stepMs
-    aheadSinceMs = isJump && jumpMs > 0 ? aheadSinceMs ?? now.steadyMs : nil
-    behindSinceMs = isJump && jumpMs < 0 ? behindSinceMs ?? now.steadyMs : nil
-    guard let sinceMs = aheadSinceMs ?? behindSinceMs else { return }
-    let isConfirmed = jumpMs > 0 && newestBlockMs + Self.stepMs >= now.wallMs
-    if isConfirmed || now.steadyMs >= sinceMs + Self.holdMs { self = BlockClock(now) }
+    if let undone = jumps.firstIndex(where: { $0.originMs - now.originMs > Self.stepMs }) {
+      // What is left of it has lasted since it began.
+      let sinceMs = jumps[undone].sinceMs
+      jumps.removeSubrange(undone...)
+      noteJump(to: now, sinceMs: sinceMs)
+    }
+    while let jump = jumps.first, now.steadyMs >= jump.sinceMs + Self.holdMs {
+      originMs = jump.originMs
+      jumps.removeFirst()
+    }
+    noteJump(to: now, sinceMs: now.steadyMs)
+
+    let isBehind = originMs - now.originMs > Self.stepMs
+    behindSinceMs = isBehind ? behindSinceMs ?? now.steadyMs : nil
+    let staysBehind = behindSinceMs.map { now.steadyMs >= $0 + Self.holdMs } ?? false
+    let isConfirmed = !jumps.isEmpty && newestBlockMs + Self.stepMs >= now.wallMs
+    if staysBehind || isConfirmed { self = BlockClock(now) }
+  }
+
+  private mutating func noteJump(to now: Moment, sinceMs: UInt64) {
+    let knownMs = jumps.last?.originMs ?? originMs
+    guard now.originMs - knownMs > Self.stepMs, jumps.count < Self.jumpsMax else { return }
+    jumps.append(Jump(originMs: now.originMs, sinceMs: sinceMs))
   }
 
   func timeMs(at now: Moment) -> UInt64 { now.wallMs - heldBackMs(at: now) }
 
-  /// The jump that blocks do not follow yet; 0 if there is none.
+  /// The jumps that blocks do not follow yet; 0 if there is none.
   func heldBackMs(at now: Moment) -> UInt64 {
-    aheadSinceMs == nil ? 0 : min(now.wallMs, UInt64(clamping: now.originMs - originMs))
+    jumps.isEmpty ? 0 : min(now.wallMs, UInt64(clamping: now.originMs - originMs))
   }
 
-  /// The boot's name ‖ origin 8 ‖ 1 + since when the time of day is ahead, or 0, 8
+  /// The boot's name ‖ origin 8 ‖ for each jump: origin 8 ‖ since 8
   func encoded(boot: [UInt8]) -> [UInt8] {
-    let ahead = aheadSinceMs.map { $0 + 1 } ?? 0
-    return boot + UInt64(bitPattern: originMs).bigEndianBytes + ahead.bigEndianBytes
+    let ofJumps = jumps.flatMap { [UInt64(bitPattern: $0.originMs), $0.sinceMs] }
+    return boot + ([UInt64(bitPattern: originMs)] + ofJumps).flatMap(\.bigEndianBytes)
   }
 
   /// - Returns: `nil` for the record of another boot, whose steady clock began at another time.
   init?(decoding bytes: [UInt8], boot: [UInt8]) {
-    guard bytes.dropLast(16) == boot[...],
-      let origin = UInt64(bigEndian: bytes.dropFirst(boot.count).prefix(8)),
-      let ahead = UInt64(bigEndian: bytes.dropFirst(boot.count + 8))
-    else { return nil }
-    originMs = Int64(bitPattern: origin)
-    aheadSinceMs = ahead == 0 ? nil : ahead - 1
+    let numbers = stride(from: boot.count, to: bytes.count, by: 8).compactMap {
+      UInt64(bigEndian: bytes[$0...].prefix(8))
+    }
+    guard bytes.starts(with: boot), !numbers.count.isMultiple(of: 2) else { return nil }
+    originMs = Int64(bitPattern: numbers[0])
+    jumps = stride(from: 1, to: numbers.count, by: 2).map {
+      Jump(originMs: Int64(bitPattern: numbers[$0]), sinceMs: numbers[$0 + 1])
+    }
   }
 }
 

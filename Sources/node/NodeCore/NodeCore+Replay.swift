@@ -97,6 +97,9 @@ extension NodeCore {
       history = nil
       return actions.append(.note(.historyFetched(height: fetch.lastHeight)))
     case .needs(let height):
+      if fetch.nextHeight == nil, fetch.obstacle == nil {
+        actions.append(.note(.fetchingHistory(from: height)))
+      }
       fetch.nextHeight = height
       fetch.obstacle = nil
       fetch.lacking = []

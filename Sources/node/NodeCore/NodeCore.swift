@@ -129,7 +129,9 @@ public struct NodeCore {
     case joining(height: UInt64)
     /// It is whole, and this node goes on from it.
     case joined(height: UInt64)
-    /// The history behind that state is here now.
+    /// The history behind that state is fetched, from this block on.
+    case fetchingHistory(from: UInt64)
+    /// All of it is here now.
     case historyFetched(height: UInt64)
     case historyStopped(reason: String)
     /// Something stored of the block at this height is not what the chain names.

@@ -1,4 +1,3 @@
-internal import NIOPosix
 public import Storage
 internal import Synchronization
 
@@ -14,16 +13,18 @@ public final class Bridge: Sendable {
 
   private let places: (any Gateway, any Gateway)
   private let store: any KeyValueStore
+  private let disk: DiskCalls
   private let limits: LaneLimits
   private let statuses = Mutex<[Way: LaneStatus]>([:])
 
   /// - Parameter store: Opened with `Outbox.tables`.
   public init(
     _ first: any Gateway, _ second: any Gateway, store: any KeyValueStore,
-    limits: LaneLimits = LaneLimits()
+    disk: DiskCalls = DiskCalls(), limits: LaneLimits = LaneLimits()
   ) {
     places = (first, second)
     self.store = store
+    self.disk = disk
     self.limits = limits
   }
 
@@ -38,7 +39,7 @@ public final class Bridge: Sendable {
       for way in Way.allCases {
         lanes.addTask { [self] in
           try await LaneDriver(
-            source: source(of: way), outbox: outbox(of: way), target: target(of: way),
+            source: source(of: way), outbox: outbox(of: way), disk: disk, target: target(of: way),
             limits: limits, clock: clock
           ).run(using: generator) { status in
             statuses.withLock { $0[way] = status }

@@ -1,10 +1,9 @@
-internal import NIOPosix
-
 /// Does what a lane asks for: one loop that alone touches lane and outbox, and beside it at most
 /// one call to each side.
 struct LaneDriver<Time: Clock>: Sendable where Time.Duration == Duration {
   let source: any Gateway
   let outbox: Outbox
+  let disk: DiskCalls
   let target: any Gateway
   let limits: LaneLimits
   let clock: Time
@@ -22,7 +21,7 @@ struct LaneDriver<Time: Clock>: Sendable where Time.Duration == Duration {
   ) async throws {
     let start = clock.now
     var generator = generator
-    var lane = Lane(try await blocking { try outbox.contents() }, limits: limits)
+    var lane = Lane(try await disk.run { try outbox.contents() }, limits: limits)
     try await withThrowingTaskGroup(of: Event.self) { tasks in
       var busy: Set<Lane.Side> = []
       var alarms: [Lane.Side: Duration] = [:]
@@ -48,7 +47,7 @@ struct LaneDriver<Time: Clock>: Sendable where Time.Duration == Duration {
           busy.remove(call.side)
           let now = start.duration(to: clock.now)
           let changes = lane.take(reply, to: call, now: now, using: &generator)
-          if !changes.isEmpty { try await blocking { try outbox.write(changes) } }
+          if !changes.isEmpty { try await disk.run { try outbox.write(changes) } }
         case .failed(let fault)?: throw fault
         case .woke(let side, let time)?:
           if alarms[side] == time { alarms[side] = nil }
@@ -80,10 +79,10 @@ struct LaneDriver<Time: Clock>: Sendable where Time.Duration == Duration {
       try await source.settle(id, as: outcome)
       return .settled
     case .deliver(let number):
-      let document = try await blocking { try outbox.document(number) }
+      let document = try await disk.run { try outbox.document(number) }
       return .delivered(try await target.deliver(document))
     case .deliverAll(let numbers):
-      let documents = try await blocking {
+      let documents = try await disk.run {
         var (documents, bytes) = ([GatewayDocument](), 0)
         for number in numbers where bytes < GatewayLimits.pageBytes {
           documents.append(try outbox.document(number))
@@ -95,12 +94,5 @@ struct LaneDriver<Time: Clock>: Sendable where Time.Duration == Duration {
     case .ask(_, let id):
       return .told(try await target.outcome(of: id))
     }
-  }
-
-  /// Runs what blocks on a thread that may be blocked.
-  private func blocking<Value: Sendable>(
-    _ body: @escaping @Sendable () throws -> Value
-  ) async throws -> Value {
-    try await NIOThreadPool.singleton.runIfActive(body)
   }
 }

@@ -59,6 +59,7 @@ struct StatusServer: Sendable {
         .map { "\(channel): \($0)" }
     }
     return [ledger.outage].compactMap(\.self) + stalled.map { "\($0.channel): \($0.why)" } + late
+      + bridges.compactMap(\.hang)
   }
 
   func run() async throws {

@@ -1,7 +1,6 @@
 internal import Foundation
 internal import GatewayKit
 internal import Logging
-internal import NIOPosix
 internal import NetworkLayout
 internal import RocksStorage
 internal import RouterCore
@@ -28,6 +27,7 @@ final class SystemBridge: Sendable {
   let system: System
   private let chain: YilianGateway
   private let folder: URL
+  private let disk: DiskCalls = DiskCalls()
   private let logger: Logger
   private let state = Mutex(State())
 
@@ -36,6 +36,7 @@ final class SystemBridge: Sendable {
     var started = ContinuousClock.now
     /// Why the outbox cannot be used, or who is waited for, and since when.
     var outbox: Waiting?
+    var hang: Waiting?
     var places: [Bridge.Way: Waiting] = [:]
     /// The documents that are set aside, and have their line in the log.
     var logged: Set<WireGatewayDocumentId> = []
@@ -71,6 +72,7 @@ final class SystemBridge: Sendable {
   }
 
   private static let watchInterval = Duration.milliseconds(500)
+  private static let diskPatience: Duration = .seconds(20)
   /// Before an outbox that failed is opened again: somebody has to make room, or to look. One that
   /// held for as long is good again.
   private static let outboxPause = Duration.seconds(10)
@@ -78,12 +80,12 @@ final class SystemBridge: Sendable {
   private func carry() async {
     while !Task.isCancelled {
       do {
-        let store = try await blocking { [folder] in try Self.open(folder, tables: Outbox.tables) }
+        let store = try await disk.run { [folder] in try Self.open(folder, tables: Outbox.tables) }
         for tail in store.tornTails {
           logger.warning("\(TornTail.notice)", metadata: ["kept in": "\(tail.copy)"])
         }
         let gate = OrderGate(system.gateway, askingFirst: chain)
-        let bridge = Bridge(chain, gate, store: store, limits: system.limits)
+        let bridge = Bridge(chain, gate, store: store, disk: disk, limits: system.limits)
         state.withLock { state in
           state.bridge = bridge
           state.started = .now
@@ -128,6 +130,7 @@ final class SystemBridge: Sendable {
       }
       return state.bridge
     }
+    watchDisk()
     logSetAside()
     guard let bridge = running else { return }
     for way in Bridge.Way.allCases {
@@ -153,6 +156,19 @@ final class SystemBridge: Sendable {
         logger.info("external system reachable", metadata: ["channel": "\(channel)"])
       }
     }
+  }
+
+  /// Set while the outbox's disk does not answer.
+  var hang: String? { state.withLock(\.hang).map { "\(channel): \($0.reason)" } }
+
+  private func watchDisk() {
+    let hangs = disk.longestWait > Self.diskPatience
+    guard hangs != (hang != nil) else { return }
+    let reason = "the outbox does not answer: check the disk of \(folder.path)"
+    let waiting = Waiting(reason: reason, sinceMs: RouterClock.now().wallMs)
+    state.withLock { $0.hang = hangs ? waiting : nil }
+    guard hangs else { return logger.notice("the outbox answers again") }
+    logger.error("bridge hangs", metadata: ["channel": "\(channel)", "reason": "\(reason)"])
   }
 
   private func logSetAside() {
@@ -193,12 +209,6 @@ final class SystemBridge: Sendable {
     case .back: chain.name
     }
   }
-
-  private func blocking<Value: Sendable>(
-    _ body: @escaping @Sendable () throws -> Value
-  ) async throws -> Value {
-    try await NIOThreadPool.singleton.runIfActive(body)
-  }
 }
 
 // What operators are told.
@@ -213,8 +223,11 @@ extension SystemBridge {
     var lanes: [StatusServer.Gateway.Lane] = []
     for way in Bridge.Way.allCases {
       let status = state.bridge?.status(of: way)
-      let failures = (try? await blocking { try state.bridge?.failures(of: way) }) ?? []
-      let waiting = state.outbox ?? state.places[way]
+      // A report never queues behind a disk that hangs.
+      let isSlow = disk.longestWait > .seconds(1)
+      let failures =
+        isSlow ? [] : (try? await disk.run { try state.bridge?.failures(of: way) }) ?? []
+      let waiting = state.hang ?? state.outbox ?? state.places[way]
       let aside = (way == .forth ? troubles?.calls : troubles?.records) ?? []
       lanes.append(
         StatusServer.Gateway.Lane(

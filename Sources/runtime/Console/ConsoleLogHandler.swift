@@ -59,9 +59,13 @@ struct ConsoleLogHandler: LogHandler {
   }
 
   /// One write for each line, so that lines of several processes do not mix. A log that cannot be
-  /// written, as on a closed terminal, stops nothing.
+  /// written, as on a full disk or without its reader, is waited for like one that blocks.
   private static func write(_ line: String) {
-    try? FileHandle.standardError.write(contentsOf: Data(line.utf8))
+    while (try? FileHandle.standardError.write(contentsOf: Data(line.utf8))) == nil {
+      LogQueue.shared.note(isFailing: true)
+      Thread.sleep(forTimeInterval: 0.2)
+    }
+    LogQueue.shared.note(isFailing: false)
   }
 
   private func line(

@@ -46,7 +46,8 @@ extension ParsableCommand {
   package static func leave(_ code: Int32) -> Never {
     LogQueue.shared.drain(withinMs: 2_000)
     fflush(nil)
-    _exit(code)
+    // Nothing else can tell that audit lines are lost.
+    _exit(code == 0 && LogQueue.shared.holdsAudit ? 1 : code)
   }
 
   /// A device's PIN is its key file's passphrase, and most errors speak only of that.

@@ -109,6 +109,8 @@ final class ConnectionGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
   private func watch(_ context: ChannelHandlerContext) {
     patrol = context.eventLoop.assumeIsolated().scheduleTask(in: bounds.interval) {
+      let unsent = try? context.channel.syncOptions?.getOption(.bufferedWritableBytes)
+      self.pace.stillHolds(bytes: unsent ?? 0, now: context.eventLoop.now)
       if self.pace.isOverdue(now: context.eventLoop.now) {
         context.close(promise: nil)
       } else {

@@ -27,6 +27,9 @@ struct ConnectionPace {
     }
   }
 
+  /// Lower than a body's rate, because a client's answers share its line.
+  private static let answerBytesPerSecond: Int64 = 2_048
+
   private let bounds: Bounds
   private var unanswered = 0
   private var quietSince: NIODeadline
@@ -34,6 +37,7 @@ struct ConnectionPace {
   /// When the node last answered a part of the body that it still receives.
   private var partAnsweredAt: NIODeadline?
   private var unreadSince: NIODeadline?
+  private var unsentBytes: Int = 0
   private var endedAt: NIODeadline?
 
   init(bounds: Bounds, now: NIODeadline) {
@@ -74,6 +78,14 @@ struct ConnectionPace {
 
   mutating func becameWritable(_ isWritable: Bool, now: NIODeadline) {
     unreadSince = isWritable ? nil : now
+  }
+
+  /// What has left of a large answer buys time, so a slow line gets it whole.
+  mutating func stillHolds(bytes: Int, now: NIODeadline) {
+    let sentBytes = Int64(max(0, unsentBytes - bytes))
+    let bought: TimeAmount = .milliseconds(sentBytes * 1_000 / Self.answerBytesPerSecond)
+    unreadSince = unreadSince.map { min(now, $0 + bought) }
+    unsentBytes = bytes
   }
 
   mutating func announcedEnd(now: NIODeadline) {

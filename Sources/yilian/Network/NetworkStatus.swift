@@ -175,9 +175,8 @@ struct NodeStatus: Encodable {
   /// That the node lacks history, and the way on; `nil` if it has all, or does not answer.
   var missingHistory: Words? {
     guard let heldFrom, heldFrom > 1 else { return nil }
-    return "node \(name) lacks the history before block \(heldFrom): restore a backup that has it "
-      + "with 'yilian node restore', unless 'yilian network status --why' says that the node is "
-      + "fetching it"
+    return "node \(name) lacks the history before block \(heldFrom): 'yilian network status "
+      + "--why' says whether it is fetching it, or needs disk or a backup"
   }
 
   /// The version in force of those that the program has.

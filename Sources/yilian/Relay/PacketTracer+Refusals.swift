@@ -56,8 +56,7 @@ extension AskedFacts {
   private func candidates(until end: UInt64) async throws -> [UInt64] {
     var positions: [UInt64] = []
     guard end > 0 else { return [] }
-    for try await item in try await ledger.connection.events(from: end - min(end, Self.recordsMax))
-    {
+    for try await item in try await ledger.feed(from: end - min(end, Self.recordsMax)) {
       if item.kind == .receipt, let receipt = try? Receipt(decoding: item.record.octets),
         receipt.contract == RelayContract.name, !receipt.isDone
       {

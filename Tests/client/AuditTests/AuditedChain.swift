@@ -1,6 +1,7 @@
 import Cryptography
 import Execution
 import Foundation
+import LedgerClient
 import LedgerModel
 import LedgerStore
 import Storage
@@ -18,6 +19,8 @@ final class AuditedChain: AuditSource {
   var chain: TestLedger
   /// Runs before each answer, so that a test can let the chain advance meanwhile.
   var meanwhile: (AuditedChain) throws -> Void = { _ in }
+  /// Records before this position are refused, as by a node that began with a snapshot.
+  var heldFrom: UInt64 = 0
   private var uses = 0
 
   var genesis: Genesis { chain.world.genesis }
@@ -161,7 +164,13 @@ final class AuditedChain: AuditSource {
   }
 
   func proveLogRecord(at position: UInt64) throws -> WireProofBundle {
-    try bundle { [try ledger.proveRecord(at: position, at: $0)] }
+    guard position >= heldFrom else {
+      let report = ProblemReport(
+        code: "ledger.not_held", status: 503, field: "request", value: "", remedy: "",
+        retryAfter: nil)
+      throw LedgerClientFault.node(.refused(report))
+    }
+    return try bundle { [try ledger.proveRecord(at: position, at: $0)] }
   }
 
   func proveHeader(at height: UInt64) throws -> WireHeaderProof {

@@ -1,5 +1,6 @@
 import Cryptography
 import Foundation
+import LedgerClient
 import LedgerModel
 import SwiftProtobuf
 import TestLedger
@@ -46,6 +47,23 @@ import Wire
     }
     let all = try story.verify(await story.export(AuditScope()))
     #expect(all.entries.first?.position == 0 && all.lines.suffix(10) == Self.wholeStory[...])
+  }
+
+  @Test("A node without the oldest records exports a later period whole, and no earlier one")
+  func withoutHistory() async throws {
+    let story = try AuditedChain.story()
+    for first in UInt64(2)...6 {
+      story.heldFrom = 0
+      let whole = try story.verify(await story.export(story.period(first..<8))).entries
+      let position = try #require(whole.first?.position)
+
+      story.heldFrom = position - 1
+      #expect(try story.verify(await story.export(story.period(first..<8))).entries == whole)
+      story.heldFrom = position + 1
+      await #expect(throws: LedgerClientFault.self) {
+        try await story.export(story.period(first..<8))
+      }
+    }
   }
 
   @Test("Member and period narrow any export")

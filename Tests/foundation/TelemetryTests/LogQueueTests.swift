@@ -20,4 +20,18 @@ import Testing
     #expect(queue.hasRoomForAudit)
     #expect(queue.droppedCount == 2)
   }
+
+  @Test("While the log refuses a line, no audit line is let in, and that line counts as unwritten")
+  func failing() {
+    let queue = LogQueue()
+    queue.add("reads", isAudit: true)
+
+    queue.writeNext { _ in
+      queue.note(isFailing: true)
+      #expect(!queue.hasRoomForAudit && queue.holdsAudit)
+      queue.note(isFailing: false)
+    }
+
+    #expect(queue.hasRoomForAudit && !queue.holdsAudit)
+  }
 }

@@ -118,6 +118,22 @@ import Wire
     }
   }
 
+  @Test("A backup without the history does not pass for whole once its node has the history")
+  func historyCame() throws {
+    let rig = try Rig()
+    try rig.grow(3)
+    let whole = rig.chain
+    rig.chain = try joined(whole)
+    try rig.grow(3)
+    let partial = try rig.backUp()
+    rig.chain = whole
+    try rig.grow(6)
+
+    rig.expectFault("it lacks those before block \(partial.firstHeight)") { try rig.backUp() }
+
+    #expect(try rig.restored().executed == whole.ledger.executed)
+  }
+
   /// A node that took over the newest proven state of another.
   private func joined(_ giver: TestLedger) throws -> TestLedger {
     let taker = try TestLedger(giver.world)

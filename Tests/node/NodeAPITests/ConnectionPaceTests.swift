@@ -65,6 +65,21 @@ struct ConnectionPaceTests {
     #expect(pace.isOverdue(now: after(1_011)))
   }
 
+  @Test("A large answer stays while it leaves at a slow line's rate, and not while it drips")
+  func slowAnswer() {
+    for (bytesPerSecond, isKept) in [(4_000, true), (100, false)] {
+      var pace = ConnectionPace(bounds: bounds, now: start)
+      pace.headArrived(now: start)
+      pace.requestArrived()
+      pace.becameWritable(false, now: start)
+      for second in 0...100 {
+        pace.stillHolds(bytes: 1_000_000 - second * bytesPerSecond, now: after(Int64(second)))
+      }
+      #expect(pace.isOverdue(now: after(100)) != isKept)
+      #expect(pace.isOverdue(now: after(131)))
+    }
+  }
+
   @Test("An unread answer and an announced end have their own bounds")
   func unreadAndEnd() {
     var pace = ConnectionPace(bounds: bounds, now: start)

@@ -118,6 +118,21 @@ struct BlockTimeTests {
     #expect(machine.aheadMs > Self.hoursMs - 11_000)
   }
 
+  @Test("A slip does not pass under the wait of an earlier jump", arguments: [1, 173])
+  func secondJump(afterSeconds: Int) throws {
+    var machine = try Machine()
+    machine.errorMs = 20_000
+    try machine.run(seconds: afterSeconds)
+    machine.errorMs = Self.hoursMs
+    try machine.start()
+    try machine.run(seconds: 170)
+    #expect(machine.aheadMs <= 20_000)
+
+    try machine.run(seconds: 22)
+
+    #expect(machine.aheadMs > Self.hoursMs - 11_000)
+  }
+
   @Test("A chain that stood for years is back in the present", arguments: [false, true])
   func years(boots: Bool) throws {
     var machine = try Machine()

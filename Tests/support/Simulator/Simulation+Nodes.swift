@@ -332,6 +332,7 @@ extension Simulation {
       joined += 1
       node.countedHeight = height
     case .historyFetched: historiesFetched += 1
+    case .fetchingHistory: break
     case .historyStopped(let reason):
       if node.isHonest, options.upgrade == nil {
         checker.fault("K12: node \(node.number) stops fetching its history: \(reason)")

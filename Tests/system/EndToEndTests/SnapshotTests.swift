@@ -197,7 +197,11 @@ extension EndToEnd {
         }
         let heldFrom = try await network.status(3).heldFrom
         #expect(heldFrom > 2)
-        let lack = "lacks the history before block \(heldFrom): restore a backup"
+        let lack = "lacks the history before block \(heldFrom)"
+        try await network.eventually("it has found that no peer has the history") {
+          try await network.yilian("network", "status", "--why").output
+            .contains(#/node-3: .*lacks the history before block \d+: restore a backup/#)
+        }
         #expect(try await network.status(3).why.contains(lack))
         let status = try await network.yilian("network", "status")
         #expect(status.output.contains("node node-3 \(lack)"), "\(status)")

@@ -68,7 +68,7 @@ final class ValidatorNetwork: Sendable {
     } catch {
       failure = error
     }
-    for node in all { await network.kill(node) }
+    for node in network.urls.indices { await network.kill(node) }
     for connection in network.connections { await connection.close() }
     await islands?.remove()
     if let failure { throw failure }

@@ -42,13 +42,35 @@ extension EndToEnd {
         for command in [["governance", "propose", "late"] + add, vote] {
           let refused = try await network.run(command + governor)
           #expect(refused.status == 1, "\(refused)")
-          #expect(refused.error.contains("start node-3 again, or remove it first"), "\(refused)")
+          #expect(
+            refused.error.contains("first start node-3 again, repair the line, or"), "\(refused)")
         }
         let two = try await network.run(removal + ["--remove-validator", "node-2"] + governor)
-        #expect(two.status == 1 && two.error.contains("node-3 does not vote"), "\(two)")
+        #expect(two.status == 1 && two.error.contains("gets no votes from node-3"), "\(two)")
         let forced = try await network.run(vote + ["--force"] + governor)
         #expect(forced.status == 0, "\(forced)")
         try await network.decide("gone", "--remove-validator", "node-3", begins: 1, at: [0, 1, 2])
+      }
+    }
+
+    @Test("Two decisions that would stop the chain together do not both get votes")
+    func rivals() async throws {
+      try await ValidatorNetwork.with(isolated: false, count: 7) { network in
+        try await network.start()
+        await network.kill(6)
+        try await network.eventually("it is missed") { try await network.status(0).reachable == 6 }
+        let governor = ["--as", "finance-governor"]
+        for node in ["node-4", "node-5"] {
+          let change = ["--replace-validator-key", node, try await newKey(node, in: network)]
+          let proposed = try await network.run(["governance", "propose", node] + change + governor)
+          #expect(proposed.status == 0, "\(proposed)")
+        }
+
+        let first = try await network.run(["governance", "vote", "node-4", "yes"] + governor)
+        let second = try await network.run(["governance", "vote", "node-5", "yes"] + governor)
+
+        #expect(first.status == 0, "\(first)")
+        #expect(second.status == 1 && second.error.contains("open proposal node-4"), "\(second)")
       }
     }
 
@@ -93,7 +115,7 @@ extension EndToEnd {
       try await ValidatorNetwork.with(isolated: false) { network in
         try await network.start()
         let (code, number) = try await network.record("0000")
-        try await network.yilian("bench", "--singles", "0", "--batched", "34000")
+        try await network.yilian("bench", "--singles", "1", "--clients", "1", "--batched", "34000")
         try await network.settle()
 
         try await wipe(3, in: network)
@@ -102,6 +124,13 @@ extension EndToEnd {
           try await network.status(3).why.contains(#/it is fetching it, and has [1-9]/#)
         }
         #expect(network.logText(3).contains("this node takes part again"))
+        // An audit needs the log from its beginning, so the first node that is named cannot help.
+        _ = try await Programs.yilian(
+          "audit", "export", "--member", "auditor", "--from", "2020-01-01", "--purpose", "-",
+          "--node", network.urls[3], "--node", network.urls[0], "--genesis",
+          network.folder.genesis.path, "--key", network.folder.key(of: "auditor").path,
+          "--passphrase-file", network.folder.passphrase.path, "--out",
+          network.folder.url.appending(path: "own.audit").path)
         await network.kill(3)
         try network.launch(3)
         try await network.eventually("it has all", within: .seconds(180)) {

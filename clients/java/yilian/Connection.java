@@ -22,7 +22,9 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Requests to a desk. Nothing here is proven. */
@@ -33,6 +35,7 @@ final class Connection {
   /** All pauses together outlast the ten seconds of the desk's rate limit. */
   private static final long FIRST_PAUSE_MS = 750;
   private static final long TIMEOUT_SECONDS = 120;
+  private static final long BYTES_PER_SECOND = 8_000;
   private static final String LOOPBACK =
       "localhost|::1|127(\\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}";
 
@@ -131,7 +134,8 @@ final class Connection {
       if (content.size() <= ANSWER_BYTES_MAX) chunk.ifPresent(content::writeBytes);
     }));
     try {
-      int status = response.get(TIMEOUT_SECONDS, SECONDS).statusCode();
+      long sent = request.bodyPublisher().map(body -> body.contentLength()).orElse(0L);
+      int status = awaited(response, () -> sent + content.size()).statusCode();
       Fault.TOO_LARGE.unless(content.size() <= ANSWER_BYTES_MAX, "the answer is too large");
       if (isAway(status)) throw new IOException("status " + status);
       if (status != 200) throw new Refused(status, parsed(content.toString(UTF_8)));
@@ -140,6 +144,18 @@ final class Connection {
       throw new IOException(error);
     } finally {
       response.cancel(true);
+    }
+  }
+
+  /** Waits for an answer. The bytes that were sent or have arrived buy more time. */
+  private static <T> T awaited(Future<T> answer, LongSupplier bytes)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    for (long seconds = 1; ; seconds++) {
+      try {
+        return answer.get(1, SECONDS);
+      } catch (TimeoutException error) {
+        if (seconds >= TIMEOUT_SECONDS + bytes.getAsLong() / BYTES_PER_SECOND) throw error;
+      }
     }
   }
 

@@ -6,6 +6,7 @@ const ANSWER_BYTES_MAX = 128 << 20;
 const ATTEMPTS = 5;
 const FIRST_PAUSE_MS = 750; // All pauses together outlast the ten seconds of the desk's rate limit.
 const TIMEOUT_MS = 120_000;
+const BYTES_PER_MS = 8; // What is sent or has arrived buys time at this rate.
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/;
 
 export class Refused extends Error {
@@ -77,13 +78,24 @@ export async function send(method, url, body, headers) {
 }
 
 async function exchange(url, request) {
-  const response = await fetch(url, { ...request, signal: AbortSignal.timeout(TIMEOUT_MS) });
+  const stop = new AbortController();
+  const startMs = performance.now();
+  const sent = new Blob([request.body ?? '']).size;
   const chunks = [];
   let size = 0;
-  for await (const chunk of response.body) {
-    size += chunk.length;
-    check(size <= ANSWER_BYTES_MAX, 'tooLarge', 'the answer is too large');
-    chunks.push(chunk);
+  const watch = setInterval(() => {
+    const allowedMs = TIMEOUT_MS + (sent + size) / BYTES_PER_MS;
+    if (performance.now() - startMs > allowedMs) stop.abort(new Error('no answer in time'));
+  }, 1_000);
+  try {
+    const response = await fetch(url, { ...request, signal: stop.signal });
+    for await (const chunk of response.body) {
+      size += chunk.length;
+      check(size <= ANSWER_BYTES_MAX, 'tooLarge', 'the answer is too large');
+      chunks.push(chunk);
+    }
+    return { status: response.status, blob: new Blob(chunks) };
+  } finally {
+    clearInterval(watch);
   }
-  return { status: response.status, blob: new Blob(chunks) };
 }

@@ -5,6 +5,7 @@ import re
 import time
 from contextlib import closing, contextmanager
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from io import BytesIO
 from urllib.parse import urlsplit
 
 from .errors import Fault
@@ -96,6 +97,10 @@ class Connection:
         else:
             http = HTTPSConnection(url.netloc, timeout=TIMEOUT_SECONDS, context=self._tls)
         with closing(http):
+            if isinstance(body, bytes):
+                # A file is sent in blocks, and the timeout holds for each.
+                headers = {**headers, "Content-Length": str(len(body))}
+                body = BytesIO(body)
             http.request(method, f"{url.path}/v1/{path}", body, headers)
             with http.getresponse() as response:
                 yield response

@@ -156,8 +156,8 @@ extension RemoteLedger {
     guard position < status.logSize, most > 0 else { return ([], nil) }
     var (invoices, newest): ([AssetID], AssetEvent?) = ([], nil)
     var (isDone, next): (Bool, UInt64?) = (false, nil)
+    var items = try await feed(from: position).makeAsyncIterator()
     do throws(ClientFault) {
-      var items = try await connection.events(from: position).makeAsyncIterator()
       while !isDone, let item = try await items.next() {
         let event = item.kind == .event ? try? AssetEvent(decoding: item.record.octets) : nil
         isDone =

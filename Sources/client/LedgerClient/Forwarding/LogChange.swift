@@ -34,8 +34,8 @@ extension RemoteLedger {
     in positions: Range<UInt64>, calls most: Int, where concerns: (AssetEvent) -> Bool
   ) async throws(LedgerClientFault) -> (events: LogEvents, next: UInt64) {
     var (events, calls, next): (LogEvents, Int, UInt64?) = ([], 0, nil)
+    var items = try await feed(from: positions.lowerBound).makeAsyncIterator()
     do throws(ClientFault) {
-      var items = try await connection.events(from: positions.lowerBound).makeAsyncIterator()
       while next == nil, let item = try await items.next() {
         // A node tells of its position at least once in each few records.
         guard item.position - min(item.position, positions.upperBound) <= 16_384 else {

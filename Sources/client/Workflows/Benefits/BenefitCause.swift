@@ -28,8 +28,9 @@ package enum BenefitCause {
       + "'publication approve', or assess the claim with figures, such as --uncovered")
   static let lostPublications: Refusal.Code = Refusal.Code(
     "claim.lost_publications",
-    "no node has the history that lists the policies and catalogues: restore a backup, or name "
-      + "them with --policy and --catalogue")
+    "no node that was asked has the history that lists the policies and catalogues: ask another "
+      + "node, wait until one has fetched or restored it, or name them with --policy and --catalogue"
+  )
   static let noCare: Refusal.Code = Refusal.Code(
     "claim.no_care",
     "the papers name no known kind of care, and the policy needs it: state it with --care")

@@ -23,7 +23,7 @@ extension Session {
     try await ledger.checkSafeguards(of: changes)
     let changes = try await ledger.skippedVersions(before: changes) + changes
     changes.forEach(show)
-    try await check(changes, onStandstill)
+    try await check(changes, of: id, onStandstill)
     return try proposal(id, changes, because: reason, hours: hours)
   }
 
@@ -37,7 +37,7 @@ extension Session {
     let changes = proposal.changes
     if approves { try await ledger.checkRules(of: changes) }
     if approves, proposal.status == .open {
-      try await check(changes, onStandstill)
+      try await check(changes, of: id, onStandstill)
       if changes.contains(where: { $0.replaceIndexKey.generation > 0 }),
         let keeper = try await keeper()
       {
@@ -84,10 +84,10 @@ extension Session {
 
   /// The chain cannot know which nodes run (V4). If too few of the next validators vote, nothing is
   /// ordered any more, not even the way back.
-  private func check(_ changes: [WireChange], _ standstill: Standstill) async throws {
-    guard let (reason, stopsChain) = try await ledger.absentValidators(after: changes) else {
-      return
-    }
+  private func check(_ changes: [WireChange], of id: String, _ standstill: Standstill) async throws
+  {
+    let absent = try await ledger.absentValidators(after: changes, of: id)
+    guard let (reason, stopsChain) = absent else { return }
     guard stopsChain else { return notify(reason) }
     switch standstill {
     case .warn: notify("warning: \(reason)")

@@ -2,7 +2,7 @@ internal import Cryptography
 package import LedgerClient
 internal import LedgerModel
 package import Wire
-package import Wording
+internal import Wording
 
 // What a governor checks before a yes: the chain cannot know these things.
 extension RemoteLedger {
@@ -55,55 +55,6 @@ extension RemoteLedger {
     let added = changes.map(\.addOrganisation.id).filter { !$0.isEmpty }
     try changes.flatMap(\.setSettings.custodians)
       .checkOrganisations(among: standing.roster.active + standing.roster.suspended + added)
-  }
-
-  /// Says which of the validators after a change of them would not vote; `nil` if all would.
-  /// - Returns: Also whether the others are too few for a quorum.
-  package func absentValidators(
-    after changes: [WireChange]
-  ) async throws -> (reason: Words, stopsChain: Bool)? {
-    let (record, _) = try await nodes()
-    let known = Set(record.validators.validators.map { $0.publicKey.encoded })
-    var next: [(name: String, key: [UInt8])] = record.validators.validators.map {
-      ($0.name, $0.publicKey.encoded)
-    }
-    for change in changes {
-      switch change.kind {
-      case .addValidator(let node): next.append((node.name, node.signingKey.octets))
-      case .removeValidator(let name): next.removeAll { $0.name == name }
-      case .replaceValidatorKey(let node):
-        next = next.map { $0.name == node.name ? (node.name, node.signingKey.octets) : $0 }
-      default: break
-      }
-    }
-    guard Set(next.map(\.key)) != known, let committee = Committee(count: next.count) else {
-      return nil
-    }
-    let voting = VotingNodes(try await connection.status(), among: record)
-    let absent = next.filter { !voting.contains($0.key) }
-    guard !absent.isEmpty else { return nil }
-    let dead = absent.filter { known.contains($0.key) }.map(\.name).joined(separator: ", ")
-    let new = absent.filter { !known.contains($0.key) }.map(\.name).joined(separator: ", ")
-    let cause: Words =
-      if dead.isEmpty {
-        "no node with the new key of \(new) is linked and caught up"
-      } else if new.isEmpty {
-        "\(dead) does not vote"
-      } else {
-        "\(dead) does not vote, and no node with the new key of \(new) is linked and caught up"
-      }
-    let count = next.count - absent.count
-    guard count < committee.quorum else {
-      return ("warning: \(cause): until that changes, the chain tolerates fewer faults", false)
-    }
-    let reason: Words =
-      "\(cause), so the chain stops when the decision takes effect: \(committee.quorum) of "
-      + "\(next.count) validators must vote, and \(count) would"
-    let remedy: Words =
-      dead.isEmpty
-      ? "add the node as an observer first (--add-observer)"
-      : "start \(dead) again, or remove it first (--remove-validator)"
-    return ("\(reason); \(remedy)", true)
   }
 
   /// Whether a keeper's key at hand can open the index key that these changes give it.

@@ -43,7 +43,7 @@ extension Desk {
         let lacking = Need.allCases.filter { !obstacles(to: $0).isEmpty }
         if lacking != logged { logReadiness() }
         logged = lacking
-        if state.isShared { await tendLease(isReady: lacking.isEmpty) }
+        if state.isShared { await tendLease(isReady: lacking.isEmpty && !isLogBlocked) }
       } while (try? await Task.sleep(for: .seconds(1))) != nil
     }
   }

@@ -28,6 +28,7 @@ extension Desk {
       of: "desk", ready: obstacles(to: .node).isEmpty, unusable: ledger.unusableNodes.count,
       clockOffset: ledger.clockOffsetSeconds)
     addReadiness(to: &page)
+    page.addDroppedLogLines()
     page.gauge("yilian_desk_logins_locked", "1 while a restore locks logins.", logins.hold != nil)
     page.gauge(
       "yilian_desk_unmet_conditions", "Keys, roles and partners that do not fit the chain.",
