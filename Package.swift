@@ -654,6 +654,7 @@ let nodeTests = area(
         "Waiting",
         "TestSupport",
         "NodeAssembly", "NodeCore", "Cryptography", "LedgerStore", "TestLedger", "Transport",
+        "LedgerModel", "Wire",
         .product(name: "Logging", package: "swift-log"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
@@ -719,7 +720,7 @@ let clientTests = area(
       name: "AuditTests",
       dependencies: [
         "Audit", "TestLedger", "LedgerStore", "Execution", "BuiltinContracts", "LedgerModel",
-        "LightVerifier", "Storage", "Wire", "Cryptography",
+        "LedgerClient", "LightVerifier", "Storage", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
   ])

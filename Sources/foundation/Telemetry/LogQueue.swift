@@ -65,7 +65,8 @@ package final class LogQueue: Sendable {
 
   /// Waits for lines, and has them written. For one thread, which `write` may block.
   package func writeNext(_ write: (Portion) -> Void) {
-    let portion = state.wait(upToMs: 3_600_000, until: { !$0.waiting.lines.isEmpty }) { state in
+    let hasLines: (State) -> Bool = { !$0.waiting.lines.isEmpty }
+    let portion = state.wait(upToMs: 3_600_000, until: hasLines) { state in
       let portion = state.waiting
       state = State(
         isWriting: true, isWritingAudit: state.auditBytes > 0, droppedCount: state.droppedCount)
@@ -86,6 +87,7 @@ package final class LogQueue: Sendable {
   }
 
   private func read<Value>(_ body: (State) -> Value) -> Value {
-    state.wait(upToMs: 0, until: { _ in true }) { body($0) }
+    let always: (State) -> Bool = { _ in true }
+    return state.wait(upToMs: 0, until: always) { body($0) }
   }
 }

@@ -12,6 +12,8 @@ struct Inflow {
   /// How long a missing batch is waited for, and the most that a busy line adds to that.
   private static let patienceMs: UInt64 = 30_000
   private static let earnedMsMax: UInt64 = 270_000
+  /// Two whole batches at 2 Mbit/s.
+  private static let earnedInHurryMsMax: UInt64 = 16_000
   private static let doublingsMax: UInt64 = 5
 
   private var streams: [PeerID: MovingDeadline] = [:]
@@ -59,7 +61,8 @@ struct Inflow {
     waitingSinceMs = sinceMs
     // A copy would only share a line that is busy.
     let earnedMs = bytesWhileWaiting * 1_000 / UInt64(2 * MovingDeadline.slowestLine)
-    let patienceMs = hurriedMs ?? Self.patienceMs + min(earnedMs, Self.earnedMsMax)
+    let earnedMsMax = hurriedMs == nil ? Self.earnedMsMax : Self.earnedInHurryMsMax
+    let patienceMs = (hurriedMs ?? Self.patienceMs) + min(earnedMs, earnedMsMax)
     let endMs = sinceMs + (patienceMs << min(copiesAsked, Self.doublingsMax))
     return isFlowing(atMs: nowMs) && nowMs < endMs
   }

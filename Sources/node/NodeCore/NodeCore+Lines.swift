@@ -43,9 +43,11 @@ extension NodeCore {
   mutating func resendOwnBatches() {
     outflow.forgetRepeats { [held] in held[$0] != nil }
     let unspread = unspread
+    // The blocks that this node lacks may have the batch.
+    let isBehind = toldByMost(\.executedHeight) > executed.height + Bound.blocksBehind
     var count = 0
     for own in held.all where own.author == nil && count < Bound.resendsPerStatus {
-      guard replica == nil || !own.isLarge else { continue }
+      guard replica == nil && !isBehind || !own.isLarge else { continue }
       let digest = own.batch.batch.digest
       let isDue = outflow.isDueAgain(
         own, isSpread: unspread[digest] == nil, lastBlockMs: lastBlockMs, nowMs: now.steadyMs)

@@ -120,10 +120,14 @@ extension EndToEnd {
 
         try await wipe(3, in: network)
 
+        // It gets its vote back after some new blocks.
+        try await network.eventually("it votes again", within: .seconds(180)) {
+          try await network.yilian("bench", "--singles", "1", "--clients", "1", "--batched", "0")
+          return network.logText(3).contains("this node takes part again")
+        }
         try await network.eventually("it has a part of the history", within: .seconds(180)) {
           try await network.status(3).why.contains(#/it is fetching it, and has [1-9]/#)
         }
-        #expect(network.logText(3).contains("this node takes part again"))
         // An audit needs the log from its beginning, so the first node that is named cannot help.
         _ = try await Programs.yilian(
           "audit", "export", "--member", "auditor", "--from", "2020-01-01", "--purpose", "-",

@@ -45,6 +45,7 @@ WELL = {
     "yilian_certificate_expiry_timestamp_seconds": 23 * DAY,
     "yilian_configuration_valid": 1, "yilian_configuration_restart_needed": 0,
     "yilian_held_from_height": 1, "yilian_api_confined": 0,
+    "yilian_chain_ahead_seconds": 10, "yilian_dropped_log_lines_total": "+0",
     "yilian_pool_bytes": 300, "yilian_batch_bytes": 200, "yilian_pool_limit_bytes": 1000,
     **latency(96),
     FULL: "+0", "yilian_bucket_failures_total": "+0",

@@ -41,6 +41,10 @@ private struct NextValidators {
 }
 
 extension RemoteLedger {
+  /// Nodes report once a second, so those that have just started look absent for that long.
+  private static let looksMax: Int = 7
+  private static let lookInterval: Duration = .milliseconds(500)
+
   /// Says which of the validators after a change of them would not vote; `nil` if all would.
   /// Decisions that wait count too, and so do proposals that may be approved in the same moment.
   /// - Returns: Also whether the others are too few for a quorum.
@@ -48,6 +52,17 @@ extension RemoteLedger {
     after changes: [WireChange], of id: String
   ) async throws -> (reason: Words, stopsChain: Bool)? {
     guard changes.contains(where: \.isOfValidators) else { return nil }
+    for _ in 1..<Self.looksMax {
+      let absent = try await lookForAbsent(after: changes, of: id)
+      guard absent?.stopsChain == true else { return absent }
+      try await Task.sleep(for: Self.lookInterval)
+    }
+    return try await lookForAbsent(after: changes, of: id)
+  }
+
+  private func lookForAbsent(
+    after changes: [WireChange], of id: String
+  ) async throws -> (reason: Words, stopsChain: Bool)? {
     let decided = try await pendingDecisions().decisions.flatMap(\.changes)
     let (record, _) = try await nodes()
     let status = try await connection.status()
