@@ -236,6 +236,18 @@ extension NodeCore {
     FinalBlock(block: block, batches: block.batches.compactMap { held[$0]?.batch.batch })
   }
 
+  /// The batches whose answers other checks await: leaders of failed views propose the same ones.
+  private func batchesAsked(besides proposal: Proposal) -> Set<Digest> {
+    var asked: Set<Digest> = []
+    for check in checks.values where check.proposal != proposal {
+      guard case .batches(let digests) = check.wait, let againMs = check.asksAgainAtMs,
+        now.steadyMs < againMs
+      else { continue }
+      asked.formUnion(digests)
+    }
+    return asked
+  }
+
   /// Asks for what is missing: the leader first, then each validator in turn.
   private mutating func ask(for wait: BlockCheck.Wait, of proposal: Proposal) {
     guard var check = checks[proposal] else { return }
@@ -248,7 +260,8 @@ extension NodeCore {
     case .block: message = .blockRequest(proposal.block)
     case .batches(let digests):
       // N11: a proposal overtakes its batches. Those that are being checked have come already.
-      let absent = digests.filter { checking[$0] == nil }
+      let asked = batchesAsked(besides: proposal)
+      let absent = digests.filter { checking[$0] == nil && !asked.contains($0) }
       guard !absent.isEmpty, now.steadyMs >= check.sinceMs + graceMs else { return }
       // N12. A node that is catching up gets them with their block.
       guard !waitsForBatches(), !lacksFinalBlocks || catchUp.request == nil else { return }

@@ -30,6 +30,8 @@ struct CatchUp {
   private static let longestMs: UInt64 = 90_000
   /// A peer may be so many times slower than others were. Asking another one then wastes little.
   private static let slowness: Int = 8
+  /// Below this speed another peer is asked too. A peer's line also carries its batches.
+  private static let bytesPerSecondSlow: Int = MovingDeadline.slowestLine / 2
   /// Below this speed a peer has failed.
   private static let bytesPerSecondMin: Int = 1 << 10
 
@@ -96,7 +98,10 @@ struct CatchUp {
   mutating func arrived(_ byteCount: Int, from peer: PeerID, nowMs: UInt64) {
     guard let index = requests.firstIndex(where: { $0.peer == peer }) else { return }
     var request = requests[index]
-    let expected = max(MovingDeadline.slowestLine, speed / Self.slowness) / requests.count
+    // An answer that ends within seconds is not worth a copy, however fast others were.
+    let isYoung = nowMs < request.sinceMs + Self.silenceMs
+    let compared = isYoung ? 0 : speed / Self.slowness
+    let expected = max(Self.bytesPerSecondSlow, compared) / requests.count
     request.patience.credit(
       byteCount, bytesPerSecond: expected, silenceMs: Self.silenceMs, nowMs: nowMs)
     request.patience.limit(toMs: request.sinceMs + Self.longestMs * UInt64(requests.count))

@@ -49,8 +49,10 @@ extension NodeCore {
     for own in held.all where own.author == nil && count < Bound.resendsPerStatus {
       guard replica == nil && !isBehind || !own.isLarge else { continue }
       let digest = own.batch.batch.digest
+      // A large copy would only wait behind the other batches.
+      let isSpread = own.isLarge ? unspread.isEmpty : unspread[digest] == nil
       let isDue = outflow.isDueAgain(
-        own, isSpread: unspread[digest] == nil, lastBlockMs: lastBlockMs, nowMs: now.steadyMs)
+        own, isSpread: isSpread, lastBlockMs: lastBlockMs, nowMs: now.steadyMs)
       guard isDue else { continue }
       count += 1
       spread(own.batch, to: validatorPeers.filter { !outflow.isLeaving(digest, for: $0) })
