@@ -19,7 +19,7 @@ public final class PeerLinks: Sendable {
   /// - Parameters:
   ///   - identity: The registered signing key of this process, of the configuration's suite.
   ///   - isAllowed: Whether a key may have a link; asked on any thread, must not block.
-  ///   - mayProveItself: Likewise, whether any other key may have one if this process has dialled it.
+  ///   - mayProveItself: Likewise, whether another key may have one if this process dialled it.
   ///   - deliver: Gets the events, one at a time on the event loop; must not block.
   /// - Throws: `wrongKey` for a key of another suite or use, `libraryFailure`.
   public init(

@@ -148,8 +148,8 @@ extension LedgerService {
     let height = ledger.heldFrom
     guard height > 1 else { return nil }
     guard let doing = watch.overview?.history, !doing.isEmpty else {
-      return "this node lacks the history before block \(height): restore a backup that has it with "
-        + "'yilian node restore', here or at a peer"
+      return "this node lacks the history before block \(height): restore a backup that has it "
+        + "with 'yilian node restore', here or at a peer"
     }
     return "this node lacks the history before block \(height): \(doing)"
   }

@@ -30,6 +30,8 @@ struct Inflow {
   /// - Parameter receivers: The validators among which an author's line is shared.
   mutating func arrived(_ byteCount: Int, from peer: PeerID, receivers: Int, nowMs: UInt64) {
     var stream = streams[peer] ?? MovingDeadline(dueMs: nowMs + Self.silenceMs)
+    // After a pause, a batch counts again for the time that its new bytes earn.
+    if stream.hasPassed(atMs: nowMs) { stream = MovingDeadline(dueMs: nowMs + 1) }
     stream.credit(
       byteCount, bytesPerSecond: MovingDeadline.slowestLine / max(1, receivers),
       silenceMs: Self.silenceMs, nowMs: nowMs)

@@ -38,8 +38,8 @@ extension NodeCore {
   /// Whether further transactions wait in the pool, and not in the links' queues.
   var isLineFull: Bool { unspread.values.reduce(0, +) >= Bound.largeBytes }
 
-  /// A batch may be lost on its way, or meet a bound of a peer. A node that votes proposes its large
-  /// batches in its own view, and who lacks one asks for it then.
+  /// A batch may be lost on its way, or meet a bound of a peer. A node that votes proposes its
+  /// large batches in its own view, and who lacks one asks for it then.
   mutating func resendOwnBatches() {
     outflow.forgetRepeats { [held] in held[$0] != nil }
     let unspread = unspread
@@ -99,7 +99,7 @@ extension NodeCore {
     return missing.allSatisfy { checking[$0] != nil } || waitsForBatches() || askAlone(for: missing)
   }
 
-  /// Asks once for a final block's missing batches, where whole blocks would bring large ones again.
+  /// Asks once for a final block's missing batches, where whole blocks would repeat large ones.
   /// - Returns: Whether the answer is awaited.
   private mutating func askAlone(for missing: [Digest]) -> Bool {
     guard let block = undelivered.first, held.byteCount >= Bound.largeBytes else { return false }

@@ -20,7 +20,7 @@ public import LedgerStore
 /// - N7. Stored blocks are looked through for damage, and damaged ones fetched from peers.
 /// - N8. A node that may have forgotten its votes votes only in views above those.
 /// - N9. A lie of a validator that this node can prove is reported to the ledger.
-/// - N10. A node without blocks takes a snapshot of a long chain, or if no peer has the first block.
+/// - N10. A node without blocks takes a snapshot of a long chain, or if no peer has block 1.
 /// - N11. Certificates and requests for batches wait a moment, in which most become needless.
 /// - N12. Nothing large is sent again while it is on its way, and a deadline follows progress.
 /// - N13. A node fetches the history behind its snapshot.

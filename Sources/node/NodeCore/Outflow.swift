@@ -52,7 +52,7 @@ struct Outflow {
   }
 
   /// Whether to send a batch again that is not ordered; each time waits twice as long. A large one
-  /// waits until the chain has made a block without it: while the chain stands, a copy helps nobody.
+  /// waits until the chain has made a block without it: a copy helps no chain that stands.
   mutating func isDueAgain(
     _ batch: HeldBatches.Held, isSpread: Bool, lastBlockMs: UInt64, nowMs: UInt64
   ) -> Bool {

@@ -40,8 +40,8 @@ extension NodeCore {
     public static let transactionsPerBlock = 1_024
     /// From this size on, a message takes a slow line long enough to be followed.
     static let largeBytes: Int = 64 << 10
-    /// Bytes of a batch with several transactions: smaller batches reach all validators at about the
-    /// same time.
+    /// Bytes of a batch with several transactions: smaller batches reach all validators at about
+    /// the same time.
     static let batchBytes: Int = 2 << 20
     static let resendsPerStatus: Int = 4
     /// How long a second peer with the first block is searched for.

@@ -29,8 +29,8 @@ package enum BenefitCause {
   static let lostPublications: Refusal.Code = Refusal.Code(
     "claim.lost_publications",
     "no node that was asked has the history that lists the policies and catalogues: ask another "
-      + "node, wait until one has fetched or restored it, or name them with --policy and --catalogue"
-  )
+      + "node, wait until one has fetched or restored it, or name them with --policy and "
+      + "--catalogue")
   static let noCare: Refusal.Code = Refusal.Code(
     "claim.no_care",
     "the papers name no known kind of care, and the policy needs it: state it with --care")
