@@ -43,8 +43,9 @@ struct Inflow {
   /// - Parameter isRead: Whether it had room, so that `read` will follow.
   mutating func received(_ byteCount: Int, from peer: PeerID, isRead: Bool, nowMs: UInt64) {
     if isRead, byteCount >= NodeCore.Bound.largeBytes { unreadCount += 1 }
-    streams[peer]?.limit(toMs: nowMs + Self.gapMs)
-    lastEnds[peer] = streams.removeValue(forKey: peer)?.dueMs
+    // A small batch behind a slow one leaves that one's gap as it is.
+    guard let stream = streams.removeValue(forKey: peer) else { return }
+    lastEnds[peer] = min(stream.dueMs, nowMs + Self.gapMs)
   }
 
   mutating func read(_ byteCount: Int) {
