@@ -81,9 +81,17 @@ extension NodeCore {
   mutating func waitsForBatches() -> Bool {
     let standstillMs = 8 * UInt64(settings.networkDelayMs)
     let stoodSinceMs = max(lastFinalMs, held.oldestSinceMs ?? now.steadyMs)
-    let hasViewFailed = replica.map { $0.view > $0.finalizedTip.view + 1 } ?? false
-    let isNeeded = hasViewFailed && now.steadyMs >= stoodSinceMs + standstillMs
+    let isNeeded = hasViewFailed() && now.steadyMs >= stoodSinceMs + standstillMs
     return inflow.isWorthWaiting(hurriedMs: isNeeded ? standstillMs : nil, nowMs: now.steadyMs)
+  }
+
+  /// Whether a view has been left without becoming final for Δ. Each view is so for a moment.
+  private mutating func hasViewFailed() -> Bool {
+    guard let replica, replica.view > replica.finalizedTip.view + 1 else { return false }
+    let tip = replica.finalizedTip.block
+    let sinceMs = notFinal.flatMap { $0.after == tip ? $0.sinceMs : nil } ?? now.steadyMs
+    notFinal = (tip, sinceMs)
+    return now.steadyMs >= sinceMs + UInt64(settings.networkDelayMs)
   }
 
   /// The batches that keep the next final block from being executed.

@@ -271,6 +271,8 @@ public struct NodeCore {
   var lastFinalMs: UInt64 = 0
   /// The final block whose batches were asked for alone, and until when they are awaited.
   var askedForDelivery: (block: Digest, untilMs: UInt64)?
+  /// Since when a view after this final block has been seen to end without becoming final.
+  var notFinal: (after: Digest, sinceMs: UInt64)?
   var catchUp = CatchUp()
   /// Set while this node takes over a state.
   var joining: Joining?
