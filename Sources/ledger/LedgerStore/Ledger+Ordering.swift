@@ -107,7 +107,7 @@ extension Ledger {
     try write(batch, sync: true)
   }
 
-  /// What the node last noted of its machine's clock.
+  /// The node's last record of its machine's clock.
   public func keptClock() throws(LedgerFault) -> [UInt8]? { try get(Tables.meta, Meta.clock) }
 
   public func keep(clock: [UInt8]) throws(LedgerFault) {

@@ -18,7 +18,7 @@ final class AllowedPeers: Sendable {
     var former: Set<PeerKey>
     /// Whom to dial, as the operator says.
     var configured: [PeerAddress]
-    /// What peers have proven of epochs that this node's ledger has yet to reach.
+    /// Peers' proofs of epochs that this node's ledger has yet to reach.
     var introductions: [PeerKey: Introduction] = [:]
     /// The unknown keys that have failed to prove themselves lately.
     var refusals: [PeerKey: (reason: String, sinceMs: UInt64)] = [:]

@@ -34,7 +34,7 @@ public final class Node: Service {
   /// Files that clients never get: half of them are the database's, the rest is for its log, links
   /// and threads.
   private static let filesKept = 512
-  /// Of each thread that orders or executes.
+  /// The stack size of each thread that orders or executes.
   static let stackBytes: Int = 8 * 1_024 * 1_024
 
   /// Where the client API is reachable once `run` has started it.

@@ -9,7 +9,7 @@ internal import Transport
 /// Stands between the links and the machine for dialled peers with unknown keys: the machine hears
 /// of one only after its links between epochs have proven it (N15).
 final class Strangers: Sendable {
-  /// What is to be done, in this order.
+  /// The steps to take, in this order.
   enum Step {
     case tell(NodeCore.Event)
     /// Ask the peer for its links.

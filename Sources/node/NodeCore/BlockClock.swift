@@ -42,7 +42,7 @@ struct BlockClock: Equatable {
   /// Takes a reading. A jump is trusted once it has lasted, or the chain has made it too.
   mutating func read(_ now: Moment, newestBlockMs: UInt64) {
     if let undone = jumps.firstIndex(where: { $0.originMs - now.originMs > Self.stepMs }) {
-      // What is left of it has lasted since it began.
+      // The remaining part of the jump has lasted since the jump began.
       let sinceMs = jumps[undone].sinceMs
       jumps.removeSubrange(undone...)
       noteJump(to: now, sinceMs: sinceMs)

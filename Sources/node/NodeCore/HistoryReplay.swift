@@ -26,7 +26,7 @@ public final class HistoryReplay: Sendable {
     }
   }
 
-  /// What came of a step.
+  /// The result of a step.
   public enum Outcome: Sendable {
     case needs(height: UInt64)
     /// The answer is empty, or not the chain's.
@@ -39,7 +39,7 @@ public final class HistoryReplay: Sendable {
   /// The disk that a log record needs in both ledgers, with its share of a sealed invoice.
   private static let bytesPerRecord: UInt64 = 3 << 10
   private static let bytesPerBlock: UInt64 = 2 << 10
-  /// What stays free for new blocks.
+  /// The disk space that stays free for new blocks.
   private static let reserveBytes: UInt64 = 4 << 30
 
   private let ledger: Ledger

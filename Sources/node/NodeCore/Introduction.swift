@@ -2,7 +2,7 @@ public import Cryptography
 public import LedgerModel
 internal import LedgerStore
 
-/// What a dialled peer with an unknown key has proven: the chain's validators of today, of which it
+/// The proof of a dialled peer with an unknown key: the chain's validators of today, of which it
 /// is one (N15).
 public struct Introduction: Sendable {
   /// Why a peer is not let in.

@@ -125,7 +125,7 @@ extension NodeCore {
   /// The newest block of the history that has been fetched; `nil` if nothing is being fetched.
   var fetchedHeight: UInt64? { history?.nextHeight.map { $0 - 1 } }
 
-  /// What the node does about its missing history; empty if it can do nothing, as no peer has it.
+  /// The state of the fetch, in words; empty if no peer has the history.
   var historyInWords: String {
     guard let history else { return "" }
     if let obstacle = history.obstacle { return "it cannot fetch it: \(obstacle)" }

@@ -43,7 +43,7 @@ public struct Overview: Sendable {
   public let joining: String
   /// That peers lack the block that it needs next, in words; empty if none is known to.
   public let missingBlock: String
-  /// What it does about the history behind its snapshot, in words; empty if nothing.
+  /// The state of the history's fetch, in words; empty if none is under way.
   public let history: String
   /// The newest block of that history that it has fetched; `nil` unless it is fetching.
   public let fetchedHeight: UInt64?

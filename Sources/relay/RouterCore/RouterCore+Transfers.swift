@@ -1,6 +1,6 @@
 internal import Pacing
 
-/// What a channel has learnt of answers that take their time.
+/// A channel's record of answers that take their time.
 struct Transfers: Sendable {
   /// When the open question was asked.
   var askedMs: UInt64 = 0

@@ -80,7 +80,7 @@ struct ConnectionPace {
     unreadSince = isWritable ? nil : now
   }
 
-  /// What has left of a large answer buys time, so a slow line gets it whole.
+  /// The sent bytes of a large answer buy time, so a slow line gets the answer whole.
   mutating func stillHolds(bytes: Int, now: NIODeadline) {
     let sentBytes = Int64(max(0, unsentBytes - bytes))
     let bought: TimeAmount = .milliseconds(sentBytes * 1_000 / Self.answerBytesPerSecond)
