@@ -60,8 +60,6 @@ struct HeldBatches {
   /// Every held batch, oldest first.
   var all: [Held] { order.compactMap { current($0) } }
 
-  var oldestSinceMs: UInt64? { order.lazy.compactMap(current).first?.sinceMs }
-
   /// A line for each author, oldest batch first; the line that begins with the oldest comes first.
   var lines: [[Held]] {
     var places: [PeerID?: Int] = [:]

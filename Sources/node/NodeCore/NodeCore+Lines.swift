@@ -80,9 +80,15 @@ extension NodeCore {
   /// work that this node holds, because the others may need its vote.
   mutating func waitsForBatches() -> Bool {
     let standstillMs = 8 * UInt64(settings.networkDelayMs)
-    let stoodSinceMs = max(lastFinalMs, held.oldestSinceMs ?? now.steadyMs)
     let isNeeded = hasViewFailed() && now.steadyMs >= stoodSinceMs + standstillMs
     return inflow.isWorthWaiting(hurriedMs: isNeeded ? standstillMs : nil, nowMs: now.steadyMs)
+  }
+
+  /// Since when the chain has stood although this node held a batch that no final block names.
+  private var stoodSinceMs: UInt64 {
+    let ordered = Set(undelivered.flatMap { proposed[$0]?.batches ?? [] })
+    let oldest = held.all.first { !ordered.contains($0.batch.batch.digest) }
+    return max(lastFinalMs, oldest?.sinceMs ?? now.steadyMs)
   }
 
   /// Whether a view has been left without becoming final for Δ. Each view is so for a moment.

@@ -47,6 +47,13 @@ struct SlowLineTests {
     #expect(try Simulation.run(options).faults == [])
   }
 
+  @Test("A leader that waits for a final block's batch does not take an idle chain for a stuck one")
+  func idleChain() throws {
+    let options = SimulationOptions(seed: 4_083, inFull: true)
+    #expect(options.isOnlySlow)
+    #expect(try Simulation.run(options).faults == [])
+  }
+
   @Test("Thirty-one validators share one author's line")
   func many() throws {
     var options = options([10], [400_000], seed: 4)
