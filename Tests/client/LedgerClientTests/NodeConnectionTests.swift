@@ -58,18 +58,20 @@ struct NodeConnectionTests {
   /// Answers every connection with the same bytes.
   @discardableResult
   private func withImpostor<R: Sendable>(
-    _ answer: String, _ body: @Sendable @escaping (NodeConnection) async throws -> R
+    _ answer: String, timeout: Duration = .seconds(10), sliceBytes: Int = .max,
+    _ body: @Sendable @escaping (NodeConnection) async throws -> R
   ) async throws -> R {
     let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
       .childChannelInitializer { channel in
         channel.eventLoop.makeCompletedFuture {
-          try channel.pipeline.syncOperations.addHandler(Parrot(answer: answer))
+          try channel.pipeline.syncOperations.addHandler(
+            Parrot(answer: answer, sliceBytes: sliceBytes))
         }
       }
       .bind(host: "127.0.0.1", port: 0).get()
     let port = server.localAddress?.port ?? 0
     let connection = try NodeConnection(
-      url: "http://127.0.0.1:\(port)", timeout: .seconds(10))
+      url: "http://127.0.0.1:\(port)", timeout: timeout)
     let result = try await Self.closing(connection, body)
     try await server.close()
     return result
@@ -207,6 +209,23 @@ struct NodeConnectionTests {
   func timeout() async throws {
     try await withNode(ScriptedNode(delay: .seconds(3)), timeout: .milliseconds(300)) { node in
       await #expect(throws: ClientFault.timedOut(url: node.url)) { try await node.status() }
+    }
+  }
+
+  @Test("An answer may take longer than the timeout while it comes, but not while it drips")
+  func slowAnswer() async throws {
+    func answer(_ byteCount: Int) -> String {
+      "HTTP/1.1 200 OK\r\ncontent-length: \(byteCount)\r\n\r\n"
+        + String(repeating: "x", count: byteCount)
+    }
+    try await withImpostor(answer(120_000), timeout: .seconds(2), sliceBytes: 4_000) { node in
+      let document = try await node.genesis()
+      #expect(document.count == 120_000)
+    }
+    try await withImpostor(answer(6_000), timeout: .seconds(2), sliceBytes: 100) { node in
+      await #expect(throws: ClientFault.timedOut(url: node.url)) {
+        try await node.genesis()
+      }
     }
   }
 
@@ -364,11 +383,23 @@ private final class Parrot: ChannelInboundHandler {
 
   private let answer: String
 
-  init(answer: String) {
+  /// So much leaves every tenth of a second.
+  private let sliceBytes: Int
+
+  init(answer: String, sliceBytes: Int) {
     self.answer = answer
+    self.sliceBytes = sliceBytes
   }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-    context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: answer)), promise: nil)
+    let channel = context.channel
+    var rest = ByteBuffer(string: answer)
+    var delay = TimeAmount.zero
+    while rest.readableBytes > 0,
+      let slice = rest.readSlice(length: min(sliceBytes, rest.readableBytes))
+    {
+      channel.eventLoop.scheduleTask(in: delay) { channel.writeAndFlush(slice, promise: nil) }
+      delay += .milliseconds(100)
+    }
   }
 }

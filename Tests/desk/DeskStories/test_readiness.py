@@ -1,5 +1,6 @@
 """A desk that cannot work says why, and leaves the flows to its standby."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -92,3 +93,24 @@ class Pair(unittest.TestCase):
             self.alter("RESET ALL")
             eventually(lambda: all(map(answers, desks)) and sum(map(leads, desks)) == 1)
             self.standby.done(f"{path}/print", {}, idempotency_key=setting)
+
+
+class Log(unittest.TestCase):
+    def test_a_desk_whose_log_takes_no_line_refuses_what_it_must_audit(self):
+        world = World("--desks", "finance")
+        self.addCleanup(world.end)
+        world.start()
+        desk = world.desk("finance")
+        desk.done("/v1/exports/invoice")
+        desk.kill()
+        with open("/dev/full", "wb") as log:
+            command = [PROGRAMS / "yilian-desk", "run", "--home", desk.home]
+            process = self.enterContext(subprocess.Popen(command, stderr=log))
+        self.addCleanup(process.kill)
+
+        def obstacle():
+            with contextlib.suppress(OSError):
+                return desk.ask("/readyz").body
+
+        eventually(lambda: b"nothing reads the desk's log" in (obstacle() or b""))
+        self.assertEqual(desk.refusal("/v1/exports/invoice"), (503, "desk.log_blocked"))

@@ -180,6 +180,68 @@ extension EndToEnd {
       }
     }
 
+    @Test("A month's claim and a new desk never take a part of the log for the whole")
+    func partOfTheLog() async throws {
+      try await ValidatorNetwork.with(isolated: false, options: ["--desks", "insurance"]) {
+        network in
+        try await network.start()
+        let settlements = network.folder.url.appending(path: "settlements.jsonl")
+        for number in 1...2 {
+          let line = """
+            {"name": "460100:S\(number)", "facts": {"carePlace": "460100", "date": 20250910, \
+            "enrolmentPlace": "460100", "institution": "H1", "institutionName": "示例医院", \
+            "insurance": "310", "totalFen": 10000, "pooledFen": 6000, "cashFen": 4000}}
+            """
+          try Files.write(Array(line.utf8), to: settlements)
+          try await network.yilian("settlement", "import", settlements.path)
+          if number == 1 { try await loseHistory(of: [3], in: network) }
+        }
+        let claim = [
+          "month", "claim", "202509", "--place", "460000", "--json", "--node", network.urls[3],
+          "--genesis", network.folder.genesis.path, "--key",
+          network.folder.key(of: "insurance").path, "--passphrase-file",
+          network.folder.passphrase.path,
+        ]
+
+        let alone = try await Programs.run(Programs.yilian, claim)
+        #expect(alone.status != 0 && alone.error.contains("ledger.not_held"), "\(alone)")
+
+        let part = try await newDesk(on: [3], in: network, until: "desk.projection_stopped")
+        #expect(!part.contains("460100:S2"), "\(part)")
+        let whole = try await newDesk(on: [3, 0], in: network, until: "460100:S2")
+        #expect(whole.contains("460100:S1"), "\(whole)")
+      }
+    }
+
+    /// Runs the desk on these nodes, and asks it for all settlements until it says something.
+    private func newDesk(
+      on nodes: [Int], in network: ValidatorNetwork, until words: String
+    ) async throws -> String {
+      let home = network.folder.url.appending(path: "desk-insurance")
+      let file = home.appending(path: "desk.json")
+      var settings = try #require(
+        try JSONSerialization.jsonObject(with: Data(contentsOf: file)) as? [String: Any])
+      settings["nodes"] = nodes.map { network.urls[$0] }
+      try JSONSerialization.data(withJSONObject: settings).write(to: file)
+      let port = try #require(settings["port"] as? Int)
+      let token = try String(contentsOf: home.appending(path: "first-token"), encoding: .utf8)
+      let question = [
+        "-s", "--oauth2-bearer", token.trimmingCharacters(in: .newlines),
+        "http://127.0.0.1:\(port)/v1/settlement",
+      ]
+      let desk = try ChildProcess(
+        Programs.desk, ["run", "--home", home.path], log: home.appending(path: "desk.log"))
+      defer { desk.send(SIGKILL) }
+      var answer = ""
+      try await network.eventually("the desk says \(words)") {
+        answer = try await Programs.run(URL(filePath: "/usr/bin/curl"), question).output
+        return answer.contains(words)
+      }
+      desk.send(SIGTERM)
+      _ = await desk.status
+      return answer
+    }
+
     @Test("Where no peer has the oldest blocks, a validator takes a snapshot, votes, and says so")
     func joins() async throws {
       try await ValidatorNetwork.with(isolated: false) { network in

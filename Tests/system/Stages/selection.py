@@ -134,7 +134,7 @@ DESK = {
         "test_losses.",
         "test_readiness.",
     ],
-    "desk-clients": ["test_clients."],
+    "desk-clients": ["test_clients.", "test_deadlines."],
     "desk-stories": [""],
 }
 FLOWS = {"flow-costs": ["flow_costs.", "flow_aged."], "flows": [""]}

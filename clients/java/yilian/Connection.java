@@ -148,7 +148,7 @@ final class Connection {
   }
 
   /** Waits for an answer. The bytes that were sent or have arrived buy more time. */
-  private static <T> T awaited(Future<T> answer, LongSupplier bytes)
+  static <T> T awaited(Future<T> answer, LongSupplier bytes)
       throws ExecutionException, InterruptedException, TimeoutException {
     for (long seconds = 1; ; seconds++) {
       try {

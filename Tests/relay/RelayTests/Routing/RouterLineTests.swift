@@ -37,6 +37,18 @@ struct RouterLineTests {
     }
   }
 
+  @Test("The judge notices routers whose deadlines do not follow the bytes")
+  func canary() throws {
+    let world = try world(seed: 1, routersPerChain: 1, megabits: 1)
+    world.reportsProgress = false
+    try world.run(for: 200)
+
+    _ = try world.settle(within: 120_000)
+
+    let neededBytes = Int(try world.chains[1].channel().sent) * Self.contentBytes
+    #expect(world.answeredBytes[0, default: 0] * 10 > neededBytes * 13)
+  }
+
   @Test("A router that drips its answers holds up no channel", arguments: [1_000, 40_000])
   func dripping(bytesPerSecond: Int) throws {
     let world = try world(seed: 3, routersPerChain: 2, megabits: 100)

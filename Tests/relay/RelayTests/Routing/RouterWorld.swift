@@ -66,6 +66,8 @@ final class RouterWorld {
   private(set) var answeredBytes: [Int: Int] = [:]
   /// Bytes that every content has besides its random ones.
   var contentBytes = 0
+  /// Off, routers have the fixed deadlines that the judge of bytes must notice.
+  var reportsProgress = true
   private var isSending = true
   /// Up to which packet the clerk of each chain has looked at what came.
   private var looked: [UInt64] = [0, 0]
@@ -303,7 +305,7 @@ extension RouterWorld {
       byteCount: frame.byteCount, from: routers[way.from].keys.id)
     if frame.endsMessage {
       happen(after: sendingMs + faults.delayMs, frame.message)
-    } else {
+    } else if reportsProgress {
       tell(progress, to: way.to, after: sendingMs + faults.delayMs)
     }
   }
