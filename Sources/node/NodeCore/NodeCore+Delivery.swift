@@ -156,7 +156,11 @@ extension NodeCore {
     guard replica == nil || lacksFinalBlocks || isFarBehind || isStuck, !isDeliveryOnItsWay()
     else { return }
     // The block after one with transactions follows at once.
-    if agreed > height, told.count > 1 { catchUp.confirm(height: agreed + 1) }
+    if agreed > height, told.count > 1 {
+      // Far behind, a liar's silence costs less than a second copy of many blocks.
+      let isFar = agreed > height + Bound.blocksBehind
+      catchUp.confirm(height: isFar ? .max : toldByMost(\.height) + 1)
+    }
     // The only peer that has the block may also be the one that is furthest ahead.
     let highest = search.isMissed(height + 1) || seeksSecondHolder ? .max : best
     let ahead = told.filter {

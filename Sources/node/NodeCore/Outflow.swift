@@ -52,14 +52,21 @@ struct Outflow {
   }
 
   /// Whether to send a batch again that is not ordered; each time waits twice as long. A large one
-  /// waits until the chain has made a block without it: a copy helps no chain that stands.
+  /// waits as long as it took to leave, and until the chain has made a block without it: a copy
+  /// helps no chain that stands.
   mutating func isDueAgain(
     _ batch: HeldBatches.Held, isSpread: Bool, lastBlockMs: UInt64, nowMs: UInt64
   ) -> Bool {
     let digest = batch.batch.batch.digest
     var last = repeats[digest] ?? Repeat(sinceMs: batch.sinceMs, restMs: NodeCore.Bound.resendMs)
     defer { repeats[digest] = last }
-    if !isSpread { last.sinceMs = nowMs }
+    let ageMs = nowMs - batch.sinceMs
+    // The slowest validator is waited for too, but it may never read.
+    let isOnItsWay = batch.isLarge && leaving[digest] != nil && ageMs < Self.restMsMax
+    if !isSpread || isOnItsWay {
+      last.sinceMs = nowMs
+      if batch.isLarge { last.restMs = max(last.restMs, min(ageMs, Self.restMsMax)) }
+    }
     guard (batch.isLarge ? lastBlockMs : nowMs) >= last.sinceMs + last.restMs else { return false }
     last = Repeat(sinceMs: nowMs, restMs: min(2 * last.restMs, Self.restMsMax))
     return true

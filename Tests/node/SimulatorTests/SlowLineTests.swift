@@ -47,9 +47,11 @@ struct SlowLineTests {
     #expect(try Simulation.run(options).faults == [])
   }
 
-  @Test("A leader that waits for a final block's batch does not take an idle chain for a stuck one")
-  func idleChain() throws {
-    let options = SimulationOptions(seed: 4_083, inFull: true)
+  /// A leader waits for a final block's batch on an idle chain; a late node's second peer is a
+  /// little behind its first; an observer's batch reaches a late validator.
+  @Test("Late nodes cause no copy", arguments: [4_083, 8_051, 8_474, 8_240, 8_603] as [UInt64])
+  func lateNodes(seed: UInt64) throws {
+    let options = SimulationOptions(seed: seed, inFull: true)
     #expect(options.isOnlySlow)
     #expect(try Simulation.run(options).faults == [])
   }
