@@ -2,6 +2,34 @@ internal import Consensus
 internal import Cryptography
 internal import LedgerModel
 internal import LedgerStore
+internal import Pacing
+
+/// A request for the missing batches of a final block.
+struct BatchesAsked {
+  /// The longest pause of the answer.
+  private static let silenceMs: UInt64 = 3_000
+  /// The peer may be dripping another batch.
+  private static let longestMs: UInt64 = 30_000
+
+  let block: Digest
+  let peer: PeerID
+  private let sinceMs: UInt64
+  private(set) var deadline: MovingDeadline
+
+  init(block: Digest, of peer: PeerID, waitMs: UInt64, nowMs: UInt64) {
+    self.block = block
+    self.peer = peer
+    sinceMs = nowMs
+    deadline = MovingDeadline(dueMs: nowMs + waitMs)
+  }
+
+  mutating func arrived(_ byteCount: Int, nowMs: UInt64) {
+    deadline.credit(
+      byteCount, bytesPerSecond: MovingDeadline.slowestLine / 2, silenceMs: Self.silenceMs,
+      nowMs: nowMs)
+    deadline.limit(toMs: sinceMs + Self.longestMs)
+  }
+}
 
 // N12: nothing large is sent again while it is on its way, and a deadline follows progress.
 extension NodeCore {
@@ -44,15 +72,17 @@ extension NodeCore {
     outflow.forgetRepeats { [held] in held[$0] != nil }
     let unspread = unspread
     // The blocks that this node lacks may have the batch.
-    let isBehind = toldByMost(\.executedHeight) > executed.height + Bound.blocksBehind
+    let toldHeight = toldByMost(\.executedHeight)
+    let isBehind = toldHeight > executed.height + Bound.blocksBehind
+    let chain = Outflow.Chain(
+      lastBlockMs: lastBlockMs, height: finalised?.height ?? 0, toldHeight: toldHeight)
     var count = 0
     for own in held.all where own.author == nil && count < Bound.resendsPerStatus {
       guard replica == nil && !isBehind || !own.isLarge else { continue }
       let digest = own.batch.batch.digest
       // A large copy would only wait behind the other batches.
       let isSpread = own.isLarge ? unspread.isEmpty : unspread[digest] == nil
-      let isDue = outflow.isDueAgain(
-        own, isSpread: isSpread, lastBlockMs: lastBlockMs, nowMs: now.steadyMs)
+      let isDue = outflow.isDueAgain(own, isSpread: isSpread, on: chain, nowMs: now.steadyMs)
       guard isDue else { continue }
       count += 1
       spread(own.batch, to: validatorPeers.filter { !outflow.isLeaving(digest, for: $0) })
@@ -66,6 +96,9 @@ extension NodeCore {
     switch kind {
     case .batch:
       inflow.arrived(byteCount, from: peer, receivers: office.count - 1, nowMs: now.steadyMs)
+      if askedForDelivery?.peer == peer {
+        askedForDelivery?.arrived(byteCount, nowMs: now.steadyMs)
+      }
     case .catchUp:
       // A link carries its answers in order, so all who wait for one of them are served.
       catchUp.arrived(byteCount, from: peer, nowMs: now.steadyMs)
@@ -117,13 +150,16 @@ extension NodeCore {
   /// - Returns: Whether the answer is awaited.
   private mutating func askAlone(for missing: [Digest]) -> Bool {
     guard let block = undelivered.first, held.byteCount >= Bound.largeBytes else { return false }
-    if let asked = askedForDelivery, asked.block == block { return now.steadyMs < asked.untilMs }
+    if let asked = askedForDelivery, asked.block == block {
+      return !asked.deadline.hasPassed(atMs: now.steadyMs)
+    }
     let holders = validatorPeers.filter { links[$0]?.status?.executedHeight ?? 0 >= nextHeight }
     guard !holders.isEmpty else { return false }
     let peer = holders[Int(nextHeight % UInt64(holders.count))]
     send(.batchRequest(missing), to: [peer])
     waiting.expect(missing.count, from: peer, nowMs: now.steadyMs)
-    askedForDelivery = (block, now.steadyMs + UInt64(networkDelayMs))
+    askedForDelivery = BatchesAsked(
+      block: block, of: peer, waitMs: UInt64(networkDelayMs), nowMs: now.steadyMs)
     return true
   }
 

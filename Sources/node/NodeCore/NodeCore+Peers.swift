@@ -154,7 +154,9 @@ extension NodeCore {
       let isWanted = checks.contains {
         $0.key.block == header.hash || $0.value.parent == header.hash
       }
-      if isWanted { keep(header, batches) }
+      // The block may have become final while the answer was on its way.
+      let isFinal = undelivered.contains(header.hash) || replica?.awaitedAncestors == header.hash
+      if isWanted || isFinal { keep(header, batches) }
     case .certificateRequest(let asked, let views):
       guard mayAsk(peer), asked == epoch.number, let replica else { return }
       for certificate in views.flatMap({ replica.certificates(inView: $0) }) {

@@ -2,6 +2,7 @@ internal import Consensus
 internal import Cryptography
 internal import LedgerModel
 internal import LedgerStore
+internal import Pacing
 
 // Batches out and in, and blocks that name them.
 extension NodeCore {
@@ -203,7 +204,7 @@ extension NodeCore {
         request.sinceMs + 2 * UInt64(networkDelayMs),
       ]
     }
-    if let askedForDelivery { due.append(askedForDelivery.untilMs) }
+    if let askedForDelivery { due.append(askedForDelivery.deadline.dueMs) }
     if waiting.isHeldBack { due.append(now.steadyMs + Bound.allowanceMs) }
     due += catchUp.dueMs + (joining?.dueMs ?? [])
     if let inspectionDueMs { due.append(inspectionDueMs) }

@@ -269,8 +269,7 @@ public struct NodeCore {
   var lastBlockMs: UInt64 = 0
   /// When a block last became final, be it one that is not here.
   var lastFinalMs: UInt64 = 0
-  /// The final block whose batches were asked for alone, and until when they are awaited.
-  var askedForDelivery: (block: Digest, untilMs: UInt64)?
+  var askedForDelivery: BatchesAsked?
   /// Since when a view after this final block has been seen to end without becoming final.
   var notFinal: (after: Digest, sinceMs: UInt64)?
   var catchUp = CatchUp()

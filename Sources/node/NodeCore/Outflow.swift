@@ -9,9 +9,34 @@ struct Outflow {
     var peers: Set<PeerID>
   }
 
+  /// How far the chain has come, as this node knows it.
+  struct Chain {
+    let lastBlockMs: UInt64
+    let height: UInt64
+    /// The height that its peers tell.
+    let toldHeight: UInt64
+  }
+
   private struct Repeat {
     var sinceMs: UInt64
-    var restMs: UInt64
+    let restMs: UInt64
+    /// Whether the chain has made a block since the batch left.
+    var hasBegun: Bool = false
+    /// The peers' height when the rest was over. Any block up to it may have the batch.
+    var awaitedHeight: UInt64?
+
+    /// Whether the chain has made blocks without the batch for the whole rest. A copy helps no
+    /// chain that stands.
+    mutating func isPassedOver(on chain: Chain) -> Bool {
+      if !hasBegun, chain.lastBlockMs > sinceMs {
+        sinceMs = chain.lastBlockMs
+        hasBegun = true
+      }
+      guard chain.lastBlockMs >= sinceMs + restMs else { return false }
+      let height = awaitedHeight ?? chain.toldHeight
+      awaitedHeight = height
+      return chain.height >= height
+    }
   }
 
   private static let restMsMax: UInt64 = 8 * NodeCore.Bound.resendMs
@@ -51,25 +76,24 @@ struct Outflow {
     return leaving.filter { $0.value.peers.count > spare }.mapValues(\.byteCount)
   }
 
-  /// Whether to send a batch again that is not ordered; each time waits twice as long. A large one
-  /// waits as long as it took to leave, and until the chain has made a block without it: a copy
-  /// helps no chain that stands.
+  /// Whether to send a batch again that is not ordered; each time waits twice as long.
   mutating func isDueAgain(
-    _ batch: HeldBatches.Held, isSpread: Bool, lastBlockMs: UInt64, nowMs: UInt64
+    _ batch: HeldBatches.Held, isSpread: Bool, on chain: Chain, nowMs: UInt64
   ) -> Bool {
     let digest = batch.batch.batch.digest
     var last = repeats[digest] ?? Repeat(sinceMs: batch.sinceMs, restMs: NodeCore.Bound.resendMs)
     defer { repeats[digest] = last }
-    let ageMs = nowMs - batch.sinceMs
+    let ageMs = min(nowMs - batch.sinceMs, Self.restMsMax)
     // The slowest validator is waited for too, but it may never read.
-    let isOnItsWay = batch.isLarge && leaving[digest] != nil && ageMs < Self.restMsMax
-    if !isSpread || isOnItsWay {
-      last.sinceMs = nowMs
-      if batch.isLarge { last.restMs = max(last.restMs, min(ageMs, Self.restMsMax)) }
+    let isLeaving = batch.isLarge && leaving[digest] != nil && ageMs < Self.restMsMax
+    guard isSpread, !isLeaving else {
+      // A large batch waits as long as it took to leave.
+      last = Repeat(sinceMs: nowMs, restMs: max(last.restMs, batch.isLarge ? ageMs : 0))
+      return false
     }
-    guard (batch.isLarge ? lastBlockMs : nowMs) >= last.sinceMs + last.restMs else { return false }
-    last = Repeat(sinceMs: nowMs, restMs: min(2 * last.restMs, Self.restMsMax))
-    return true
+    let isDue = batch.isLarge ? last.isPassedOver(on: chain) : nowMs >= last.sinceMs + last.restMs
+    if isDue { last = Repeat(sinceMs: nowMs, restMs: min(2 * last.restMs, Self.restMsMax)) }
+    return isDue
   }
 
   mutating func forgetRepeats(except isHeld: (Digest) -> Bool) {

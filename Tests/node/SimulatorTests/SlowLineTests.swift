@@ -48,8 +48,11 @@ struct SlowLineTests {
   }
 
   /// A leader waits for a final block's batch on an idle chain; a late node's second peer is a
-  /// little behind its first; an observer's batch reaches a late validator.
-  @Test("Late nodes cause no copy", arguments: [4_083, 8_051, 8_474, 8_240, 8_603] as [UInt64])
+  /// little behind its first; an observer's batch reaches a late validator, or a chain that stands;
+  /// a block comes just after its certificate.
+  @Test(
+    "Late nodes cause no copy",
+    arguments: [4_083, 8_051, 8_474, 8_240, 8_603, 10_111, 10_323] as [UInt64])
   func lateNodes(seed: UInt64) throws {
     let options = SimulationOptions(seed: seed, inFull: true)
     #expect(options.isOnlySlow)
