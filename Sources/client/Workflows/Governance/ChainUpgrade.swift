@@ -88,8 +88,16 @@ package struct ChainUpgrade {
 
   /// A validator whose program lacks the version would stop when it applies.
   private func checkValidators(know version: UInt64) async throws {
-    let older = try await ledger.connection.status().peers.filter {
-      $0.isLinked && !$0.name.isEmpty && $0.rulesKnown < version
+    func lacking() async throws -> [WirePeerState] {
+      try await ledger.connection.status().peers.filter {
+        $0.isLinked && !$0.name.isEmpty && $0.rulesKnown < version
+      }
+    }
+    var older = try await lacking()
+    // A validator that has just been linked has not told its versions yet.
+    for _ in 1..<RemoteLedger.looksMax where older.contains(where: { $0.rulesKnown == 0 }) {
+      try await Task.sleep(for: RemoteLedger.lookInterval)
+      older = try await lacking()
     }
     guard !older.isEmpty else { return }
     throw Objection(

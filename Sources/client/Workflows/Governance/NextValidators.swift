@@ -42,8 +42,8 @@ private struct NextValidators {
 
 extension RemoteLedger {
   /// Nodes report once a second, so those that have just started look absent for that long.
-  private static let looksMax: Int = 7
-  private static let lookInterval: Duration = .milliseconds(500)
+  static let looksMax: Int = 7
+  static let lookInterval: Duration = .milliseconds(500)
 
   /// Says which of the validators after a change of them would not vote; `nil` if all would.
   /// Decisions that wait count too, and so do proposals that may be approved in the same moment.
