@@ -32,9 +32,18 @@ extension SessionCommand {
 /// A command about one record. By default, the member who records its kind acts.
 protocol RecordCommand: SessionCommand {
   associatedtype Kind: RecordDomain
-  var name: RecordName<Kind> { get }
+  var name: RecordName<Kind> { get set }
 }
 
 extension RecordCommand {
   var defaultMember: String? { Kind.recorder }
+
+  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
+  func run() async throws {
+    try await connection.act(as: defaultMember) { session in
+      var command = self
+      command.name = try await name.filed(on: session.ledger)
+      try await command.run(in: session)
+    }
+  }
 }

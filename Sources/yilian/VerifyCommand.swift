@@ -12,13 +12,23 @@ internal import Workflows
 struct VerifyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "verify",
-    abstract: "Checks a proof file offline; exit code 0 only if everything in it is proven.")
+    abstract: "Checks a proof file offline; exit code 0 only if everything in it is proven.",
+    discussion: """
+      Bad news about a proven record, such as a failed check, stands first. With --compare, the exit \
+      code is 0 only if each file is an original of one version, and a folder lacks none.
+      """)
 
-  @Argument(help: "The proof, as 'yilian invoice trail --bundle' wrote it.")
+  @Argument(help: "The proof, as 'yilian invoice trail --bundle' wrote it, or a certificate (PDF).")
   var file: String
 
   @Option(help: "The chain's genesis document.")
   var genesis: String
+
+  @Option(help: "Compare this file or folder with each version of the record.")
+  var compare: String?
+
+  @Option(help: "The file of 'archive show --digests'. A certificate with originals has its own.")
+  var digests: String?
 
   @Flag(help: "The chain runs the programs of commit 4ac7929. Give it to check an absence there.")
   var legacy = false
@@ -35,6 +45,9 @@ struct VerifyCommand: ParsableCommand {
     var money: [MoneySummary]
     var facts: [Words]
     var trails: [TrailView]
+    var alerts: [Words]?
+    var notices: [Words]?
+    var comparison: OriginalComparison.Result?
   }
 
   func run() throws {
@@ -43,7 +56,8 @@ struct VerifyCommand: ParsableCommand {
       guard
         let verifier = legacy ? LightVerifier(legacy: document) : LightVerifier(genesis: document)
       else { throw Failure.usage("\(genesis) is of a later release: leave out --legacy") }
-      let bytes = try Files.read(URL(filePath: file))
+      let proof = try ProofFile(file, digests: digests)
+      let bytes = proof.bundle
       let bundle: WireProofBundle
       do {
         bundle = try WireProofBundle(strict: bytes, limit: Limits.proofFileBytes, counts: .bundle)
@@ -67,13 +81,24 @@ struct VerifyCommand: ParsableCommand {
       } catch {
         throw Failure.refused("NOT PROVEN: \(error)")
       }
-      try show(verified, document)
+      try verified.checkAbsences()
+      let comparison = try compare.map {
+        try verified.compare($0, by: proof.digests, suite: document.suite)
+      }
+      try show(verified, document, comparison)
+      if let compare, comparison?.agrees != true {
+        throw Failure.refused(
+          "the proof holds, but does not show that \(compare) is the recorded one")
+      }
     } catch {
       throw Failure(error)
     }
   }
 
-  private func show(_ verified: VerifiedBundle, _ genesis: Genesis) throws {
+  private func show(
+    _ verified: VerifiedBundle, _ genesis: Genesis, _ comparison: OriginalComparison.Result?
+  ) throws {
+    let (alerts, notices) = verified.news
     let trails = verified.facts.compactMap { fact -> TrailView? in
       guard case .trail(let trail) = fact else { return nil }
       return TrailView(trail, header: verified.header)
@@ -83,8 +108,13 @@ struct VerifyCommand: ParsableCommand {
       state: ProvenState(verified.header), height: verified.header.executed.height,
       headerHash: verified.header.hash.hex, money: money(in: verified, genesis),
       facts: verified.facts.map(Self.sentence),
-      trails: trails)
+      trails: trails, alerts: alerts.isEmpty ? nil : alerts,
+      notices: notices.isEmpty ? nil : notices,
+      comparison: comparison)
     if json { return try Terminal.json(result) }
+    for alert in alerts { Terminal.print("WARNING", alert) }
+    comparison?.show()
+    for notice in notices { Terminal.print("note", notice) }
     for money in result.money {
       Terminal.print("\(money.record.quoted) as of \(result.state.time), in yuan")
       Terminal.print(table: money.figures.map { ["  \($0.label)", "\($0.yuan)"] })
@@ -102,16 +132,8 @@ struct VerifyCommand: ParsableCommand {
   private func money(in verified: VerifiedBundle, _ genesis: Genesis) -> [MoneySummary] {
     guard !verified.isLegacy else { return [] }
     let names = Dictionary(genesis.organisations.map { ($0.id, $0.name) }) { first, _ in first }
-    return verified.facts.compactMap { fact in
-      let value: ProvenValue? =
-        switch fact {
-        case .value(let value): value
-        case .trail(let trail): trail.current
-        default: nil
-        }
-      return value.flatMap {
-        MoneySummary($0, atMs: verified.header.timeMs, organisations: names, time: isoTime)
-      }
+    return verified.values.compactMap {
+      MoneySummary($0.value, atMs: verified.header.timeMs, organisations: names, time: isoTime)
     }
   }
 

@@ -3,7 +3,7 @@
 import { ask, checkAddress, lines, Refused, send, Unanswered } from './desk/connection.js';
 import { agrees, readValue } from './desk/description.js';
 import { Routes } from './desk/Generated/routes.js';
-import { completed } from './desk/keys.js';
+import { completed, filed } from './desk/keys.js';
 import { hex } from './src/bytes.js';
 import { check, NotProven } from './src/errors.js';
 import { decode } from './src/wire.js';
@@ -134,7 +134,17 @@ export class Desk {
 
   #withKey(kind, given, work) {
     const region = async () => this.#region || (await this.#described()).region;
-    return wellFormed(async () => work(await completed(kind, namespace(kind), given, region)));
+    return wellFormed(async () => {
+      const whole = await completed(kind, namespace(kind), given, region);
+      const exists = (key) => this.#read(kind, key, [], ['value']).then(
+        ({ record }) => Boolean(record),
+        (error) => {
+          // The desk answers about the hash if the ledger has nothing under the number.
+          if (key === whole && error instanceof NotProven) return false;
+          throw error;
+        });
+      return work(await filed(kind, whole, exists));
+    });
   }
 
   async #described() {

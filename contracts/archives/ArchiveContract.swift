@@ -39,7 +39,7 @@ public enum ArchiveContract {
     "check", roles: [archivist], arguments: ArchiveCheckCall.self,
     touches: { call in [archives.asset(call.record)] },
     perform: { (call, scope) throws(Refusal) in
-      try scope.checkRegister(name, call.record, field: "record")
+      try scope.checkMayCheck(call.record)
       var (asset, archive) = try scope.record(call.record, of: archives)
       guard archive.status == .filed else {
         throw Refusal(Records.wrongStatus, field: "status", value: "\(archive.status)")
@@ -58,6 +58,23 @@ public enum ArchiveContract {
       archive.checks.append(next)
       try scope.write(archive, of: archives, at: asset, "check", details: call)
     })
+}
+
+extension CallScope {
+  /// F3. The right to check follows custody: whoever keeps an archive or can open it has that right.
+  fileprivate func checkMayCheck(_ name: String) throws(Refusal) {
+    guard has(.archiveCustody),
+      let archive = value(of: ArchiveContract.archives.asset(name), as: ArchiveState.self),
+      !archive.head.hasOrigin
+    else { return try checkRegister(ArchiveContract.name, name, field: "record") }
+    if archive.head.owner == caller.id || archive.head.reader(caller.id) != nil { return }
+    guard !archive.custodian.isEmpty else {
+      return try checkRegister(ArchiveContract.name, name, field: "record")
+    }
+    guard standing.registers.speaks(caller.organisation, for: archive.custodian) else {
+      throw Refusal(Records.notOwner, field: "member", value: caller.id)
+    }
+  }
 }
 
 extension ArchiveState.Status: RecordStatus {}

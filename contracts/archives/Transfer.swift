@@ -25,10 +25,16 @@ extension ArchiveContract {
         archive.head.contents[index].ownerKey = key
         archive.head.contents[index].sealer = scope.caller.id
       }
+      for (index, earlier) in call.earlier.enumerated() {
+        try scope.check(earlier.key, recipient: owner, field: "earlier[\(index)].key")
+      }
       // Who may read is the new owner's decision.
       (archive.head.owner, archive.head.readers) = (owner.id, [])
       archive.custodian = owner.organisation
-    }, isTaken: { call, archive in archive.head.owner == call.owner })
+    }, isTaken: { call, archive in archive.head.owner == call.owner }
+  ).widened(in: RuleChange.archiveCustody.since) { (call: ArchiveHandOver) in
+    !call.earlier.isEmpty
+  }
 
   /// F5. Who handed an archive over does not take it back, although it speaks for its name.
   @Sendable static func checkCustodian(
@@ -42,10 +48,27 @@ extension ArchiveContract {
 
   static let notAccepted = Refusal.Code(
     "archive.not_accepted",
-    "issue a HAND_OVER statement that counts this archive, and let the new owner confirm it")
+    "issue a HAND_OVER statement that names this archive, and let the new owner confirm it")
 }
 
 extension ArchiveHandOver: Stepping {}
+
+extension StatementFacts {
+  /// F5. The names of the archives in a hand-over's list. An item has no colon, so it is written
+  /// `PLACE.NUMBER`, or `NUMBER` for an archive of the statement's own place.
+  package func archives(in statement: String) -> [String] {
+    let placeBytes = 6
+    return lines.filter { $0.count > 0 }.map { line in
+      var item = Array(line.item.utf8)
+      let place = item.prefix { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 }
+      guard place.count == placeBytes, item.dropFirst(placeBytes).first == UInt8(ascii: ".") else {
+        return "\(statement.place):\(line.item)"
+      }
+      item[placeBytes] = UInt8(ascii: ":")
+      return String(decoding: item, as: UTF8.self)
+    }
+  }
+}
 
 extension CallScope {
   /// Counts one more archive against a statement of the caller's organisation.
@@ -64,6 +87,10 @@ extension CallScope {
         ArchiveContract.notAccepted, field: "statement",
         value: "\(name): \(facts.sort) for \(facts.recipient), \(statement.status), "
           + "\(statement.transferred) of \(facts.lines.counted) used")
+    }
+    guard !has(.archiveCustody) || facts.archives(in: name).contains(archive) else {
+      throw Refusal(
+        ArchiveContract.notAccepted, field: "statement", value: "\(name) does not name \(archive)")
     }
     statement.transferred += 1
     try write(

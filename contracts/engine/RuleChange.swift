@@ -47,6 +47,8 @@ package enum RuleChange: CaseIterable, Sendable {
   case consentTags
   /// A policy's row has layers and further limits, and visits keep the facts that these need.
   case cityPolicies
+  /// A hand-over's list names its archives, and an archive's readers and custodian check it.
+  case archiveCustody
 
   /// The first version that has the change.
   package var since: UInt64 {
@@ -58,6 +60,7 @@ package enum RuleChange: CaseIterable, Sendable {
     case .billEntries, .oneMonth, .latestWord, .keptApplications, .approvedPublications,
       .consentTags, .cityPolicies:
       4
+    case .archiveCustody: 5
     }
   }
 

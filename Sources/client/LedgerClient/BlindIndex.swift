@@ -1,6 +1,6 @@
 public import Cryptography
 internal import Documents
-internal import LedgerModel
+package import LedgerModel
 
 /// Tags by which members who hold the chain's index key find persons and check documents, and which
 /// tell nobody else anything (D12).
@@ -57,6 +57,21 @@ public struct BlindIndex: Sendable {
   /// 16 bytes.
   package func standingPayee(_ fields: [String]) -> [UInt8] {
     Array(tag(.blindPerson, [8] + fields.flatMap { Array($0.utf8) + [0] }).bytes.suffix(16))
+  }
+
+  /// The blinding of a list of documents: HMAC(key, domain ‖ 9 ‖ name ‖ 0 ‖ list), after the
+  /// generation. It is `nil` for other contents, whose blindings only their sealer can compute.
+  func blinding(of content: PlainContent, in record: AssetID) -> [UInt8]? {
+    guard content.schema == DocumentList.schema else { return nil }
+    return tag(.blindPerson, [9] + Array(record.description.utf8) + [0] + content.bytes).bytes
+  }
+
+  /// The commitment to a list of documents that was sealed with this key.
+  package func commitment(to content: PlainContent, in record: AssetID) -> [UInt8]? {
+    blinding(of: content, in: record).map {
+      SealedContent.commitment(content.bytes, schema: content.schema, blinding: $0, suite: suite)
+        .bytes
+    }
   }
 
   /// I37. The tag of a paper invoice's typed file. No printed elements begin with this byte.

@@ -62,3 +62,14 @@ extension ClientFault {
     return min(max(seconds, 0), Self.longestPause)
   }
 }
+
+extension LedgerClientFault {
+  /// Whether the member may not ask for something that it named.
+  package var isNotPermitted: Bool {
+    if case .node(.refused(let report)) = self {
+      report.code == "query.not_permitted"
+    } else {
+      false
+    }
+  }
+}

@@ -3,23 +3,7 @@ package import Cryptography
 public import LedgerModel
 public import LightVerifier
 internal import SwiftProtobuf
-public import Wire
-
-/// The sealed files of a record, opened.
-public struct OpenedRecord: Sendable {
-  /// With `blinding` anybody can check `bytes` against a commitment in the value (C2). A part of a
-  /// parcel has none, nor has what is still sealed as a packet's content.
-  public typealias File = (bytes: [UInt8], blinding: [UInt8]?)
-
-  /// The record when its main content was opened.
-  public let value: ProvenValue
-  /// The proof of `value`.
-  public let bundle: WireProofBundle
-  /// The main one first.
-  public let files: [File]
-  /// The evidence from which a foreign chain's file was taken.
-  public var foreign: ForeignProof?
-}
+internal import Wire
 
 extension RemoteLedger {
   /// Asks for a sealed content of a record and opens it with the member's own key.
@@ -92,7 +76,7 @@ extension RemoteLedger {
   /// One content, as it was sealed.
   private func open(
     _ attachment: [UInt8]?, of record: AssetID, under use: AssetID, by identity: Identity,
-    timeMs: UInt64, suites: [[UInt8]: any CryptoSuite] = [:]
+    timeMs: UInt64, suites: [[UInt8]: any CryptoSuite] = [:], earlier: ReadableContent? = nil
   ) async throws(LedgerClientFault) -> OpenedRecord {
     let response = try await sealed(
       SealedName(record: record, attachment: attachment, use: use), by: identity, timeMs: timeMs)
@@ -101,7 +85,9 @@ extension RemoteLedger {
     let own = head.contents(readableBy: identity.member)
     let all = own.isEmpty ? try await releasedContents(of: record, head, under: use) : own
     let readable = all.first { attachment == nil || $0.content.attachment.octets == attachment }
-    guard let readable else { throw .sealing(.noKey(member: identity.member)) }
+    guard let readable = earlier ?? readable else {
+      throw .sealing(.noKey(member: identity.member))
+    }
     let key = try dataKey(of: readable, for: identity)
     if readable.packet != nil {
       let (received, content) = try await packetContent(
@@ -111,14 +97,15 @@ extension RemoteLedger {
         received.hasDepositor
         ? try await proof(of: received, content, bundle: response.bundle, by: identity) : nil
       return OpenedRecord(
-        value: value, bundle: response.bundle, files: [(foreign?.file ?? content.plaintext, nil)],
+        value: value, bundle: response.bundle, file: .init(foreign?.file ?? content.plaintext),
         foreign: foreign)
     }
     do {
       let (content, blinding) = try SealedContent.open(
         ciphertext, readable.content, of: record, chainID: genesis.lineageID, key: key,
         reader: identity.member, grantor: readable.wrapper, suite: suite)
-      return OpenedRecord(value: value, bundle: response.bundle, files: [(content, blinding)])
+      return OpenedRecord(
+        value: value, bundle: response.bundle, file: .init(content, blinding: blinding))
     } catch {
       throw .sealing(error)
     }
@@ -140,19 +127,36 @@ extension RemoteLedger {
     await confirm(main, by: identity)
     let head = try recordHead(main.value)
     let own = head.contents(readableBy: identity.member)
-    var files: [OpenedRecord.File] = []
+    var contents: [(RecordContent, OpenedRecord.File)] = []
     for one in own.isEmpty ? try await releasedContents(of: record, head, under: use) : own {
       let file =
-        files.isEmpty
+        contents.isEmpty
         ? main.files[0]
         : try await open(
           one.content.attachment.octets, of: record, under: use, by: identity, timeMs: timeMs
         ).files[0]
-      // A forwarded parcel may have one of documents inside.
-      let parts = PlainContent(schema: one.content.schema, file.bytes).unpacked.flatMap(\.unpacked)
-      files += one.content.schema == Records.parcelSchema ? parts.map { ($0.bytes, nil) } : [file]
+      contents.append((one.content, file))
     }
-    return OpenedRecord(value: main.value, bundle: main.bundle, files: files, foreign: main.foreign)
+    var opened = main
+    opened.take(contents)
+    return opened
+  }
+
+  /// The same for the contents of an earlier version, whose keys are in the record's trail.
+  package func contents(
+    _ earlier: [ReadableContent], of record: AssetID, under use: AssetID, by identity: Identity,
+    timeMs: UInt64
+  ) async throws(LedgerClientFault) -> OpenedRecord {
+    var parts: [OpenedRecord] = []
+    for one in earlier {
+      parts.append(
+        try await open(
+          one.content.attachment.octets, of: record, under: use, by: identity, timeMs: timeMs,
+          earlier: one))
+    }
+    guard var opened = parts.first else { throw .sealing(.noKey(member: identity.member)) }
+    opened.take(zip(earlier, parts).map { ($0.content, $1.files[0]) })
+    return opened
   }
 
   /// Opens the key of a content that is wrapped to the member.

@@ -119,9 +119,10 @@ extension RemoteLedger {
   /// - Parameters:
   ///   - call: With everything but its contents and their owner.
   ///   - owner: Who can open them, and lets others read.
+  ///   - index: Blinds a list of documents, so that the sealer's colleagues can recognise it.
   public func prepare(
     _ method: String, of contract: String, _ call: some Drafting, sealing contents: [PlainContent],
-    owner: Member, by identity: Identity
+    owner: Member, by identity: Identity, index: BlindIndex? = nil
   ) throws(LedgerClientFault) -> PreparedCall {
     var call = call
     let record = AssetID(namespace: contract, key: call.draft.name)
@@ -131,7 +132,7 @@ extension RemoteLedger {
       do {
         let next = try SealedContent(
           sealing: content.bytes, schema: content.schema, of: record, chainID: genesis.lineageID,
-          by: identity, suite: suite)
+          by: identity, suite: suite, blinding: index?.blinding(of: content, in: record))
         call.draft.contents.append(try next.wire(owner: owner, suite: suite))
         sealed.append(next)
       } catch {

@@ -57,12 +57,14 @@ public struct SealedContent: Sendable {
   public let dataKey: SecretBytes
 
   /// Seals `plaintext` as content of `asset`.
+  /// - Parameter blinding: `r`, if that does not follow from the sealer's key.
   public init(
     sealing plaintext: [UInt8], schema: UInt32, of asset: AssetID, chainID: Digest,
-    by sealer: Identity, suite: any CryptoSuite
+    by sealer: Identity, suite: any CryptoSuite, blinding: [UInt8]? = nil
   ) throws(CryptographyFault) {
     self = try Self.sealing(
-      [(plaintext, asset)], schema: schema, chainID: chainID, by: sealer, suite: suite)[0]
+      [(plaintext, asset)], schema: schema, chainID: chainID, by: sealer, suite: suite,
+      blindings: blinding.map { [$0] })[0]
   }
 
   private init(
@@ -76,12 +78,14 @@ public struct SealedContent: Sendable {
   /// Seals several files, each under its own key. Their three hashes each share the suite's lanes.
   static func sealing(
     _ files: [(plaintext: [UInt8], asset: AssetID)], schema: UInt32, chainID: Digest,
-    by sealer: Identity, suite: any CryptoSuite
+    by sealer: Identity, suite: any CryptoSuite, blindings given: [[UInt8]]? = nil
   ) throws(CryptographyFault) -> [SealedContent] {
-    let blindings = suite.authenticate(
-      each: files.map { blinded($0.plaintext, asset: $0.asset) },
-      keys: Array(repeating: sealer.sealing.secret, count: files.count)
-    ).map(\.bytes)
+    let blindings =
+      given
+      ?? suite.authenticate(
+        each: files.map { blinded($0.plaintext, asset: $0.asset) },
+        keys: Array(repeating: sealer.sealing.secret, count: files.count)
+      ).map(\.bytes)
     let commitments = suite.authenticate(
       each: files.map { committed($0.plaintext, schema: schema) },
       keys: blindings.map { SecretBytes(copying: $0, in: .ordinary) })

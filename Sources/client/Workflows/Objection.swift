@@ -49,13 +49,4 @@ extension LedgerClientFault {
     .refused(
       code: code, field: field, value: found, remedy: BuiltinContracts.code(code)?.remedy ?? "")
   }
-
-  /// Whether the member may not ask for something that it named.
-  package var isNotPermitted: Bool {
-    if case .node(.refused(let report)) = self {
-      report.code == "query.not_permitted"
-    } else {
-      false
-    }
-  }
 }

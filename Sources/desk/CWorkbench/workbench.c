@@ -18,6 +18,9 @@ static const unsigned char file_static_Checker_attachments_js[] = {
 static const unsigned char file_static_Checker_dropped_js[] = {
 #embed "files/Checker/dropped.js"
 };
+static const unsigned char file_static_Checker_history_js[] = {
+#embed "files/Checker/history.js"
+};
 static const unsigned char file_static_Checker_legacy_js[] = {
 #embed "files/Checker/legacy.js"
 };
@@ -26,6 +29,9 @@ static const unsigned char file_static_Checker_main_js[] = {
 };
 static const unsigned char file_static_Checker_money_js[] = {
 #embed "files/Checker/money.js"
+};
+static const unsigned char file_static_Checker_originals_js[] = {
+#embed "files/Checker/originals.js"
 };
 static const unsigned char file_static_Checker_page_html[] = {
 #embed "files/Checker/page.html"
@@ -492,6 +498,9 @@ static const unsigned char file_static_verifier_src_items_js[] = {
 static const unsigned char file_static_verifier_src_messages_js[] = {
 #embed "../../../clients/javascript/src/messages.js"
 };
+static const unsigned char file_static_verifier_src_names_js[] = {
+#embed "../../../clients/javascript/src/names.js"
+};
 static const unsigned char file_static_verifier_src_suites_js[] = {
 #embed "../../../clients/javascript/src/suites.js"
 };
@@ -517,9 +526,11 @@ static const struct {
     {"/index.html", file_index_html, sizeof file_index_html},
     {"/static/Checker/attachments.js", file_static_Checker_attachments_js, sizeof file_static_Checker_attachments_js},
     {"/static/Checker/dropped.js", file_static_Checker_dropped_js, sizeof file_static_Checker_dropped_js},
+    {"/static/Checker/history.js", file_static_Checker_history_js, sizeof file_static_Checker_history_js},
     {"/static/Checker/legacy.js", file_static_Checker_legacy_js, sizeof file_static_Checker_legacy_js},
     {"/static/Checker/main.js", file_static_Checker_main_js, sizeof file_static_Checker_main_js},
     {"/static/Checker/money.js", file_static_Checker_money_js, sizeof file_static_Checker_money_js},
+    {"/static/Checker/originals.js", file_static_Checker_originals_js, sizeof file_static_Checker_originals_js},
     {"/static/Checker/page.html", file_static_Checker_page_html, sizeof file_static_Checker_page_html},
     {"/static/Checker/panel.js", file_static_Checker_panel_js, sizeof file_static_Checker_panel_js},
     {"/static/Checker/report.js", file_static_Checker_report_js, sizeof file_static_Checker_report_js},
@@ -675,6 +686,7 @@ static const struct {
     {"/static/verifier/src/errors.js", file_static_verifier_src_errors_js, sizeof file_static_verifier_src_errors_js},
     {"/static/verifier/src/items.js", file_static_verifier_src_items_js, sizeof file_static_verifier_src_items_js},
     {"/static/verifier/src/messages.js", file_static_verifier_src_messages_js, sizeof file_static_verifier_src_messages_js},
+    {"/static/verifier/src/names.js", file_static_verifier_src_names_js, sizeof file_static_verifier_src_names_js},
     {"/static/verifier/src/suites.js", file_static_verifier_src_suites_js, sizeof file_static_verifier_src_suites_js},
     {"/static/verifier/src/trees.js", file_static_verifier_src_trees_js, sizeof file_static_verifier_src_trees_js},
     {"/static/verifier/src/verifier.js", file_static_verifier_src_verifier_js, sizeof file_static_verifier_src_verifier_js},

@@ -41,12 +41,13 @@ public struct LayoutRenderer: Sendable {
   }
 
   /// - Parameter published: The style of a publication. A file in the folder comes before it.
+  /// - Parameter documents: Those of an archive, each with the place that keeps it.
   package func render(
     _ originals: [[UInt8]], kind: String, key: String, status: String,
-    published: (name: String, json: [UInt8])?, as format: Format
+    published: (name: String, json: [UInt8])?, documents: [Outline] = [], as format: Format
   ) throws(RenderingFault) -> [UInt8] {
     let (drawing, font, files) = try draw(
-      originals, kind: kind, key: key, status: status, published: published)
+      originals, kind: kind, key: key, status: status, published: published, documents: documents)
     let subset = try font.subset(drawing.scalars)
     return switch format {
     case .pdf: PDFWriter.file(drawing, font: subset, originals: files)
@@ -57,14 +58,16 @@ public struct LayoutRenderer: Sendable {
   /// The pages that `render` writes with the same arguments. It blocks its thread.
   package func preview(
     _ originals: [[UInt8]], kind: String, key: String, status: String,
-    published: (name: String, json: [UInt8])?
+    published: (name: String, json: [UInt8])?, documents: [Outline] = []
   ) throws(RenderingFault) -> Preview {
-    Preview(try draw(originals, kind: kind, key: key, status: status, published: published).drawing)
+    let pages = try draw(
+      originals, kind: kind, key: key, status: status, published: published, documents: documents)
+    return Preview(pages.drawing)
   }
 
   private func draw(
     _ originals: [[UInt8]], kind: String, key: String, status: String,
-    published: (name: String, json: [UInt8])?
+    published: (name: String, json: [UInt8])?, documents: [Outline]
   ) throws(RenderingFault) -> (drawing: Drawing, font: Typeface, files: [NamedFile]) {
     guard let form = PrintedForm(rawValue: kind) else { throw .unknownKind(kind) }
     guard originals.count <= RenderingLimits.originals,
@@ -78,7 +81,7 @@ public struct LayoutRenderer: Sendable {
     let files = zip(originals, 1...).map { NamedFile(original: $0, number: $1) }
     let listed = files.map { Outline(texts: ["name": $0.name, "size": "\($0.bytes.count)"]) }
     let data = Outline(Outline(texts: ["key": key, "status": status]).entries + content.entries)
-      .with("originals", .list(listed))
+      .with("originals", .list(listed)).with("documents", .list(documents))
 
     let font = try Typeface(path: style.font)
     return (try Typesetter.draw(data, in: style, font: font), font, files)

@@ -25,11 +25,6 @@ struct NamedFile {
 extension NamedFile {
   /// Names an original by its position and form: `original-1.xml`.
   init(original bytes: [UInt8], number: Int) {
-    let form = FileForm(bytes)
-    var ending = FileForm.ending(of: bytes)
-    if case .picture = form, let first = bytes.first {
-      ending = [0x89: "png", 0xFF: "jpg", 0x42: "bmp", 0x52: "webp"][first] ?? "tif"
-    }
-    self.init(name: "original-\(number).\(ending)", bytes: bytes)
+    self.init(name: "original-\(number).\(FileForm.savedEnding(of: bytes))", bytes: bytes)
   }
 }

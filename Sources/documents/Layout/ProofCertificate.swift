@@ -26,6 +26,8 @@ package struct ProofCertificate: Sendable {
   /// An event of the trail, in words.
   package typealias Event = (timeMs: UInt64, operation: String, actor: String, height: UInt64)
 
+  package typealias Attachment = (name: String, text: String)
+
   /// The proof has all events; the pages need not.
   private static let eventsMax = 200
   /// The ledger's days are Beijing's.
@@ -38,6 +40,8 @@ package struct ProofCertificate: Sendable {
   private let block: Block
   private let issuer: String
   private let code: String
+  /// Bad news about the record, which stands above everything else.
+  package var alerts: [String] = []
 
   /// - Parameters:
   ///   - facts: One row, under the names of its values. The first is the key, and is left out.
@@ -52,18 +56,15 @@ package struct ProofCertificate: Sendable {
   }
 
   /// The pages in PDF. It blocks its thread.
-  /// - Parameter blindings: In hex. With them a file can be compared with the record's commitments.
-  package func pdf(proof: [UInt8], blindings: [String]) throws(RenderingFault) -> [UInt8] {
+  /// - Parameter comparing: The attachments with which files are compared with the record.
+  package func pdf(proof: [UInt8], comparing: [Attachment]) throws(RenderingFault) -> [UInt8] {
     var style = try StyleReader.style(of: "certificate", in: nil, builtIn: Self.style)
     style.footer = "本件未加盖印章。纸面文字不是证明；证明是本文件的附件，请以核验页显示的内容为准。"
-    var files = [NamedFile(name: "proof.bundle", bytes: proof)]
-    if !blindings.isEmpty {
-      let lines = blindings.joined(separator: "\n")
-      files.append(NamedFile(name: "blindings.txt", bytes: Array(lines.utf8)))
-    }
+    let texts = comparing.map { NamedFile(name: $0.name, bytes: Array($0.text.utf8)) }
+    let files = [NamedFile(name: "proof.bundle", bytes: proof)] + texts
     let font = try Typeface(path: style.font)
     let drawing = try Typesetter.draw(
-      values(comparesOriginals: !blindings.isEmpty), in: style, font: font)
+      values(comparesOriginals: !comparing.isEmpty), in: style, font: font)
     return PDFWriter.file(drawing, font: try font.subset(drawing.scalars), originals: files)
   }
 
@@ -80,6 +81,7 @@ package struct ProofCertificate: Sendable {
     }
     let figures = money.figures.map { Outline(texts: ["name": $0.label, "value": $0.yuan]) }
     return Outline(texts: [
+      "alerts": alerts.isEmpty ? nil : alerts.joined(separator: "\n"),
       "money": money.lines.isEmpty ? nil : money.lines.joined(separator: "\n"),
       "kind": record.kind, "key": record.key, "code": code, "issuer": issuer, "trail": trailWords,
       "time": Self.beijingTime(block.timeMs), "height": "\(block.height)", "digest": block.digest,
@@ -117,6 +119,8 @@ package struct ProofCertificate: Sendable {
   private static let style = #"""
     {"margin": 18, "size": 3.4, "colour": "1F4470", "blocks": [
       {"cells": [{"text": "存 证 证 明", "size": 9, "align": "centre"}], "height": 18},
+      {"when": "alerts", "frame": "box", "cells": [
+        {"text": "{alerts}", "size": 5, "colour": "C01818"}]},
       {"cells": [
         {"text": "记录：{kind} {key}\n出具单位：{issuer}\n截至 {time}（北京时间），账本中有此记录。\n\#
     {validators} 家验证方中 {votes} 家签名。{trail}。", "width": 4, "size": 4},

@@ -72,10 +72,15 @@ struct SealedQuery: Sendable {
       }
       throw Problem(Refusal(Records.notReader, field: "member", value: member.id), status: 403)
     }
-    guard
-      let attachment = body.attachment.isEmpty
-        ? contents.first : contents.first(where: { $0.bytes == body.attachment.octets })
-    else {
+    var found =
+      body.attachment.isEmpty
+      ? contents.first : contents.first(where: { $0.bytes == body.attachment.octets })
+    if found == nil, readable != nil, head?.hasOrigin == false {
+      found = try admission.stored { () throws(LedgerFault) in
+        try ledger.earlierContent(body.attachment.octets, before: state.leaf.position)
+      }
+    }
+    guard let attachment = found else {
       throw Problem(
         "query.unknown_attachment", status: 404, field: "attachment",
         value: body.attachment.octets.hex, remedy: "name a content of this record")

@@ -44,7 +44,7 @@ struct Readiness {
   private func upgrade(on ledger: RemoteLedger) async throws -> Condition {
     let refusal = try await ledger.standing().settings.upgradeRefusal
     return Condition(
-      refusal == nil, "the chain has protocol version 4 and all safeguards",
+      refusal == nil, "the chain has protocol version 4 or later, and all safeguards",
       else: refusal.map { Failure($0).reason } ?? "")
   }
 

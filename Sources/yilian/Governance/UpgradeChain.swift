@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import BuiltinContracts
 internal import Clocks
 internal import LedgerClient
 internal import LedgerModel
@@ -9,13 +10,13 @@ internal import Workflows
 struct UpgradeChain: LedgerCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "upgrade",
-    abstract: "Moves this chain to protocol version 4 with all safeguards: proposes or votes.",
+    abstract: "Moves this chain to the newest protocol version with all safeguards.",
     discussion: """
-      Until then, payments and readings under a consent wait. The command first lists what people \
-      must prepare. It then decides the version, the safeguards, and the message types of each \
-      channel whose other chain has moved. With --dir, all governors whose keys are in the folder \
-      vote; otherwise each governor runs it. It is safe to repeat, and ends with exit code 1 while \
-      the chain's move lacks votes. The move cannot be undone.
+      Payments and readings under a consent wait for version 4 and the safeguards. The command \
+      first lists what people must prepare. It then decides the version, the safeguards, and the \
+      message types of each channel whose other chain has moved. With --dir, all governors whose \
+      keys are in the folder vote; otherwise each governor runs it. It is safe to repeat, and ends \
+      with exit code 1 while the chain's move lacks votes. The move cannot be undone.
       """)
 
   @OptionGroup var connection: ConnectionOptions
@@ -25,6 +26,8 @@ struct UpgradeChain: LedgerCommand {
   @Option(help: "Hours for voting, at block time.")
   var deadline: UInt64 = 168
   @Flag(help: .json) var json: Bool = false
+
+  private static var version: UInt64 { BuiltinContracts.rules.newest }
 
   private struct View: Encodable {
     var preparations: [Words]
@@ -51,8 +54,9 @@ struct UpgradeChain: LedgerCommand {
   }
 
   private func prepare(on ledger: RemoteLedger) async throws -> View {
-    guard try await ledger.settings().needsUpgrade else {
-      return View(preparations: [], needsUpgrade: false)
+    let settings = try await ledger.settings()
+    guard settings.needsUpgrade else {
+      return View(preparations: [], needsUpgrade: settings.rulesVersion < Self.version)
     }
     let keeper = try await keeper(on: ledger).map { identity in
       Session(ledger.asked(by: Asker(nowMs: nowMs) { identity }), as: identity, clock: .system)
@@ -87,7 +91,7 @@ struct UpgradeChain: LedgerCommand {
       if rehearse { Terminal.print("nothing was proposed: repeat this without --rehearse") }
       return
     }
-    Terminal.print("the chain has protocol version 4 and all safeguards")
+    Terminal.print("the chain has protocol version \(Self.version) and all safeguards")
     for line in view.waiting { Terminal.print("waits: \(line)") }
     guard !view.preparations.isEmpty else { return }
     Terminal.print(

@@ -53,7 +53,8 @@ struct AdoptRecord<Kind: RecordDomain>: AsyncParsableCommand {
 
   func run() async throws {
     try await connection.act(as: Kind.recorder) { session in
-      let asset = Kind.asset(try await session.recordName(name))
+      let named = Kind.asset(try await session.recordName(Kind.key(printedAs: name)))
+      let asset = try await session.ledger.filed(named)
       let (record, header) = try await session.ledger.existingRecord(asset)
       guard !record.head.origin.adopted else {
         if person != nil { Terminal.error("'yilian \(Kind.name) attribute' names the person now") }

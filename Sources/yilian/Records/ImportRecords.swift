@@ -88,6 +88,9 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
     guard outcome.refused.isEmpty else {
       throw Failure.refused("\(outcome.refused.count) were refused: see the reasons")
     }
+    if let flaws = outcome.flaws {
+      throw Failure.refused("the files have \(flaws.count) faults: see the reasons")
+    }
   }
 }
 

@@ -1,12 +1,14 @@
 internal import ArgumentParser
 internal import BuiltinContracts
 internal import Documents
+internal import LedgerClient
 internal import LedgerModel
 internal import Workflows
 
 /// A kind of record that the command line imports.
 protocol ImportedDomain: RecordDomain {
   associatedtype Options: ImportOptions = NoImportOptions where Options.Reading == Reading
+  static var showCommand: any ParsableCommand.Type { get }
 }
 
 /// The flags of an import that say what files leave out.
@@ -25,6 +27,8 @@ struct NoImportOptions: ImportOptions {
 }
 
 extension ImportedDomain {
+  static var showCommand: any ParsableCommand.Type { ShowRecord<Self>.self }
+
   /// The commands that follow from the contract's declaration.
   static var commands: [any ParsableCommand.Type] {
     let isListed = BuiltinContracts.assets(in: Records.list(of: name, tag: [], year: 0).namespace)
@@ -34,7 +38,7 @@ extension ImportedDomain {
       ("adopt", ForwardRecord<Self>.self), ("adopt", AdoptRecord<Self>.self),
     ]
     var commands: [any ParsableCommand.Type] = [
-      ImportRecords<Self>.self, ShowRecord<Self>.self, ShowRecordTrail<Self>.self,
+      ImportRecords<Self>.self, showCommand, ShowRecordTrail<Self>.self,
       StepRecord<Self>.self,
     ]
     if table != nil { commands.append(WriteTemplate<Self>.self) }
@@ -55,5 +59,12 @@ struct RecordName<Kind: RecordDomain>: ParsableArguments {
     guard record.contains(":") || Kind.isNamedByTag else {
       throw ValidationError("'\(record)' lacks its region code: write REGION:NUMBER.")
     }
+  }
+
+  /// The name under which the ledger has the record.
+  func filed(on ledger: RemoteLedger) async throws -> Self {
+    var name = self
+    name.record = try await ledger.filed(asset).key
+    return name
   }
 }

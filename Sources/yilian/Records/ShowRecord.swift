@@ -38,6 +38,12 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
   @Flag(help: .json) var json = false
 
   func run(on ledger: RemoteLedger) async throws {
+    var command = self
+    command.name = try await name.filed(on: ledger)
+    try await command.show(on: ledger)
+  }
+
+  private func show(on ledger: RemoteLedger) async throws {
     let (record, header) = try await ledger.existingRecord(name.asset)
     var view = try RecordView(name.record, record, at: header, json ? .json : .people)
     var refusal: (any Error)?
@@ -55,7 +61,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
         view.provenBy = grade
         let isBatch = Kind.name == Funds.name
         (view.contents, view.table) = isBatch ? ([], opened.first) : (opened, nil)
-      } catch where !error.isOutage {
+      } catch  where !error.isOutage {
         refusal = error
       }
     }
@@ -92,7 +98,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
   private func save(_ contents: [[UInt8]]) throws {
     guard let files else { return }
     for (place, bytes) in contents.enumerated() {
-      let file = "\(place + 1).\(FileForm(bytes).nameExtension)"
+      let file = "\(place + 1).\(FileForm.numberedEnding(of: bytes))"
       try Files.write(
         bytes, to: URL(filePath: files).appending(path: file), isSecret: !Kind.isPublic)
     }
@@ -151,6 +157,14 @@ struct RecordView: Encodable {
   /// A publication's changes that wait for approval, or else its newest changes.
   var proposal: ProposedChanges?
   var lastChanges: [PublicationHistory.Entry]?
+  /// The bad news, such as a failed check.
+  var alerts: [Words]?
+  /// What a reader might wrongly assume.
+  var notices: [Words]
+  /// Each document of the sealed list, and who keeps it.
+  var documents: [OpenedRecord.DocumentRow]?
+  /// How it differs from the version before it.
+  var changes: [Words]?
 
   init(
     _ name: String, _ record: any Recorded, at header: BlockHeader, _ style: Outline.Style = .json
@@ -177,6 +191,8 @@ struct RecordView: Encodable {
     through = record.head.origin.through.isEmpty ? nil : record.head.origin.through.octets.hex
     packet = record.head.packet.map { "\($0.channel):\($0.sequence)" }
     lacks = record.lackedContents.isEmpty ? nil : record.lackedContents.map(\.hex)
+    alerts = record.alerts.isEmpty ? nil : record.alerts
+    notices = record.gaps
     self.record = name
     status = record.statusName
     statusInWords = record.statusInWords
@@ -189,14 +205,17 @@ struct RecordView: Encodable {
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
     case contents, table, through, provenBy, visits, proposal, lastChanges, derived
+    case alerts, documents, changes
   }
 
   func show(_ kind: String) {
+    for alert in alerts ?? [] { Terminal.print("WARNING", alert) }
     Terminal.print(table: [
       ["\(kind)", "\(record)"], ["status", "\(statusInWords), version \(version)"],
       ["owner", "\(owner)"],
       ["readers", readers.isEmpty ? "owner only" : "\(readers.joined(separator: ", "))"],
     ])
+    for notice in notices { Terminal.print("note", notice) }
     if let derived {
       Terminal.print(derived ? "its figures are derived from the ledger" : "its figures are typed")
     }
@@ -215,6 +234,8 @@ struct RecordView: Encodable {
     for line in proposal?.lines ?? lastChanges?.flatMap(\.lines) ?? [] { Terminal.print(line) }
     Terminal.print("proven", proven.words)
     if let provenBy { Terminal.print("proven by", provenBy.words) }
+    if let documents { Terminal.print(documents: documents) }
+    for change in changes ?? [] { Terminal.print("changed", change) }
     for outline in table.map({ [$0] }) ?? contents ?? [] {
       Terminal.print("sealed content, opened with this member's own key, commitment checked:")
       for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
@@ -251,6 +272,7 @@ struct ShowRecordTrail<Kind: RecordDomain>: LedgerCommand {
 
   func run(on ledger: RemoteLedger) async throws {
     var (asset, changes) = (name.asset, PublicationHistory?.none)
+    if Kind.name != Publications.name { asset = try await ledger.filed(asset) }
     if Kind.name == Publications.name {
       // NAME/CODE asks for the changes of one code.
       let parts = name.record.split(separator: "/", maxSplits: 1).map(String.init)

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BuiltinContracts
+internal import LedgerClient
 internal import LedgerModel
 internal import Wording
 internal import Workflows
@@ -81,11 +82,12 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
   func run() async throws {
     guard let method = Kind.contract.method(step) else { return }
     try await connection.act(as: Kind.recorder) { session in
+      let name = try await name.filed(on: session.ledger)
       let (record, header) = try await session.ledger.existingRecord(name.asset)
       let status = type(of: record).inWords(method.transition?.to ?? "")
       // Who repeats a command after a lost answer is done.
       if session.hasTaken(method, with: record) {
-        try await finish(in: session)
+        try await finish(name, in: session)
         guard !options.json else {
           return try Terminal.json(RecordView(name.record, record, at: header))
         }
@@ -99,11 +101,11 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
       }
       let result = try await Kind.result(of: step, with: name.record, record, on: session.ledger)
       try await options.run(plan, in: session, done: result ?? "\(name.record) is \(status)")
-      try await finish(in: session)
+      try await finish(name, in: session)
     }
   }
 
-  private func finish(in session: Session) async throws {
+  private func finish(_ name: RecordName<Kind>, in session: Session) async throws {
     guard !options.rehearse else { return }
     try await Kind.finish(step, with: name.record, decision.value, in: session)
   }
@@ -122,7 +124,9 @@ struct AnnulRecord<Kind: RecordDomain>: AsyncParsableCommand {
   @OptionGroup var options: CallOptions
 
   func run() async throws {
-    try await options.run(connection, done: "annulled \(name.record)") { $0.annul(name.asset) }
+    try await options.run(connection, done: "annulled \(name.record)") {
+      try await $0.annul($0.ledger.filed(name.asset))
+    }
   }
 }
 
@@ -142,7 +146,7 @@ struct AddRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   func run() async throws {
     try await options.run(connection, as: Kind.recorder, done: "\(reader) may read \(name.record)")
     {
-      try await $0.addReader(reader, to: name.asset)
+      try await $0.addReader(reader, to: $0.ledger.filed(name.asset))
     }
   }
 }
@@ -164,7 +168,7 @@ struct RemoveRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   func run() async throws {
     let done: Words = "\(reader) may no longer read \(name.record)"
     try await options.run(connection, as: Kind.recorder, done: done) {
-      $0.removeReader(reader, from: name.asset)
+      try await $0.removeReader(reader, from: $0.ledger.filed(name.asset))
     }
   }
 }
@@ -190,7 +194,8 @@ struct AttributeRecord<Kind: RecordDomain>: AsyncParsableCommand {
   func run() async throws {
     let done: Words = "linked \(name.record) to its payer"
     try await options.run(connection, as: Kind.recorder, done: done) {
-      try await $0.naming(staff.person, in: $0.attribute(name.asset, to: owner.value))
+      try await $0.naming(
+        staff.person, in: $0.attribute($0.ledger.filed(name.asset), to: owner.value))
     }
   }
 }

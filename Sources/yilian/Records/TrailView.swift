@@ -44,6 +44,8 @@ struct TrailOptions: ParsableArguments {
     var view = TrailView(trail, header: answer.header, most: most ?? .max)
     view.changes = changes
     if json { return try Terminal.json(view) }
+    let record = BuiltinContracts.record(trail.current.value, in: asset.namespace)
+    for alert in record?.alerts ?? [] { Terminal.print("WARNING", alert) }
     view.show()
     if let bundle {
       Terminal.print("proof", "\(bundle), \(answer.bundle.encoded.count) bytes")
@@ -70,6 +72,8 @@ struct TrailView: Encodable {
     var details: Outline?
     /// The bank's results, such as 拨付失败.
     var outcome: String?
+    /// What an update changed.
+    var changes: [Words]?
     /// The id of the earlier chain on which it happened.
     var predecessor: String?
   }
@@ -96,16 +100,20 @@ struct TrailView: Encodable {
     (provenHeight, headerHash) = (proven.height, proven.headerHash)
     // The digest of an event is what the next one names; the last one's is in the index.
     let digests = shown.dropFirst().map(\.previous) + [trail.current.leaf.head]
+    let notes = trail.notes
     events = zip(shown, digests).map { event, digest in
       let reason =
         event.operation == "use"
         ? try? AuthorisationReason(strict: event.details, limit: Limits.valueBytes) : nil
+      let isUpdate = event.operation == "update"
+      let outcome = isUpdate ? nil : notes[event.sequence]?.first?.description
       return Event(
         sequence: event.sequence, time: isoTime(event.timeMs), height: event.height,
         operation: event.operation, message: Self.message(of: event), actor: event.actor,
         transaction: event.transactionID.hex, digest: digest.hex, purpose: reason?.purpose,
         operator: reason?.operator, details: Self.details(of: event),
-        outcome: event.bankOutcome ?? event.checkOutcome, predecessor: event.origin?.chainID.hex)
+        outcome: event.bankOutcome ?? event.checkOutcome ?? outcome,
+        changes: isUpdate ? notes[event.sequence] : nil, predecessor: event.origin?.chainID.hex)
     }
   }
 
@@ -153,7 +161,10 @@ struct TrailView: Encodable {
     }
     for event in events {
       let lines = OutlineText.lines(event.details ?? Outline())
-      if !lines.isEmpty { Terminal.print("\(event.sequence) \(event.operation)") }
+      if !lines.isEmpty || event.changes != nil {
+        Terminal.print("\(event.sequence) \(event.operation)")
+      }
+      for change in event.changes ?? [] { Terminal.print("  \(change)") }
       for line in lines { Terminal.print("\(line)") }
     }
     for line in changes?.lines ?? [] { Terminal.print(line) }

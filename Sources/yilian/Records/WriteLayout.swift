@@ -55,7 +55,7 @@ struct LayoutFile: ParsableArguments {
     do {
       bytes = try LayoutRenderer(styles: styles, invoices: invoices).render(
         source.files, kind: asset.namespace, key: asset.key, status: source.status,
-        published: source.style, as: format)
+        published: source.style, documents: source.documents, as: format)
     } catch {
       throw Failure.refused(Words(finished: "\(error)"))
     }
@@ -64,14 +64,12 @@ struct LayoutFile: ParsableArguments {
   }
 }
 
-struct WriteLayout<Kind: RecordDomain>: SessionCommand {
+struct WriteLayout<Kind: RecordDomain>: RecordCommand {
   static var configuration: CommandConfiguration { LayoutOptions.configuration }
 
   @OptionGroup var name: RecordName<Kind>
   @OptionGroup var connection: ConnectionOptions
   @OptionGroup var layout: LayoutOptions
-
-  var defaultMember: String? { Kind.recorder }
 
   func run(in session: Session) async throws { try await layout.write(name.asset, in: session) }
 }

@@ -131,7 +131,9 @@ import Wire
   }
 
   private func problems(_ files: [UInt8]...) throws -> [ArchiveInspection.Problem] {
-    try ArchiveInspection(files, digest: FileList.digest).problems.map(\.problem)
+    let documents = files.dropFirst().map { CaseFile(name: nil, $0, digest: FileList.digest) }
+    return try ArchiveInspection(main: files.first, documents: documents, digest: FileList.digest)
+      .problems.map(\.problem)
   }
 
   private static func fixture(_ path: String) throws -> [UInt8] {

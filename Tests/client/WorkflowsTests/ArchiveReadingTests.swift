@@ -28,11 +28,10 @@ import Testing
   ) throws -> NewRecord {
     let path = Checkout.fixtures.appending(path: "files/archive-package.xml")
     let text = try String(contentsOf: path, encoding: .utf8).replacing(element, with: "其他")
-    let content = try FileReader().read(ByteSource(Array(text.utf8))).content
-    let list = try FileList([path.path])
+    let description = try #require(try ArchiveDescription(xml: Array(text.utf8)))
     var reading = Archives.Reading()
     reading.place = "460000"
     options(&reading)
-    return try #require(reading.records(in: content, beside: list.folder(of: list.files[0]))?.first)
+    return try reading.record(of: description.entries[0].file.get(), in: description)
   }
 }

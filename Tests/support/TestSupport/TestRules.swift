@@ -3,7 +3,7 @@ internal import Foundation
 /// The rules under which test chains start, unless a test names its own.
 package enum TestRules {
   /// A constant, so that this module does not depend on the contracts. `RuleChangeTests` checks it.
-  package static let newest: UInt32 = 4
+  package static let newest: UInt32 = 5
 
   /// `YILIAN_TEST_RULES`, else the newest version.
   package static let current: UInt32 =

@@ -218,9 +218,13 @@ public final class Desk {
   }
 
   private String completed(String kind, String key) throws NotProven, Refused, Unanswered {
-    return Keys.completed(
+    String whole = Keys.completed(
         kind, namespace(kind), key,
         () -> region == null || region.isEmpty() ? wellFormed(this::described).region : region);
+    return Keys.filed(kind, whole, name -> {
+      var request = connection.request(Map.of(), kind, name);
+      return wellFormed(() -> read(kind, name, request, Set.of(Fact.Value.class)).record) != null;
+    });
   }
 
   private Description described() throws NotProven, Refused, Unanswered {

@@ -15,7 +15,7 @@ from .description import Description, agrees
 from .errors import Fault, NotProven
 from .facts import Absence, LoggedEvent, LoggedReceipt, Trail, Value
 from .Generated.routes import Routes
-from .keys import completed
+from .keys import completed, filed
 from .messages import Event, Header, Receipt
 from .verifier import Verifier
 from .wire import decode
@@ -178,7 +178,17 @@ class Desk:
             with _well_formed():
                 return str(self._region or self._described().region)
 
-        return completed(kind, NAMESPACES.get(kind, kind), given, region)
+        def exists(key: str) -> bool:
+            try:
+                return self._read(kind, key, _path(kind, key), Value)[0] is not None
+            except NotProven:
+                # The desk answers about the hash if the ledger has nothing under the number.
+                if key != whole:
+                    raise
+                return False
+
+        whole = completed(kind, NAMESPACES.get(kind, kind), given, region)
+        return filed(kind, whole, exists)
 
     def _described(self) -> Description:
         self._description = self._description or Description(self._ask("desk"))

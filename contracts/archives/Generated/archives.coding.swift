@@ -95,6 +95,7 @@ extension ArchiveHandOver: WireMessage {
     if let value = reader.string(5) { self.statement = value }
     if let value = reader.string(6) { self.owner = value }
     while let value = reader.message(7, RecordWrappedKey.self) { self.keys.append(value) }
+    while let value = reader.message(8, ArchiveEarlierKey.self) { self.earlier.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -105,6 +106,19 @@ extension ArchiveHandOver: WireMessage {
     writer.string(5, self.statement)
     writer.string(6, self.owner)
     for value in self.keys { writer.message(7, value) }
+    for value in self.earlier { writer.message(8, value) }
+  }
+}
+
+extension ArchiveEarlierKey: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.attachment = value }
+    if let value = reader.message(2, RecordWrappedKey.self) { self.key = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.attachment)
+    if self.hasKey { writer.message(2, self.key) }
   }
 }
 

@@ -180,6 +180,10 @@ extension Schema {
       5 statement string 移交清单: a HAND_OVER statement that the recipient confirmed
       6 owner string 接收方: a member
       7 keys *yilian.records.v1.WrappedKey of each content, in their order
+      8 earlier *yilian.archives.v1.EarlierKey of the contents of earlier versions; from version 5 on
+    message yilian.archives.v1.EarlierKey
+      1 attachment bytes
+      2 key yilian.records.v1.WrappedKey
     message yilian.archives.v1.State
       1 head yilian.records.v1.Head
       2 facts yilian.archives.v1.Facts

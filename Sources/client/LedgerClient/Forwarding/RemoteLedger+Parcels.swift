@@ -1,5 +1,6 @@
 public import BuiltinContracts
 internal import Cryptography
+internal import Documents
 public import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
@@ -23,6 +24,9 @@ extension PlainContent {
     else { return [self] }
     return parcel.parts.map { PlainContent(schema: $0.schema, $0.content.octets) }
   }
+
+  /// The files in it. A forwarded parcel may have parcels of documents inside.
+  package var parts: [PlainContent] { unpacked.flatMap(\.unpacked) }
 }
 
 extension RemoteLedger {
@@ -48,7 +52,7 @@ extension RemoteLedger {
     // One sealed file travels as it is: its recipient reads it without adopting it.
     let isAlone =
       use != nil && contents.count == 1 && ![0, Records.parcelSchema].contains(contents[0].schema)
-    let whole = isAlone ? contents[0] : PlainContent(packing: contents)
+    let whole = isAlone ? contents[0] : PlainContent(packing: contents.fitting)
     guard whole.bytes.count <= SealedContent.bytesMax else {
       throw .refused(
         code: "contract.too_large", field: "contents", value: "\(whole.bytes.count) bytes",
@@ -135,5 +139,26 @@ extension PlainContent {
     let parts = unpacked
     guard parts.count == head.origin.contents.count else { throw .sealing(.otherCommitment) }
     return parts
+  }
+}
+
+extension [PlainContent] {
+  /// The contents of a record with a list of documents, without the documents that exceed a packet.
+  /// The list proves those, and says to the recipient that they stay at the origin.
+  fileprivate var fitting: [PlainContent] {
+    guard count > 1, let list = last, list.schema == DocumentList.schema,
+      PlainContent(packing: self).bytes.count > SealedContent.bytesMax
+    else { return self }
+    // The most that a parcel adds to each part.
+    let partBytes = 16
+    var kept = dropLast().map { _ in [PlainContent]() }
+    var room = SealedContent.bytesMax - list.bytes.count - count * partBytes
+    for (place, content) in dropLast().enumerated() {
+      for part in content.unpacked where kept[0].isEmpty || part.bytes.count + partBytes <= room {
+        kept[place].append(part)
+        room -= part.bytes.count + partBytes
+      }
+    }
+    return kept.map { $0.count == 1 ? $0[0] : PlainContent(packing: $0) } + [list]
   }
 }

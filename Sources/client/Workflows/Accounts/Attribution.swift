@@ -180,7 +180,7 @@ package struct Attribution: Sendable {
     }
     // The files of a copy that nobody has adopted are in one parcel.
     let schema = record?.head.contents.first?.schema ?? 0
-    let main = PlainContent(schema: schema, file.original).unpacked.first?.bytes ?? []
+    let main = PlainContent(schema: schema, file.original).parts.first?.bytes ?? []
     if let settlement = record as? SettlementState {
       return Read(value: value, clues: try PersonClues(settlement: main, settlement.facts))
     }

@@ -50,7 +50,7 @@ extension RecordSubmitter {
   /// `nil` for a record of another kind, or whose file says nothing of a person.
   private func clues(of record: NewRecord) -> PersonClues? {
     var clues = record.clues
-    if let file = record.contents.first?.bytes, clues == nil {
+    if let file = record.contents.first?.parts.first?.bytes, clues == nil {
       if let put = record.call as? SettlementPut {
         clues = try? PersonClues(settlement: file, put.facts)
       } else if record.call is ArchivePut {

@@ -1,6 +1,5 @@
 internal import BuiltinContracts
 internal import Documents
-internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
@@ -24,6 +23,10 @@ package struct ArchiveScan: Sendable {
   /// The texts that are sealed, by the names in `sealedFields`. A new archive needs a `code`.
   package var texts: [String: String] = [:]
   package var files: [[UInt8]] = []
+  /// The names of the files, in their order. A file without one is called after its number.
+  package var names: [String] = []
+  /// Whether an archive system keeps the files, so that the ledger need not hold all of them.
+  package var areKeptElsewhere: Bool = false
 
   /// 档号, 题名, 人名, 文件编号 and 备注, named as in the entries of a package. They may name a
   /// person, so they are no facts.
@@ -49,14 +52,36 @@ package struct ArchiveScan: Sendable {
     entry["备注"] = entry.removeValue(forKey: "remark")
     // Another chain finds the person by the number in the content.
     entry["证件号码"] = about
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
     var record = NewRecord(call: put)
     record.version = updated?.version
-    record.contents =
-      [PlainContent(schema: 30, Array(try encoder.encode(entry)))] + Archives.contents(of: files)
+    let main = try entry.sortedJSON()
+    let algorithm = DocumentList.algorithm(of: session.ledger.suite)
+    record = try await onThread { [record] in
+      Result { try adding(main: main, to: record, algorithm: algorithm) }
+    }.get()
     if let about {
       record.persons = [NewRecord.Person(part: .person, identifier: about, name: texts["person"])]
+    }
+    return record
+  }
+
+  private func adding(main: [UInt8], to new: NewRecord, algorithm: String) throws -> NewRecord {
+    let documents = files.indices.map { place -> (String, CaseFile?) in
+      let numbered = "\(place + 1).\(FileForm.savedEnding(of: files[place]))"
+      let name = names.indices.contains(place) ? names[place] : numbered
+      return (name, CaseFile(name: name, files[place], digest: FileList.digest))
+    }
+    let contents = try ArchiveContents(main: main, documents: documents, algorithm: algorithm)
+    guard contents.notHeld.isEmpty || areKeptElsewhere else {
+      throw Objection(
+        "archive.too_large: the ledger has no room for \(contents.notHeld.listed): keep the files in "
+          + "the archive system and say so, and their digests are filed", cause: "archive.too_large"
+      )
+    }
+    var record = new
+    record.take(contents, called: texts["code"] ?? "")
+    record.released = NewRecord.Released(name: new.call.draft.name) {
+      (ArchiveContents.released(main: main, files: files), true)
     }
     return record
   }

@@ -8,56 +8,22 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-extension ArchiveHandOver: StepArguments {}
-
-extension ArchiveCheck {
-  /// A check that has all of `Archives.qualities` but those that a person denies.
-  package init(at stage: Stage, lacking: [String] = [], problems: [String] = []) {
-    self.init()
-    (self.stage, self.problems) = (stage, problems)
-    (authentic, complete) = (!lacking.contains("authentic"), !lacking.contains("complete"))
-    (usable, secure) = (!lacking.contains("usable"), !lacking.contains("secure"))
-  }
-
-  fileprivate var lacking: [String] {
-    zip(Archives.qualities, [authentic, complete, usable, secure]).filter { !$1 }.map(\.0)
-  }
-
-  /// Takes away the qualities that an archive's files lack.
-  /// - Returns: The reasons, which may name a file and so are not recorded.
-  fileprivate mutating func apply(_ inspection: ArchiveInspection, of name: String) -> [Words] {
-    inspection.problems.map { problem, place -> Words in
-      if !problems.contains(problem.rawValue) { problems.append(problem.rawValue) }
-      switch problem {
-      case .otherChecksum:
-        authentic = false
-        return "\(name) is not authentic: no file has the checksum or size of '\(place)'"
-      case .missingDocument:
-        complete = false
-        return "\(name) is not complete: it lacks the document '\(place)'"
-      case .unreadableFile:
-        usable = false
-        return "\(name) is not usable: the file '\(place)' cannot be parsed"
-      }
-    }
-  }
-}
-
-extension ArchiveInspection {
-  fileprivate func notes(of name: String) -> [Words] {
-    unchecked.map { "\(name): the checksum of '\($0)' is not compared: its algorithm is not known" }
-  }
-}
-
 extension Archives.Reading {
-  /// Checks the files that are about to be sealed, and records the outcome with them.
+  /// Checks the files of a line or a form that are about to be sealed.
   package func finish(_ record: inout NewRecord) throws {
+    let files = record.contents.flatMap(\.parts).map(\.bytes)
+    let documents = files.dropFirst().map { CaseFile(name: nil, $0, digest: FileList.digest) }
+    try check(&record, main: files.first, documents: documents)
+  }
+
+  /// Records the outcome of a check with the files, if the import asks for that.
+  func check(_ record: inout NewRecord, main: [UInt8]?, documents: [CaseFile]) throws {
     guard checked else { return }
     let name = record.call.draft.name
-    let files = record.contents.flatMap(\.unpacked).map(\.bytes)
-    let inspection = try ArchiveInspection(files, digest: FileList.digest)
-    var check = ArchiveCheck(at: .filing)
-    record.notes += check.apply(inspection, of: name) + inspection.notes(of: name)
+    let inspection = try ArchiveInspection(
+      main: main, documents: documents, digest: FileList.digest)
+    var check = ArchiveCheck(at: .filing, problems: viewed ? [ArchiveCheck.viewed] : [])
+    record.flaws += inspection.problems.compactMap { check.apply($0, at: $1, of: name) }
     record.further += ArchiveMethods.check { ($0.record, $0.check) = (name, check) }.calls
     record.vouchesForContents = true
   }
@@ -67,62 +33,140 @@ extension Session {
   /// Opens an archive, checks it, and records the outcome (四性检测). The plan's warnings are the
   /// faults that its files have.
   /// - Parameter stated: The person's word. Only `secure` rests on that alone.
-  package func check(archive name: String, _ stated: ArchiveCheck, by person: String?) async throws
-    -> Plan
-  {
-    var (check, faults) = (stated, [Words]())
-    do {
-      let files = try await files(ofArchive: name, by: person)
-      let inspection = try await onThread {
-        Result { try ArchiveInspection(files, digest: FileList.digest) }
-      }.get()
-      faults = check.apply(inspection, of: name)
-      for note in inspection.notes(of: name) { notify("note: \(note)") }
-    } catch LedgerClientFault.sealing(.otherCommitment) {
-      (check.authentic, check.complete, check.usable) = (false, false, false)
-      check.problems.append("other-commitment")
-      faults = ["\(name) is not authentic: a content is not the one that was committed to"]
+  /// - Parameter shelf: Has the documents that the ledger does not hold.
+  package func check(
+    archive name: String, _ stated: ArchiveCheck, on shelf: ArchiveShelf? = nil, by person: String?
+  ) async throws -> Plan {
+    let head = try await headToCheck(name)
+    let use =
+      head.contents.isEmpty ? nil : try await open([Archives.asset(name)], forCheckBy: person)
+    return try await check(archive: name, stated, on: shelf, under: use)
+  }
+
+  func open(_ archives: [AssetID], forCheckBy person: String?) async throws -> AssetID {
+    try await open(archives, for: "archive check", by: person)
+  }
+
+  /// Refuses a check that the contract would refuse, before anything is opened.
+  func headToCheck(_ name: String) async throws -> RecordHead {
+    let head = try await ledger.existingRecord(Archives.asset(name)).record.head
+    let registers = try await ledger.standing().registers
+    if !head.hasOrigin, let holder = registers.register(Archives.name, for: name)?.organisation,
+      try await !registers.speaks(member().organisation, for: holder)
+    {
+      try await ledger.require(.archiveCustody)
     }
-    var plan = ArchiveMethods.check { ($0.record, $0.check) = (name, check) }
-    plan.warnings = faults.map {
+    guard head.contents.isEmpty || !head.contents(readableBy: identity.member).isEmpty else {
+      throw LedgerClientFault.foreseen("record.not_reader", "member", identity.member)
+    }
+    return head
+  }
+
+  /// - Parameter use: `nil` for an archive without contents.
+  func check(
+    archive name: String, _ stated: ArchiveCheck, on shelf: ArchiveShelf?, under use: AssetID?
+  )
+    async throws -> Plan
+  {
+    var result = Examination(name: name, check: stated)
+    do {
+      var opened: OpenedRecord?
+      if let use {
+        opened = try await ledger.contents(
+          of: Archives.asset(name), under: use, by: identity, timeMs: clock.nowMs())
+      }
+      result = try await onThread { [result, opened] in
+        Result { try result.examining(opened, on: shelf) }
+      }.get()
+    } catch LedgerClientFault.sealing(.otherCommitment) {
+      result.check = ArchiveCheck(
+        at: stated.stage,
+        lacking: ["authentic", "complete", "usable"] + (stated.secure ? [] : ["secure"]),
+        problems: stated.problems + ["other-commitment"])
+      result.faults = ["\(name) is not authentic: a content is not the one that was committed to"]
+    }
+    var plan = ArchiveMethods.check { ($0.record, $0.check) = (name, result.check) }
+    plan.warnings = result.faults.map {
       StepWarning(cause: "archive.check_failed", text: $0, overridden: false)
     }
     return plan
   }
+}
 
-  private func files(ofArchive name: String, by person: String?) async throws -> [[UInt8]] {
-    let asset = Archives.asset(name)
-    guard try await !ledger.existingRecord(asset).record.head.contents.isEmpty else { return [] }
-    let use = try await open([asset], for: "archive check", by: person)
-    return try await ledger.files(of: asset, under: use, by: identity, timeMs: clock.nowMs())
+/// The check of one archive, from the ledger's files and those of the archive system.
+private struct Examination: Sendable {
+  let name: String
+  var check: ArchiveCheck
+  var faults: [Words] = []
+
+  func examining(_ opened: OpenedRecord?, on shelf: ArchiveShelf?) throws -> Examination {
+    var result = self
+    let files = opened?.files ?? []
+    var documents = files.dropFirst().map { CaseFile(name: nil, $0.bytes, digest: FileList.digest) }
+    var reported: Set<String> = []
+    if let listed = opened?.documents {
+      (documents, reported) = try result.gather(listed, files, on: shelf)
+    }
+    let inspection = try ArchiveInspection(
+      main: files.first?.bytes, documents: documents, digest: FileList.digest)
+    for (problem, place) in inspection.problems {
+      // A document that is not at hand has been reported once.
+      let isAbsence = [.missingDocument, .missingPages].contains(problem)
+      if !isAbsence || reported.isEmpty { result.add(problem, at: place) }
+    }
+    return result
   }
 
-  /// Gives an archive a new owner (移交), if its present files have passed a check.
-  /// - Parameter statement: The confirmed statement that counts it.
-  package func transfer(
-    archive: String, to owner: String, statement: String, _ decision: Decision
-  ) async throws -> Plan {
-    let asset = Archives.asset(archive)
-    let state = try await ledger.existing(ArchiveState.self, asset)
-    if let lacking = state.checks.last?.lacking, !lacking.isEmpty {
+  private mutating func add(_ problem: ArchiveInspection.Problem, at place: String) {
+    if let fault = check.apply(problem, at: place, of: name) { faults.append(fault) }
+  }
+
+  /// - Returns: The true documents that are at hand, and the names of the others.
+  private mutating func gather(
+    _ listed: [OpenedRecord.Document], _ files: [OpenedRecord.File], on shelf: ArchiveShelf?
+  ) throws -> ([CaseFile], absent: Set<String>) {
+    let code = files.first.flatMap { ArchivedFile.all(describedBy: $0.bytes) }?.first?.fullCode
+    let findings = try shelf?.find(listed.map { ($0.entry, $0.file == nil) }, of: code ?? "")
+    try requireShelf(for: listed, findings, at: shelf?.path)
+    var documents: [CaseFile] = []
+    var absent: Set<String> = []
+    for (place, document) in listed.enumerated() {
+      let own = document.entry.name
+      switch (document.file, findings?[place] ?? .missing) {
+      case (let file?, let finding):
+        documents.append(CaseFile(name: own, files[file].bytes, digest: FileList.digest))
+        guard case .altered = finding else { continue }
+        faults.append(
+          "the folder's '\(own)' is not that of \(name): save the ledger's with 'archive show'")
+      case (nil, .same(let file)): documents += [shelf?.open(file, as: own)].compactMap(\.self)
+      case (nil, .altered) where document.entry.digest != nil:
+        absent.insert(own)
+        add(.otherChecksum, at: own)
+      case (nil, _):
+        absent.insert(own)
+        add(.missingDocument, at: own)
+      }
+    }
+    return (documents, absent)
+  }
+
+  /// A forgotten or mistyped folder must not be recorded as a loss.
+  private func requireShelf(
+    for listed: [OpenedRecord.Document], _ findings: [ArchiveShelf.Finding]?, at path: String?
+  ) throws {
+    let elsewhere = listed.filter { $0.file == nil && $0.entry.digest != nil }.map(\.entry.name)
+    guard !elsewhere.isEmpty else { return }
+    guard let findings, let path else {
       throw Objection(
-        "archive.check_failed: \(archive) failed its newest check in "
-          + "\(lacking.joined(separator: ", ")): correct it with --update, and check it again")
+        "archive.folder_needed: the ledger has only the digests of \(elsewhere.listed) of \(name), "
+          + "so nothing is recorded: run 'yilian archive check' with --folder",
+        cause: "archive.folder_needed")
     }
-    let newest = try await ledger.events(of: asset, since: 0)
-      .last { ["put", "update", "check"].contains($0.operation) }
-    guard newest?.operation == "check" else {
-      throw Objection(
-        "archive.unchecked: nobody has checked the present files of \(archive): run 'archive "
-          + "check' first", cause: "archive.unchecked")
-    }
-    // The new owner gets the keys that a reader would.
-    let reader = try await ledger.prepareReader(owner, of: asset, by: identity).call
-    return try ArchiveMethods.transfer {
-      decision.fill(&$0, archive, state.head)
-      $0.statement = statement
-      $0.owner = owner
-      $0.keys = try RecordAddReader(strict: reader.arguments, limit: Limits.argumentBytes).keys
-    }
+    let isAbsent = findings.allSatisfy { if case .missing = $0 { true } else { false } }
+    guard isAbsent, check.complete else { return }
+    throw Objection(
+      "archive.folder_needed: \(path) has no document of \(name), such as \(elsewhere.listed), so "
+        + "nothing is recorded: name another folder, or record the loss with --not complete",
+      cause: "archive.folder_needed")
   }
 }

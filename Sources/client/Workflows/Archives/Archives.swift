@@ -1,19 +1,19 @@
 package import BuiltinContracts
-internal import Cryptography
+package import Cryptography
 package import Documents
-internal import Foundation
 package import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-/// Archives as packages of DA/T 48 and catalogues of DA/T 93 have them.
+/// Archives as packages of DA/T 48 and catalogues have them.
 package enum Archives: RecordDomain {
   package static let contract = ArchiveContract.contract
   package static let recorder = "insurance"
   /// Schema 30: structured data.
-  package static let contentSchema: UInt32? = 30
+  static let mainSchema: UInt32 = 30
+  package static let contentSchema: UInt32? = mainSchema
   /// The four qualities that a check asks for.
   package static let qualities = ["authentic", "complete", "usable", "secure"]
 
@@ -50,13 +50,13 @@ package enum Archives: RecordDomain {
     }
   }
 
-  /// Prints and scans, each by itself if the record has room for that.
-  static func contents(of files: [[UInt8]]) -> [PlainContent] {
-    let documents = files.map { bytes in
-      PlainContent(schema: ["ofd": 31, "pdf": 32][FileForm(bytes).nameExtension] ?? 33, bytes)
-    }
-    return documents.count < Limits.attachmentsPerCall
-      ? documents : [PlainContent(packing: documents)]
+  /// A repeated import records no second check, and so cannot hide the outcome of a later one.
+  package static func repeats(_ record: inout NewRecord, _ known: any Recorded) {
+    guard let state = known as? ArchiveState, !record.further.isEmpty,
+      state.checks.contains(where: { $0.version == state.head.version }) || !state.custodian.isEmpty
+    else { return }
+    record.further = []
+    if let failure = state.failure { record.flaws.append("\(record.call.draft.name): \(failure)") }
   }
 
   /// An import that states no channel contradicts none, such as the default of an earlier import.
@@ -78,67 +78,35 @@ package enum Archives: RecordDomain {
     package var about: String?
     /// Check them for filing (四性检测), and record the outcome.
     package var checked = false
-
-    /// They are in memory together, and many entries can name one file.
-    private static let packageBytes = 256 << 20
+    /// The person has opened the documents that no reader here examines.
+    package var viewed: Bool = false
 
     package init() {}
 
-    package func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
-    {
-      let (files, created, creator): ([ArchivedFile], CalendarDate?, String?)
-      switch content {
-      case .archive(let package):
-        (files, created, creator) = (package.files, package.created?.date, package.creator)
-      case .transfer(let transfer):
-        (files, created, creator) = (transfer.files, nil, transfer.sender)
-      default: return nil
-      }
-      var bytes = 0
-      return try files.map { file in
-        var record = try record(file, or: created, creator)
-        record.contents = Archives.contents(of: try file.enclosures(in: folder))
-        bytes += record.byteCount
-        guard bytes <= Self.packageBytes else {
-          throw RecordFault(reason: "the documents of one package exceed 256 MiB: divide it")
-        }
-        let (name, count) = (record.call.draft.name, record.contents.flatMap(\.unpacked).count)
-        record.notes = ["\(file.fullCode ?? "") is \(name), with \(count) documents"]
-        if count < max(1, file.documents.count) {
-          record.notes.append("documents of \(name) are missing: import the folder that has them")
-        }
-        if about == nil {
-          record.notes.append("\(name) is in no person's list until 'yilian archive attribute'")
-        }
-        if channel == nil, category == "matter" {
-          record.notes.append(
-            "\(name) has the default channel \(defaultChannel): --channel names another")
-        }
-        if file.retention == nil {
-          record.notes.append("\(name) is kept for ever: the file does not say \("保管期限")")
-        }
-        // A reader of one archive must not get the entries of the others.
-        if files.count > 1 {
-          let encoder = JSONEncoder()
-          encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-          let entry = PlainContent(schema: 30, Array(try encoder.encode(file.entry)))
-          record.contents.insert(entry, at: 0)
-        }
-        return record
-      }
+    /// Packages and catalogues are read by `gathering`.
+    package func records(in content: FileContent) -> [NewRecord]? { nil }
+
+    package func gathering(
+      _ files: [OriginalFile], in list: FileList, suite: any CryptoSuite, bytesMax: Int
+    ) -> (any RecordGathering)? {
+      ArchiveSurvey(
+        self, files, in: list, algorithm: DocumentList.algorithm(of: suite), bytesMax: bytesMax)
     }
 
     package func isEnclosure(_ file: String) -> Bool {
-      !["", "xml", "eep", "jsonl", "zip"].contains(URL(filePath: file).pathExtension.lowercased())
+      !["", "xml", "eep", "jsonl", "zip"].contains(DocumentPath(file).ending)
     }
 
-    private func record(
-      _ file: ArchivedFile, or created: CalendarDate?, _ creator: String?
-    ) throws(RecordFault) -> NewRecord {
+    func name(of code: String) -> String { "\(place):\(RecordNumber.of(code))" }
+
+    /// The record of an entry, without its contents.
+    func record(of file: ArchivedFile, in description: ArchiveDescription) throws(RecordFault)
+      -> NewRecord
+    {
       guard let code = file.fullCode else {
         throw RecordFault(reason: "the file does not say \("档号")")
       }
-      guard let date = file.date?.date ?? created else {
+      guard let date = file.date?.date ?? description.created else {
         throw RecordFault(reason: "the file does not say \("日期")")
       }
       guard let category = ArchiveFacts.Category.allCases.first(where: { "\($0)" == category })
@@ -152,26 +120,38 @@ package enum Archives: RecordDomain {
         throw RecordFault(reason: "the file does not say \("地区"): name it with \("--place")")
       }
       var put = ArchivePut()
-      put.draft.name = "\(place):\(RecordNumber.of(code))"
+      put.draft.name = name(of: code)
       put.facts.category = category
       put.facts.date = date.number
-      put.facts.institution = file.organisation ?? creator ?? file.fonds ?? place
+      put.facts.institution = file.organisation ?? description.creator ?? file.fonds ?? place
       put.facts.years = UInt32(clamping: file.retention?.years ?? 0)
       if category == .matter { put.facts.matter.channel = channel ?? defaultChannel }
       var record = NewRecord(call: put)
-      if let about { record.persons = [NewRecord.Person(part: .person, identifier: about)] }
+      if let about, let own = file.personNumber, about.uppercased() != own.uppercased() {
+        // An identity number is not repeated.
+        throw RecordFault(reason: "its \("身份证号") is not that of --about: leave out --about")
+      }
+      if let person = about ?? file.personNumber {
+        record.persons = [NewRecord.Person(part: .person, identifier: person)]
+      }
+      record.notes = notes(on: put, isAttributed: !record.persons.isEmpty, file)
       return record
     }
-  }
-}
 
-extension ArchivedFile {
-  /// The number of the file as a whole (档号), also where only its parts are written.
-  fileprivate var fullCode: String? {
-    if let code { return code }
-    let term = retention.map { $0.years == 0 ? "Y" : "D\($0.years)" }
-    let parts = [fonds, year.map { "\($0)" }, term, category ?? office, volume, piece]
-      .compactMap(\.self)
-    return parts.count > 2 ? parts.joined(separator: "-") : number
+    /// Says what is assumed for what the file and the options leave out.
+    private func notes(on put: ArchivePut, isAttributed: Bool, _ file: ArchivedFile) -> [Words] {
+      let name = put.draft.name
+      var notes: [Words] = []
+      if !isAttributed {
+        notes.append("\(name) is in no person's list until 'yilian archive attribute'")
+      }
+      if channel == nil, put.facts.hasMatter {
+        notes.append("\(name) has the default channel \(defaultChannel): --channel names another")
+      }
+      if file.retention == nil {
+        notes.append("\(name) is kept for ever: the file does not say \("保管期限")")
+      }
+      return notes
+    }
   }
 }

@@ -14,7 +14,7 @@ package struct CaseReading: RecordReading {
 
   package init() {}
 
-  package func records(in content: FileContent, beside folder: FileFolder) -> [NewRecord]? { nil }
+  package func records(in content: FileContent) -> [NewRecord]? { nil }
 
   package func wholeTable(in source: ByteSource) throws(DocumentFault) -> WholeTable? {
     guard let rows = try CaseRows(source) else { return nil }

@@ -6,7 +6,7 @@ internal import SwiftProtobuf
 internal import Wire
 package import Wording
 
-/// The decisions that move a chain to the safe protocol version with all safeguards. Each follows
+/// The decisions that move a chain to the newest protocol version with all safeguards. Each follows
 /// from the ledger alone, so any governor can repeat them at any time.
 ///
 /// - Source: docs/spec/16-governance.md, "Moving a chain".
@@ -30,19 +30,32 @@ package struct ChainUpgrade {
     self.hours = hours
   }
 
-  /// Decides the version, and then the safeguards, which an older version does not know.
+  /// Decides the version and the safeguards. What holds up payments is decided first.
   /// - Returns: The decision that lacks votes; `nil` once the chain has moved.
   package func move() async throws -> DecisionView? {
     try await decision.awaitOthers()
-    let version = ChainSettings.safeRulesVersion
-    if try await ledger.settings().rulesVersion < version {
-      let last = WireChange.with { $0.setSettings.rulesVersion = version }
-      try await ledger.checkRules(of: [last])
-      try await checkValidators(know: version)
-      let changes = try await ledger.skippedVersions(before: [last]) + [last]
-      let view = try await decide("upgrade-rules-\(version)", changes)
-      guard view.inForce else { return view }
+    // An older version does not know all safeguards.
+    if try await ledger.settings().rulesVersion < ChainSettings.safeRulesVersion,
+      let open = try await decideVersion()
+    {
+      return open
     }
+    if let open = try await decideSafeguards() { return open }
+    return try await decideVersion()
+  }
+
+  private func decideVersion() async throws -> DecisionView? {
+    let version = BuiltinContracts.rules.newest
+    guard try await ledger.settings().rulesVersion < version else { return nil }
+    let last = WireChange.with { $0.setSettings.rulesVersion = version }
+    try await ledger.checkRules(of: [last])
+    try await checkValidators(know: version)
+    let changes = try await ledger.skippedVersions(before: [last]) + [last]
+    let view = try await decide("upgrade-rules-\(version)", changes)
+    return view.inForce ? nil : view
+  }
+
+  private func decideSafeguards() async throws -> DecisionView? {
     let off = try await ledger.settings().safeguardsOff
     guard !off.isEmpty else { return nil }
     try await holdSuccessor()

@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import LedgerClient
 package import LedgerModel
 package import NetworkLayout
 internal import SwiftProtobuf
@@ -36,6 +37,10 @@ package struct StartingRules {
   /// A notice for founders who named an older version.
   package func note(chain: String) -> Words? {
     guard isOlder else { return nil }
+    guard version < ChainSettings.safeRulesVersion else {
+      return "note: \(chain) has protocol version \(version): 'yilian chain upgrade' moves it to "
+        + "the newest"
+    }
     return "note: \(chain) has protocol version \(version): it pays no claim until 'yilian chain "
       + "upgrade' has moved it"
   }

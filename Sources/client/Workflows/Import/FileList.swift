@@ -56,10 +56,10 @@ package struct FileList {
           .map { String($0.dropFirst(folder.count)) }
       },
       open: { path throws(DocumentFault) in
-        guard let place = names.places[folder + path] else {
-          return file.isArchived ? nil : try neighbour(path, in: String(folder))
-        }
-        return try source(of: files[place])
+        guard
+          let found = names.places[folder + path].map({ files[$0] }) ?? neighbour(path, of: file)
+        else { return nil }
+        return try source(of: found)
       }, digest: Self.digest)
   }
 
@@ -102,21 +102,21 @@ package struct FileList {
   }
 
   /// A file that was not named itself. A package reaches nothing outside of its folder.
-  private func neighbour(_ path: String, in folder: String) throws(DocumentFault) -> ByteSource? {
-    let base = URL(filePath: folder + ".").absoluteURL.resolvingSymlinksInPath()
+  func neighbour(_ path: String, of package: OriginalFile) -> OriginalFile? {
+    guard !package.isArchived else { return nil }
+    let base = URL(filePath: package.name).absoluteURL.deletingLastPathComponent()
+      .resolvingSymlinksInPath()
     let file = base.appending(path: path).resolvingSymlinksInPath().path
-    guard file.hasPrefix(base.path + "/"), FileManager.default.fileExists(atPath: file),
-      let found = try? OriginalFiles.list(at: file).first(where: { $0.name == file })
-    else { return nil }
-    return try source(of: found)
+    guard file.hasPrefix(base.path + "/") else { return nil }
+    return try? OriginalFiles.list(at: file).first { $0.path == file }?.container
   }
 
-  static func digest(_ algorithm: String, _ bytes: [UInt8]) -> [UInt8]? {
-    switch algorithm {
-    case "SHA256": SuiteID.intl.suite.hash(bytes.span).bytes
-    case "SM3": SuiteID.sm.suite.hash(bytes.span).bytes
-    default: nil
-    }
+  static func digest(_ algorithm: String, _ source: ByteSource) throws(DocumentFault)
+    -> String?
+  {
+    guard var hash = RunningHash(algorithm) else { return nil }
+    try source.forEachPiece { hash.add($0) }
+    return hash.finish().hex
   }
 }
 

@@ -25,8 +25,30 @@ package struct NewRecord: Sendable {
   var version: UInt32?
   /// What the person who imports it should know.
   var notes: [Words] = []
+  /// What is wrong with it, although it is recorded. The import then fails.
+  var flaws: [Words] = []
+  /// The names of its documents of which the ledger gets only the digests.
+  package internal(set) var notHeld: [String] = []
+  /// The name and contents that releases up to 0.3.2 gave the same files.
+  var released: Released?
+  var standing: Standing = .open
   /// The entry that a row sets in its record, which may be on the ledger already.
   var entry: Entry?
+
+  /// What is known of it before it is submitted.
+  enum Standing: Sendable {
+    case open
+    /// The ledger has the same, so only its further calls are submitted.
+    case held
+    /// The ledger has another record of its name, so nothing is submitted.
+    case contradicted
+  }
+
+  struct Released: Sendable {
+    let name: String
+    /// Reads the files again. Also says whether those contents have all that the files say.
+    let contents: @Sendable () throws -> ([PlainContent], isWhole: Bool)
+  }
 
   /// Its verdict is that of the row.
   struct Entry: Sendable {

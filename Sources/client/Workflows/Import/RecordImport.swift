@@ -24,6 +24,10 @@ package struct RecordImport<Kind: RecordDomain> {
     package var refused: [Refusal] = []
     /// What was found besides, such as an invoice that differs.
     package var findings: [String] = []
+    /// What is wrong without refusing a record, such as a failed check or a stray file.
+    package var flaws: [Words]?
+    /// For each record, the documents of which the ledger has only the digests.
+    var notHeld: [String: [String]]?
     /// For tables: their columns, and what was left out.
     package var notes: [Words]?
 
@@ -55,6 +59,8 @@ package struct RecordImport<Kind: RecordDomain> {
   package var tableNoted: (_ file: String, Words) -> Void = { _, _ in }
   /// Most rows of all tables.
   package var rowsLeft = Int.max
+  /// Most bytes of the documents that catalogues name: many entries can name one file.
+  package var documentBytesMax: Int = .max
   /// Needed for tables that are checked against the ledger, which tell how far they are.
   package var clock: ProgramClock?
   package var checked: (Words) -> Void = { _ in }
@@ -82,8 +88,15 @@ package struct RecordImport<Kind: RecordDomain> {
     self.reading = reading
     let reader = RecordReader<Kind>(reading: reading, names: list.names)
     let named = list.filesNamedByLines(of: Kind.self)
-    let own = list.files.filter { file in
+    var own = list.files.filter { file in
       !named.contains(file.name) || readsNamedFiles && !reading.isEnclosure(file.name)
+    }
+    let suite = submitter.ledger.suite
+    if var gathering = reading.gathering(own, in: list, suite: suite, bytesMax: documentBytesMax) {
+      while let findings = try await gathering.next() {
+        for finding in findings { try await add(finding) }
+      }
+      own = gathering.rest
     }
     outcome.others += list.files.count - own.count
     for var files in own.portions {
@@ -109,6 +122,23 @@ package struct RecordImport<Kind: RecordDomain> {
     try await submit()
     try await report()
     return verdict
+  }
+
+  private mutating func add(_ finding: Gathered) async throws {
+    switch finding {
+    case .record(let record, let file): try await add(record, from: file)
+    case .refused(let fault, let file, let record): refuse(file, fault, record: record)
+    case .flaw(let flaw):
+      try await submit()
+      try await report()
+      add(flaw: flaw)
+    }
+  }
+
+  private mutating func add(flaw: Words) {
+    if outcome.flaws == nil { outcome.flaws = [] }
+    outcome.flaws?.append(flaw)
+    show("fault", flaw)
   }
 
   /// Reads the additions again, in portions that fit in memory.
@@ -274,6 +304,8 @@ package struct RecordImport<Kind: RecordDomain> {
     where unknownCodes.insert("\(unknown)").inserted {
       tableNoted(Kind.name, "\(unknown)")
     }
+    records = try await submitter.recognised(records)
+    batch = zip(batch, records).map { ($0.place, $1) }
     sent = (batch, Task { [submitter, records] in try await submitter.submit(records) })
     (batch, batched) = ([], (0, 0))
   }
@@ -327,7 +359,13 @@ package struct RecordImport<Kind: RecordDomain> {
         let fault = own.map(FileFault.init(ofPerson:)) ?? FileFault(refused)
         refuse(place, fault, record: record.call.draft.name)
       }
-      for note in record.notes { show("note", note) }
+      let isThere = !ofOthers[index] && (verdicts[index] == nil || agreed[index])
+      // Nothing that is said of a case's documents holds if the ledger has refused them.
+      if isThere || record.released == nil { for note in record.notes { show("note", note) } }
+      if isThere { for flaw in record.flaws { add(flaw: flaw) } }
+      if isThere, !record.notHeld.isEmpty {
+        outcome.notHeld = (outcome.notHeld.take() ?? [:]).merging([name: record.notHeld]) { $1 }
+      }
       for person in record.persons where person.part != .unit {
         if let note = person.identifier.checkDigitNote { show("note", "\(place): \(note)") }
       }

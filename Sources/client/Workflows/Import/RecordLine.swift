@@ -56,7 +56,7 @@ struct RecordLine<Kind: RecordDomain> {
     } catch {
       throw RecordFault(reason: type.fault(ofJSON: Array(json)))
     }
-    record.call.draft.name = name
+    record.call.draft.name = RecordNumber.name(writtenAs: name)
     for part in [RecordSubject.Part.person, .unit, .applicant, .payee] {
       if let identifier = object["\(part)"] as? String {
         record.persons.append(NewRecord.Person(part: part, identifier: identifier))

@@ -70,19 +70,18 @@ struct RecordReader<Kind: RecordDomain>: Sendable {
       }
       if let tables = try Kind.table?.file(source) { return .tables(tables) }
       if json == nil, let table = try reading.wholeTable(in: source) { return .whole(table) }
-      let folder = list.folder(of: file)
       let sought = source
       // No other table becomes a record.
       source.choices = .showing
       let content: FileContent
-      do { content = try parser.read(source, in: folder).content } catch {
+      do { content = try parser.read(source).content } catch {
         throw Kind.table.map { error.explained(in: sought, as: $0.sought) } ?? error
       }
       if let addition = try reading.addition(in: content) {
         guard let bytes else { throw RecordFault(reason: "the file exceeds 2 MiB: shrink it") }
         return .addition(addition, file: bytes)
       }
-      guard var records = try reading.records(in: content, beside: folder) else {
+      guard var records = try reading.records(in: content) else {
         return .otherKind(Words(finished: content.kind.words))
       }
       // A file with one record is its main content.

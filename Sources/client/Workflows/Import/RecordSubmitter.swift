@@ -41,16 +41,17 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     for case (let place, .refused(let code)) in persons.enumerated() {
       verdicts[place][0] = Receipt.Refused(Refusal(code, field: "person", value: ""))
     }
-    for place in try await contradicted(among: records) {
-      verdicts[place][0] = BuiltinContracts.code("record.conflict").map {
-        Receipt.Refused(Refusal($0, field: "draft.name", value: name(of: records[place])))
-      }
+    for place in records.indices where records[place].standing == .contradicted {
+      verdicts[place][0] = foreseen("record.conflict", of: records[place])
     }
     let places = records.indices.filter { verdicts[$0][0] == nil }
     var rest = try await submit(places.map { records[$0] }, updating: places.map { known[$0] })[...]
     for place in places {
-      verdicts[place] = Array(rest.prefix(verdicts[place].count))
-      rest = rest.dropFirst(verdicts[place].count)
+      let own =
+        records[place].standing == .held ? [foreseen("record.duplicate", of: records[place])] : []
+      let count = verdicts[place].count - own.count
+      verdicts[place] = own + rest.prefix(count)
+      rest = rest.dropFirst(count)
     }
     // Only a record that has these contents gets their person.
     let unlinked = places.filter { place in
@@ -69,9 +70,14 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   ) async throws -> [Receipt.Refused?] {
     var (calls, attachments) = ([Transaction.Call](), [[UInt8]]())
     let staff = try await ledger.lateOperator(records.allSatisfy(\.further.isEmpty) ? nil : person)
-    for (record, prepared) in zip(records, try await prepare(records, updating: known)) {
-      calls += [prepared.call] + record.further.map { $0.naming(staff) }
-      attachments += prepared.attachments
+    let new = records.indices.filter { records[$0].standing != .held }
+    var prepared = try await prepare(new.map { records[$0] }, updating: new.map { known[$0] })[...]
+    for record in records {
+      if record.standing != .held, let own = prepared.popFirst() {
+        calls.append(own.call)
+        attachments += own.attachments
+      }
+      calls += record.further.map { $0.naming(staff) }
     }
     if let index {
       let companions = try await Kind.companions(of: records, index, with: self)
@@ -81,18 +87,10 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
     return try await refusals(of: calls, attachments)
   }
 
-  /// The places of those that vouch for other contents than the ledger keeps under their names.
-  private func contradicted(among records: [NewRecord]) async throws -> [Int] {
-    let places = records.indices.filter { records[$0].vouchesForContents && !updates }
-    let values = try await ledger.allValues(of: places.map { Kind.asset(name(of: records[$0])) })
-    var found: [Int] = []
-    for case (let place, let value?) in zip(places, values) {
-      guard let known = BuiltinContracts.record(value.value, in: value.asset.namespace),
-        !known.isAnnulled, try await !hasContents(of: records[place], known)
-      else { continue }
-      found.append(place)
+  private func foreseen(_ code: String, of record: NewRecord) -> Receipt.Refused? {
+    BuiltinContracts.code(code).map {
+      Receipt.Refused(Refusal($0, field: "draft.name", value: name(of: record)))
     }
-    return found
   }
 
   /// For each, the record that it updates; `nil` if it is a new one.
@@ -108,26 +106,6 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   func name(of record: NewRecord) -> String {
     guard Kind.isNamedByTag else { return record.call.draft.name }
     return index.map(record.subjects)?.subjects.first?.tag.octets.hex ?? ""
-  }
-
-  /// Whether the ledger has what a record says, although the contract saw a conflict.
-  func agrees(_ record: NewRecord) async throws -> Bool {
-    guard let known = try await ledger.record(Kind.asset(name(of: record))).record else {
-      return false
-    }
-    if let entry = record.entry { return entry.isIn(known) }
-    if Kind.agrees(record.call, with: known) { return true }
-    if record.hasDerivedContents, record.call.facts.encoded == known.facts.encoded { return true }
-    guard Kind.isLaterState(known, of: record.call) else { return false }
-    guard !record.hasDerivedContents else { return true }
-    return try await hasContents(of: record, known)
-  }
-
-  private func hasContents(of record: NewRecord, _ known: any Recorded) async throws -> Bool {
-    let sealed = try await prepare([record], updating: [nil]).map(\.call.arguments)
-    let call = try type(of: record.call).init(serializedBytes: sealed.first ?? [])
-    // Commitments are equal for equal contents of one submitter.
-    return call.draft.contents.map(\.commitment) == known.head.contents.map(\.commitment)
   }
 
   /// For each record, whether the ledger says that it concerns somebody else. The contract calls a
@@ -171,7 +149,8 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
       return try Kind.isPublic
         ? ledger.preparePublic(method, of: Kind.name, call, documents: record.contents)
         : ledger.prepare(
-          method, of: Kind.name, call, sealing: record.contents, owner: owner, by: identity)
+          method, of: Kind.name, call, sealing: record.contents, owner: owner, by: identity,
+          index: self.index)
     }
   }
 

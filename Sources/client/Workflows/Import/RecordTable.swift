@@ -134,5 +134,5 @@ package struct LinesAndTables: RecordReading {
 
   package init() {}
 
-  package func records(in content: FileContent, beside folder: FileFolder) -> [NewRecord]? { nil }
+  package func records(in content: FileContent) -> [NewRecord]? { nil }
 }

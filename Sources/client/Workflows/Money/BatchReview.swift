@@ -365,6 +365,10 @@ extension Outline {
       self = table.outline
       return
     }
+    if record.namespace == Archives.name, let described = ArchivedFile(entry: file) {
+      self = described.entry
+      return
+    }
     let outline =
       record.namespace == Funds.name
       ? try? PayeeTable(file).outline : try? reader.read(ByteSource(file)).content.outline

@@ -13,6 +13,12 @@ package enum Statements: RecordDomain {
   ]
   package typealias Reading = CaseReading
 
+  package static func complete(_ record: inout NewRecord, content: [UInt8]?) throws {
+    guard var call = record.call as? StatementIssue else { return }
+    call.facts.nameArchives()
+    record.call = call
+  }
+
   package static func share(_ names: [String], on ledger: RemoteLedger, by identity: Identity)
     async throws
   {

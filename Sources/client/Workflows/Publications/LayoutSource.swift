@@ -1,15 +1,18 @@
 internal import BuiltinContracts
 internal import Clocks
-internal import Documents
+package import Documents
 internal import LedgerClient
 package import LedgerModel
 internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
+internal import Wording
 
 /// The parts of a layout file (版式文件) that come from the ledger.
 package struct LayoutSource: Sendable {
   package let files: [[UInt8]]
+  /// The documents of an archive, each with the place that keeps it.
+  package var documents: [Outline] = []
   /// The record's status as forms name it.
   package let status: String
   /// The published style that holds for the record, under the publication's name.
@@ -36,13 +39,14 @@ extension Session {
       region = invoice.facts.region
     } else {
       let record = BuiltinContracts.record(opened.value.value, in: asset.namespace)
-      status =
-        record.map { Schema.label(ofStatus: $0.statusName, of: type(of: $0).protoMessageName) }
-        ?? ""
+      let label = record.map {
+        Schema.label(ofStatus: $0.statusName, of: type(of: $0).protoMessageName)
+      }
+      status = (label ?? "") + (record?.alerts.isEmpty == false ? " 检测未通过" : "")
       region = String(asset.key.prefix(6))
     }
     return LayoutSource(
-      files: opened.files.map(\.bytes), status: status,
+      files: opened.files.map(\.bytes), documents: opened.documentOutlines, status: status,
       style: try await style(of: asset.namespace, in: region))
   }
 

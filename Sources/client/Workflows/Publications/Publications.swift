@@ -7,6 +7,13 @@ package enum Publications: RecordDomain {
   package static let contract = PublicationContract.contract
   package static let recorder = "insurance"
 
+  /// `NAME/CODE` stands for one code of a publication.
+  package static func key(printedAs text: String) -> String {
+    let key = text.trimmingPrefix("\(asset("").namespace)/")
+    let name = key.prefix { $0 != "/" }
+    return RecordNumber.name(writtenAs: String(name)) + key.dropFirst(name.count)
+  }
+
   /// Shows the cells that an approval takes, and checks a plan for points.
   package static func plan(
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,

@@ -24,7 +24,7 @@ extension Outline {
   {
     self.init(
       Schema.fields(of: message).filter { !left.contains($0.name) }.compactMap { field in
-        guard let value = values[field.name] ?? (style == .people ? field.usual : nil) else {
+        guard let value = values[field.name] ?? field.unsaid(in: message, style) else {
           return nil
         }
         return Entry(
@@ -71,6 +71,14 @@ extension Outline.Value {
 }
 
 extension Schema.Field {
+  /// The value of a field whose absence says something that a reader must see.
+  fileprivate func unsaid(in message: String, _ style: Outline.Style) -> Any? {
+    if message.hasSuffix(".Check"), type == "bool" { return NSNumber(value: false) }
+    guard style == .people else { return nil }
+    guard let text = name == "years" ? "永久" : usual else { return nil }
+    return text
+  }
+
   fileprivate var isFen: Bool { type == "sint64" && (name == "fen" || name.hasSuffix("Fen")) }
 
   fileprivate var isDate: Bool { type == "uint32" && name.lowercased().hasSuffix("date") }

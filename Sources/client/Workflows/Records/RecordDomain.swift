@@ -1,4 +1,5 @@
 package import BuiltinContracts
+package import Cryptography
 package import Documents
 package import LedgerClient
 package import LedgerModel
@@ -45,6 +46,12 @@ package protocol RecordDomain: Sendable {
 
   /// Whether a record has the facts of a call, apart from those that its steps have set.
   static func isLaterState(_ record: any Recorded, of call: any Recording) -> Bool
+
+  /// Leaves out what would change a record that the ledger has already.
+  static func repeats(_ record: inout NewRecord, _ known: any Recorded)
+
+  /// A record's key, also from its printed name `KIND/KEY` and from its number as people write it.
+  static func key(printedAs text: String) -> String
 
   /// Whether a record is named by the tag of its person or unit.
   static var isNamedByTag: Bool { get }
@@ -119,9 +126,10 @@ extension RecordDomain {
 
   package static var isNamedByTag: Bool { false }
 
-  /// A record's key, also from its printed name `KIND/KEY`.
+  package static func repeats(_ record: inout NewRecord, _ known: any Recorded) {}
+
   package static func key(printedAs text: String) -> String {
-    String(text.trimmingPrefix("\(asset("").namespace)/"))
+    RecordNumber.name(writtenAs: String(text.trimmingPrefix("\(asset("").namespace)/")))
   }
 
   package static var partyLists: [PartyLists] { [] }
@@ -187,7 +195,11 @@ extension RecordDomain {
 package protocol RecordReading: Sendable {
   init()
   /// What a file says; `nil` if it is of another kind.
-  func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
+  func records(in content: FileContent) throws -> [NewRecord]?
+  /// The search for records that consist of several files; `nil` if the kind has none.
+  /// - Parameter bytesMax: Most bytes of all their documents.
+  func gathering(_ files: [OriginalFile], in list: FileList, suite: any CryptoSuite, bytesMax: Int)
+    -> (any RecordGathering)?
   /// The record of a JSON file in a form of the kind's own; `nil` for any other file.
   func record(ofJSON file: [UInt8]) throws -> NewRecord?
   /// Adds what follows from all contents of a record.
@@ -205,6 +217,10 @@ package protocol RecordReading: Sendable {
 }
 
 extension RecordReading {
+  package func gathering(
+    _ files: [OriginalFile], in list: FileList, suite: any CryptoSuite, bytesMax: Int
+  ) -> (any RecordGathering)? { nil }
+
   package func record(ofJSON file: [UInt8]) throws -> NewRecord? { nil }
 
   package func finish(_ record: inout NewRecord) throws {}
@@ -224,7 +240,7 @@ extension RecordReading {
 package struct LinesOnly: RecordReading {
   package init() {}
 
-  package func records(in content: FileContent, beside folder: FileFolder) -> [NewRecord]? { nil }
+  package func records(in content: FileContent) -> [NewRecord]? { nil }
 }
 
 /// Why a file or line is no record.

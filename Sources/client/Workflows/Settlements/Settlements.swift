@@ -34,8 +34,7 @@ package enum Settlements: RecordDomain {
 
     package init() {}
 
-    package func records(in content: FileContent, beside folder: FileFolder) throws -> [NewRecord]?
-    {
+    package func records(in content: FileContent) throws -> [NewRecord]? {
       switch content {
       case .settlement(let settlement): [try record(settlement)]
       case .settlementList(let list): [try record(list.settlement)]

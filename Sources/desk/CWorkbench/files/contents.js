@@ -1,6 +1,7 @@
 // Opens what is sealed in a record. Contents live in their dialog only, and go when it closes.
 
 import { call, desk, fromBase64, hasRole, pathOf, randomName, request } from './api.js';
+import { compare, knownOf } from './Checker/originals.js';
 import { publicKey } from './Checker/sheet.js';
 import { download, h } from './dom.js';
 import { form, textControl } from './forms.js';
@@ -39,14 +40,19 @@ async function once(path, reason) {
 export async function contents({ kind, key }, reason) {
   const answer = await once(`${pathOf(kind, key)}/open`, reason);
   const record = await proven(kind, key, answer.proof);
+  // The list of an archive proves the files that have no commitment of their own.
+  const known = answer.digests
+    && await knownOf({ ...record, events: [] }, answer.digests.split('\n').filter(Boolean));
+  const isListed = async (bytes) =>
+    known && (await compare(known, new Blob([bytes]), '')).verdict === 'original';
   const files = await Promise.all(answer.files.map(async ({ content, blinding, ...file }) => {
     const bytes = fromBase64(content);
     if (blinding && !await isOriginal(record, bytes, blinding)) {
       throw new NotProven('otherCommitment', 'the file is not the one that was recorded');
     }
-    return { ...file, bytes, grade: blinding ? 'original' : 'reported' };
+    return { ...file, bytes, grade: blinding || await isListed(bytes) ? 'original' : 'reported' };
   }));
-  return { files, use: answer.use, provenBy: answer.provenBy };
+  return { files, use: answer.use, provenBy: answer.provenBy, documents: answer.documents };
 }
 
 /** By whom a foreign chain's record is proven. The desk has checked the evidence. */
@@ -92,8 +98,8 @@ async function openDialog(record, given) {
   async function open({ purpose }, say) {
     say(badge('sent', t('正在登记查阅，等保管方准许调阅', 'Logging the reading; waiting for the key')));
     const reason = { authorisation: consent?.key, purpose };
-    const { files, use, provenBy } = await contents(record, reason);
-    await showFiles(record, { ...reason, use }, files, provenBy);
+    const { use, ...opened } = await contents(record, reason);
+    await showFiles(record, { ...reason, use }, opened);
     await redraw();
   }
   return dialog(title, consent && note(t('依据授权 ', 'Under authorisation '), linkTo(consent)),
@@ -150,7 +156,19 @@ export async function layoutPreview(record, purpose) {
     badge('reported', t('由工作台排版', 'Set by the desk'))));
 }
 
-async function showFiles(record, reading, files, provenBy) {
+/** Each document of an archive's list, with the place that keeps it. */
+function documentTable(documents, files) {
+  const kept = ({ name, place, file }) => ({
+    ledger: () => button(t('在账本中：保存', 'On the ledger: save'),
+      () => download(name.split('/').pop(), files[file].bytes)),
+    elsewhere: () => t('在档案系统中，账本只有摘要', 'In the archive system; the ledger has only its digest'),
+    missing: () => h('strong', t('归档时缺失', 'Missing when it was filed')),
+  })[place]();
+  return table([t('文档', 'Document'), t('字节', 'Bytes'), t('保存处', 'Kept')],
+    documents.map((one) => [recorded(one.name), String(one.size ?? ''), kept(one)]));
+}
+
+async function showFiles(record, reading, { files, provenBy, documents }) {
   const name = fileName(record);
   const original = ({ type, bytes }) =>
     button(originalWord(type), () => download(`${name}.${type}`, bytes));
@@ -170,9 +188,10 @@ async function showFiles(record, reading, files, provenBy) {
       'The desk decrypted and checked the contents; this browser did not.')),
     foreignNote(provenBy),
     h('div.actions', layout?.pages && [printButton(record, layout), ['pdf', 'ofd'].map(layoutFile)],
-      files.map(original),
+      files.filter((file) => !file.name).map(original),
       isChecked && saving(t('可比对原件的存证证明', 'Certificate with originals'), 'certificate', {},
         `${name}-${t('存证证明', 'certificate')}.pdf`)),
+    documents?.length > 0 && documentTable(documents, files),
     layout && (layout.pages ? layoutView(layout) : failure(layout)),
     files.map(({ fields }) => tree(fields))).classList.add('contents');
 }

@@ -19,17 +19,17 @@ extension Kind {
     let plain = Route(
       method: "GET", path: path, name: "\(name)Certificate",
       summary: "The record's facts and trail as PDF, with their proof attached."
-    ) { try await $0.certificate(self, $1, blindings: []) }
+    ) { try await $0.certificate(self, $1, comparing: []) }
     let opening = Route(
       method: "POST", path: path, name: "\(name)CertificateOfOriginals",
       summary:
         "Opens the record, and answers with a certificate that its originals are compared by.",
       roles: .only(.opener), body: .fields(Self.ground + ["use": .string]), once: .use
     ) { desk, call in
-      let blindings = try await desk.readers.use(by: call.user) {
-        try await desk.blindings(of: asset(call.key), call)
+      let attachments = try await desk.readers.use(by: call.user) {
+        try await desk.comparisons(of: asset(call.key), call)
       }
-      return try await desk.certificate(self, call, blindings: blindings)
+      return try await desk.certificate(self, call, comparing: attachments)
     }
     return assets.hasContents && !assets.isPublic ? [plain, opening] : [plain]
   }
@@ -39,14 +39,26 @@ extension Desk {
   /// As in the answer about a trail.
   private static let certifiedEventsMax = 16_384
 
-  fileprivate func blindings(of asset: AssetID, _ call: Call) async throws -> [String] {
+  /// The attachments with which files are compared with the record.
+  fileprivate func comparisons(of asset: AssetID, _ call: Call) async throws
+    -> [ProofCertificate.Attachment]
+  {
     let use = try await continuedUse(of: asset, call)
     let opened = try await ledger.contents(of: asset, under: use, by: identity, timeMs: nowMs())
-    return opened.files.compactMap { $0.blinding?.hex }
+    let blindings = opened.files.compactMap { $0.blinding?.hex }
+    let bare = ("blindings.txt", blindings.joined(separator: "\n"))
+    guard asset.namespace == Archives.name else { return blindings.isEmpty ? [] : [bare] }
+    let all = try await session.disclosures(of: opened, under: use)
+    guard !all.isEmpty else { return [] }
+    // A checker that knows only blindings calls every other file altered, so they must cover all.
+    let coversAll =
+      blindings.count == opened.files.count && all.allSatisfy(opened.disclosures.contains)
+      && (opened.documentRows ?? []).allSatisfy { $0.place == .ledger }
+    return [("digests.txt", Disclosure.text(of: all))] + (coversAll ? [bare] : [])
   }
 
   fileprivate func certificate(
-    _ kind: Kind, _ call: Call, blindings: [String]
+    _ kind: Kind, _ call: Call, comparing attachments: [ProofCertificate.Attachment]
   ) async throws -> WebResponse {
     let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.certifiedEventsMax)
     guard let trail = answer.fact else { throw Problem.absent(call.key) }
@@ -75,20 +87,28 @@ extension Desk {
       let figures = (summary?.figures ?? []).map { ("\($0.label)", $0.yuan) }
       return (figures, (summary?.lines ?? []).map { "\($0)".plain })
     }
+    let (alerts, notes) = Language.$current.withValue(.chinese) {
+      let record = BuiltinContracts.record(trail.current.value, in: kind.assets.namespace)
+      let notes = trail.notes.mapValues { $0.map { "\($0)".plain }.joined(separator: "；") }
+      return (((record?.alerts ?? []) + (record?.gaps ?? [])).map { "\($0)".plain }, notes)
+    }
     let facts = kind.worksheet(of: [row], in: form)
     let block = block(header, of: bundle)
     let issuer = units[identity.member] ?? identity.member
     do {
       let file = try await blocking {
         let worded = events.map { event -> ProofCertificate.Event in
-          let operation = Glossary.chinese(event.operation, of: kind.name)
+          let step = Glossary.chinese(event.operation, of: kind.name)
+          let operation = notes[event.sequence].map { "\(step)：\($0)" } ?? step
           return (event.timeMs, operation, units[event.actor] ?? event.actor, event.height)
         }
-        return try ProofCertificate(
+        var certificate = ProofCertificate(
           of: (Glossary.chinese(kind.name), key), money: money, facts: facts,
           trail: (worded, events.first?.sequence == 0), in: block, issuer: issuer,
           code: code.joined(separator: ",")
-        ).pdf(proof: bytes, blindings: blindings)
+        )
+        certificate.alerts = alerts
+        return try certificate.pdf(proof: bytes, comparing: attachments)
       }
       var response = WebResponse(contentType: "application/pdf", file)
       let name = [kind.name, key].filter { !$0.isEmpty }.joined(separator: "-")

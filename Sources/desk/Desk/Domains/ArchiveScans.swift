@@ -6,8 +6,8 @@ internal import Workflows
 
 // Archives of prints and scans, for which no package says what they are.
 extension Desk {
-  /// Three files of 2 MiB in Base64, or more that make one parcel.
-  private static let scanBytes: Int = 12 << 20
+  /// More than the ledger holds of an archive, in Base64. Larger cases go through an import.
+  private static let scanBytes: Int = 32 << 20
 
   static let scanRoute: Route = Route(
     method: "POST", path: "/v1/scans", name: "fileScans",
@@ -18,10 +18,10 @@ extension Desk {
       JSON(ArchiveScan.sealedFields.map { ($0, .string) }) + [
         "place": .string, "date": .whole, "institution": .string, "years": .whole,
         "channel": .string, "about": .string, "files": .array(.file), "record": .string,
-        "version": .whole,
+        "version": .whole, "names": .array(.string), "keptElsewhere": .boolean,
       ]),
     answer: .shape([
-      "key": .string, "outcome": .choice(["recorded", "known"]),
+      "key": .string, "outcome": .choice(["recorded", "known"]), "notHeld": .array(.string),
       "receipts": .array(.shape(receiptFields)),
     ]), once: .answer, bodyBytes: scanBytes
   ) { try await $0.fileScans($1) }
@@ -39,6 +39,7 @@ extension Desk {
     if case .refused(let fault) = verdict { throw Problem(fault: fault) }
     return WebResponse([
       "key": .text(record.call.draft.name), "outcome": "\(verdict)", "receipts": .list(receipts),
+      "notHeld": .texts(record.notHeld),
     ])
   }
 }
@@ -55,7 +56,8 @@ extension ArchiveScan {
     self.init()
     for name in Self.sealedFields { texts[name] = try call.fields.word(name) }
     texts["title"] = try call.text("title")
-    if let record = try call.fields.word("record") {
+    if let written = try call.fields.word("record") {
+      let record = Archives.key(printedAs: written)
       try Problem.check(name: record, of: "record")
       guard let version = try number("version") else {
         throw .invalid("version", "", remedy: "give a whole number")
@@ -73,5 +75,10 @@ extension ArchiveScan {
     guard !files.isEmpty, files.count == given.count else {
       throw .invalid("files", "", remedy: "give one or more files in Base64, none of them empty")
     }
+    names = try call.fields.words("names")
+    guard names.isEmpty || names.count == files.count, !names.contains("") else {
+      throw .invalid("names", "", remedy: "give one name for each file")
+    }
+    areKeptElsewhere = call.fields["keptElsewhere"] == true
   }
 }

@@ -30,9 +30,11 @@ extension Desk {
     body: .fields(["owner": .string, "statement": .string, "reason": .string, "version": .whole]),
     answer: .shape(receiptFields + ["already": .boolean]), once: .answer
   ) { desk, call in
-    for field in ["owner", "statement"] { try Problem.check(name: call.text(field), of: field) }
+    let statement = try Statements.key(printedAs: call.text("statement"))
+    try Problem.check(name: call.text("owner"), of: "owner")
+    try Problem.check(name: statement, of: "statement")
     let plan = try await desk.session.transfer(
-      archive: call.key, to: call.text("owner"), statement: call.text("statement"), call.decision())
+      archive: call.key, to: call.text("owner"), statement: statement, call.decision())
     return try await desk.answer(call, submitting: desk.session.sign(plan))
   }
 }

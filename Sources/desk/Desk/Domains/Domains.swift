@@ -88,7 +88,13 @@ extension Desk {
 }
 
 extension Importer {
-  static let archives = Importer(
+  static let archives: Importer = {
+    var importer = archiveFiles
+    importer.hasCatalogue = { $0.hasArchiveCatalogue }
+    return importer
+  }()
+
+  private static let archiveFiles: Importer = Importer(
     Archives.self,
     [
       .init(
@@ -114,6 +120,11 @@ extension Importer {
         name: "checked",
         description: "Check them for filing (四性检测), and record the outcome.", isFlag: true
       ) { reading, _ in reading.checked = true },
+      .init(
+        name: "viewed",
+        description: "You have opened the documents whose form no reader here examines.",
+        isFlag: true
+      ) { reading, _ in reading.viewed = true },
     ])
 
   static let settlements = Importer(

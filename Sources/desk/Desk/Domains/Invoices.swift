@@ -75,8 +75,7 @@ extension Desk {
     case .invoice(let found): return invoice(found.reference, found.totalAmount, found.issueDate)
     case .print(let found): return invoice(found.reference, found.totalAmount, found.issueDate)
     case let content:
-      let nothing = FileFolder(paths: { [] }, open: { _ in nil }, digest: { _, _ in nil })
-      let records = try? Settlements.Reading().records(in: content, beside: nothing)
+      let records = try? Settlements.Reading().records(in: content)
       guard let put = records?.first?.call as? SettlementPut else { throw Problem.otherKind }
       return [
         "kind": .text(Settlements.name), "key": .text(put.draft.name),

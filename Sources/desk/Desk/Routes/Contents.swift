@@ -16,15 +16,23 @@ extension Kind {
   var contentRoutes: [Route] {
     guard assets.hasContents || assets.isPublic else { return certificateRoutes }
     let ground = Self.ground
-    let file = JSON.shape(Desk.openedFileFields)
+    let file = JSON.shape(Desk.openedFileFields + ["name": .string])
+    let isArchive = name == Archives.name
+    let document = JSON.shape([
+      "name": .string, "size": .whole, "digest": .string, "file": .whole,
+      "place": .choice(["ledger", "elsewhere", "missing"]),
+    ])
+    let listed: JSON = isArchive ? ["documents": .array(document), "digests": .string] : [:]
     let open = Route(
       method: "POST", path: "/v1/\(name)/{key}/open", name: "\(name)Open",
       summary: "Opens the record's files, by the member's own right or under an authorisation.",
-      roles: assets.isPublic ? [] : .only(.opener), body: .fields(ground),
-      answer: .shape([
-        "use": .string, "files": .array(file), "proof": .file, "provenBy": .foreignGrade,
-        "caution": .string,
-      ]), once: .use
+      roles: assets.isPublic ? [] : .only(.opener),
+      body: .fields(isArchive ? ground + ["version": .whole] : ground),
+      answer: .shape(
+        listed + [
+          "use": .string, "files": .array(file), "proof": .file, "provenBy": .foreignGrade,
+          "caution": .string,
+        ]), once: .use
     ) { desk, call in try await desk.readers.use(by: call.user) { try await desk.open(self, call) }
     }
     let layout = Route(
@@ -65,15 +73,23 @@ extension Desk {
     if asset.isPublic {
       let (record, proven) = try await ledger.record(asset)
       guard let record else { throw Problem.absent(call.key) }
-      files = try await ledger.documents(of: asset, record.head).map { ($0, nil) }
+      files = try await ledger.documents(of: asset, record.head).map { OpenedRecord.File($0) }
       answer["proof"] = proof(proven.bundle, for: call)
     } else {
+      let number = try kind.name == Archives.name ? call.fields.wholeNumber("version") : nil
+      let history = number == nil ? nil : try await ledger.history(ofArchive: asset.key)
+      let earlier = try number.flatMap { try history?.earlier(UInt32(clamping: $0)) }
       let use = try await use(of: asset, call)
-      let opened = try await ledger.contents(of: asset, under: use, by: identity, timeMs: nowMs())
+      let opened = try await session.contents(of: asset, at: earlier, in: history, under: use)
       files = opened.files
       answer = ["use": .text(use.key), "proof": proof(opened.bundle, for: call)]
+      if let rows = opened.documentRows {
+        answer["documents"] = .list(rows.map(\.json))
+        answer["digests"] = .text(Disclosure.text(of: opened.disclosures))
+      }
       answer["provenBy"] = opened.foreign.map { JSON($0.grade) }
-      answer["caution"] = try await session
+      answer["caution"] =
+        try await session
         .caution(on: asset, files.first?.bytes ?? [], by: call.user.name)
         .map { .text("\($0)") }
     }
@@ -86,13 +102,15 @@ extension Desk {
     try await parsing(files.map(\.bytes)) {
       [reader = FileReader(invoices: invoices)] in
       .list(
-        files.map { bytes, blinding in
+        files.map { file in
+          let bytes = file.bytes
           let outline = Outline(of: bytes, in: asset, reader: reader) ?? Outline()
           var json: JSON = [
             "type": .text(FileForm.ending(of: bytes)), "content": .base64(bytes),
             "fields": outline.json,
           ]
-          json["blinding"] = blinding.map { .text($0.hex) }
+          json["blinding"] = file.blinding.map { .text($0.hex) }
+          json["name"] = file.name.map(JSON.text)
           return json
         })
     }
@@ -103,7 +121,7 @@ extension Desk {
     let file = try await rendering(kind, call) { [renderer] source in
       try renderer.render(
         source.files, kind: kind.name, key: call.key, status: source.status,
-        published: source.style, as: format)
+        published: source.style, documents: source.documents, as: format)
     }
     return WebResponse(contentType: "application/\(format)", file)
   }
@@ -111,8 +129,9 @@ extension Desk {
   fileprivate func preview(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     try await rendering(kind, call) { [renderer] source in
       let preview = try renderer.preview(
-        source.files, kind: kind.name, key: call.key, status: source.status, published: source.style
-      )
+        source.files, kind: kind.name, key: call.key, status: source.status,
+        published: source.style,
+        documents: source.documents)
       return WebResponse([
         "width": .number(preview.width), "height": .number(preview.height),
         "pages": .list(preview.pages.map { .list($0.map(\.json)) }),
@@ -146,6 +165,16 @@ extension Call {
 extension Problem {
   init(noLayoutOf key: String, _ fault: RenderingFault) {
     self.init("desk.no_layout", status: 422, field: "key", value: key, remedy: "\(fault)")
+  }
+}
+
+extension OpenedRecord.DocumentRow {
+  fileprivate var json: JSON {
+    var json: JSON = ["name": .text(name), "place": .text(place.rawValue)]
+    json["size"] = size.map { .number($0) }
+    json["digest"] = digest.map(JSON.text)
+    json["file"] = file.map { .number($0) }
+    return json
   }
 }
 

@@ -26,6 +26,8 @@ struct Importer: Sendable {
   /// For what files leave out, each with its JSON Schema.
   var parameters: JSON = [:]
   var table: RecordTable?
+  /// Whether a body has a catalogue, so that most of its files are documents and no records.
+  var hasCatalogue: @Sendable (FileList) -> Bool = { _ in false }
   let record: @Sendable (FileList, RemoteLedger, Desk, Call) async throws -> [Row]
 
   func route(of kind: Kind) -> Route {
@@ -48,7 +50,8 @@ struct Importer: Sendable {
       try call.user.need(.only(.keeper))
       try Problem.check(name: owner, of: "owner")
     }
-    let ((rows, folder), receipts) = try await desk.importing(call) { list, ledger, folder in
+    let ((rows, folder), receipts) = try await desk.importing(call, hasCatalogue: hasCatalogue) {
+      list, ledger, folder in
       (try await record(list, ledger, desk, call), folder)
     }
     let records = rows.map { row in
@@ -73,11 +76,14 @@ struct Importer: Sendable {
 extension Desk {
   /// Of what a ZIP archive holds: the answer has a receipt for each record.
   static let most = (files: 1_024, bytes: 64 << 20)
+  /// The same for the documents below a catalogue. Each counts as often as entries name it.
+  static let mostDocuments: (files: Int, bytes: Int) = (65_536, 256 << 20)
 
   /// Runs an import on the files in a request's body.
   /// - Returns: Also the proven receipts of what `work` submitted through the ledger that it got.
   func importing<Value>(
-    _ call: Call, _ work: (FileList, RemoteLedger, _ folder: URL) async throws -> Value
+    _ call: Call, hasCatalogue: @escaping @Sendable (FileList) -> Bool = { _ in false },
+    _ work: (FileList, RemoteLedger, _ folder: URL) async throws -> Value
   ) async throws -> (Value, receipts: [JSON]) {
     // A folder of its own: a package reaches what lies beside it.
     let folder = incoming.appending(path: randomBytes(16).hex)
@@ -86,7 +92,8 @@ extension Desk {
       // The folder has only a link to the body, so that a crash leaves no patient's file there.
       let body = try await blocking { try MemoryFile(call.body) }
       defer { withExtendedLifetime(body) {} }
-      let list = FileList(try await blocking { try Self.unpack(call, body, in: folder) })
+      let list = FileList(
+        try await blocking { try Self.unpack(call, body, in: folder, hasCatalogue) })
       outcome = .success(try await recording(call) { try await work(list, $0, folder) })
     } catch let objection as Objection {
       // The caller knows its files by their names in the body, and need not know the desk's home.
@@ -119,7 +126,7 @@ extension Desk {
   }
 
   private static func unpack(
-    _ call: Call, _ body: MemoryFile, in folder: URL
+    _ call: Call, _ body: MemoryFile, in folder: URL, _ hasCatalogue: (FileList) -> Bool
   ) throws -> FileList.Names {
     // Only this much of a name matters, and no path is the caller's to choose.
     let isLines =
@@ -130,6 +137,8 @@ extension Desk {
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     try FileManager.default.createSymbolicLink(atPath: file.path, withDestinationPath: body.path)
     let list = try FileList([file.path], choices: call.tableChoices())
+    let hasLines = list.files.contains { $0.name.hasSuffix(".jsonl") }
+    let most = list.files.count > 1 && !hasLines && hasCatalogue(list) ? mostDocuments : most
     var (count, bytes) = (0, 0)
     for file in list.files {
       bytes += min(file.bytesCount, most.bytes + 1)
@@ -181,6 +190,7 @@ extension Importer {
           updates: call.flag("update")))
       (records.rowsLeft, records.clock) = (Desk.most.files, desk.session.clock)
       records.permit = call.permit
+      records.documentBytesMax = Desk.mostDocuments.bytes
       // Notes on a table go with the next verdict.
       var tableNotes: [String] = []
       records.tableNoted = { tableNotes.append("\($1)") }
@@ -196,7 +206,9 @@ extension Importer {
       }
       // Notes follow the verdict on their record.
       records.show = { subject, note in
-        if subject == "note", !rows.isEmpty { rows[rows.count - 1].notes.append("\(note)") }
+        if subject == "note" || subject == "fault", !rows.isEmpty {
+          rows[rows.count - 1].notes.append("\(note)")
+        }
       }
       _ = try await records.run(list, reading: reading)
       return rows

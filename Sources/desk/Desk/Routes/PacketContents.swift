@@ -33,7 +33,7 @@ extension Desk {
     let facts = ["messageType", "businessKey", "sender", "sourceChain"].map {
       ($0, packet[$0] ?? "")
     }
-    let files = try await describe([(document.content, nil)], of: value.asset)
+    let files = try await describe([.init(document.content)], of: value.asset)
     var opened = JSON(facts) + ["files": files, "proof": proof(answer.bundle, for: call)]
     opened["provenBy"] = document.foreign.map { JSON($0.grade) }
     return WebResponse(opened)

@@ -4,147 +4,139 @@ package struct ArchiveInspection: Sendable {
   /// Its raw value is the code that a check records. It names no file: names may tell of a person.
   package enum Problem: String, Sendable {
     case otherChecksum = "other-checksum"
+    case unknownChecksum = "unknown-checksum"
     case missingDocument = "missing-document"
+    case missingPages = "missing-pages"
     case unreadableFile = "unreadable-file"
+    case unexaminedFile = "unexamined-file"
   }
 
-  /// Each with the name of its document, or else the number of its file.
+  /// Each with the name of its document, or else the number of its file. For missing pages it has
+  /// the counted and the stated number, as `3/5`.
   package private(set) var problems: [(problem: Problem, place: String)] = []
-  /// The documents whose checksum is of an algorithm that is not known.
-  package private(set) var unchecked: [String] = []
 
-  private static let parsedEndings: Set<String> = ["pdf", "ofd", "xml", "json"]
+  private typealias Stated = [Int: ArchivedDocument]
 
-  /// It may run programs of the host for seconds, for a PDF.
-  /// - Parameter originals: The archive's files, the main one first.
-  /// - Throws: If a program that it needs is missing. That says nothing of the archive.
-  package init(_ originals: [[UInt8]], digest: FileFolder.Digest) throws(DocumentFault) {
-    guard let main = originals.first else {
+  /// It runs a program of the host for each PDF file and picture.
+  /// - Parameter main: `nil` for an archive without contents.
+  /// - Throws: If a file cannot be read, or a program is missing. That says nothing of the archive.
+  package init(main: [UInt8]?, documents: [CaseFile], digest: @escaping FileFolder.Digest)
+    throws(DocumentFault)
+  {
+    guard let main else {
       problems = [(.missingDocument, "1")]
       return
     }
-    var (files, names) = (originals, [Int: ArchivedDocument]())
-    if let (documents, embedded) = Self.documents(describedBy: main) {
-      files += embedded
-      names = match(documents, with: files, digest)
-      if documents.isEmpty, files.count == 1 { problems.append((.missingDocument, "2")) }
+    guard let entries = ArchivedFile.all(describedBy: main) else {
+      try examine([CaseFile(name: nil, main, digest: digest)] + documents, stated: [:], from: 1)
+      return
     }
-    for (place, file) in files.enumerated() where try !Self.parses(file, as: names[place]?.ending) {
-      problems.append((.unreadableFile, names[place]?.name ?? "\(place + 1)"))
+    let stated = entries.flatMap(\.documents)
+    var files = documents
+    // A list has the documents that its package carries.
+    if documents.allSatisfy({ $0.name == nil }) {
+      files += stated.compactMap(\.embedded).map { CaseFile(name: nil, $0, digest: digest) }
     }
-  }
-
-  /// The documents that a package, a catalogue or one entry of these names, and its own files.
-  private static func documents(describedBy main: [UInt8]) -> ([ArchivedDocument], [[UInt8]])? {
-    guard case .text = FileForm(main),
-      let document = try? Document(SourceText(main).bytes, limits: FileLimits.document)
-    else { return nil }
-    guard FileForm.ending(of: main) == "xml" else { return entry(document).map { ($0, []) } }
-    var reader = ContentReader(document, notes: Notes(today: nil))
-    guard
-      let files = (try? ArchivePackage(&reader))?.files ?? (try? ArchiveTransfer(&reader))?.files
-    else { return nil }
-    let embedded = document.key("编码数据").map { Array(document.nodes(of: $0)) } ?? []
-    return (
-      files.flatMap(\.documents),
-      embedded.compactMap { EmbeddedFiles.base64(Array(document.text(of: $0).utf8)[...]) }
-        .filter { !$0.isEmpty }
-    )
-  }
-
-  /// The documents of an entry in JSON, as `ArchivedFile.entry` writes it; `nil` for other JSON.
-  private static func entry(_ json: Document) -> [ArchivedDocument]? {
-    let keys = Set(json.children(of: 0).map(json.name(of:)))
-    let own = Set(ArchivedFile.fields.list.map(\.key))
-    guard keys.isSubset(of: own), !keys.isDisjoint(with: ["code", "fonds", "number"]) else {
-      return nil
-    }
-    return json.children(of: 0, named: "documents").filter { json.nodes[$0].hasElements }.map {
-      node in
-      let text = { (key: String) in json.children(of: node, named: key).first.map(json.text(of:)) }
-      var document = ArchivedDocument()
-      (document.title, document.name, document.format) = (
-        text("title"), text("name"), text("format")
-      )
-      document.size = text("size").flatMap { Int($0) }
-      document.digest = text("digest").flatMap(FileDigest.init(written:))
-      return document
+    if stated.isEmpty, files.isEmpty { problems.append((.missingDocument, "2")) }
+    let conditions = try examine(files, stated: match(stated, with: files), from: 2)
+    let statedPages = entries.compactMap(\.pages).reduce(0) { $0 + min($1, .max / entries.count) }
+    if !files.isEmpty, let pages = DocumentCondition.pages(of: conditions), pages < statedPages {
+      problems.append((.missingPages, "\(pages)/\(statedPages)"))
     }
   }
 
-  /// Sealed files have no names. So a document is the file with its checksum, else one of its size
-  /// and form. A file that is left over in its place has been changed.
-  private mutating func match(
-    _ documents: [ArchivedDocument], with files: [[UInt8]], _ digest: FileFolder.Digest
-  ) -> [Int: ArchivedDocument] {
-    var (names, unfound) = ([Int: ArchivedDocument](), [ArchivedDocument]())
-    var (summed, plain) = ([String: [String: Int]](), [ArchivedDocument]())
+  /// Finds each document by its name. Sealed files without names are found by their checksum, else
+  /// by size and form; one that is left over in a document's place has been changed.
+  private mutating func match(_ documents: [ArchivedDocument], with files: [CaseFile])
+    throws(DocumentFault) -> Stated
+  {
+    var byName: [String: [Int]] = [:]
+    for (place, file) in files.enumerated() {
+      for key in file.name.map({ DocumentPath($0).keys }) ?? [] {
+        byName[key, default: []].append(place)
+      }
+    }
+    var stated = Stated()
+    var rest: [ArchivedDocument] = []
     for document in documents {
-      let algorithms = document.digest?.possibleAlgorithms.filter { digest($0, []) != nil } ?? []
-      guard let digits = document.digest?.digits, !algorithms.isEmpty else {
-        if document.digest != nil { unchecked.append(document.label) }
-        plain.append(document)
+      guard let name = document.name, let named = byName[DocumentPath(name).key] else {
+        rest.append(document)
         continue
       }
-      for algorithm in algorithms where summed[algorithm] == nil {
-        let sums = files.indices.dropFirst().map { (Self.hex(digest(algorithm, files[$0])), $0) }
-        summed[algorithm] = Dictionary(sums) { first, _ in first }
+      for place in named { stated[place] = document }
+      if try find(document, among: named, of: files) == nil {
+        problems.append((.otherChecksum, document.label))
       }
-      guard let place = algorithms.compactMap({ summed[$0]?[digits] }).first else {
-        unfound.append(document)
-        continue
-      }
-      names[place] = document
     }
-    var spare: [Int] { files.indices.dropFirst().filter { names[$0] == nil } }
-    for document in plain {
-      let fitting = spare.filter { document.size ?? files[$0].count == files[$0].count }
-      let formed = fitting.first { FileForm.ending(of: files[$0]) == document.ending }
-      guard let place = formed ?? fitting.first else {
+    var spare = files.indices.filter { stated[$0] == nil }
+    func open(to document: ArchivedDocument) -> [Int] {
+      spare.filter { document.name == nil || files[$0].name == nil }
+    }
+    var unfound: [ArchivedDocument] = []
+    for document in rest.filter({ $0.digest != nil }) + rest.filter({ $0.digest == nil }) {
+      // Releases up to 0.3.2 kept one of two equal files.
+      let twins = document.digest == nil ? [] : stated.keys.filter { files[$0].name == nil }
+      guard let place = try find(document, among: open(to: document) + twins, of: files) else {
         unfound.append(document)
         continue
       }
-      names[place] = document
+      stated[place] = document
+      spare.removeAll { $0 == place }
     }
     for document in unfound {
-      problems.append((spare.isEmpty ? .missingDocument : .otherChecksum, document.label))
-      if let place = spare.first { names[place] = document }
+      let changed = open(to: document).first
+      problems.append((changed == nil ? .missingDocument : .otherChecksum, document.label))
+      if let changed { stated[changed] = document }
+      spare.removeAll { $0 == changed }
     }
-    return names
+    return stated
   }
 
-  private static func hex(_ bytes: [UInt8]?) -> String {
-    (bytes ?? []).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
-  }
-
-  /// - Parameter ending: That of its name, if it has one. Other forms than the four pass unread.
-  private static func parses(_ file: [UInt8], as ending: String?) throws(DocumentFault) -> Bool {
-    let found = FileForm.ending(of: file)
-    guard parsedEndings.contains(ending ?? found) else { return !file.isEmpty }
-    guard ending ?? found == found else { return false }
-    do throws(DocumentFault) {
-      switch found {
-      case "pdf": _ = try PDFFile(file)
-      case "ofd":
-        // Other ZIP files begin as OFD documents do.
-        guard let package = try OFDPackage(file) else { return ending == nil }
-        try package.parse()
-      default: _ = try Document(SourceText(file).bytes, limits: FileLimits.document)
+  /// The file that has a document's size and checksum.
+  private mutating func find(
+    _ document: ArchivedDocument, among places: [Int], of files: [CaseFile]
+  )
+    throws(DocumentFault) -> Int?
+  {
+    var fitting: [Int] = []
+    for place in places where document.size ?? files[place].size == files[place].size {
+      guard let digest = document.digest, let isSame = try files[place].has(digest) else {
+        fitting.append(place)
+        continue
       }
-      return true
-    } catch {
-      guard error.code != "document.program_missing" else { throw error }
-      return error.code == "document.script_refused"
+      if isSame { return place }
     }
+    if document.digest != nil, !fitting.isEmpty {
+      problems.append((.unknownChecksum, document.label))
+    }
+    let formed = fitting.first { place in
+      (try? files[place].source.head()).map(FileForm.ending(of:)) == document.ending
+    }
+    return formed ?? fitting.first
+  }
+
+  /// - Parameter first: The number of the first file.
+  @discardableResult
+  private mutating func examine(_ files: [CaseFile], stated: Stated, from first: Int)
+    throws(DocumentFault) -> [DocumentCondition]
+  {
+    var conditions: [DocumentCondition] = []
+    for (place, file) in files.enumerated() {
+      let ending = file.name.map { DocumentPath($0).ending } ?? stated[place]?.ending ?? ""
+      let condition = try DocumentCondition(of: file, ending: ending)
+      let name = file.name ?? stated[place]?.name ?? "\(first + place)"
+      if condition == .damaged { problems.append((.unreadableFile, name)) }
+      if condition == .unexamined { problems.append((.unexaminedFile, name)) }
+      conditions.append(condition)
+    }
+    return conditions
   }
 }
 
 extension ArchivedDocument {
-  fileprivate var label: String { name ?? title ?? "文档" }
-
   /// In lower case, from its name or else its format.
   fileprivate var ending: String? {
-    let parts = name?.split(separator: ".") ?? []
-    return (parts.count > 1 ? parts.last.map(String.init) : format)?.lowercased()
+    let own = DocumentPath(name ?? "").ending
+    return own.isEmpty ? format?.lowercased() : own
   }
 }

@@ -22,6 +22,8 @@ public struct ArchivedFile: Hashable, Sendable {
   public internal(set) var code: String?
   /// The fonds (全宗号).
   public internal(set) var fonds: String?
+  /// The catalogue within the fonds (目录号).
+  public internal(set) var catalogue: String?
   /// The year (年度).
   public internal(set) var year: Int?
   /// How long it is kept (保管期限).
@@ -34,6 +36,8 @@ public struct ArchivedFile: Hashable, Sendable {
   public internal(set) var volume: String?
   /// The number of the piece (件号).
   public internal(set) var piece: String?
+  /// Its place in the catalogue (顺序号), where that is not its number as a piece.
+  public internal(set) var position: String?
   /// The number of the electronic file (电子文件号).
   public internal(set) var number: String?
   /// The title (题名).
@@ -52,8 +56,14 @@ public struct ArchivedFile: Hashable, Sendable {
   public internal(set) var organisation: String?
   /// How many pages it has (页数).
   public internal(set) var pages: Int?
+  /// The remark (备注).
+  public internal(set) var remark: String?
   /// Its documents (文档).
   public internal(set) var documents: [ArchivedDocument] = []
+  /// The texts that no field took.
+  package internal(set) var further: [UnreadText] = []
+  /// The identity number of its person, from a table's column.
+  package internal(set) var personNumber: String?
 
   init() {}
 }
@@ -74,6 +84,10 @@ public struct ArchivedDocument: Hashable, Sendable {
   public internal(set) var digest: FileDigest?
   /// When it was made (创建时间).
   public internal(set) var created: WrittenDate?
+  /// The file itself in Base64 (编码数据).
+  package internal(set) var data: String?
+  /// Whether its entry only names it, without an element 文档.
+  var isOnlyNamed: Bool = false
 
   init() {}
 }

@@ -33,14 +33,20 @@ extension ArchiveTransfer: Tabular {
   /// The elements around a catalogue.
   private static let roots: Set = ["文件目录", "案卷目录", "目录文件"]
 
+  /// The element around the entries; `nil` for another kind of document.
+  static func list(in document: Document) -> Int? {
+    guard roots.contains(document.name(of: 0)) else { return nil }
+    // 目录文件 has the list of files in an element of its own.
+    return roots.sorted().lazy.compactMap { document.children(of: 0, named: $0).first }.first ?? 0
+  }
+
   /// Reads a catalogue alone.
   /// - Returns: `nil` for another kind of document.
   init?(_ reader: inout ContentReader) throws(DocumentFault) {
     let document = reader.document
-    guard Self.roots.contains(document.name(of: 0)) else { return nil }
-    // 目录文件 has the list of files in an element of its own.
-    let list = Self.roots.lazy.compactMap { document.children(of: 0, named: $0).first }.first
-    self = try reader.read(at: list ?? 0)
+    guard let list = Self.list(in: document) else { return nil }
+    self = try reader.read(at: list)
+    files = files.map(\.settled)
     guard !files.isEmpty else { throw .missing("文件", sought: ["\(document.name(of: 0))/文件"]) }
   }
 
@@ -70,7 +76,7 @@ extension ArchiveTransfer: Tabular {
 
   /// Reads lines such as `移交单位：示例市医疗保障局`.
   /// - Returns: How many were read.
-  private mutating func explain(_ text: [UInt8]) throws(DocumentFault) -> Int {
+  mutating func explain(_ text: [UInt8]) throws(DocumentFault) -> Int {
     var count = 0
     for line in String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline) {
       guard let mark = line.firstIndex(where: { ":：=".contains($0) }) else { continue }
@@ -93,10 +99,10 @@ extension ArchiveTransfer: Tabular {
       throw .contradictory(
         "档案数量", (Self.explanationName, "\(count)"), ("目录文件.XML", "\(files.count)"))
     }
-    let folders = Set(paths.flatMap { $0.split(separator: "/").dropLast() })
-    for file in files {
-      guard let code = file.code, !folders.contains(Substring(code)) else { continue }
-      notes.add(place: "目录文件.XML, 档号", value: code, meaning: "no folder has this name")
+    let folder = DocumentFolder(paths)
+    for code in files.compactMap(\.code)
+    where folder.files(inFolder: code).isEmpty && folder.files(named: code).isEmpty {
+      notes.add(place: "目录文件.XML, 档号", value: code, meaning: "no folder or file has this name")
     }
   }
 }

@@ -31,6 +31,12 @@ public enum FileForm: Sendable {
     return bytes.first(where: "<{[".utf8.contains) == UInt8(ascii: "<") ? "xml" : "json"
   }
 
+  /// The ending under which a file is saved, which also tells the forms of pictures apart.
+  package static func savedEnding(of bytes: [UInt8]) -> String {
+    guard case .picture = FileForm(bytes), let first = bytes.first else { return ending(of: bytes) }
+    return [0x89: "png", 0xFF: "jpg", 0x42: "bmp", 0x52: "webp"][first] ?? "tif"
+  }
+
   /// Looks at the beginning of a file.
   public init(_ bytes: some Collection<UInt8>) {
     let start = Array(bytes.prefix(1_024))

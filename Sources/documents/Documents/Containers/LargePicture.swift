@@ -115,7 +115,7 @@ struct LargePicture {
 
 extension [UInt8] {
   /// The number that begins at an offset, with its highest byte first.
-  fileprivate func number(at offset: Int, bytes: Int) -> Int {
+  func number(at offset: Int, bytes: Int) -> Int {
     self[offset..<offset + bytes].reduce(0) { $0 << 8 | Int($1) }
   }
 }

@@ -80,6 +80,14 @@ struct OFDPackage {
     }
   }
 
+  /// The pages that its documents name.
+  var pageCount: Int {
+    let roots = (try? files("DocRoot", named: "OFD.xml")) ?? []
+    return roots.compactMap { try? document($0) }.reduce(0) { count, root in
+      count + (root.key("Page").map { Array(root.nodes(of: $0)).count } ?? 0)
+    }
+  }
+
   /// The resources, of which any picture may show a QR code. Fonts are left out by their names.
   var resources: [ZIPArchive.Entry] {
     entries.filter { entry in

@@ -11,9 +11,18 @@ public struct OriginalFile: Sendable, Hashable {
   /// Whether it is in a ZIP archive.
   public var isArchived: Bool { entry != nil }
 
-  fileprivate let path: String
+  /// The path of the file on the disk that it is, or is inside of.
+  package let path: String
   /// Its place in the archive.
   fileprivate let entry: Int?
+
+  /// The file on the disk as a whole. An office document is a ZIP archive too.
+  package var container: OriginalFile {
+    guard isArchived else { return self }
+    var status = stat()
+    stat(path, &status)
+    return OriginalFile(name: path, bytesCount: Int(status.st_size), path: path, entry: nil)
+  }
 }
 
 /// Finds and reads files in folders and ZIP archives, one after the other, so that neither their
@@ -122,7 +131,7 @@ extension ByteSource {
   /// A file, read in pieces from its beginning each time.
   public static func file(at path: String) -> ByteSource {
     let pieceBytes = 1 << 18
-    return ByteSource { () throws(DocumentFault) in
+    var source = ByteSource { () throws(DocumentFault) in
       let handle: FileHandle
       do {
         handle = try FileHandle(forReadingFrom: URL(filePath: path))
@@ -137,6 +146,8 @@ extension ByteSource {
         }
       }
     }
+    source.path = path
+    return source
   }
 }
 

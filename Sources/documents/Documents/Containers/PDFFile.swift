@@ -24,10 +24,25 @@ struct PDFFile {
     guard !hasScript, bytes.offset(of: "/JavaScript") == nil else {
       throw .scriptRefused("PDF file")
     }
-    // The last such line: the file's title, which may say anything, comes before it.
-    let count = lines.last { $0.hasPrefix("Pages:") }?.split(separator: " ").last
-    pageCount = count.flatMap { Int($0) } ?? 1
+    pageCount = Self.pageCount(in: lines)
     sizes = Self.sizes(in: lines)
+  }
+
+  /// The pages of a file of any size; `nil` if its end is cut off.
+  /// - Throws: For a file that cannot be read, or needs a password.
+  static func countPages(of source: ByteSource) throws(DocumentFault) -> Int? {
+    // Poppler repairs a file whose end is missing.
+    let endBytes = 2_048
+    var end: [UInt8] = []
+    try source.forEachPiece { end = Array((end + $0.suffix(endBytes)).suffix(endBytes)) }
+    guard end.offset(of: "%%EOF") != nil else { return nil }
+    let report = try Sandbox(source).run("pdfinfo", [Sandbox.input], package: package)
+    return pageCount(in: String(decoding: report, as: UTF8.self).split(separator: "\n"))
+  }
+
+  /// The last such line counts: the file's title, which may say anything, comes before it.
+  private static func pageCount(in lines: [Substring]) -> Int {
+    lines.last { $0.hasPrefix("Pages:") }?.split(separator: " ").last.flatMap { Int($0) } ?? 1
   }
 
   /// The embedded files.
@@ -97,5 +112,13 @@ struct PDFFile {
       if (size.width * size.height).isNormal { sizes[page] = size }
     }
     return sizes
+  }
+}
+
+extension FileForm {
+  /// The files inside a PDF file, by their names; `nil` for a file of another form.
+  package static func attachments(of bytes: [UInt8]) throws(DocumentFault) -> [String: [UInt8]]? {
+    guard bytes.starts(with: "%PDF-".utf8) else { return nil }
+    return Dictionary(try PDFFile(bytes).attachments()) { first, _ in first }
   }
 }

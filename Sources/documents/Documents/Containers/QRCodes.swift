@@ -8,13 +8,24 @@ enum QRCodes {
 
   /// The text of each code in a picture.
   static func read(_ picture: [UInt8]) throws(DocumentFault) -> [String] {
+    try run(on: picture, enabling: ["-Sqrcode.enable"])
+  }
+
+  /// Has the program decode a picture, without a search for codes.
+  static func decode(_ picture: [UInt8]) throws(DocumentFault) {
+    _ = try run(on: picture, enabling: ["-Sx-density=0", "-Sy-density=0"])
+  }
+
+  private static func run(on picture: [UInt8], enabling options: [String]) throws(DocumentFault)
+    -> [String]
+  {
     let sandbox = try Sandbox(try LargePicture(picture)?.scaledDown() ?? picture)
     let nothingFound: Int32 = 4
     let output: [UInt8]
     do {
       // ImageMagick copies its input to a file, and keeps the pixels of a large picture in another.
       output = try sandbox.run(
-        "zbarimg", ["--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", "-"],
+        "zbarimg", ["--quiet", "--raw", "--nodbus", "-Sdisable"] + options + ["-"],
         package: "zbar-tools", succeeds: [0, nothingFound], scratch: ScratchFolder())
     } catch {
       let signs = ["exhausted", "exceeds"]

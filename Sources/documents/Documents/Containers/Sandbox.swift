@@ -20,17 +20,33 @@ struct Sandbox {
   /// On a busy machine a program waits for a core, so the clock allows this many times its share.
   private static let slowdownMax: Int = 6
 
+  private static let usualSeconds: Int = 10
+
   private let secondsMax: Int
   private let file: FileHandle
 
   /// - Parameter secondsMax: Most processor time that one program may take.
-  init(_ bytes: [UInt8], secondsMax: Int = 10) throws(DocumentFault) {
+  init(_ bytes: [UInt8], secondsMax: Int = usualSeconds) throws(DocumentFault) {
     self.secondsMax = secondsMax
     do {
       file = try MemoryFile(bytes).handle
     } catch {
       throw .programFailed("the sandbox", reason: error.localizedDescription)
     }
+  }
+
+  /// A file on a disk stays there, so that its size costs no memory.
+  init(_ source: ByteSource) throws(DocumentFault) {
+    guard let handle = source.path.flatMap(FileHandle.init(forReadingAtPath:)) else {
+      try self.init(source.document())
+      return
+    }
+    self.init(file: handle)
+  }
+
+  private init(file: FileHandle) {
+    secondsMax = Self.usualSeconds
+    self.file = file
   }
 
   /// Runs a program with the file as its standard input, and waits for its end.
@@ -84,8 +100,7 @@ struct Sandbox {
     let status = process.terminationStatus
     let killed: Int32 = 128
     guard process.terminationReason == .exit, status < killed else {
-      throw .programFailed(
-        program, reason: "it needed more time or memory than a file may cost")
+      throw .programFailed(program, reason: DocumentFault.lackOfResources)
     }
     guard succeeds.contains(status) else {
       let words = String(decoding: Self.contents(of: errors), as: UTF8.self)
@@ -99,4 +114,12 @@ struct Sandbox {
     try? file.seek(toOffset: 0)
     return (try? file.readToEnd()).map { Array($0) } ?? []
   }
+}
+
+extension DocumentFault {
+  fileprivate static let lackOfResources: String =
+    "it needed more time or memory than a file may cost"
+
+  /// Whether a program was stopped before it could judge the file.
+  var isOfResources: Bool { description.contains(Self.lackOfResources) }
 }

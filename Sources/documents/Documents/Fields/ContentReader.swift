@@ -39,7 +39,7 @@ struct ContentReader {
   /// Not specialised: fields work through closures, so a copy for each type would be no faster.
   @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   mutating func fill<Content: Tabular>(
-    _ content: inout Content, from node: Int
+    _ content: inout Content, from node: Int, readsParts: Bool = true
   ) throws(DocumentFault) {
     let table = Content.fields
     let found = elements(of: table, in: node)
@@ -57,7 +57,7 @@ struct ContentReader {
         let parts =
           field.names.isEmpty
           ? [node] : found[index].map(\.node).filter { document.nodes[$0].hasElements }
-        if !parts.isEmpty { try form.set(parts, &self, &content) }
+        if readsParts, !parts.isEmpty { try form.set(parts, &self, &content) }
       }
     }
     for span in Content.spans { check(span, of: content) }
@@ -83,12 +83,15 @@ struct ContentReader {
 
   /// The texts that no field took, in order; of many the first.
   var unread: [UnreadText] {
-    document.nodes.indices.lazy
+    unread(in: 0).prefix(Self.unreadMax).map { UnreadText(place: path(of: $0.0), value: $0.1) }
+  }
+
+  /// The same inside one element, each with its own element.
+  func unread(in node: Int) -> some Sequence<(Int, String)> {
+    (node..<document.end(of: node)).lazy
       .filter { !isTaken[$0] && !document.nodes[$0].hasElements }
       .filter { !document.name(of: $0).hasPrefix("@") }
       .map { ($0, document.text(of: $0)) }.filter { !$0.1.isNothing }
-      .prefix(Self.unreadMax)
-      .map { UnreadText(place: path(of: $0.0), value: $0.1) }
   }
 
   /// What the file calls a value that was read.
@@ -137,9 +140,11 @@ struct ContentReader {
       next += 1
     }
     return found.map { elements in
-      elements.count < 2 ? elements : elements.indices.sorted {
-        (elements[$0].name, $0) < (elements[$1].name, $1)
-      }.map { elements[$0] }
+      elements.count < 2
+        ? elements
+        : elements.indices.sorted {
+          (elements[$0].name, $0) < (elements[$1].name, $1)
+        }.map { elements[$0] }
     }
   }
 

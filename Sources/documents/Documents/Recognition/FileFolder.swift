@@ -1,8 +1,9 @@
 /// What lies beside a file that is read, in its folder or ZIP archive: packages and catalogues of
 /// archives describe it.
 public struct FileFolder {
-  /// The digest of bytes by an algorithm such as `SHA256`; `nil` if that is not known.
-  public typealias Digest = (_ algorithm: String, _ bytes: [UInt8]) -> [UInt8]?
+  /// A file's digest in hexadecimal by an algorithm such as `SHA256`; `nil` if that is not known.
+  public typealias Digest =
+    @Sendable (_ algorithm: String, ByteSource) throws(DocumentFault) -> String?
 
   private let list: () -> [String]
   private let open: (String) throws(DocumentFault) -> ByteSource?
@@ -22,8 +23,15 @@ public struct FileFolder {
 
   /// The bytes of a file; `nil` if there is none at the path.
   func read(_ path: String) throws(DocumentFault) -> [UInt8]? {
-    let parts = path.split { "/\\".contains($0) }.filter { $0 != "." }
-    return try open(parts.joined(separator: "/"))?.bytes(most: FileLimits.document.bytes)
+    try open(DocumentPath(path).text)?.document()
+  }
+
+  /// A file of any size; `nil` if there is none at the path.
+  func file(_ path: String) throws(DocumentFault) -> CaseFile? {
+    guard let source = try open(DocumentPath(path).text) else { return nil }
+    var size = 0
+    try source.forEachPiece { size += $0.count }
+    return CaseFile(name: path, size: size, source: source, digest: digest)
   }
 }
 

@@ -14,6 +14,8 @@ public struct ByteSource: Sendable {
 
   /// How a table in it is read.
   package var choices = TableChoices.showing
+  /// Where it lies on a disk, if it does.
+  var path: String?
   private let open: @Sendable () throws(DocumentFault) -> Next
   private let kept: Kept = Kept()
 
@@ -43,6 +45,12 @@ public struct ByteSource: Sendable {
   /// Begins at the first byte.
   func start() throws(DocumentFault) -> Next { try open() }
 
+  /// Reads it from the first byte to the last.
+  package func forEachPiece(_ take: ([UInt8]) -> Void) throws(DocumentFault) {
+    let next = try start()
+    while case let piece = try next(), !piece.isEmpty { take(piece) }
+  }
+
   /// All bytes of a file that is no larger than a document may be.
   package func document() throws(DocumentFault) -> [UInt8] {
     try bytes(most: FileLimits.document.bytes)
@@ -58,7 +66,7 @@ public struct ByteSource: Sendable {
   }
 
   /// The first bytes, which tell the file's form.
-  func head() throws(DocumentFault) -> [UInt8] {
+  package func head() throws(DocumentFault) -> [UInt8] {
     let headBytes = 4_096
     let next = try start()
     var head: [UInt8] = []

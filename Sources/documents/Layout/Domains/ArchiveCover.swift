@@ -4,11 +4,11 @@ internal import Documents
 enum ArchiveCover {
   /// The labels of an entry that was recorded as JSON, in the order of a package.
   private static let labels: KeyValuePairs = [
-    "code": "档号", "fonds": "全宗号", "year": "年度", "retention": "保管期限",
+    "code": "档号", "fonds": "全宗号", "catalogue": "目录号", "year": "年度", "retention": "保管期限",
     "office": "机构或问题", "category": "类别号", "volume": "案卷号", "piece": "件号",
     "number": "电子文件号", "title": "题名", "author": "责任者", "date": "日期",
     "reference": "文件编号", "secrecy": "密级", "person": "人名", "organisation": "立档单位",
-    "pages": "页数",
+    "pages": "页数", "position": "顺序号", "remark": "备注",
   ]
 
   /// Reads a form, a package, a transfer or a JSON object; any other file gets a remark instead.
@@ -36,6 +36,10 @@ enum ArchiveCover {
       rest["documents"] = nil
       let list = documents.map { Outline(entries($0)) }
       fields.append(Outline.Entry(key: "documents", label: "文档", value: .list(list)))
+    }
+    if case .object(let further) = rest["further"] {
+      rest["further"] = nil
+      fields += entries(.object(further))
     }
     return Outline(fields + entries(.object(rest)))
   }

@@ -142,6 +142,11 @@ extension PrintedForm {
         {"head": "计算机文件名", "text": "{name}", "width": 4},
         {"head": "格式", "text": "{format}"},
         {"head": "校验码", "text": "{digest}", "width": 5, "size": 2.6}]},
+      {"title": "文档及其保存处", "each": "documents", "frame": "grid", "cells": [
+        {"head": "文件名", "text": "{name}", "width": 4},
+        {"head": "大小（字节）", "text": "{size}", "width": 2, "align": "right"},
+        {"head": "保存处", "text": "{place}", "width": 3},
+        {"head": "摘要", "text": "{digest}", "width": 5, "size": 2.6}]},
       {"title": "封装与移交", "fields": "package", "across": 2, "frame": "grid"},
       {"title": "原件所载电子签名（本件未作验证）", "fields": "package.signatures", "frame": "grid"},
       {"title": "所附原件", "each": "originals", "frame": "grid", "cells": [

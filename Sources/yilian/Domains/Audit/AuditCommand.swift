@@ -48,7 +48,7 @@ struct ExportAudit: AsyncParsableCommand {
   @OptionGroup var export: ExportOptions
 
   func validate() throws {
-    if let record = records.first(where: { AssetID(named: $0) == nil }) {
+    if let record = records.first(where: { AssetID(writtenAs: $0) == nil }) {
       throw ValidationError("'\(record)' is not a record's name: write KIND/NAME.")
     }
     if let tag = tag.first(where: { [UInt8](hex: $0)?.count != Digest.byteCount }) {
@@ -68,7 +68,7 @@ struct ExportAudit: AsyncParsableCommand {
     try await export.run(by: needsIndexKey ? Accounts.recorder : ExportOptions.auditor) {
       (question, identity, ledger) in
       question.purpose = purpose
-      question.scope.records = records
+      question.scope.records = try await ledger.names(writtenAs: records)
       question.scope.tags = try await tags(for: identity, on: ledger).map(\.data)
       guard !question.scope.tags.isEmpty else { return }
       // An authorisation is listed by the year in which it ends: up to 366 days from now.

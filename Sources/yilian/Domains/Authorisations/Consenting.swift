@@ -3,6 +3,7 @@ internal import BuiltinContracts
 internal import Clocks
 internal import Cryptography
 internal import LedgerClient
+internal import LedgerModel
 internal import Wording
 internal import Workflows
 
@@ -29,7 +30,8 @@ struct ScopeOptions: ParsableArguments {
 
   func facts(custodian: String = "", levels: UInt32 = 0) throws -> AuthorisationFacts {
     .init(
-      kinds: kinds, records: record, from: from, until: to, purpose: purpose,
+      kinds: kinds, records: record.map { AssetID(writtenAs: $0)?.description ?? $0 }, from: from,
+      until: to, purpose: purpose,
       expiresMs: ProgramClock.system.timeMs(inSeconds: min(days, 366) * 86_400), uses: uses,
       outlet: try choice(outlet ?? "counter", "--outlet", of: AuthorisationFacts.Outlet.allCases),
       custodian: custodian, levels: levels)
@@ -113,6 +115,7 @@ struct AcceptAuthorisation: RegistrarCommand {
 
   func run(in session: Session) async throws {
     let facts = try await session.ledger.authorisation(number).state.facts
+    let record = try await session.ledger.names(writtenAs: record)
     let (plan, records) = try await naming.explained {
       try await session.acceptConsent(
         number, facts, naming: record.isEmpty ? $0 : .records(record), checksIdentityFirst: false

@@ -5,6 +5,7 @@ internal import Documents
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import NetworkLayout
 internal import Wording
 internal import Workflows
@@ -33,7 +34,7 @@ struct ReadUnderAuthorisation: SessionCommand {
   func run(in session: Session) async throws {
     let ledger = session.ledger
     let state = try await ledger.authorisation(number).state
-    let names = records.isEmpty ? state.facts.records : records
+    let names = records.isEmpty ? state.facts.records : try await ledger.names(writtenAs: records)
     guard !names.isEmpty else {
       throw state.status == .granted
         ? Failure.usage("name the records to read, as KIND/NAME")
@@ -51,15 +52,20 @@ struct ReadUnderAuthorisation: SessionCommand {
     }
     for (place, name) in names.enumerated() {
       guard let asset = AssetID(named: name) else { continue }
-      let opened = try await ledger.files(
+      let record = try await ledger.contents(
         of: asset, under: use, by: session.identity, timeMs: nowMs())
+      let opened = record.files.map(\.bytes)
       for (part, bytes) in opened.enumerated() {
         guard let files else { break }
-        let file = "\(place + 1)\(part == 0 ? "" : "-\(part)").\(FileForm(bytes).nameExtension)"
+        let file =
+          "\(place + 1)\(part == 0 ? "" : "-\(part)").\(FileForm.numberedEnding(of: bytes))"
         try Files.write(bytes, to: URL(filePath: files).appending(path: file), isSecret: true)
       }
       let bytes = opened.first ?? []
       Terminal.print("\(name)")
+      let state = BuiltinContracts.record(record.value.value, in: asset.namespace)
+      for alert in state?.alerts ?? [] { Terminal.print("WARNING", alert) }
+      if let documents = record.documentRows { Terminal.print(documents: documents) }
       let outline = (try? FileReader().read(ByteSource(bytes)))?.content.outline ?? Outline()
       for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
     }

@@ -132,14 +132,17 @@ extension FileFolder {
     self.init(
       paths: { files.keys.sorted() },
       open: { path in files[path].map { ByteSource(Array($0.utf8)) } },
-      digest: { algorithm, bytes in
-        guard ["SHA256", "SM3"].contains(algorithm) else { return nil }
-        return Array(repeating: bytes.reduce(algorithm == "SM3" ? 1 : 0, &+), count: 32)
+      digest: { algorithm, source in
+        guard ["SHA256", "SM3"].contains(algorithm), let bytes = try? source.document() else {
+          return nil
+        }
+        let sum = bytes.reduce(algorithm == "SM3" ? 1 : 0, &+)
+        return String(
+          repeating: String(sum / 16, radix: 16) + String(sum % 16, radix: 16), count: 32)
       })
   }
 
   fileprivate static func madeUpDigest(_ algorithm: String, _ text: String) -> String {
-    let digest = FileFolder([:]).digest(algorithm, Array(text.utf8)) ?? []
-    return digest.map { String($0 / 16, radix: 16) + String($0 % 16, radix: 16) }.joined()
+    (try? FileFolder([:]).digest(algorithm, ByteSource(Array(text.utf8)))) ?? ""
   }
 }

@@ -68,7 +68,7 @@ extension Permit {
     let persons = try await tags(in: record)
     try need(scope.isAll || !persons.isEmpty)
     // The import would give the account this code, which could be a stranger's.
-    let code = record.contents.first.flatMap {
+    let code = record.contents.first?.parts.first.flatMap {
       PersonClues(archive: $0.bytes, region: "").enrolledCode
     }
     if let code,

@@ -34,7 +34,8 @@ export function proofIn(bytes, name) {
   }
   const text = LETTERS.decode(bytes);
   const bundle = attachment(bytes, text, 'proof.bundle');
-  const lines = LETTERS.decode(attachment(bytes, text, 'blindings.txt') ?? undefined);
+  const attached = attachment(bytes, text, 'digests.txt') ?? attachment(bytes, text, 'blindings.txt');
+  const lines = LETTERS.decode(attached ?? undefined);
   return bundle && { bundle, blindings: lines.split('\n', BLINDINGS_MAX).filter(Boolean) };
 }
 

@@ -1,6 +1,7 @@
 // The checker: takes files and scans, and answers about the last one. It calls no server.
 
 import { fill, h } from '../dom.js';
+import { droppedFiles, meantFiles, pathOfFile } from '../Pages/dropped.js';
 import { attempt, chooseFiles, columns } from '../parts.js';
 import { proveWhole } from '../Proofs/ledger.js';
 import { button } from '../typed.js';
@@ -8,12 +9,11 @@ import { NotProven } from '../verifier/index.js';
 import { t } from '../words.js';
 import { FILE_BYTES_MAX, proofIn, toBase64 } from './attachments.js';
 import { absentIfLegacy } from './legacy.js';
+import { compare, knownOf } from './originals.js';
 import { chainSection, limitsSection, provenSections, recordsIn, sentence } from './report.js';
 import { readSheet } from './sheet.js';
 import * as verdicts from './verdicts.js';
 
-/** A genesis file, a proof and some originals. */
-const FILES_MAX = 16;
 const GRAVITY = ['bad', 'wait'];
 
 /** @param {Uint8Array} bytes */
@@ -70,20 +70,21 @@ export class Panel {
   /** @param {File[]} files */
   take(files) {
     return this.answer(async () => {
-      const read = await Promise.all(files.slice(0, FILES_MAX).map(async (file) => {
+      const [read, others] = [[], []];
+      for (const file of files) {
         const bytes = new Uint8Array(file.size > FILE_BYTES_MAX ? [] : await file.arrayBuffer());
         const found = proofIn(bytes, file.name);
-        const turn = found ? 1 : this.trust && isGenesis(bytes) ? 0 : 2;
-        return { name: file.name, bytes, found, turn };
-      }));
-      for (const { name, bytes, found, turn } of read.sort((a, b) => a.turn - b.turn)) {
-        if (found) await this.takeProof(found, name);
-        else if (turn === 0) await this.takeGenesis(bytes, name);
-        else this.takeOther(bytes, name);
-        // A later file's success must not hide a failure.
-        const isProven = found && this.checked?.blindings.length;
-        if (turn > 0 && !isProven && GRAVITY.includes((await this.verdict()).tone)) break;
+        if (found || (this.trust && isGenesis(bytes))) read.push({ name: file.name, bytes, found });
+        else others.push(file);
       }
+      read.sort((a, b) => Number(Boolean(a.found)) - Number(Boolean(b.found)));
+      for (const { name, bytes, found } of read) {
+        await (found ? this.takeProof(found, name) : this.takeGenesis(bytes, name));
+        // A later file's success must not hide a failure.
+        const isProven = this.checked?.blindings.length;
+        if (found && !isProven && GRAVITY.includes((await this.verdict()).tone)) return;
+      }
+      if (others.length > 0) await this.takeOthers(others);
     });
   }
 
@@ -119,11 +120,19 @@ export class Panel {
     }
   }
 
-  /** @param {Uint8Array} bytes @param {string} name */
-  takeOther(bytes, name) {
+  /** @param {File[]} files */
+  async takeOthers(files) {
     const { checked } = this;
-    this.verdict = () =>
-      (checked ? verdicts.ofOriginal(checked, bytes, name) : verdicts.withoutProof(name));
+    const record = checked?.records.find(({ value }) => value?.head);
+    if (!record || !checked?.blindings.length) {
+      this.verdict = () => (checked ? verdicts.notCompared : verdicts.withoutProof)(files[0].name);
+      return;
+    }
+    const known = await knownOf(record, checked.blindings);
+    /** @type {import('./originals.js').Finding[]} */
+    const findings = [];
+    for (const file of files) findings.push(await compare(known, file, pathOfFile(file)));
+    this.verdict = () => verdicts.ofOriginals(record, known, findings);
   }
 
   /** @param {string} scanned */
@@ -145,11 +154,15 @@ export class Panel {
       if (input.value.trim()) this.scan(input.value);
     };
     const choose = () => chooseFiles(this.take.bind(this), { multiple: true });
-    const words = this.checked?.blindings.length
+    const chooseFolder = () => chooseFiles(
+      (/** @type {File[]} */ files) => this.take(meantFiles(files)), { webkitdirectory: true });
+    const compares = Boolean(this.checked?.blindings.length);
+    const words = compares
       ? t('把原件也拖到这里，即可比对', 'Drop the original here too, to compare it')
       : t('把存证证明（PDF）或证明文件拖到这里', 'Drop a certificate (PDF) or a proof file here');
     return h(`div.drop.${this.checked ? 'again' : ''}`, h('p', words),
       button(t('选择文件', 'Choose a file'), choose, { look: this.checked ? '' : 'main' }),
+      compares && button(t('选择文件夹', 'Choose a folder'), chooseFolder),
       h('form', { onsubmit }, input, h('button', t('核对', 'Check'))));
   }
 
@@ -173,9 +186,9 @@ export class Panel {
   listen(target) {
     target.addEventListener('dragover', (/** @type {Event} */ event) => event.preventDefault());
     target.addEventListener('drop', (/** @type {DragEvent} */ event) => {
-      const files = Array.from(event.dataTransfer?.files ?? []);
+      const { dataTransfer } = event;
       event.preventDefault();
-      if (files.length > 0) this.take(files);
+      if (dataTransfer?.files.length) attempt(async () => this.take(await droppedFiles(dataTransfer)));
     });
     target.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => {
       const isTyped = /^(Key|Digit)/.test(event.code) && !event.altKey

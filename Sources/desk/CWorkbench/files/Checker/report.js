@@ -6,7 +6,9 @@ import { factsOf, member, rowsOf, statusOf } from '../kinds.js';
 import { badge, note, pairs, recorded, section, signedBy, table } from '../parts.js';
 import { chain } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
+import { isHashed, isImpossible } from '../verifier/src/names.js';
 import { counted, duration, happened, t, time, word, yuan } from '../words.js';
+import { failureOf, gapOf, notesOf } from './history.js';
 import { legacyInvoice } from './legacy.js';
 import { moneyBox, moneyOf } from './money.js';
 import { publicKey } from './sheet.js';
@@ -16,6 +18,9 @@ const RECORDS_MAX = 20;
 const EVENTS_MAX = 200;
 /** A true proof of such a record must not look like leave to use it. */
 const ENDED = ['ANNULLED', 'REVERSED', 'REVOKED', 'WITHDRAWN', 'REFUSED'];
+
+/** @param {any} record */
+export const hasEnded = ({ value }) => ENDED.includes(value.status);
 
 /** @param {string} namespace */
 export const kindOf = (namespace) =>
@@ -53,20 +58,28 @@ export function sentence(facts, records) {
   if (records.length !== 1) {
     const title = t(`证明有效，含 ${records.length} 条记录。`,
       `The proof is valid, and has ${counted(records.length, 'record')}.`);
-    return { tone: '', title, answer: asOf };
+    const failed = records.filter(failureOf).map((one) => [nameOf(one), t('：', ': '), failureOf(one), ' ']);
+    return { tone: failed.length > 0 ? 'wait' : '', title, answer: [failed, asOf] };
+  }
+  if (!record.value && isHashed(record.key)) {
+    const title = t('这份证明不能说明记录不存在。', 'This proof does not show that the record is absent.');
+    const why = t('账本把这样的号码存为散列值。请重新索取证明。',
+      'The ledger files such a number under its hash. Ask for a new proof.');
+    return { tone: isImpossible(record.key) ? 'bad' : 'wait', title, answer: [nameOf(record), t('：', ': '), why] };
   }
   if (!record.value) {
     const title = t('已证明：当时账本里没有这条记录。', 'Proven: the ledger had no such record then.');
     return { tone: 'wait', title, answer: [nameOf(record), t('。', '. '), asOf] };
   }
-  const money = moneyOf(record);
+  const [money, failure, gap] = [moneyOf(record), failureOf(record), gapOf(record)];
   const lead = money?.figures.slice(-2).map(([label, fen]) => `${label} ${yuan(fen)}`).join(t('，', '. '));
   return {
-    tone: ENDED.includes(record.value.status) || money?.isWary ? 'wait' : 'ok',
-    title: [t('记录确在账本中，', 'The record is on the ledger; '), h('wbr'), trailWords(record),
+    tone: hasEnded(record) || money?.isWary || failure ? 'wait' : 'ok',
+    title: [failure && [failure, h('br')], t('记录确在账本中，', 'The record is on the ledger; '), h('wbr'), trailWords(record),
       t('。', '.')],
     answer: [lead && [h('strong', lead), t('。', '. ')],
-      nameOf(record), t('，', ', '), h('strong', statusOf(record)), t('。', '. '), asOf],
+      nameOf(record), t('，', ', '), h('strong', statusOf(record)), t('。', '. '),
+      gap && [h('strong', gap), ' '], asOf],
   };
 }
 
@@ -74,13 +87,15 @@ export function sentence(facts, records) {
 function recordSections(record) {
   const { kind, value, events } = record;
   if (!value) return section(nameOf(record), badge('proven', t('证明不存在', 'Proven absent')));
-  const rows = events.slice(-EVENTS_MAX).reverse().map((/** @type {any} */ event) => [
-    happened(event.operation, kind), time(Number(event.timeMs)), member(event.actor),
-  ]);
+  const notes = notesOf(record);
+  const rows = events.map((/** @type {any} */ event, /** @type {number} */ at) => [
+    [happened(event.operation, kind), notes[at] && [t('：', ': '), recorded(notes[at])]],
+    time(Number(event.timeMs)), member(event.actor),
+  ]).slice(-EVENTS_MAX).reverse();
   const money = moneyOf(record);
   return [
     section(nameOf(record), badge('proven', undefined), money && moneyBox(money), pairs([
-      [word('status'), statusOf(record)], ...rowsOf(factsOf(kind), value.facts ?? {}),
+      [word('check'), failureOf(record)], [word('status'), statusOf(record)], ...rowsOf(factsOf(kind), value.facts ?? {}),
       value.head && [word('owner'), member(value.head.owner)],
       !publicKey(record.key) && [t('是谁的', 'Whose'), t('本页不能说明', 'This page cannot tell')],
       value.head?.origin && [t('来源', 'Origin'), t('他链记录的副本', 'A copy from another chain')],

@@ -2,22 +2,26 @@
 
 import { h } from '../dom.js';
 import { recorded } from '../parts.js';
-import { isOriginal } from '../Proofs/commitment.js';
 import { chain } from '../Proofs/ledger.js';
 import { t } from '../words.js';
+import { failureOf } from './history.js';
 import { moneyOf } from './money.js';
-import { kindOf, nameOf } from './report.js';
+import { nearest } from './originals.js';
+import { hasEnded, kindOf, nameOf } from './report.js';
 
 /** @typedef {{ tone: string, title: string, answer: any }} Verdict */
 /** @typedef {{ facts: any[], records: any[], blindings: string[] }} Checked */
+/** @typedef {import('./originals.js').Known} Known */
+/** @typedef {import('./originals.js').Finding} Finding */
 
 /** @param {string} tone @param {string} title @param {any[]} answer @returns {Verdict} */
 const verdict = (tone, title, ...answer) => ({ tone, title, answer });
 /** @param {string} name */
 const named = (name) => [recorded(name), t('：', ': ')];
 
-/** A true original of a reimbursed invoice is no leave to pay. */
-const toneOf = (/** @type {any} */ record) => (moneyOf(record)?.isWary ? 'wait' : 'ok');
+/** A true original of a reimbursed invoice is no leave to pay, nor one of a failed archive. */
+const toneOf = (/** @type {any} */ record) =>
+  (moneyOf(record)?.isWary || failureOf(record) || hasEnded(record) ? 'wait' : 'ok');
 
 export const invitation = () => verdict('', t('这份证明是真的吗？', 'Is this proof genuine?'),
   t('核验在您的浏览器里完成，文件不会上传。', 'Your browser does the checking; nothing is uploaded.'));
@@ -61,22 +65,71 @@ export const badGenesis = (name, remedy) => verdict('bad',
   t('这份创世文件不能用，仍用原来的链。', 'This genesis file is unusable; the chain stays.'),
   named(name), remedy ?? t('请向主管部门重新索取。', 'Ask the authority for it again.'));
 
-/** @param {Checked} checked @param {Uint8Array} bytes @param {string} name */
-export async function ofOriginal({ records, blindings }, bytes, name) {
-  if (blindings.length === 0) {
-    return verdict('wait', t('这个文件没有比对。', 'This file was not compared.'), named(name),
-      t('它不含证明；上一份证明也不能比对原件。请向出具单位索取“可比对原件的存证证明”。',
-        'It has no proof, and the last proof cannot compare originals. '
-        + 'Ask its issuer for a “certificate with originals”.'));
+/** @param {string} name */
+export const notCompared = (name) => verdict('wait',
+  t('这个文件没有比对。', 'This file was not compared.'), named(name),
+  t('它不含证明；上一份证明也不能比对原件。请向出具单位索取“可比对原件的存证证明”。',
+    'It has no proof, and the last proof cannot compare originals. '
+    + 'Ask its issuer for a “certificate with originals”.'));
+
+/** @param {Finding} finding */
+const wordsOf = ({ verdict: result, versions, document }) => ({
+  original: [document ? [recorded(document), t('，', ', ')] : '',
+    t(`第 ${versions.join('、')} 版的原件。`, `an original of version ${versions.join(', ')}.`)],
+  foreign: t('它被改过、另存过，或属于另一条记录。', 'It was altered, saved again, or is of another record.'),
+  notComparable: t('这份证明没有覆盖每个版本的每个文件，不能说它是真是假。',
+    'This proof does not cover each file of each version, so it is neither confirmed nor refuted.'),
+  tooLarge: t('文件太大，浏览器比对不了。请用 yilian verify --compare。',
+    'It is too large for a browser. Use yilian verify --compare.'),
+})[result];
+
+/** @param {any} record @param {Known} known @param {Finding} finding */
+function ofOneFile(record, known, finding) {
+  const answer = [named(finding.name), wordsOf(finding)];
+  if (finding.verdict === 'foreign') {
+    return verdict('bad', t('文件不是这条记录的原件。不要采信。', "The file is not this record's original."), answer);
   }
-  const [record] = records.filter(({ value }) => value);
-  for (const blinding of record ? blindings : []) {
-    if (!await isOriginal(record, bytes, blinding)) continue;
-    return verdict(toneOf(record), t('文件与登记时的原件逐字节相同。', 'The file is byte for byte the recorded one.'),
-      named(name), nameOf(record), t(' 的原件。', '.'));
+  if (finding.verdict !== 'original') {
+    return verdict('wait', t('这个文件无法比对。', 'This file cannot be compared.'), answer);
   }
-  return verdict('bad', t('文件不是这条记录的原件。不要采信。', "The file is not this record's original."),
-    named(name), t('它被改过、另存过，或属于另一条记录。', 'It was altered, saved again, or is of another record.'));
+  const title = t('文件与登记时的原件逐字节相同。', 'The file is byte for byte the recorded one.');
+  if (record.kind.name !== 'archive') {
+    return verdict(toneOf(record), title, named(finding.name), nameOf(record), t(' 的原件。', '.'));
+  }
+  return verdict(toneOf(record), title, failure(record), answer,
+    !nearest(known, [finding]).isNewest && [' ', h('strong', replaced())]);
+}
+
+const replaced = () => t('这一版已被更新替换。', 'An update has replaced that version.');
+
+/** @param {any} record */
+const failure = (record) => failureOf(record) && [h('strong', failureOf(record)), ' '];
+
+/**
+ * The answer to files that were compared with the record. Several are taken for a whole folder.
+ * @param {any} record @param {Known} known @param {Finding[]} findings @returns {Verdict}
+ */
+export function ofOriginals(record, known, findings) {
+  if (findings.length === 1) return ofOneFile(record, known, findings[0]);
+  const { number, isNewest, missing } = nearest(known, findings);
+  const odd = findings.filter(({ versions }) => !versions.includes(number));
+  const lines = [
+    ...odd.map((finding) => [named(finding.name), wordsOf(finding)]),
+    ...missing.map((name) => [named(name), t('不在这些文件之中。', 'It is not among these files.')]),
+  ].map((line) => [h('br'), line]);
+  const same = findings.length - odd.length;
+  const count = t(`${findings.length} 个文件中，${same} 个是第 ${number} 版的原件。`,
+    `${same} of the ${findings.length} files are originals of version ${number}.`);
+  const answer = [failure(record), count, !isNewest && same > 0 && [' ', replaced()], lines];
+  if (odd.some((finding) => finding.verdict === 'foreign')) {
+    return verdict('bad', t('有文件不是这条记录的原件。不要采信。', "A file is not this record's original."), answer);
+  }
+  if (lines.length > 0) {
+    return verdict('wait', t('这些文件不能证明为一个完整的版本。', 'These files are not shown to be one whole version.'),
+      answer);
+  }
+  return verdict(toneOf(record),
+    t('文件与登记时的原件逐字节相同。', 'The files are byte for byte the recorded ones.'), answer);
 }
 
 /** @param {string} scanned */

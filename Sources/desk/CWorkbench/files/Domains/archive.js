@@ -1,6 +1,7 @@
 // Archives: a form for prints and scans, new versions, and the sealed title.
 
 import { call, fromBase64, hasRole, pathOf, Problem, randomName } from '../api.js';
+import { failureOf, gapOf } from '../Checker/history.js';
 import { fill, h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { addressOf, titleOf } from '../kinds.js';
@@ -8,7 +9,9 @@ import { meantFiles } from '../Pages/dropped.js';
 import { isPrint } from '../Pages/importing.js';
 import { importDialog } from '../Pages/imports.js';
 import { listPage } from '../Pages/list.js';
-import { announce, badge, chooseFiles, dialog, note, pairs, recorded, section } from '../parts.js';
+import {
+  announce, badge, chooseFiles, dialog, message, note, pairs, recorded, section,
+} from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { go } from '../router.js';
 import { button, us } from '../typed.js';
@@ -17,9 +20,8 @@ import { searchForm, searchPage } from './archiveSearch.js';
 
 /** @typedef {{ name: string, content: string }} Scan A file's name, and its bytes in Base64. */
 
-/** A record holds three files of this size, or more that have it together. */
-const FILE_BYTES_MAX = 2 * 2 ** 20 - 256;
-const FILES_ALONE = 3;
+/** One request takes so many bytes of files. */
+const BYTES_MAX = 23 * 2 ** 20;
 const PLACE = { pattern: '\\d{6}', inputmode: 'numeric' };
 /** The sealed fields of the form, by their names in the archive's entry. */
 const ENTRY = {
@@ -50,12 +52,11 @@ const scanOf = (file) => new Promise((give, fail) => {
 /** @param {File[]} files */
 function checkSizes(files) {
   const sizes = files.map(({ size }) => size);
-  const parts = files.length > FILES_ALONE ? [sizes.reduce((sum, size) => sum + size)] : sizes;
-  if (sizes.includes(0) || parts.some((size) => size > FILE_BYTES_MAX)) {
+  if (sizes.includes(0) || sizes.reduce((sum, size) => sum + size, 0) > BYTES_MAX) {
     throw new Problem({ remedy: t(
-      '文件不能是空的。一份档案最多 3 个各 2 兆字节的文件；文件更多时合计不超过 2 兆字节。请压缩或分件。',
-      'No file may be empty. An archive holds 3 files of 2 MiB each, or more of 2 MiB together. '
-        + 'Shrink them, or make several archives.') });
+      '文件不能是空的，合计不超过 23 兆字节。更大的案卷请用 yilian archive import 归档。',
+      'No file may be empty, and all may have 23 MiB together. '
+        + 'File a larger case with yilian archive import.') });
   }
 }
 
@@ -78,7 +79,7 @@ function filesControl(first, kept) {
     checkSizes(files);
     const all = files.length > 0 ? await Promise.all(files.map(scanOf)) : kept;
     if (all.length === 0) throw new Problem({ remedy: t('请选择扫描件。', 'Choose the scans.') });
-    return all.map(({ content }) => content);
+    return { files: all.map(({ content }) => content), names: all.map(({ name }) => name) };
   }
   const choose =
     button(t('选择扫描件', 'Choose the scans'), () => chooseFiles(take, { multiple: true }));
@@ -109,6 +110,8 @@ function scanDialog(kind, { files = [], record, entry = {}, kept = [] }) {
     field('reference', t('凭证号码（可不填）', 'Voucher number (optional)'), entry.reference),
     channelField(facts.matter?.channel),
     field('remark', t('备注（可不填）', 'Remark (optional)'), entry.remark),
+    field('keptElsewhere', t('档案系统保存原件（账本放不下的只存摘要）',
+      'The archive system keeps the files (the ledger may hold only digests)'), false, { type: 'bool' }),
   ];
   /** The idempotency keys of what was sent: the same again is the same request. */
   const keys = new Map();
@@ -116,7 +119,7 @@ function scanDialog(kind, { files = [], record, entry = {}, kept = [] }) {
   async function send(values, say) {
     const based =
       record && { record: record.key, version: record.value.head.version, code: entry.code };
-    const body = { ...based, ...values, files: await chosen.scans() };
+    const body = { ...based, ...values, ...await chosen.scans() };
     const intent = JSON.stringify(body);
     if (!keys.has(intent)) keys.set(intent, randomName());
     say(badge('sent'));
@@ -124,7 +127,9 @@ function scanDialog(kind, { files = [], record, entry = {}, kept = [] }) {
       .catch(explained);
     if (answer.outcome === 'recorded') {
       await confirm(answer.receipts[0], record ? 'update' : 'put');
-      announce(badge('proven'), record ? t('已更新。', 'Updated.') : t('已归档。', 'Filed.'));
+      announce(badge('proven'), record ? t('已更新。', 'Updated.') : t('已归档。', 'Filed.'),
+        answer.notHeld.length > 0
+          && [t('账本只有这些文件的摘要：', ' The ledger has only the digests of '), recorded(answer.notHeld.join(', '))]);
     } else announce(badge('reported'), t('已经上链，不用再交。', 'Already recorded; nothing to do.'));
     return go(addressOf({ kind, key: answer.key }));
   }
@@ -140,6 +145,9 @@ function explained(error) {
   if (error.code === 'record.conflict') {
     error.saying(t('这个档号已经有档案了。', 'An archive has this number already.'),
       t('请核对档号。要改那份档案，请到它的页面点“更新”。', 'Check the number, or update that archive on its page.'));
+  } else if (error.cause === 'archive.too_large') {
+    error.saying(t('账本放不下所有文件。', 'The ledger has no room for all files.'),
+      t('请把原件存入档案系统，并勾选“档案系统保存原件”。', 'Keep them in the archive system, and tick that box.'));
   } else if (error.isUndecided) {
     error.saying(t('还不知道是否已上链。', 'It is not known yet whether this was recorded.'),
       t('请稍后原样再交一次，不会重复归档。', 'Send it again later, unchanged. It cannot be filed twice.'));
@@ -159,8 +167,12 @@ const titleIn = (fields) => (Array.isArray(fields)
  * @param {string} purpose
  */
 async function opened(record, purpose) {
-  /** @type {{ files: { type: string, content: string, fields: unknown }[] }} */
-  const { files } = await call('POST', `${pathOf(record.kind, record.key)}/open`, { purpose });
+  /**
+   * @type {{ files: { type: string, content: string, fields: unknown, name?: string }[],
+   *   documents?: { place: string }[] }}
+   */
+  const { files, documents = [] } =
+    await call('POST', `${pathOf(record.kind, record.key)}/open`, { purpose });
   const [first] = files;
   let json = {};
   try {
@@ -173,9 +185,11 @@ async function opened(record, purpose) {
     .filter(([name, value]) => Object.keys(names).includes(name) && typeof value === 'string');
   const entry = Object.fromEntries(known.map(([name, value]) => [names[name], value]));
   const isOwn = known.length > 0 && known.length === Object.keys(json).length;
-  const kept = files.slice(isOwn ? 1 : 0).map(({ type, content }, place) =>
-    ({ content, name: t(`原有文件 ${place + 1}.${type}`, `kept file ${place + 1}.${type}`) }));
-  return { entry: { title: titleIn(first.fields) ?? '', ...entry }, kept };
+  const kept = files.slice(isOwn ? 1 : 0).map(({ type, content, name }, place) =>
+    ({ content, name: name ?? t(`原有文件 ${place + 1}.${type}`, `kept file ${place + 1}.${type}`) }));
+  // An update with the held files alone would drop the others from the archive.
+  const hasAll = documents.every(({ place }) => place === 'ledger');
+  return { entry: { title: titleIn(first.fields) ?? '', ...entry }, kept: hasAll ? kept : [] };
 }
 
 const mayOpen = (/** @type {any} */ { value: { head } }) =>
@@ -255,6 +269,7 @@ export const archive = {
   /** @type {(kind: any, visit: any) => unknown} */
   listPage: (kind, visit) =>
     (visit.state.asked ? searchPage(kind, visit.state) : listPage(kind, visit)),
-  sections: titleSection,
+  alerts: (/** @type {any} */ record) => failureOf(record) && message('bad', failureOf(record)),
+  sections: (/** @type {any} */ record) => [gapOf(record) && note(gapOf(record)), titleSection(record)],
   proposes: () => ({ check: { version: null, timeMs: null } }),
 };

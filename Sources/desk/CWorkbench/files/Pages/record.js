@@ -24,6 +24,7 @@ export async function recordPage(kind, { key, state }) {
   const canOpen = record.value.head?.contents.length > 0;
   const { bytes, blinding } = state.original ?? {};
   return [
+    record.kind.alerts?.(record),
     await isOriginal(record, bytes, blinding)
       ? message('', badge('original'), ' ',
         t('文件与登记时的原件逐字节相同。', 'The file is byte for byte the one that was recorded.'))

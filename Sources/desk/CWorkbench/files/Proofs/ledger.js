@@ -5,6 +5,7 @@ import { call, desk, fromBase64, pathOf, Problem } from '../api.js';
 import { NotProven, Verifier } from '../verifier/index.js';
 import { hex } from '../verifier/src/bytes.js';
 import { readBundle, readLink } from '../verifier/src/messages.js';
+import { hashedName, isHashed } from '../verifier/src/names.js';
 import { decode as decodeWire } from '../verifier/src/wire.js';
 import { t } from '../words.js';
 import { keep, whole } from './links.js';
@@ -88,7 +89,10 @@ const reported = ({ events }) => events.map(({ details, transaction, ...event })
 /** A record with its events. Its value is `null` if it is proven absent. */
 export async function read(kind, key) {
   const answer = await call('GET', `${pathOf(kind, key)}/trail`).catch(orAbsence);
-  const record = recordIn(await prove(answer.proof), kind, key);
+  const facts = await prove(answer.proof);
+  // The desk answers about a number as people write it under the name that the ledger has.
+  const hashed = isHashed(key) && crypto.subtle && await hashedName(key, crypto.subtle);
+  const record = recordIn(facts, kind, facts.some((fact) => fact.key === hashed) ? hashed : key);
   if (answer.withheld) {
     return { ...record, isReported: true, complete: !answer.earlier, events: reported(answer) };
   }

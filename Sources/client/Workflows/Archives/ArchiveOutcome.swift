@@ -1,0 +1,84 @@
+package import BuiltinContracts
+internal import Documents
+internal import SwiftProtobuf
+package import Wording
+
+// What a check has found, in the words in which each reader sees it.
+extension ArchiveCheck {
+  /// The code by which a person says that they have opened what no reader here can examine.
+  package static let viewed: String = "viewed"
+
+  /// A check that has all of `Archives.qualities` but those that a person denies.
+  package init(at stage: Stage, lacking: [String] = [], problems: [String] = []) {
+    self.init()
+    (self.stage, self.problems) = (stage, problems)
+    (authentic, complete) = (!lacking.contains("authentic"), !lacking.contains("complete"))
+    (usable, secure) = (!lacking.contains("usable"), !lacking.contains("secure"))
+  }
+
+  package var hasPassed: Bool { authentic && complete && usable && secure }
+
+  /// Such as `failed: incomplete`.
+  package var outcome: Words {
+    let faults: [(holds: Bool, lack: Words)] = [
+      (authentic, "not authentic"), (complete, "incomplete"), (usable, "not usable"),
+      (secure, "not secure"),
+    ]
+    let lacks = faults.filter { !$0.holds }.map { "\($0.lack)" }
+    return lacks.isEmpty ? "passed" : "failed: \(Words(finished: lacks.joined(separator: ", ")))"
+  }
+
+  /// Takes away the quality that a problem denies.
+  /// - Returns: The reason, which may name a file and so is not recorded; `nil` if a person's word
+  ///   answers the problem.
+  mutating func apply(_ problem: ArchiveInspection.Problem, at place: String, of name: String)
+    -> Words?
+  {
+    if problem == .unexaminedFile, problems.contains(Self.viewed) { return nil }
+    if !problems.contains(problem.rawValue) { problems.append(problem.rawValue) }
+    switch problem {
+    case .otherChecksum:
+      authentic = false
+      return "\(name) is not authentic: no file has the checksum or size of '\(place)'"
+    case .unknownChecksum:
+      authentic = false
+      return "\(name) is not shown to be authentic: the checksum of '\(place)' has an unknown "
+        + "algorithm. State one of MD5, SHA-1, SHA-2, SHA-3 or SM3"
+    case .missingDocument:
+      complete = false
+      return "\(name) is not complete: it lacks the document '\(place)'"
+    case .missingPages:
+      complete = false
+      let counts = place.split(separator: "/").map(String.init)
+      return "\(name) is not complete: it has \(counts[0]) pages, and its \("页数") says \(counts[1])"
+    case .unreadableFile:
+      usable = false
+      return "\(name) is not usable: the file '\(place)' is damaged, or not of its form"
+    case .unexaminedFile:
+      usable = false
+      return "\(name) is not shown to be usable: no reader here examines '\(place)'. Open it "
+        + "yourself, and then check again with --viewed"
+    }
+  }
+}
+
+extension ArchiveState {
+  /// The bad news, which comes before all else that is shown of the archive.
+  var failure: Words? {
+    guard let check = checks.last, !check.hasPassed else { return nil }
+    guard check.version != head.version else { return "its newest check \(check.outcome)" }
+    return "its newest check, of version \(check.version), \(check.outcome)"
+  }
+
+  /// What a reader would otherwise take for good news, because nothing is shown.
+  package var notices: [Words] {
+    guard !head.hasOrigin else {
+      return ["checks are not forwarded: ask its origin whether this archive has passed"]
+    }
+    guard let check = checks.last else { return ["nobody has checked this archive (\("四性检测"))"] }
+    guard check.hasPassed, check.version != head.version else { return [] }
+    return [
+      "its newest check is of version \(check.version), and it is now version \(head.version)"
+    ]
+  }
+}
