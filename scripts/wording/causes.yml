@@ -15,6 +15,12 @@ approval.other_total:
 archive.check_failed:
   - "the archive lacks a property: import its documents with --update, and check it again"
   - 档案未通过四性检测：请用 --update 补齐文件后重新检测
+archive.folder_needed:
+  - "the ledger has only the digests of some documents: run 'archive check' with --folder"
+  - 账本只有部分文档的摘要：请运行 'archive check'，并用 --folder 给出原件
+archive.too_large:
+  - "the ledger has no room for all files: keep them in the archive system, and send keptElsewhere"
+  - 账本放不下所有文件：请把原件存入档案系统，并给出 keptElsewhere
 archive.unchecked:
   - "an archive is handed over only after a check of its present files: run 'archive check' first"
   - 档案的现有文件须经四性检测才能移交：请先运行 'archive check'

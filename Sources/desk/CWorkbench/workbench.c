@@ -96,6 +96,9 @@ static const unsigned char file_static_Domains_shares_js[] = {
 static const unsigned char file_static_Handbook_README_md[] = {
 #embed "../../../docs/zh/handbook/README.md"
 };
+static const unsigned char file_static_Handbook_archives_md[] = {
+#embed "../../../docs/zh/handbook/archives.md"
+};
 static const unsigned char file_static_Handbook_bank_md[] = {
 #embed "../../../docs/zh/handbook/bank.md"
 };
@@ -552,6 +555,7 @@ static const struct {
     {"/static/Domains/settlement.js", file_static_Domains_settlement_js, sizeof file_static_Domains_settlement_js},
     {"/static/Domains/shares.js", file_static_Domains_shares_js, sizeof file_static_Domains_shares_js},
     {"/static/Handbook/README.md", file_static_Handbook_README_md, sizeof file_static_Handbook_README_md},
+    {"/static/Handbook/archives.md", file_static_Handbook_archives_md, sizeof file_static_Handbook_archives_md},
     {"/static/Handbook/bank.md", file_static_Handbook_bank_md, sizeof file_static_Handbook_bank_md},
     {"/static/Handbook/checking.md", file_static_Handbook_checking_md, sizeof file_static_Handbook_checking_md},
     {"/static/Handbook/counter.md", file_static_Handbook_counter_md, sizeof file_static_Handbook_counter_md},

@@ -4,6 +4,7 @@ import Cryptography
 import LedgerClient
 import LedgerModel
 import NetworkLayout
+import TestSupport
 import Testing
 import Wire
 
@@ -33,7 +34,9 @@ extension MemoryChain {
     #expect(try await chain.ledger.settings().needsUpgrade)
     #expect(try await chain.upgrade().move() == nil)
     let settings = try await chain.ledger.settings()
-    #expect(settings.rulesVersion == 4 && settings.safeguards.enabled == Safeguard.allCases)
+    #expect(
+      settings.rulesVersion == TestRules.newest && settings.safeguards.enabled == Safeguard.allCases
+    )
     let calls = chain.calls.count
     #expect(try await chain.upgrade().move() == nil)
     #expect(chain.calls.count == calls)

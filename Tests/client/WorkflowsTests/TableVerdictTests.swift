@@ -118,6 +118,8 @@ import Wording
       "CatalogueReader", "ClaimTable", "EnrolmentTable", "MeaningTable", "PaperTable", "PayeeTable",
       "PaymentTable", "CaseRows", "CasePlan+Reading", "MoveTable", "RightsTable",
       "PolicyTable", "RecordTable", "SettlementLine", "WholeMonth+Paying",
+      // It is a `FileContent`, and its import refuses single rows. `ArchiveFilingTests` has both.
+      "ArchiveDescription+Table",
     ]
     let names = found.map { URL(filePath: $0).deletingPathExtension().lastPathComponent }
     #expect(Set(names) == known, "give a new table a case of TableKind")

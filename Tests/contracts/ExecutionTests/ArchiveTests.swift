@@ -72,6 +72,47 @@ struct ArchiveTests {
   }
 }
 
+extension ArchiveTests {
+  @Test(
+    "From version 5 on, a hand-over takes only the archives that its list names", arguments: [4, 5])
+  func listed(rules: UInt64) throws {
+    var chain = try TestChain.money(rules: rules)
+    for number in ["1", "2", "3"] { try chain.given("desk", chain.file(number)) }
+    try chain.givenConfirmed(
+      "H", .handOver, ["460100.A1": 0, "460200.A2": 0, "A3": 0], counts: [1, 1, 1])
+    let refusals = try ["1", "2", "3"].map {
+      try chain.refusal("desk", chain.transfer($0, to: "hospital", under: "H"))
+    }
+    #expect(refusals == [nil, rules < 5 ? nil : "archive.not_accepted", nil])
+  }
+
+  @Test(
+    "From version 5 on, the keys of earlier versions go to the new owner alone", arguments: [4, 5])
+  func earlierKeys(rules: UInt64) throws {
+    var chain = try TestChain.money(rules: rules)
+    try chain.given("desk", chain.file("1"))
+    try chain.givenConfirmed("H", .handOver, ["A1": 0], counts: [1])
+    let refusals = try ["fund", "hospital"].map { recipient in
+      var call = try ArchiveHandOver(
+        serializedBytes: chain.transfer("1", to: "hospital", under: "H").arguments)
+      call.earlier = [try .with { $0.key = try chain.wrappedKey(recipient) }]
+      return try chain.refusal("desk", chain.call("archive", "transfer", call))
+    }
+    let malformed = Refusal.Code.malformedArguments.name
+    #expect(refusals == (rules < 5 ? [malformed, malformed] : [Records.wrappedKey.name, nil]))
+  }
+
+  @Test("From version 5 on, who has handed an archive over checks it no longer", arguments: [4, 5])
+  func formerKeeper(rules: UInt64) throws {
+    var chain = try TestChain.money(rules: rules)
+    try chain.given("desk", chain.file("1"))
+    try chain.givenConfirmed("H", .handOver, ["A1": 0], counts: [1])
+    try chain.given("desk", chain.transfer("1", to: "hospital", under: "H"))
+    let check = chain.call("archive", "check", ArchiveCheckCall.with { $0.record = "460100:A1" })
+    #expect(try chain.refusal("desk", check) == (rules < 5 ? nil : "record.not_owner"))
+  }
+}
+
 extension RefusalCase {
   /// Archives.
   static let archives: [RefusalCase] = [

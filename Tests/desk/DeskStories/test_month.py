@@ -371,15 +371,16 @@ class Month(unittest.TestCase):
     def test_an_archive_is_handed_over_only_after_its_files_have_passed_the_check(self):
         archivist = self.world.desk("insurance").colleague("archives", "clerk,archivist,keeper")
         package = FIXTURES / "files/archive-package.xml"
-        self.world.yilian(
-            "archive", "import", self.file("p.xml", package.read_text()), "--place", 460000
-        )
+        with self.assertRaisesRegex(AssertionError, "1 faults"):
+            self.world.yilian(
+                "archive", "import", self.file("p.xml", package.read_text()), "--place", 460000
+            )
         path = "/v1/archive/460000:X097-2026-D30-12"
         passed = {"check": dict.fromkeys(["authentic", "complete", "usable", "secure"], True)}
         (warning,) = archivist.done(f"{path}/check", passed)["warnings"]
         self.assertIn("settlement-voucher.json", warning["text"])
         facts = {"sort": "HAND_OVER", "recipient": "hospital", "insurance": "390", "period": 202603}
-        facts |= {"date": 20260301, "dueDate": DUE, "lines": [{"item": "archives", "count": 1}]}
+        facts |= {"date": 20260301, "dueDate": DUE, "lines": [{"item": "X097-2026-D30-12", "count": 1}]}
         self.record("statement", {"name": "460000:YJ", "facts": facts})
         self.world.vouch("statement", "confirm", "460000:YJ", "hospital")
         terms = {"owner": "hospital", "statement": "460000:YJ"}

@@ -212,6 +212,53 @@ class Checker(Story):
         outsider.sees(GENUINE)
         self.assertEqual(requests, [page.as_uri()])
 
+    def test_a_true_page_of_any_version_passes_and_a_failed_check_comes_first(self):
+        case = network.FOLDER / "case"
+        (case / "A").mkdir(parents=True)
+        (case / "目录.csv").write_text("档号,题名,日期,页数\nA,零星报销,20260305,4\n")
+        pages = [kept(f"case/A/{number}.txt", b"page %d" % number) for number in range(1, 5)]
+        filing = "archive", "import", case, "--place", "460100", "--checked"
+        network.yilian(*filing, home=HOME)
+        earlier = kept("earlier.txt", pages[1].read_bytes())
+        pages[1].write_bytes(b"corrected")
+        network.yilian(*filing, "--update", home=HOME)
+        reader = "archive", "add-reader", "460100:A", "--reader", "finance"
+        network.yilian(*reader, home=HOME)
+        path, reason = "/v1/archive/460100:A/certificate", {"purpose": "审计"}
+        visitor = self.clerk(address(), "en")
+        visitor.page.goto(address() + "/verify")
+        verdict = visitor.page.locator(".verdict")
+
+        def judges(tone, words, *files):
+            chooses(visitor, *files)
+            expect(verdict).to_contain_text(re.compile(words))
+            expect(verdict).to_have_class(re.compile(tone))
+
+        # The desk's member has no key of version 1, so its certificate does not cover that.
+        judges("ok", GENUINE, kept("newest.pdf", fetch(path, reason)))
+        judges("ok", "3.txt, an original of version 2", pages[2])
+        judges("wait", "cannot be compared", earlier)
+        judges("ok", "4 of the 4 files", *pages)
+        judges("wait", "4.txt: It is not among", *pages[:3])
+
+        pages[1].write_bytes(b"corrected again")
+        network.yilian(*filing, "--update", home=HOME)
+        network.yilian(*reader, home=HOME)
+        judges("ok", GENUINE, kept("both.pdf", fetch(path, reason)))
+        judges("ok", "version 2.*replaced", kept("second.txt", b"corrected"))
+        expect(visitor.page.locator("table")).to_contain_text("its sealed contents are replaced")
+
+        failing = "archive", "check", "460100:A", "--not", "secure"
+        self.assertRaises(Exception, network.yilian, *failing, home=HOME)
+        judges("wait", "^Its newest check failed: not secure", kept("failed.pdf", fetch(path)))
+
+        (case / "目录.csv").write_text("档号,题名,日期\nA/A,零星报销,20260305\n")
+        (case / "A").rename(case / "A-A")
+        network.yilian(*filing, home=HOME)
+        network.yilian("archive", "add-reader", "460100:A/A", "--reader", "finance", home=HOME)
+        judges("ok", GENUINE, kept("only.pdf", fetch("/v1/archive/460100:A%2FA/certificate", reason)))
+        judges("bad", "forged.txt", kept("forged.txt", b"forged"))
+
     def test_proofs_of_a_legacy_chain_verify_and_forged_ones_do_not(self):
         release = network.FIXTURES / "releases/4ac7929"
         visitor = self.clerk(address(), "en")

@@ -322,7 +322,7 @@ extension EndToEnd {
         ])
       try await office.done("archive import @archive.jsonl")
       try await issue(
-        "H", "HAND_OVER", to: "finance-bureau", in: 202_510, [("archives", 1, 0)], office)
+        "H", "HAND_OVER", to: "finance-bureau", in: 202_510, [("A", 1, 0)], office)
       try await office.done("archive check 460000:A")
       let transfer = "archive transfer 460000:A --to finance --statement 460000:H"
       try await office.refused(transfer, says: "archive.not_accepted")

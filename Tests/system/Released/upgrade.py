@@ -12,9 +12,9 @@ def upgrade(*folders):
         expect(f"{folder} needs no further upgrade", not answer["needsUpgrade"], answer)
     for folder in folders:
         found = must(f"governance settings --dir {folder} --json")
-        is_moved = found["settings"]["rules_version"] == 4
+        is_moved = found["settings"]["rules_version"] == 5
         has_all = list(found["safeguards"].values()) == 9 * [True]
-        expect(f"{folder} has version 4 and all nine safeguards", is_moved and has_all, found)
+        expect(f"{folder} has version 5 and all nine safeguards", is_moved and has_all, found)
 
 
 def approval(kind, step, name, options):

@@ -97,6 +97,7 @@ struct ArchiveSurvey: RecordGathering {
       return unreadTables.append((file, error))
     }
     claimed.insert(file.name)
+    findings += description.notes.map { .note(Words(note: $0), file: file.name) }
     let folder = folder(of: file, isPackage: description.isPackage)
     if !description.isPackage { explain(&description, beside: file, in: folder) }
     let isAlone = description.entries.count == 1 && described[folder.base] == nil

@@ -14,4 +14,6 @@ package enum Gathered: Sendable {
   case refused(FileFault, file: String, record: String?)
   /// Something is wrong that refuses no record, such as a file that belongs to none.
   case flaw(Words)
+  /// A part of a table that is not read.
+  case note(Words, file: String)
 }

@@ -128,6 +128,9 @@ package struct RecordImport<Kind: RecordDomain> {
     switch finding {
     case .record(let record, let file): try await add(record, from: file)
     case .refused(let fault, let file, let record): refuse(file, fault, record: record)
+    case .note(let note, let file):
+      tableNoted(file, note)
+      outcome.notes = (outcome.notes ?? []) + ["\(file): \(note)"]
     case .flaw(let flaw):
       try await submit()
       try await report()

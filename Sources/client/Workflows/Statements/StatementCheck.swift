@@ -170,6 +170,11 @@ extension Statements {
         .reduce(session.step(step, with: asset(name), state.head, decision), +)
     }
     guard ["confirm", "uphold"].contains(step) else { return nil }
+    var decision = decision
+    // A list of archives that has only ever had one version cannot be another than the one seen.
+    if state.facts.sort == .handOver, state.head.version == 1, !session.asks(about: decision) {
+      decision.isChecked = true
+    }
     return try await session.agree(step, with: name, state, decision)
   }
 }

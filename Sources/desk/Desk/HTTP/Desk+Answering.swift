@@ -88,7 +88,6 @@ extension Desk {
       guard let key = route.key(in: segments) else { continue }
       try logins.check(user, for: route.name)
       try user.need(route.roles)
-      if !key.isEmpty { try Problem.check(name: key, of: "key") }
       let limit: Int? = if case .file = route.body { Self.bodyBytes.file } else { route.bodyBytes }
       guard let limit else {
         return try await request.withBody(limit: Self.bodyBytes.json) {
@@ -125,6 +124,7 @@ extension Desk {
     }
     let post = try route.isOfBureau ? self : post(of: user, for: request)
     let key = try await post.wholeKey(key, in: route)
+    if !key.isEmpty { try Problem.check(name: key, of: "key") }
     let call = try await post.gate(
       Call(request, to: route, by: user, key: key, body: body), of: route)
     func answer(_ call: Call) async throws -> WebResponse {

@@ -4,6 +4,10 @@ extension ArchiveDescription {
   /// - Returns: `nil` for a file that has no table with a 档号, or with its parts.
   package init?(table source: ByteSource) throws(DocumentFault) {
     guard let file = try TableFile.read(source, today: nil) else { return nil }
+    try self.init(file)
+  }
+
+  init?(_ file: TableFile) throws(DocumentFault) {
     let found = try HeadedTable.all(in: file, CatalogueColumn.names, isLiteral: true) { columns in
       let labels = Set(columns.map(\.label))
       return labels.contains("档号") || labels.isSuperset(of: ["全宗号", "件号"])
@@ -11,6 +15,7 @@ extension ArchiveDescription {
     guard !found.tables.isEmpty else { return nil }
     var entries: [Entry] = []
     var places: [String: Int] = [:]
+    var notes = found.notes
     for table in found.tables {
       let columns = CatalogueColumn.all(of: table.headings.texts)
       var rows = try table.rows()
@@ -23,9 +28,21 @@ extension ArchiveDescription {
         }
         entries[place] = entries[place].adding(entry, at: row.place)
       }
+      notes += rows.notes
     }
     guard !entries.isEmpty else { throw .missing("档号", sought: ["a row below the headings"]) }
-    self.init(catalogue: entries)
+    self.init(catalogue: entries, notes: notes)
+  }
+}
+
+extension FileReading {
+  /// - Returns: `nil` for a table that is no catalogue of archives.
+  init?(archives file: TableFile) throws(DocumentFault) {
+    guard let description = try ArchiveDescription(file) else { return nil }
+    var transfer = ArchiveTransfer()
+    for entry in description.entries { transfer.files.append(try entry.file.get()) }
+    self.init(
+      content: .transfer(transfer), encodingName: file.text?.encodingName, notes: description.notes)
   }
 }
 

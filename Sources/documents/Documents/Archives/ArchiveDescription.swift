@@ -14,12 +14,15 @@ package struct ArchiveDescription: Sendable {
   package private(set) var creator: String?
   /// How many archives the catalogue or its explanation counts.
   package private(set) var count: Int?
+  /// The sheets and rows of a table that are left out.
+  package private(set) var notes: [Note] = []
 
   /// The name of the explanation that lies beside a catalogue, in capitals.
   package static let explanationName: String = ArchiveTransfer.explanationName
 
-  init(catalogue entries: [Entry]) {
+  init(catalogue entries: [Entry], notes: [Note]) {
     isPackage = false
+    self.notes = notes
     self.entries = entries
   }
 

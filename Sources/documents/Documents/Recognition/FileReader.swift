@@ -125,14 +125,17 @@ public struct FileReader: Sendable {
   private func workbook(_ source: ByteSource) throws(DocumentFault) -> FileReading? {
     guard let file = try TableFile.read(source, today: invoices.today) else { return nil }
     var tables = KnownTables(file, today: invoices.today)
-    guard let reading = try tables.reading() else { throw tables.refusal }
+    if let reading = try tables.reading() { return reading }
+    guard let reading = try FileReading(archives: file) else { throw tables.refusal }
     return reading
   }
 
   private func table(_ source: ByteSource) throws(DocumentFault) -> FileReading {
     let text = try TextSource(source)
-    var tables = KnownTables(try TableFile(text, today: invoices.today), today: invoices.today)
+    let file = try TableFile(text, today: invoices.today)
+    var tables = KnownTables(file, today: invoices.today)
     if let reading = try tables.reading() { return reading }
+    if let reading = try FileReading(archives: file) { return reading }
     if let transfer = try ArchiveTransfer(explanation: SourceText(Self.bytes(of: source)).bytes) {
       return FileReading(content: .transfer(transfer), encodingName: text.encodingName)
     }

@@ -75,14 +75,14 @@ extension RefusalCase {
       "460100:H: handOver for hospital-1, issued, 0 of 1 used", by: "desk",
       given: {
         try $0.given("desk", $0.file("1"))
-        try $0.given("handler", $0.issue("H", .handOver, ["files": 0], counts: [1]))
+        try $0.given("handler", $0.issue("H", .handOver, ["A1": 0], counts: [1]))
       }, when: { try $0.transfer("1", to: "hospital", under: "H") }),
     money(
       "A hand-over is good for as many archives as it counts", ArchiveContract.notAccepted,
       "statement", "460100:H: handOver for hospital-1, confirmed, 1 of 1 used", by: "desk",
       given: {
         for number in ["1", "2"] { try $0.given("desk", $0.file(number)) }
-        try $0.givenConfirmed("H", .handOver, ["files": 0], counts: [1])
+        try $0.givenConfirmed("H", .handOver, ["A1": 0], counts: [1])
         try $0.given("desk", $0.transfer("1", to: "hospital", under: "H"))
       }, when: { try $0.transfer("2", to: "hospital", under: "H") }),
     money(
@@ -90,7 +90,7 @@ extension RefusalCase {
       by: "desk",
       given: {
         try $0.given("desk", $0.file("1"))
-        try $0.givenConfirmed("H", .handOver, ["files": 0], counts: [1])
+        try $0.givenConfirmed("H", .handOver, ["A1": 0], counts: [1])
         try $0.given("desk", $0.transfer("1", to: "hospital", under: "H"))
       }, when: { try $0.file("1", version: 2) }),
     money(
@@ -98,7 +98,7 @@ extension RefusalCase {
       "460100:H: handOver for hospital-1, confirmed, 0 of 1 used", by: "desk",
       given: {
         try $0.given("desk", $0.file("1"))
-        try $0.givenConfirmed("H", .handOver, ["files": 0], counts: [1])
+        try $0.givenConfirmed("H", .handOver, ["A1": 0], counts: [1])
       }, when: { try $0.transfer("1", to: "clinic", under: "H") }),
   ]
 }

@@ -285,7 +285,7 @@ struct ServiceSystemStories {
       ($0.record, $0.member, $0.keys) = ("460100:A1", "fund", [try chain.wrappedKey("fund")])
     }
     try chain.given("desk", chain.call("archive", "addReader", reader))
-    try chain.givenConfirmed("H", .handOver, ["volumes": 0], counts: [1])
+    try chain.givenConfirmed("H", .handOver, ["A1": 0], counts: [1])
 
     let transfer = try chain.transfer("1", to: "hospital", under: "H")
     #expect(try chain.refusal("desk-2", transfer) == "record.not_owner")

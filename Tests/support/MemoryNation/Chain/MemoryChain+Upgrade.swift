@@ -48,6 +48,8 @@ extension MemoryChain {
     for next in stride(from: present + 1, through: version, by: 1) {
       try decide([.with { $0.setSettings.rulesVersion = next }])
     }
+    let known = try ChainSettings(decoding: settings).safeguards
+    guard !Safeguard.all(in: version).allSatisfy(known.contains) else { return }
     try decide([.with { $0.setSettings.safeguards = Safeguard.all(in: version).map(\.rawValue) }])
   }
 }
