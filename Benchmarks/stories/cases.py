@@ -84,7 +84,9 @@ def main(count: int = 1000, megabytes: int = 1000) -> None:
         world.start()
         for way, run in (("by command", by_command), ("at the desk", at_desk)):
             few, many = run(world, count), run(world, 10 * count)
-            print(f"{count} and {10 * count} cases {way}: {few:.1f} s, {many:.1f} s, {many / few:.1f} times")
+            print(
+                f"{count} and {10 * count} cases {way}: {few:.1f} s, {many:.1f} s, {many / few:.1f} times"
+            )
         recording(world, megabytes)
     finally:
         world.end()

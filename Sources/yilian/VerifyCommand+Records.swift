@@ -77,6 +77,18 @@ extension VerifiedBundle {
     }
   }
 
+  /// Refuses a proof of another record than the one that was asked for.
+  /// - Parameter written: `KIND/NAME` or `NAME`, with the number as people write it.
+  func check(isOf written: String) throws {
+    let isThere = values.contains { value, _ in
+      let name = String(written.trimmingPrefix("\(value.asset.namespace)/"))
+      return [name, RecordNumber.hashedName(of: name)].contains(value.asset.key)
+    }
+    guard isThere else {
+      throw Failure.refused("NOT PROVEN: the proof has no record \(written.quoted)")
+    }
+  }
+
   /// Compares a file or a folder with the bundle's record.
   func compare(_ path: String, by digests: String?, suite: any CryptoSuite) throws
     -> OriginalComparison.Result
@@ -115,6 +127,7 @@ extension OriginalComparison.Result {
         case .original: isGood(finding) ? "ORIGINAL" : "OTHER VERSION"
         case .foreign: "NOT ORIGINAL"
         case .notComparable: "NOT COMPARED"
+        case .misnamed: "MISNAMED"
         case .missing: "MISSING"
         }
       Terminal.print(label, "\(finding.file.quoted) \(finding.words)")

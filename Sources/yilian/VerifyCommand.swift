@@ -24,6 +24,9 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: "The chain's genesis document.")
   var genesis: String
 
+  @Option(help: "The record that you asked for, with its number as people write it.")
+  var record: String?
+
   @Option(help: "Compare this file or folder with each version of the record.")
   var compare: String?
 
@@ -82,6 +85,7 @@ struct VerifyCommand: ParsableCommand {
         throw Failure.refused("NOT PROVEN: \(error)")
       }
       try verified.checkAbsences()
+      if let record { try verified.check(isOf: record) }
       let comparison = try compare.map {
         try verified.compare($0, by: proof.digests, suite: document.suite)
       }

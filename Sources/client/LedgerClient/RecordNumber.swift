@@ -89,7 +89,8 @@ extension RemoteLedger {
     return names
   }
 
-  private func shows(_ asset: AssetID) async throws(LedgerClientFault) -> Bool {
+  /// Whether the asset is there, as far as the member may know.
+  package func shows(_ asset: AssetID) async throws(LedgerClientFault) -> Bool {
     do { return try await value(of: asset).fact != nil } catch {
       guard error.isNotPermitted else { throw error }
       return false

@@ -85,12 +85,14 @@ struct ImportRecords<Kind: ImportedDomain>: AsyncParsableCommand {
     guard outcome.recorded + outcome.known + outcome.refused.count > 0 else {
       throw Failure.refused("none of these files is about this kind of record")
     }
+    let faults = outcome.flaws.map { flaws -> Words in
+      "the files have \(flaws.count) faults: see the reasons"
+    }
     guard outcome.refused.isEmpty else {
+      if let faults { Terminal.error(faults) }
       throw Failure.refused("\(outcome.refused.count) were refused: see the reasons")
     }
-    if let flaws = outcome.flaws {
-      throw Failure.refused("the files have \(flaws.count) faults: see the reasons")
-    }
+    if let faults { throw Failure.refused(faults) }
   }
 }
 

@@ -83,6 +83,19 @@ import Wording
     await #expect(throws: (any Error).self) { try await disc.open("A·1", version: 1) }
   }
 
+  @Test("An update after the confirmation needs the receiver's check")
+  func lateUpdate() async throws {
+    let disc = try await disc()
+    try await confirm(on: disc)
+    try disc.put(["disc/A-2.txt": "other"])
+    try await disc.file("disc", updates: true)
+    #expect(try await transfer(on: disc).prefix(2) == [.done, .refused])
+    #expect(try await disc.state("A·1").notices.isEmpty)
+    _ = try await disc.chain["insurance"].offer(archives: ["460100:A-2"], to: "keeper") { _ in }
+    _ = try await check(on: disc, as: "keeper")
+    #expect(try await transfer(on: disc).prefix(2) == [.known, .done])
+  }
+
   @Test("Under version 4 the client keeps to the list, and the receiver's check names the move")
   func fourthRules() async throws {
     let disc = try await disc(rules: 4)
@@ -143,6 +156,9 @@ import Wording
     let edited = Disclosure(
       commitment: all[0].commitment, blinding: all[0].blinding, list: try forged.sortedJSON())
     #expect(try compare("forged.txt", [edited, all[1]]).files.map(\.verdict) == [.notComparable])
+
+    try disc.put(["swapped/1.txt": CaseDisc.page(3)])
+    #expect(try compare("swapped/1.txt", all).files.map(\.verdict) == [.misnamed])
 
     try disc.put(["disc/A·1/3.txt": nil])
     let lacking = try compare("disc/A·1", all)

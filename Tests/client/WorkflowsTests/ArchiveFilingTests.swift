@@ -55,7 +55,7 @@ import Wording
       try await session.submit(session.check(archive: "460100:A", stated, on: shelf, by: nil))
       return try await disc.state("A").checks.last?.problems ?? ["none"]
     }
-    try disc.put(["other/x.txt": page(7)])
+    try disc.put(["other/1.txt": page(7), "other/4.txt": page(8)])
     for folder in [nil, "other"] {
       let refusal = await #expect(throws: Objection.self) { try await problems(in: folder) }
       #expect(refusal?.cause == "archive.folder_needed")
@@ -63,6 +63,10 @@ import Wording
     #expect(try await disc.state("A").checks.map(\.stage) == [.filing])
     #expect(try await problems(in: "") == [])
     #expect(try await problems(in: "other", lacking: ["complete"]) == ["missing-document"])
+    try disc.put(["A/1.txt": page(9, bytes: large)])
+    #expect(try await problems(in: "") == ["other-checksum"])
+    try disc.put(["A/1.txt": nil])
+    #expect(try await problems(in: "") == [])
     try disc.put(["A/4.txt": page(9, bytes: large)])
     #expect(try await problems(in: "") == ["other-checksum"])
     try disc.put(["A/4.txt": nil])
@@ -106,6 +110,28 @@ import Wording
     #expect(try await disc.documents("A-1") == ["A-1.txt: page 1", "A-1.xml: <元数"])
     #expect(try await disc.state("A-1").facts.years == 30)
     #expect(try await disc.documents("A-6") == ["own.txt: page 6"])
+  }
+
+  @Test("An entry does not get another's page that has its number as a name")
+  func pageLikeNumber() async throws {
+    try disc.put([
+      "目录.xml": CaseDisc.catalogue("<档号>0001</档号>", "<档号>0002</档号>"),
+      "0001/0001.txt": page(1), "0002/0001.txt": page(2), "0002/0002.txt": page(3),
+    ])
+    try await disc.file()
+    #expect(try await disc.documents("0001") == ["0001.txt: page 1"])
+  }
+
+  @Test("An entry does not get the folder of another, be it deeper or spelt alike")
+  func likeFolders() async throws {
+    try disc.put([
+      "目录.xml": CaseDisc.catalogue("<档号>V</档号>", "<档号>V-1</档号>", "<档号>Q·1</档号>", "<档号>Q.1</档号>"),
+      "V/a.txt": page(1), "V/V-1/b.txt": page(2), "Q·1/c.txt": page(3), "Q.1/d.txt": page(4),
+    ])
+    try await disc.file()
+    for (code, document) in [("V", "a"), ("V-1", "b"), ("Q·1", "c"), ("Q.1", "d")] {
+      #expect(try await disc.documents(code).map { $0.prefix(1) } == [document[...]])
+    }
   }
 
   @Test("A table has one row for each archive or for each file, and a person for each")

@@ -16,7 +16,9 @@ def page(seed, side=100):
     noise = random.Random(seed)
     rows = b"".join(b"\0" + noise.randbytes(side) for _ in range(side))
     head = chunk(b"IHDR", struct.pack(">IIBBBBB", side, side, 8, 0, 0, 0, 0))
-    return b"\x89PNG\r\n\x1a\n" + head + chunk(b"IDAT", zlib.compress(rows, 0)) + chunk(b"IEND", b"")
+    return (
+        b"\x89PNG\r\n\x1a\n" + head + chunk(b"IDAT", zlib.compress(rows, 0)) + chunk(b"IEND", b"")
+    )
 
 
 def tiff(pages, side=100):

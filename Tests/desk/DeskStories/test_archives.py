@@ -17,7 +17,9 @@ from world import FIXTURES, PROGRAMS, ROOT, World
 
 
 def text_of(pdf):
-    return subprocess.run(["pdftotext", "-layout", "-", "-"], input=pdf, capture_output=True).stdout.decode()
+    return subprocess.run(
+        ["pdftotext", "-layout", "-", "-"], input=pdf, capture_output=True
+    ).stdout.decode()
 
 
 class Archives(unittest.TestCase):
@@ -52,7 +54,9 @@ class Archives(unittest.TestCase):
         return done.stdout + done.stderr
 
     def file(self, code, files, *options):
-        return self.says(code, "archive", "import", self.saved(files), "--place", 460100, "--checked", *options)
+        return self.says(
+            code, "archive", "import", self.saved(files), "--place", 460100, "--checked", *options
+        )
 
     def problems(self, code):
         shown = json.loads(self.world.yilian("archive", "show", f"460100:{code}", "--json"))
@@ -72,7 +76,9 @@ class Archives(unittest.TestCase):
         self.assertEqual(sorted(file.name for file in out.iterdir()), [*list(pages)[:3], "1.xml"])
         self.assertEqual((out / "0003.png").read_bytes(), pages["0003.png"])
         opened = self.desk.done("/v1/archive/460100:F/open", {"purpose": "核对"})
-        self.assertEqual([one["place"] for one in opened["documents"]], [*["ledger"] * 3, "elsewhere"])
+        self.assertEqual(
+            [one["place"] for one in opened["documents"]], [*["ledger"] * 3, "elsewhere"]
+        )
         layout = self.desk.done("/v1/archive/460100:F/layout", {"purpose": "核对"})
         self.assertRegex(text_of(layout), "0004.png .*档案系统")
         refused = self.desk.ask("/v1/archive/460100:F/check", {"check": {"complete": True}})
@@ -91,7 +97,8 @@ class Archives(unittest.TestCase):
             self.says(0, "archive", "check", name)
             self.says(0, "archive", "add-reader", name, "--reader", "auditor")
             self.says(0, "archive", "trail", name, "--bundle", bundle)
-            self.assertNotIn("does not exist", self.says(0, "verify", bundle))
+            self.assertNotIn("does not exist", self.says(0, "verify", bundle, "--record", name))
+            self.says(1, "verify", bundle, "--record", name[:-1] + "2")
             key = self.desk.done(f"/v1/archive/{quote(name)}")["key"]
             self.assertRegex(key, "^460100:[0-9a-f]{32}$")
             self.assertEqual(client.show("archive", name).key, key)
@@ -101,17 +108,28 @@ class Archives(unittest.TestCase):
     def test_an_altered_page_is_refused_under_each_algorithm(self):
         for algorithm in ["MD5", "SHA-1", "SHA-512"]:
             files = package(algorithm, {"1.png": page(1)}, algorithm)
-            self.assertRegex(self.file(1, files | {"1.png": page(9)}), f"460100:{algorithm}: .*1.png")
+            self.assertRegex(
+                self.file(1, files | {"1.png": page(9)}), f"460100:{algorithm}: .*1.png"
+            )
             self.file(0, files)
 
     def test_what_is_cut_or_was_not_examined_has_not_passed(self):
         pdf = (FIXTURES / "inbox/2 its print.pdf").read_bytes()
-        jpeg = subprocess.run(["pdftoppm", "-jpeg", "-r", "40", "-singlefile", "-"], input=pdf, capture_output=True).stdout
+        jpeg = subprocess.run(
+            ["pdftoppm", "-jpeg", "-r", "40", "-singlefile", "-"], input=pdf, capture_output=True
+        ).stdout
         whole = {"png": page(1), "jpg": jpeg, "tif": tiff(2), "pdf": pdf, "mp4": video(600_000)}
         for ending, content in whole.items():
             self.file(0, package(f"whole-{ending}", {f"1.{ending}": content}))
-            self.file(1, package(f"cut-{ending}", {f"1.{ending}": content[: len(content) * 9 // 10]}))
+            self.file(
+                1, package(f"cut-{ending}", {f"1.{ending}": content[: len(content) * 9 // 10]})
+            )
             self.assertEqual(self.problems(f"cut-{ending}"), "unreadable-file", ending)
+        for ending in ["png", "jpg"]:
+            content = whole[ending]
+            start, end = len(content) // 2, len(content) - 20
+            zeroed = content[:start] + bytes(end - start) + content[end:]
+            self.file(1, package(f"zeroed-{ending}", {f"1.{ending}": zeroed}))
         self.file(0, package("pages", {"1.tif": tiff(4), "2.png": page(1)}, 页数=5))
         self.file(1, package("few", {"1.tif": tiff(2), "2.png": page(1)}, 页数=5))
         self.assertEqual(self.problems("few"), "missing-pages")
@@ -155,7 +173,9 @@ class Archives(unittest.TestCase):
 
     def test_the_national_form_is_filed_at_the_desk_whatever_its_number_of_files(self):
         codes = [f"N-{number}" for number in range(1, 12)]
-        files = catalogue(*({"档号": code, "电子档案名称": f"{code}.png", "备注": "原件已退还"} for code in codes))
+        files = catalogue(
+            *({"档号": code, "电子档案名称": f"{code}.png", "备注": "原件已退还"} for code in codes)
+        )
         files |= {f"电子档案/2026/{code}.png": page(code) for code in codes}
         files |= {f"电子档案/2026/N-1/{number}.xml": b"<a/>" for number in range(1100)}
         packed = io.BytesIO()
@@ -164,22 +184,34 @@ class Archives(unittest.TestCase):
                 archive.writestr(name, content)
         rows = self.desk.done("/v1/archive?place=460100", packed.getvalue())["records"]
         self.assertEqual([row["key"] for row in rows], [f"460100:{code}" for code in codes])
-        entry, document = self.desk.done("/v1/archive/460100:N-2/open", {"purpose": "核对"})["files"]
+        entry, document = self.desk.done("/v1/archive/460100:N-2/open", {"purpose": "核对"})[
+            "files"
+        ]
         self.assertIn("原件已退还", base64.b64decode(entry["content"]).decode())
-        self.assertEqual((document["name"], base64.b64decode(document["content"])), ("N-2.png", page("N-2")))
+        self.assertEqual(
+            (document["name"], base64.b64decode(document["content"])), ("N-2.png", page("N-2"))
+        )
 
     def test_scans_that_do_not_fit_are_filed_only_if_another_system_keeps_them(self):
-        scan = {"place": "460100", "code": "S", "title": "录像", "date": 20260305, "institution": "局"}
+        scan = {
+            "place": "460100",
+            "code": "S",
+            "title": "录像",
+            "date": 20260305,
+            "institution": "局",
+        }
         scan |= {"files": [base64.b64encode(video(3 << 20)).decode()], "names": ["录像.mp4"]}
         self.assertEqual(self.desk.ask("/v1/scans", scan).body["cause"], "archive.too_large")
-        self.assertEqual(self.desk.done("/v1/scans", scan | {"keptElsewhere": True})["notHeld"], ["录像.mp4"])
+        self.assertEqual(
+            self.desk.done("/v1/scans", scan | {"keptElsewhere": True})["notHeld"], ["录像.mp4"]
+        )
 
     def test_the_receiver_checks_a_hand_over_that_binds_its_archives(self):
-        for code in ["H-1", "H·2", "H-3"]:
+        for code in ["460100202603050077", "H·2", "H-3"]:
             self.file(0, package(code, {"1.png": page(1)}))
         due = f"{datetime.date.today() + datetime.timedelta(days=30):%Y%m%d}"
         terms = ("--sort", "handOver", "--period", 202603, "--insurance", 310, "--due", due)
-        lines = ("--line", "H-1=0:1", "--line", "H·2=0:1", "--to", "archives-office")
+        lines = ("--line", "460100202603050077=0:1", "--line", "H·2=0:1", "--to", "archives-office")
         self.says(0, "statement", "issue", "460100:YJ", *terms, *lines)
         listed, keeper = ("--statement", "460100:YJ"), ("--as", "keeper")
         self.says(0, "archive", "offer", *listed, "--to", "keeper")
@@ -187,8 +219,18 @@ class Archives(unittest.TestCase):
         self.says(0, "statement", "confirm", "460100:YJ", *keeper)
         other = self.says(1, "archive", "transfer", "460100:H-3", *listed, "--to", "keeper")
         self.assertIn("does not name 460100:H-3", other)
-        self.assertIn("2 handed over", self.says(0, "archive", "transfer", *listed, "--to", "keeper"))
-        self.says(0, "archive", "check", "460100:H-1", "--stage", "preservation", *keeper)
+        self.assertIn(
+            "2 handed over", self.says(0, "archive", "transfer", *listed, "--to", "keeper")
+        )
+        self.says(0, "archive", "check", "460100:H·2", "--stage", "preservation", *keeper)
+
+    def test_a_large_document_inside_a_package_is_checked_and_compared(self):
+        data = base64.b64encode(page(1, 1600)).decode()
+        text = package("E", {"1.png": page(1, 1600)})["package.xml"].decode()
+        files = {"package.xml": text.replace("</文档>", f"<编码数据>{data}</编码数据></文档>").encode()}
+        self.file(0, files)
+        self.says(0, "archive", "check", "460100:E", "--folder", self.saved(files))
+        self.says(0, "verify", self.certificate("E"), "--compare", self.saved(files))
 
     def test_the_same_files_are_known_after_a_new_key(self):
         colleague = ("--as", "insurance-review")

@@ -380,7 +380,11 @@ class Month(unittest.TestCase):
         (warning,) = archivist.done(f"{path}/check", passed)["warnings"]
         self.assertIn("settlement-voucher.json", warning["text"])
         facts = {"sort": "HAND_OVER", "recipient": "hospital", "insurance": "390", "period": 202603}
-        facts |= {"date": 20260301, "dueDate": DUE, "lines": [{"item": "X097-2026-D30-12", "count": 1}]}
+        facts |= {
+            "date": 20260301,
+            "dueDate": DUE,
+            "lines": [{"item": "X097-2026-D30-12", "count": 1}],
+        }
         self.record("statement", {"name": "460000:YJ", "facts": facts})
         self.world.vouch("statement", "confirm", "460000:YJ", "hospital")
         terms = {"owner": "hospital", "statement": "460000:YJ"}

@@ -256,7 +256,9 @@ class Checker(Story):
         (case / "A").rename(case / "A-A")
         network.yilian(*filing, home=HOME)
         network.yilian("archive", "add-reader", "460100:A/A", "--reader", "finance", home=HOME)
-        judges("ok", GENUINE, kept("only.pdf", fetch("/v1/archive/460100:A%2FA/certificate", reason)))
+        judges(
+            "ok", GENUINE, kept("only.pdf", fetch("/v1/archive/460100:A%2FA/certificate", reason))
+        )
         judges("bad", "forged.txt", kept("forged.txt", b"forged"))
 
     def test_proofs_of_a_legacy_chain_verify_and_forged_ones_do_not(self):

@@ -32,6 +32,7 @@ export async function completed(kind, namespace, given, region) {
 export async function filed(kind, key, exists) {
   if (!REGIONAL.includes(kind) || !isHashed(key)) return key;
   // Node.js 18 has no global `crypto`.
+  // @ts-ignore: the types of Node.js are not installed.
   const { subtle } = globalThis.crypto ?? (await import('node:crypto')).webcrypto;
   const hashed = await hashedName(key, subtle);
   return isImpossible(key) || (await exists(hashed) && !await exists(key)) ? hashed : key;

@@ -46,7 +46,7 @@ struct ArchiveCase: Sendable {
     -> NewRecord
   {
     var record = try reading.record(of: entry, in: description)
-    let name = record.call.draft.name
+    let name = record.label
     let missing = documents.filter { if case .missing = $0.place { true } else { false } }
     // A reader of one archive must not get the entries of the others.
     let isOwnFile = description.isPackage && description.entries.count == 1
@@ -61,7 +61,7 @@ struct ArchiveCase: Sendable {
     for (document, file) in zip(documents.filter { $0.file(in: files) != nil }, contents.files) {
       if let stated = document.stated { try file.check(against: stated) }
     }
-    record.take(contents, called: entry.fullCode ?? "")
+    record.take(contents, numbered: entry.fullCode ?? "")
     if !missing.isEmpty || documents.isEmpty {
       let names = missing.isEmpty ? "文档" : missing.map(\.name).listed
       record.flaws.append(
@@ -91,8 +91,9 @@ struct ArchiveCase: Sendable {
     let isAlone = description.entries.count == 1
     let main =
       try isAlone ? files.source(of: source).document() : entry.asReleased.entry.sortedJSON()
-    let found = documents.count { if case .file = $0.place { true } else { false } }
-    let isWhole = held.count >= found && (isAlone || entry.asReleased == entry)
+    let found = documents.compactMap { if case .file(let file) = $0.place { file } else { nil } }
+    let hasAll = held.count >= found.count && Set(releasedFiles).isSuperset(of: found)
+    let isWhole = hasAll && (isAlone || entry.asReleased == entry)
     return (ArchiveContents.released(main: main, files: held), isWhole)
   }
 }

@@ -90,14 +90,14 @@ extension PlainContent {
 
 extension NewRecord {
   /// Takes the contents, and says which documents the ledger will not hold.
-  mutating func take(_ archive: ArchiveContents, called code: String) {
+  mutating func take(_ archive: ArchiveContents, numbered code: String) {
     contents = archive.contents
     notHeld = archive.notHeld
     let name = call.draft.name
     notes.insert("\(code) is \(name), with \(archive.files.count) documents", at: 0)
     guard !notHeld.isEmpty else { return }
     notes.insert(
-      "the ledger has only the digests of \(notHeld.count) documents of \(name), so keep them in "
+      "the ledger has only the digests of \(notHeld.count) documents of \(label), so keep them in "
         + "the archive system: \(notHeld.listed)", at: 1)
   }
 }

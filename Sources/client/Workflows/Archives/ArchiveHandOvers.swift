@@ -10,23 +10,25 @@ internal import Wording
 
 extension ArchiveHandOver: StepArguments {}
 
-extension StatementFacts {
+extension StatementIssue {
   /// Turns the numbers in a hand-over's list, as people write them, into the ledger's items.
-  mutating func nameArchives() {
-    guard sort == .handOver else { return }
-    for place in lines.indices {
-      let item = lines[place].item
-      if let parts = item.wholeMatch(of: #/([0-9]{6}):(.+)/#) {
-        lines[place].item = "\(parts.1).\(String(parts.2).asListed)"
-      } else if !Records.isNumber(String(item.trimmingPrefix(#/[0-9]{6}\./#))) {
-        lines[place].item = RecordNumber.of(item)
+  mutating func nameArchives(on ledger: RemoteLedger) async throws {
+    guard facts.sort == .handOver else { return }
+    let own = draft.name.prefix(6)
+    facts.lines = try await ledger.each(of: facts.lines) { ledger, written in
+      let parts = written.item.wholeMatch(of: #/([0-9]{6})[:.](.+)/#)
+      let number = parts.map { String($0.2) } ?? written.item
+      let asset = Archives.asset("\(parts?.1 ?? own):\(number)")
+      var listed = RecordNumber.of(number)
+      // A program may have filed what looks like an identity number as it is.
+      if listed != number, Records.isNumber(number), try await ledger.shows(asset) {
+        listed = number
       }
+      var line = written
+      line.item = parts.map { "\($0.1).\(listed)" } ?? listed
+      return line
     }
   }
-}
-
-extension String {
-  fileprivate var asListed: String { Records.isNumber(self) ? self : RecordNumber.of(self) }
 }
 
 extension Session {
@@ -65,6 +67,15 @@ extension Session {
     {
       throw LedgerClientFault.foreseen(
         "archive.not_accepted", "statement", "\(statement) does not name \(archive)")
+    }
+    if list != nil, newest?.actor != owner,
+      let update = trail?.events.last(where: { $0.operation == "update" }),
+      try await ledger.events(of: Statements.asset(statement), since: 0)
+        .contains(where: { $0.operation == "confirm" && $0.height <= update.height })
+    {
+      throw Objection(
+        "archive.unchecked: \(archive) was updated after \(statement) was confirmed: run 'archive "
+          + "offer' again, and let \(owner) check it", cause: "archive.unchecked")
     }
     // The new owner gets the keys that a reader would.
     let reader = try await ledger.prepareReader(owner, of: asset, by: identity).call

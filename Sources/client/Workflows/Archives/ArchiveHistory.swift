@@ -114,19 +114,8 @@ package struct ArchiveHistory: Sendable {
 }
 
 extension ArchiveHistory.Version {
-  fileprivate func changes(to newer: ArchiveFacts) -> [Words] {
-    let before = facts.texts
-    let after = newer.texts
-    var labels = after.map(\.label)
-    labels += before.map(\.label).filter { !labels.contains($0) }
-    return labels.compactMap { label -> Words? in
-      let values = [before, after].map { $0.first { $0.label == label }?.text ?? "–" }
-      return values[0] == values[1] ? nil : Words(finished: "\(label) \(values[0]) → \(values[1])")
-    }
-  }
-
   fileprivate func changes(since old: Self) -> [Words] {
-    var changes = old.changes(to: facts)
+    var changes = old.facts.changes(to: facts)
     // A list has the digests of the other contents, and its commitment is the same for each sealer.
     let sealed = [old, self].map { version in
       version.contents.suffix(version.contents.last?.schema == DocumentList.schema ? 1 : .max)
@@ -140,6 +129,17 @@ extension ArchiveHistory.Version {
 }
 
 extension ArchiveFacts {
+  func changes(to newer: ArchiveFacts) -> [Words] {
+    let before = texts
+    let after = newer.texts
+    var labels = after.map(\.label)
+    labels += before.map(\.label).filter { !labels.contains($0) }
+    return labels.compactMap { label -> Words? in
+      let values = [before, after].map { $0.first { $0.label == label }?.text ?? "–" }
+      return values[0] == values[1] ? nil : Words(finished: "\(label) \(values[0]) → \(values[1])")
+    }
+  }
+
   fileprivate var texts: [(label: String, text: String)] {
     func texts(of outline: Outline) -> [(label: String, text: String)] {
       outline.entries.flatMap { entry in
@@ -193,7 +193,7 @@ extension Session {
       !former.contents.isEmpty, history.contents(of: former, readableBy: identity.member) != nil
     else { return nil }
     let old = try await contents(of: opened.value.asset, at: former, in: history, under: use)
-    var changes = former.changes(to: own.facts)
+    var changes = former.facts.changes(to: own.facts)
     if old.files.first?.bytes != opened.files.first?.bytes {
       changes.append("its description is changed")
     }

@@ -37,25 +37,29 @@ extension ArchiveCheck {
     if problem == .unexaminedFile, problems.contains(Self.viewed) { return nil }
     if !problems.contains(problem.rawValue) { problems.append(problem.rawValue) }
     switch problem {
+    case .otherChecksum, .unknownChecksum: authentic = false
+    case .missingDocument, .missingPages: complete = false
+    case .unreadableFile, .unexaminedFile: usable = false
+    }
+    return problem.words(at: place, of: name)
+  }
+}
+
+extension ArchiveInspection.Problem {
+  fileprivate func words(at place: String, of name: String) -> Words {
+    switch self {
     case .otherChecksum:
-      authentic = false
-      return "\(name) is not authentic: no file has the checksum or size of '\(place)'"
+      return "\(name) is not authentic: '\(place)' has another checksum or size than was filed"
     case .unknownChecksum:
-      authentic = false
       return "\(name) is not shown to be authentic: the checksum of '\(place)' has an unknown "
         + "algorithm. State one of MD5, SHA-1, SHA-2, SHA-3 or SM3"
-    case .missingDocument:
-      complete = false
-      return "\(name) is not complete: it lacks the document '\(place)'"
+    case .missingDocument: return "\(name) is not complete: it lacks the document '\(place)'"
     case .missingPages:
-      complete = false
       let counts = place.split(separator: "/").map(String.init)
       return "\(name) is not complete: it has \(counts[0]) pages, and its \("页数") says \(counts[1])"
     case .unreadableFile:
-      usable = false
       return "\(name) is not usable: the file '\(place)' is damaged, or not of its form"
     case .unexaminedFile:
-      usable = false
       return "\(name) is not shown to be usable: no reader here examines '\(place)'. Open it "
         + "yourself, and then check again with --viewed"
     }
@@ -63,10 +67,17 @@ extension ArchiveCheck {
 }
 
 extension ArchiveState {
+  /// Whether its newest check is of its present files. A hand-over and a revocation count as
+  /// versions too, and change no file. The one who hands an archive over is no longer its owner.
+  var isChecked: Bool {
+    let wasStep = status != .filed || !custodian.isEmpty && head.hands.last != head.owner
+    return checks.last.map { $0.version + (wasStep ? 1 : 0) >= head.version } ?? false
+  }
+
   /// The bad news, which comes before all else that is shown of the archive.
   var failure: Words? {
     guard let check = checks.last, !check.hasPassed else { return nil }
-    guard check.version != head.version else { return "its newest check \(check.outcome)" }
+    guard !isChecked else { return "its newest check \(check.outcome)" }
     return "its newest check, of version \(check.version), \(check.outcome)"
   }
 
@@ -76,7 +87,7 @@ extension ArchiveState {
       return ["checks are not forwarded: ask its origin whether this archive has passed"]
     }
     guard let check = checks.last else { return ["nobody has checked this archive (\("四性检测"))"] }
-    guard check.hasPassed, check.version != head.version else { return [] }
+    guard check.hasPassed, !isChecked else { return [] }
     return [
       "its newest check is of version \(check.version), and it is now version \(head.version)"
     ]

@@ -79,7 +79,7 @@ package struct ArchiveScan: Sendable {
       )
     }
     var record = new
-    record.take(contents, called: texts["code"] ?? "")
+    record.take(contents, numbered: texts["code"] ?? "")
     record.released = NewRecord.Released(name: new.call.draft.name) {
       (ArchiveContents.released(main: main, files: files), true)
     }

@@ -31,37 +31,46 @@ package final class ArchiveShelf: Sendable {
   func open(_ file: OriginalFile, as name: String) -> CaseFile { files.open(file, as: name) }
 
   /// Finds each document by its digest: first under its name, then among all files of its size.
-  /// - Parameter isSought: Whether a document is also looked for under other names.
-  func find(_ documents: [(entry: DocumentList.Entry, isSought: Bool)], of code: String) throws
-    -> [Finding]
+  ///
+  /// Most cases call their pages alike. So a file with a document's name and other bytes is that
+  /// document only if it has the archive's number in its path, or lies beside a true file of it.
+  /// - Parameters:
+  ///   - documents: Each says whether it is also looked for under other names.
+  ///   - main: The archive's main file, which may lie among them as a package.
+  func find(
+    _ documents: [(entry: DocumentList.Entry, isSought: Bool)], of code: String,
+    main: DocumentList.Entry
+  )
+    throws -> [Finding]
   {
-    let own = folder.files(inFolder: code)
+    let own = folder.files(inFolder: code) + folder.files(named: code) + folder.pages(of: code)
     var taken: Set<Int> = []
-    var findings: [Finding] = []
-    var unfound: [(place: Int, isNamed: Bool)] = []
-    func take(_ entry: DocumentList.Entry, among candidates: [Int]) throws -> OriginalFile? {
-      guard
-        let file = try candidates.first(where: { try !taken.contains($0) && self.is($0, entry) })
-      else { return nil }
-      taken.insert(file)
-      return all[file]
+    func take(_ entry: DocumentList.Entry, among candidates: [Int]) throws -> Int? {
+      let file = try candidates.first { try !taken.contains($0) && self.is($0, entry) }
+      if let file { taken.insert(file) }
+      return file
     }
-    for (place, document) in documents.enumerated() {
-      let places = folder.places(
-        of: DocumentPath(document.entry.name), among: own.isEmpty ? nil : own)
-      let file = try take(document.entry, among: places.joined().map(\.file))
-      findings.append(file.map(Finding.same) ?? .missing)
-      if file == nil { unfound.append((place, places.count == 1)) }
+    let named = documents.map { entry, _ in
+      let path = DocumentPath(entry.name)
+      let places = folder.places(of: path, among: own)
+      return (places.isEmpty ? folder.places(of: path) : places).joined().map(\.file)
     }
-    for (place, isNamed) in unfound {
+    let same = try zip(documents, named).map { try take($0.entry, among: $1) }
+    guard same.contains(nil) else { return same.compactMap { $0.map { .same(all[$0]) } } }
+    let package = try take(main, among: bySize[main.size ?? -1] ?? [])
+    let homes = Set((same + [package]).compactMap { $0.map { all[$0].folders.last } })
+    let ownFiles = Set(own.map(\.file))
+    return try documents.indices.map { place in
       let (entry, isSought) = documents[place]
-      if isNamed {
-        findings[place] = .altered
-      } else if isSought, let file = try take(entry, among: bySize[entry.size ?? -1] ?? []) {
-        findings[place] = .same(file)
+      if let file = same[place] { return .same(all[file]) }
+      if named[place].contains(where: {
+        ownFiles.contains($0) || homes.contains(all[$0].folders.last)
+      }) {
+        return .altered
       }
+      let renamed = try isSought ? take(entry, among: bySize[entry.size ?? -1] ?? []) : nil
+      return renamed.map { .same(all[$0]) } ?? .missing
     }
-    return findings
   }
 
   private func `is`(_ file: Int, _ entry: DocumentList.Entry) throws -> Bool {

@@ -23,7 +23,9 @@ extension Archives.Reading {
     let inspection = try ArchiveInspection(
       main: main, documents: documents, digest: FileList.digest)
     var check = ArchiveCheck(at: .filing, problems: viewed ? [ArchiveCheck.viewed] : [])
-    record.flaws += inspection.problems.compactMap { check.apply($0, at: $1, of: name) }
+    record.furtherFlaws = inspection.problems.compactMap {
+      check.apply($0, at: $1, of: record.label)
+    }
     record.further += ArchiveMethods.check { ($0.record, $0.check) = (name, check) }.calls
     record.vouchesForContents = true
   }
@@ -85,6 +87,7 @@ extension Session {
         problems: stated.problems + ["other-commitment"])
       result.faults = ["\(name) is not authentic: a content is not the one that was committed to"]
     }
+    for note in result.notes { notify("note: \(note)") }
     var plan = ArchiveMethods.check { ($0.record, $0.check) = (name, result.check) }
     plan.warnings = result.faults.map {
       StepWarning(cause: "archive.check_failed", text: $0, overridden: false)
@@ -95,17 +98,23 @@ extension Session {
 
 /// The check of one archive, from the ledger's files and those of the archive system.
 private struct Examination: Sendable {
-  let name: String
+  /// With the number as the archive's entry writes it, once that is opened.
+  var name: String
   var check: ArchiveCheck
   var faults: [Words] = []
+  var notes: [Words] = []
 
   func examining(_ opened: OpenedRecord?, on shelf: ArchiveShelf?) throws -> Examination {
     var result = self
     let files = opened?.files ?? []
     var documents = files.dropFirst().map { CaseFile(name: nil, $0.bytes, digest: FileList.digest) }
+    let code =
+      files.first.flatMap { ArchivedFile.all(describedBy: $0.bytes) }?.first?.fullCode ?? ""
+    let written = "\(name.prefix(7))\(code)"
+    if RecordNumber.hashedName(of: written) == name { result.name = written }
     var reported: Set<String> = []
     if let listed = opened?.documents {
-      (documents, reported) = try result.gather(listed, files, on: shelf)
+      (documents, reported) = try result.gather(listed, files, of: code, on: shelf)
     }
     let inspection = try ArchiveInspection(
       main: files.first?.bytes, documents: documents, digest: FileList.digest)
@@ -123,29 +132,52 @@ private struct Examination: Sendable {
 
   /// - Returns: The true documents that are at hand, and the names of the others.
   private mutating func gather(
-    _ listed: [OpenedRecord.Document], _ files: [OpenedRecord.File], on shelf: ArchiveShelf?
+    _ listed: [OpenedRecord.Document], _ files: [OpenedRecord.File], of code: String,
+    on shelf: ArchiveShelf?
   ) throws -> ([CaseFile], absent: Set<String>) {
-    let code = files.first.flatMap { ArchivedFile.all(describedBy: $0.bytes) }?.first?.fullCode
-    let findings = try shelf?.find(listed.map { ($0.entry, $0.file == nil) }, of: code ?? "")
+    let algorithm = listed.compactMap(\.entry.fileDigest?.algorithm).first ?? ""
+    let digest = try FileList.digest(algorithm, ByteSource(files[0].bytes)) ?? ""
+    let main = DocumentList.Entry(
+      name: "", size: files[0].bytes.count, digest: "\(algorithm):\(digest)")
+    let findings = try shelf?.find(listed.map { ($0.entry, $0.file == nil) }, of: code, main: main)
     try requireShelf(for: listed, findings, at: shelf?.path)
     var documents: [CaseFile] = []
     var absent: Set<String> = []
+    var onlyHeld: [String] = []
+    // A package that is too large for the ledger may carry documents that are so too.
+    var carried: [[UInt8]] = []
+    for case (let document, .same(let file)) in zip(listed, findings ?? [])
+    where document.file == nil {
+      carried +=
+        try shelf.map { try ArchivedFile.carried(by: $0.open(file, as: document.entry.name)) } ?? []
+    }
     for (place, document) in listed.enumerated() {
       let own = document.entry.name
       switch (document.file, findings?[place] ?? .missing) {
       case (let file?, let finding):
         documents.append(CaseFile(name: own, files[file].bytes, digest: FileList.digest))
-        guard case .altered = finding else { continue }
-        faults.append(
-          "the folder's '\(own)' is not that of \(name): save the ledger's with 'archive show'")
+        if case .altered = finding { add(.otherChecksum, at: own) }
+        if case .missing = finding { onlyHeld.append(own) }
       case (nil, .same(let file)): documents += [shelf?.open(file, as: own)].compactMap(\.self)
       case (nil, .altered) where document.entry.digest != nil:
         absent.insert(own)
         add(.otherChecksum, at: own)
       case (nil, _):
+        let inside = carried.map { CaseFile(name: own, $0, digest: FileList.digest) }
+        if let stated = document.entry.fileDigest,
+          let file = try inside.first(where: { try $0.has(stated) == true })
+        {
+          documents.append(file)
+          continue
+        }
         absent.insert(own)
         add(.missingDocument, at: own)
       }
+    }
+    if let shelf, !onlyHeld.isEmpty {
+      notes.append(
+        "\(shelf.path) lacks \(onlyHeld.listed) of \(name), so only the ledger's copies are checked"
+      )
     }
     return (documents, absent)
   }

@@ -106,7 +106,8 @@ struct ArchiveSurvey: RecordGathering {
     let list = FileList(names)
     var found: [ArchiveCase] = []
     for entry in description.entries {
-      claimed.formUnion(folder.files(of: entry.label).map(\.name))
+      claimed.formUnion(
+        folder.files(of: entry.label, among: description.isPackage ? nil : others).map(\.name))
       do {
         var one = ArchiveCase(source: file, entry: try entry.file.get(), description: description)
         try folder.fill(&one, among: others) { list.neighbour($0, of: file) }
@@ -123,6 +124,9 @@ struct ArchiveSurvey: RecordGathering {
 
   /// A package is a document itself, but a catalogue's entry is nothing without its documents.
   private mutating func admit(_ one: ArchiveCase) throws(RecordFault) {
+    guard one.entry.fullCode != nil else {
+      throw RecordFault(reason: "the file does not say \("档号")")
+    }
     let missing = one.documents.filter { if case .missing = $0.place { true } else { false } }
     guard one.description.isPackage || !one.documents.isEmpty else {
       throw RecordFault(
@@ -217,9 +221,9 @@ struct ArchiveSurvey: RecordGathering {
     }
     guard first == digest else {
       let reason: Words = "an earlier entry has the same \("档号"): keep one, or correct its number"
-      return .refused(FileFault(reason: reason), file: file, record: name)
+      return .refused(FileFault(reason: reason), file: file, record: record.label)
     }
-    record.further = []
+    record.dropFurther()
     return .record(record, file: file)
   }
 }

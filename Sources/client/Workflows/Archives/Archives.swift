@@ -50,13 +50,30 @@ package enum Archives: RecordDomain {
     }
   }
 
-  /// A repeated import records no second check, and so cannot hide the outcome of a later one.
-  package static func repeats(_ record: inout NewRecord, _ known: any Recorded) {
-    guard let state = known as? ArchiveState, !record.further.isEmpty,
-      state.checks.contains(where: { $0.version == state.head.version }) || !state.custodian.isEmpty
-    else { return }
-    record.further = []
-    if let failure = state.failure { record.flaws.append("\(record.call.draft.name): \(failure)") }
+  package static func meets(_ record: inout NewRecord, _ known: any Recorded) {
+    guard let state = known as? ArchiveState, let facts = (record.call as? ArchivePut)?.facts else {
+      return
+    }
+    let name = record.label
+    let changes = state.facts.changes(to: facts).map { change -> Words in "\(name): \(change)" }
+    switch record.standing {
+    case .open:
+      record.notes += ["\(name) gets a new version, which replaces all its documents"] + changes
+    case .contradicted
+    where changes.isEmpty && state.head.contents.last?.schema != DocumentList.schema:
+      let sealer = state.head.contents.first?.sealer ?? state.head.owner
+      record.notes = [
+        "\(name) has no list of its documents, so only \(sealer) recognises the same files. --update "
+          + "files a new version"
+      ]
+    case .contradicted:
+      record.notes = ["\(name) differs from the ledger's: --update files a new version"] + changes
+    case .held:
+      // A repeated import records no second check, and so cannot hide the outcome of a later one.
+      guard !record.further.isEmpty, state.isChecked || !state.custodian.isEmpty else { return }
+      record.dropFurther()
+      if let failure = state.failure { record.flaws.append("\(name): \(failure)") }
+    }
   }
 
   /// An import that states no channel contradicts none, such as the default of an earlier import.
@@ -127,6 +144,7 @@ package enum Archives: RecordDomain {
       put.facts.years = UInt32(clamping: file.retention?.years ?? 0)
       if category == .matter { put.facts.matter.channel = channel ?? defaultChannel }
       var record = NewRecord(call: put)
+      record.writtenName = "\(place):\(code)"
       if let about, let own = file.personNumber, about.uppercased() != own.uppercased() {
         // An identity number is not repeated.
         throw RecordFault(reason: "its \("身份证号") is not that of --about: leave out --about")

@@ -7,10 +7,14 @@ struct CaseFolder: Sendable {
   /// What the other entries of a catalogue name. No entry gets another's document by a search.
   struct Others: Sendable {
     fileprivate let codes: Set<String>
+    /// The keys that several numbers have, such as those of `A·1` and `A.1`.
+    fileprivate let sharedCodes: Set<String>
     fileprivate let sharedNames: Set<String>
 
     init(_ entries: [ArchiveDescription.Entry]) {
-      codes = Set(entries.map { DocumentFolder.key(ofCode: $0.label) })
+      let labels = Dictionary(grouping: Set(entries.map(\.label)), by: DocumentFolder.key(ofCode:))
+      codes = Set(labels.keys)
+      sharedCodes = Set(labels.filter { $1.count > 1 }.keys)
       let names = entries.compactMap { try? $0.file.get() }.flatMap { entry in
         Set(entry.documents.compactMap(\.name).map { DocumentPath($0).key })
       }
@@ -45,8 +49,10 @@ struct CaseFolder: Sendable {
     folder.files(at: DocumentPath(path)).first.map { files[$0.file] }
   }
 
-  /// The files in the folder of a number, and those that are called after it.
-  func files(of code: String) -> [OriginalFile] { own(code).map { files[$0.file] } }
+  /// The files that are an entry's by its number.
+  func files(of code: String, among others: Others?) -> [OriginalFile] {
+    own(code, among: others).map { files[$0.file] }
+  }
 
   /// Gives a case its documents.
   /// - Parameter neighbour: Finds a file that the import was not given itself.
@@ -55,8 +61,9 @@ struct CaseFolder: Sendable {
     throws(RecordFault)
   {
     let code = one.entry.fullCode ?? ""
-    var own = own(code).filter { files[$0.file] != one.source }
-    if one.entry.documents.allSatisfy({ $0.name == nil }), files(inFolder: code).isEmpty {
+    var own = own(code, among: one.description.isPackage ? nil : others)
+    own.removeAll { files[$0.file] == one.source }
+    if one.entry.documents.allSatisfy({ $0.name == nil }), folder.files(inFolder: code).isEmpty {
       own += folder.pages(of: code).filter { !folder.belongs($0, to: others.codes) }
     }
     var taken: Set<Int> = []
@@ -93,14 +100,16 @@ struct CaseFolder: Sendable {
       .sorted { $0.name < $1.name }
   }
 
-  private func files(inFolder code: String) -> [DocumentFolder.Match] {
-    folder.files(inFolder: code)
-  }
-
-  private func own(_ code: String) -> [DocumentFolder.Match] {
-    var seen: Set<Int> = []
-    let all = files(inFolder: code) + folder.files(named: code)
-    return all.filter { seen.insert($0.file).inserted }
+  /// The files in the folder of a number, and for a catalogue also those that are called after it.
+  /// A page of another archive may be called so by chance.
+  private func own(_ code: String, among others: Others?) -> [DocumentFolder.Match] {
+    let inside = folder.files(inFolder: code)
+    guard let others else { return inside }
+    let own =
+      inside.filter { !folder.lies($0, below: code, inAnyOf: others.codes) }
+      + folder.files(named: code).filter { !folder.lies($0, inAnyOf: others.codes) }
+    let isShared = others.sharedCodes.contains(DocumentFolder.key(ofCode: code))
+    return isShared ? own.filter { folder.spells($0, code) } : own
   }
 
   /// - Parameter others: `nil` if only the entry's own folder is searched.

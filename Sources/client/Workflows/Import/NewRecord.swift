@@ -27,6 +27,10 @@ package struct NewRecord: Sendable {
   var notes: [Words] = []
   /// What is wrong with it, although it is recorded. The import then fails.
   var flaws: [Words] = []
+  /// The faults that its further calls record.
+  var furtherFlaws: [Words] = []
+  /// Its name with the number as its file writes it, where the ledger keeps a hash.
+  var writtenName: String?
   /// The names of its documents of which the ledger gets only the digests.
   package internal(set) var notHeld: [String] = []
   /// The name and contents that releases up to 0.3.2 gave the same files.
@@ -88,6 +92,15 @@ package struct NewRecord: Sendable {
 }
 
 extension NewRecord {
+  /// Its name for people. Every command takes it.
+  var label: String { writtenName ?? call.draft.name }
+
+  /// Leaves out its further calls.
+  mutating func dropFurther() {
+    further = []
+    furtherFlaws = []
+  }
+
   /// Why it is refused, given the verdicts on its call and on the further ones.
   func verdict(of verdicts: ArraySlice<Receipt.Refused?>) -> Receipt.Refused? {
     let own = verdicts.first ?? nil

@@ -360,12 +360,14 @@ package struct RecordImport<Kind: RecordDomain> {
       case let refused?:
         let own = UpdatedPersons.codes.first { $0.name == refused.code }
         let fault = own.map(FileFault.init(ofPerson:)) ?? FileFault(refused)
-        refuse(place, fault, record: record.call.draft.name)
+        refuse(place, fault, record: record.call.draft.name, label: record.label)
       }
       let isThere = !ofOthers[index] && (verdicts[index] == nil || agreed[index])
       // Nothing that is said of a case's documents holds if the ledger has refused them.
-      if isThere || record.released == nil { for note in record.notes { show("note", note) } }
-      if isThere { for flaw in record.flaws { add(flaw: flaw) } }
+      if isThere || record.released == nil || record.standing == .contradicted {
+        for note in record.notes { show("note", note) }
+      }
+      if isThere { for flaw in record.flaws + record.furtherFlaws { add(flaw: flaw) } }
       if isThere, !record.notHeld.isEmpty {
         outcome.notHeld = (outcome.notHeld.take() ?? [:]).merging([name: record.notHeld]) { $1 }
       }
@@ -389,9 +391,11 @@ package struct RecordImport<Kind: RecordDomain> {
     progress(outcome.recorded + outcome.known)
   }
 
-  private mutating func refuse(_ place: String, _ fault: FileFault, record: String? = nil) {
+  private mutating func refuse(
+    _ place: String, _ fault: FileFault, record: String? = nil, label: String? = nil
+  ) {
     judged(place, record, .refused(fault))
-    let (place, reason) = (record.map { "\(place) \($0)" } ?? place, fault.reason)
+    let (place, reason) = ((label ?? record).map { "\(place) \($0)" } ?? place, fault.reason)
     outcome.refused.append(Outcome.Refusal(place: place, reason: reason))
     show("refused", "\(place): \(reason)")
   }

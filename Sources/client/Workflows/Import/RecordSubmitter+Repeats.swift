@@ -73,9 +73,9 @@ extension RecordSubmitter {
     for name in names {
       guard let known = all[name], isSame(known), has(new.contents, named: name, known, indexes)
       else { continue }
-      record.call.draft.name = name
+      record.rename(name)
       record.standing = .held
-      Kind.repeats(&record, known)
+      Kind.meets(&record, known)
       return record
     }
     if let released = new.released, let known = all[released.name], isSame(known),
@@ -83,12 +83,20 @@ extension RecordSubmitter {
       let (contents, isWhole) = try? released.contents(),
       has(contents, named: released.name, known, indexes)
     {
-      record.call.draft.name = released.name
+      record.rename(released.name)
       guard isWhole || !updates else { return record }
       record.holdAsReleased(isWhole: isWhole)
       return record
     }
-    if !updates, all[name(of: new)] != nil { record.standing = .contradicted }
+    guard let known = all[name(of: new)] else {
+      if let name = new.released?.name, all[name] != nil {
+        record.notes.append(
+          "\(name) is another record: if it is this one under its earlier name, revoke it")
+      }
+      return record
+    }
+    if !updates { record.standing = .contradicted }
+    Kind.meets(&record, known)
     return record
   }
 
@@ -125,13 +133,20 @@ extension RecordSubmitter {
 }
 
 extension NewRecord {
+  fileprivate mutating func rename(_ name: String) {
+    guard name != call.draft.name else { return }
+    notes = ["\(label) keeps its earlier name \(name)"]
+    call.draft.name = name
+    writtenName = nil
+  }
+
   /// Nothing that was said of its present form is true of the ledger's record.
   fileprivate mutating func holdAsReleased(isWhole: Bool) {
     standing = .held
-    further = []
+    dropFurther()
     notHeld = []
-    notes = ["\(call.draft.name) was filed without a list of its documents"]
+    notes = ["\(label) was filed without a list of its documents"]
     guard !isWhole else { return }
-    notes.append("\(call.draft.name) lacks documents or fields of this file: --update adds them")
+    notes.append("\(label) lacks documents or fields of this file: --update adds them")
   }
 }

@@ -13,10 +13,15 @@ package enum Statements: RecordDomain {
   ]
   package typealias Reading = CaseReading
 
-  package static func complete(_ record: inout NewRecord, content: [UInt8]?) throws {
-    guard var call = record.call as? StatementIssue else { return }
-    call.facts.nameArchives()
-    record.call = call
+  package static func applyMeanings(to records: inout [NewRecord], on ledger: RemoteLedger)
+    async throws -> [LedgerClientFault]
+  {
+    for place in records.indices {
+      guard var call = records[place].call as? StatementIssue else { continue }
+      try await call.nameArchives(on: ledger)
+      records[place].call = call
+    }
+    return []
   }
 
   package static func share(_ names: [String], on ledger: RemoteLedger, by identity: Identity)

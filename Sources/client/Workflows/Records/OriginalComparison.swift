@@ -19,6 +19,8 @@ package struct OriginalComparison {
       /// It is no file of any version.
       case foreign
       case notComparable
+      /// It is one document, under the name of another one.
+      case misnamed
       /// The version that the folder has lists it, and the folder lacks it.
       case missing
     }
@@ -49,6 +51,8 @@ package struct OriginalComparison {
     var list: DocumentList?
     /// The names of the list's documents by their digests. The main file has the empty name.
     var names: [String: [String]] = [:]
+    /// The documents' names without their folders.
+    var fileNames: Set<String> = []
     var contents: [(schema: UInt32, disclosure: Disclosure)] = []
     /// Whether each of its files can be compared.
     var isCovered: Bool = false
@@ -68,8 +72,12 @@ package struct OriginalComparison {
       event.draft.map { (event.beginsRecord ? head.after + 1 : $0.version + 1, $0.contents) }
     }
     let isWhole = own.first?.beginsRecord == true || events.first?.sequence == 0 && drafts.isEmpty
-    hasAllVersions = head.version <= head.after + 1 || isWhole && !head.hasOrigin
-    let lines = text.split(whereSeparator: \.isNewline).map { $0.split(separator: " ") }
+    let plainText = text.trimmingPrefix("\u{FEFF}")
+    let lines = plainText.split(whereSeparator: \.isNewline).map { $0.split(separator: " ") }
+    // A line of another commitment is of a version that came after the proof.
+    let known = Set((drafts.flatMap(\.1) + head.contents).map { $0.commitment.octets.hex[...] })
+    let isCurrent = lines.allSatisfy { $0.count < 2 || known.contains($0[0]) }
+    hasAllVersions = isCurrent && (head.version <= head.after + 1 || isWhole && !head.hasOrigin)
     for (number, contents) in drafts.dropLast() + [(drafts.last?.0 ?? head.version, head.contents)]
     {
       versions.append(version(number, of: contents, lines))
@@ -98,6 +106,7 @@ package struct OriginalComparison {
       } else if let list = disclosures.compactMap(proven).first {
         version.list = list
         version.names[list.main] = [""]
+        version.fileNames = Set(list.documents.map { DocumentPath($0.name).name })
         for entry in list.documents {
           version.names[entry.digest ?? "", default: []].append(entry.name)
         }
@@ -122,7 +131,13 @@ package struct OriginalComparison {
     let inside = Dictionary(grouping: list.files.filter(\.isArchived), by: \.path)
     var isFolder = list.wholeFiles.map(\.name) != [path]
     for whole in list.wholeFiles where !DocumentPath(whole.name).isLitter {
-      let finding = try compare(shared.open(whole, as: whole.name))
+      let file = shared.open(whole, as: whole.name)
+      let finding = try compare(file)
+      if isFolder, finding.verdict == .original {
+        result.files += try ArchivedFile.carried(by: file).map {
+          try compare(CaseFile(name: whole.name, $0, digest: FileList.digest))
+        }
+      }
       guard finding.verdict != .original, whole.isInZIPByName, let parts = inside[whole.path] else {
         result.files.append(finding)
         continue
@@ -145,6 +160,8 @@ package struct OriginalComparison {
 
   private func compare(_ file: CaseFile) throws -> Finding {
     var finding = Finding(file: file.name ?? "", verdict: .foreign)
+    let own = DocumentPath(finding.file).name
+    var isRightlyNamed = false
     let isSmall = file.size <= SealedContent.bytesMax
     let bytes =
       isSmall && versions.contains { !$0.contents.isEmpty } ? try file.source.document() : nil
@@ -159,8 +176,15 @@ package struct OriginalComparison {
       guard names != nil || isContent else { continue }
       finding.verdict = .original
       finding.versions.append(version.number)
-      let own = DocumentPath(finding.file).name
-      finding.document = names?.first { DocumentPath($0).name == own } ?? names?.first
+      let named = names?.first { DocumentPath($0).name == own }
+      isRightlyNamed = isRightlyNamed || named != nil
+      finding.document = named ?? names?.first
+    }
+    let holders = versions.filter { finding.versions.contains($0.number) }
+    if let document = finding.document, !document.isEmpty, !isRightlyNamed,
+      holders.contains(where: { $0.fileNames.contains(own) })
+    {
+      finding.verdict = .misnamed
     }
     let isCovered = hasAllVersions && versions.allSatisfy(\.isCovered)
     if finding.verdict == .foreign, !isCovered { finding.verdict = .notComparable }
@@ -218,6 +242,8 @@ extension OriginalComparison.Finding {
     case .foreign: return "is no file of any version: it was altered, or belongs elsewhere"
     case .notComparable:
       return "cannot be compared: the proof does not cover each file of each version"
+    case .misnamed:
+      return "is '\(document ?? "")' of version \(numbers), under the name of another document"
     case .missing: return "is a document of version \(numbers), and is missing"
     }
   }

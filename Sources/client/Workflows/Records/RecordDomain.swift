@@ -47,8 +47,8 @@ package protocol RecordDomain: Sendable {
   /// Whether a record has the facts of a call, apart from those that its steps have set.
   static func isLaterState(_ record: any Recorded, of call: any Recording) -> Bool
 
-  /// Leaves out what would change a record that the ledger has already.
-  static func repeats(_ record: inout NewRecord, _ known: any Recorded)
+  /// Fits a record to the one of its name on the ledger, which it repeats, contradicts or updates.
+  static func meets(_ record: inout NewRecord, _ known: any Recorded)
 
   /// A record's key, also from its printed name `KIND/KEY` and from its number as people write it.
   static func key(printedAs text: String) -> String
@@ -126,7 +126,7 @@ extension RecordDomain {
 
   package static var isNamedByTag: Bool { false }
 
-  package static func repeats(_ record: inout NewRecord, _ known: any Recorded) {}
+  package static func meets(_ record: inout NewRecord, _ known: any Recorded) {}
 
   package static func key(printedAs text: String) -> String {
     RecordNumber.name(writtenAs: String(text.trimmingPrefix("\(asset("").namespace)/")))

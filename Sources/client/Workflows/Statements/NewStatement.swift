@@ -56,7 +56,7 @@ extension Session {
       call.draft.name = name
       call.draft.operator = person
       call.facts = facts
-      call.facts.nameArchives()
+      try await call.nameArchives(on: ledger)
       if facts.date == 0 { call.facts.date = known?.facts.date ?? today.number }
       let isSame = known?.facts == call.facts
       let isUpdate = updates && known != nil && (!isSame || known?.status == .disputed)

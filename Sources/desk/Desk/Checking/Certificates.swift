@@ -149,6 +149,8 @@ extension Projection.Row {
       if case .text(let id) = values[name] { values[name] = .text(organisations[id] ?? id) }
     }
     if case .text(let id) = values["owner"] { values["owner"] = .text(units[id] ?? id) }
+    if values["years"] == .integer(0) { values["years"] = .text("永久") }
+    values = values.filter { !($0.key.lowercased().hasSuffix("rating") && $0.value == .integer(0)) }
     if case .text(let code) = values["insurance"] {
       values["insurance"] = .text(Glossary.chinese(code))
     }

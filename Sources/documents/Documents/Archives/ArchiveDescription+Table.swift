@@ -184,6 +184,9 @@ extension ArchivedFile {
     }
     if field.key == "code", CodeText.isShortened(text) { throw .unlikeCode(text, at: place) }
     let written = form.day == nil ? text : SerialDate.text(ofUnformatted: text) ?? text
-    guard form.set(written, &self) else { throw form.fault(place, text) }
+    let isPages = field.key == "pages" && text.hasSuffix("页")
+    guard form.set(isPages ? String(text.dropLast()) : written, &self) else {
+      throw form.fault(place, text)
+    }
   }
 }

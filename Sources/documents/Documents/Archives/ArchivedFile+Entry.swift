@@ -51,6 +51,15 @@ extension ArchivedFile {
     return (try? ArchiveDescription(xml: main))?.entries.compactMap { try? $0.file.get() }
   }
 
+  /// The documents that a package carries inside; none for any other file.
+  package static func carried(by file: CaseFile) throws(DocumentFault) -> [[UInt8]] {
+    guard ["xml", "eep"].contains(DocumentPath(file.name ?? "").ending),
+      file.size <= FileLimits.document.bytes
+    else { return [] }
+    return try (all(describedBy: file.source.document()) ?? []).flatMap(\.documents).compactMap(
+      \.embedded)
+  }
+
   /// Reads what `entry` wrote; `nil` for other JSON.
   package init?(entry json: [UInt8]) {
     guard FileForm.ending(of: json) == "json",

@@ -30,14 +30,9 @@ package struct DocumentFolder: Sendable {
     for key in path.keys { byPath[key, default: []].append(file) }
     let stem = DocumentPath.folded(path.stem)
     for key in Set([DocumentPath.folded(path.name), stem]) { byName[key, default: []].append(file) }
-    let folders = path.parts.dropLast().map(DocumentPath.folded)
     var seen: Set<String> = []
-    for end in folders.indices {
-      // Some scanners make one folder of each part of the number: J042/2026/D30/0001.
-      for start in 0...end {
-        let key = folders[start...end].joined(separator: "-")
-        if seen.insert(key).inserted { byFolder[key, default: []].append((file, end + 1)) }
-      }
+    for (key, depth) in Self.folders(of: path) where seen.insert(key).inserted {
+      byFolder[key, default: []].append((file, depth))
     }
     let head = Array(stem.utf8).droppingLast(while: \.isDigit)
     if head.count < stem.utf8.count, let mark = head.last, "-_.".utf8.contains(mark) {
@@ -90,10 +85,37 @@ package struct DocumentFolder: Sendable {
     }
   }
 
+  /// Whether a file lies in the folder of one of these numbers.
+  package func lies(_ match: Match, inAnyOf keys: Set<String>) -> Bool {
+    Self.folders(of: paths[match.file]).contains { keys.contains($0.key) }
+  }
+
+  /// Whether a file of a number's folder lies in a deeper one, which is that of another number.
+  package func lies(_ match: Match, below code: String, inAnyOf keys: Set<String>) -> Bool {
+    let folders = Self.folders(of: paths[match.file])
+    let own = Self.key(ofCode: code)
+    let depth = folders.last { $0.key == own }?.depth ?? 0
+    return folders.contains { $0.depth > depth && keys.contains($0.key) }
+  }
+
+  /// Whether a file or one of its folders has exactly this name.
+  package func spells(_ match: Match, _ code: String) -> Bool {
+    let path = paths[match.file]
+    return path.stem == code || "/\(path.text)".contains("/\(code)/")
+  }
+
   /// Whether a file lies in the folder of one of these numbers, or is called after one.
   package func belongs(_ match: Match, to keys: Set<String>) -> Bool {
-    let path = paths[match.file]
-    return (path.parts.dropLast() + [path.stem]).contains { keys.contains(DocumentPath.folded($0)) }
+    lies(match, inAnyOf: keys) || keys.contains(DocumentPath.folded(paths[match.file].stem))
+  }
+
+  /// The numbers that a file's folders can stand for, each with the count of folders up to its end.
+  /// Some scanners make one folder of each part of the number: J042/2026/D30/0001.
+  private static func folders(of path: DocumentPath) -> [(key: String, depth: Int)] {
+    let folders = path.parts.dropLast().map(DocumentPath.folded)
+    return folders.indices.flatMap { end in
+      (0...end).map { start in (folders[start...end].joined(separator: "-"), end + 1) }
+    }
   }
 
   /// A file's name has no slash, so the name of a number with one has a dash.

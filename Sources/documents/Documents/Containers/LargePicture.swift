@@ -33,6 +33,16 @@ struct LargePicture {
       page: 1, in: Sandbox(page, secondsMax: Self.secondsMax), dotsPerInch: 72)
   }
 
+  /// Whether all rows of a JPEG file of any size decode; `nil` for a rare coding that PDF lacks.
+  static func decodes(jpeg file: [UInt8]) throws(DocumentFault) -> Bool? {
+    guard let picture = LargePicture(jpeg: file), picture.width > 0, picture.height > 0 else {
+      return nil
+    }
+    guard picture.width <= pixelsMax / picture.height else { throw .pictureTooLarge }
+    let page = picture.page(width: 32, height: 32)
+    return try PDFFile.drawsWhole(in: Sandbox(page, secondsMax: secondsMax))
+  }
+
   private func fits(dividedBy divisor: Int) -> Bool {
     max(width, height) / divisor <= QRCodes.sideMax
       && (width / divisor) * (height / divisor) <= QRCodes.pixelsMax

@@ -28,7 +28,7 @@ struct PDFFile {
     sizes = Self.sizes(in: lines)
   }
 
-  /// The pages of a file of any size; `nil` if its end is cut off.
+  /// The pages of a file of any size; `nil` if its end is cut off, or a page is damaged.
   /// - Throws: For a file that cannot be read, or needs a password.
   static func countPages(of source: ByteSource) throws(DocumentFault) -> Int? {
     // Poppler repairs a file whose end is missing.
@@ -37,7 +37,19 @@ struct PDFFile {
     try source.forEachPiece { end = Array((end + $0.suffix(endBytes)).suffix(endBytes)) }
     guard end.offset(of: "%%EOF") != nil else { return nil }
     let report = try Sandbox(source).run("pdfinfo", [Sandbox.input], package: package)
-    return pageCount(in: String(decoding: report, as: UTF8.self).split(separator: "\n"))
+    let count = pageCount(in: String(decoding: report, as: UTF8.self).split(separator: "\n"))
+    let secondsMax = 10 + min(count, 600)
+    return try drawsWhole(in: Sandbox(source, secondsMax: secondsMax)) ? count : nil
+  }
+
+  /// Draws all pages very small. The decoders make up for damaged pictures, and only warn of them.
+  static func drawsWhole(in sandbox: Sandbox) throws(DocumentFault) -> Bool {
+    let damages = ["premature end", "bad Huffman code", "instead of RST", "in flate stream"]
+    var isWhole = true
+    _ = try sandbox.run(
+      "pdftoppm", ["-scale-to", "32", "-gray", Sandbox.input], package: package,
+      warned: { warnings in isWhole = !damages.contains { warnings.contains($0) } })
+    return isWhole
   }
 
   /// The last such line counts: the file's title, which may say anything, comes before it.

@@ -1,7 +1,7 @@
 /// A scan or a photograph, as a whole file.
 enum Picture {
   /// Decodes a picture in a program of the host.
-  /// - Returns: Its number of pages; `nil` if its end is cut off.
+  /// - Returns: Its number of pages; `nil` if it is cut off or damaged.
   /// - Throws: If the program cannot decode it.
   static func countPages(of file: [UInt8]) throws(DocumentFault) -> Int? {
     // The decoder fills in the missing rows of a JPEG file, and skips the missing pages of a TIFF.
@@ -12,7 +12,9 @@ enum Picture {
       case "tif": countPages(tiff: file)
       default: 1
       }
-    if pages != nil { try QRCodes.decode(file) }
+    guard pages != nil else { return nil }
+    if let isWhole = try LargePicture.decodes(jpeg: file) { return isWhole ? pages : nil }
+    try QRCodes.decode(file)
     return pages
   }
 

@@ -36,16 +36,16 @@ struct Sandbox {
   }
 
   /// A file on a disk stays there, so that its size costs no memory.
-  init(_ source: ByteSource) throws(DocumentFault) {
+  init(_ source: ByteSource, secondsMax: Int = usualSeconds) throws(DocumentFault) {
     guard let handle = source.path.flatMap(FileHandle.init(forReadingAtPath:)) else {
-      try self.init(source.document())
+      try self.init(source.document(), secondsMax: secondsMax)
       return
     }
-    self.init(file: handle)
+    self.init(file: handle, secondsMax: secondsMax)
   }
 
-  private init(file: FileHandle) {
-    secondsMax = Self.usualSeconds
+  private init(file: FileHandle, secondsMax: Int) {
+    self.secondsMax = secondsMax
     self.file = file
   }
 
@@ -53,11 +53,12 @@ struct Sandbox {
   /// - Parameters:
   ///   - succeeds: Exit codes that mean it read the file.
   ///   - scratch: For its temporary files; without one it can make none.
+  ///   - warned: Gets its standard error, if it succeeds.
   /// - Returns: What it printed.
   /// - Throws: `programMissing` naming the package to install, or `programFailed`.
   func run(
     _ program: String, _ arguments: [String], package: String, succeeds: Set<Int32> = [0],
-    scratch: ScratchFolder? = nil
+    scratch: ScratchFolder? = nil, warned: ((String) -> Void)? = nil
   ) throws(DocumentFault) -> [UInt8] {
     let search = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
     guard
@@ -107,6 +108,7 @@ struct Sandbox {
         .split(separator: "\n").first
       throw .programFailed(program, reason: words.map(String.init) ?? "it ended with \(status)")
     }
+    warned?(String(decoding: Self.contents(of: errors), as: UTF8.self))
     return Self.contents(of: output)
   }
 

@@ -103,13 +103,13 @@ extension OpenedRecord {
 extension Terminal {
   static func print(documents: [OpenedRecord.DocumentRow]) {
     let rows = documents.map { document -> [Words] in
-      let place: Words =
+      let keeper: Words =
         switch document.place {
         case .ledger: "on the ledger"
         case .elsewhere: "in the archive system: the ledger has only its digest"
         case .missing: "MISSING when it was filed"
         }
-      return ["\(document.name)", "\(document.size.map { "\($0)" } ?? "")", place]
+      return ["\(document.name)", "\(document.size.map { "\($0)" } ?? "")", keeper]
     }
     print(table: [["DOCUMENT", "BYTES", "KEPT"]] + rows)
   }

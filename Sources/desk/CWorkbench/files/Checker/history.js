@@ -35,6 +35,12 @@ const lacksOf = ({ authentic, complete, usable, secure }) => [
   !usable && t('不可用', 'not usable'), !secure && t('不安全', 'not secure'),
 ].filter(Boolean).join(t('、', ', '));
 
+/** Whether the newest check is of the present files. As in ArchiveOutcome.swift. */
+function isChecked(/** @type {any} */ { status, custodian, head, checks }) {
+  const wasStep = status !== 'FILED' || (custodian && head.hands.at(-1) !== head.owner);
+  return checks.at(-1).version + (wasStep ? 1 : 0) >= head.version;
+}
+
 /**
  * The bad news about an archive, which stands before all else; empty if there is none.
  * @param {any} record
@@ -42,7 +48,7 @@ const lacksOf = ({ authentic, complete, usable, secure }) => [
 export function failureOf({ kind, value }) {
   const check = kind.name === 'archive' && value?.checks.at(-1);
   if (!check || !lacksOf(check)) return '';
-  const of = check.version === value.head.version ? ''
+  const of = isChecked(value) ? ''
     : t(`（第 ${check.version} 版）`, `, of version ${check.version},`);
   return t(`最近一次四性检测${of}未通过：${lacksOf(check)}。`,
     `Its newest check${of} failed: ${lacksOf(check)}.`);
@@ -59,7 +65,7 @@ export function gapOf({ kind, value }) {
   }
   const check = value.checks.at(-1);
   if (!check) return t('这份档案未经四性检测。', 'Nobody has checked this archive.');
-  if (lacksOf(check) || check.version === value.head.version) return '';
+  if (lacksOf(check) || isChecked(value)) return '';
   return t(`最近一次检测的是第 ${check.version} 版，现在是第 ${value.head.version} 版。`,
     `Its newest check is of version ${check.version}, and it is now version ${value.head.version}.`);
 }

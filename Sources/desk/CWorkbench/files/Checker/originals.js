@@ -18,7 +18,7 @@ const HASHED_BYTES_MAX = 256 << 20;
  * @typedef {{ number: number, list: { main: string, documents: Listed[] } | null,
  *   contents: { content: any, blinding: string }[], isCovered: boolean }} Version
  * @typedef {{ versions: Version[], isCovered: boolean }} Known
- * @typedef {{ name: string, verdict: 'original' | 'foreign' | 'notComparable' | 'tooLarge',
+ * @typedef {{ name: string, verdict: 'original' | 'foreign' | 'notComparable' | 'tooLarge' | 'misnamed',
  *   versions: number[], document?: string }} Finding
  */
 
@@ -93,6 +93,8 @@ export async function compare({ versions, isCovered }, file, name) {
   const bytes = new Uint8Array(await file.arrayBuffer());
   /** @type {Record<string, string>} */
   const digests = {};
+  const isNamedSo = (/** @type {Listed} */ one) => one.name.split('/').pop() === name.split('/').pop();
+  let [isRightlyNamed, hasOthersName] = [false, false];
   for (const { number, list, contents } of versions) {
     const [algorithm] = list?.main.split(':') ?? [];
     if (algorithm && !digests[algorithm]) {
@@ -107,10 +109,11 @@ export async function compare({ versions, isCovered }, file, name) {
     if (!isThere) continue;
     finding.verdict = 'original';
     finding.versions.push(number);
-    const last = (/** @type {string} */ path) => path.split('/').pop();
-    finding.document = (listed.find((one) => last(one.name) === last(name)) ?? listed[0])?.name;
+    finding.document = (listed.find(isNamedSo) ?? listed[0])?.name;
+    isRightlyNamed ||= listed.some(isNamedSo);
+    hasOthersName ||= listed.length > 0 && Boolean(list?.documents.some(isNamedSo));
   }
-  return finding;
+  return hasOthersName && !isRightlyNamed ? { ...finding, verdict: 'misnamed' } : finding;
 }
 
 /**

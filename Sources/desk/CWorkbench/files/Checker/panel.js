@@ -70,7 +70,8 @@ export class Panel {
   /** @param {File[]} files */
   take(files) {
     return this.answer(async () => {
-      const [read, others] = [[], []];
+      const read = [];
+      const others = [];
       for (const file of files) {
         const bytes = new Uint8Array(file.size > FILE_BYTES_MAX ? [] : await file.arrayBuffer());
         const found = proofIn(bytes, file.name);

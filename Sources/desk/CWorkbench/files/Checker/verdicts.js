@@ -79,6 +79,7 @@ const wordsOf = ({ verdict: result, versions, document }) => ({
   foreign: t('它被改过、另存过，或属于另一条记录。', 'It was altered, saved again, or is of another record.'),
   notComparable: t('这份证明没有覆盖每个版本的每个文件，不能说它是真是假。',
     'This proof does not cover each file of each version, so it is neither confirmed nor refuted.'),
+  misnamed: [t('它是 ', 'It is '), recorded(document), t('，却用了另一个文档的名称。', ', under the name of another document.')],
   tooLarge: t('文件太大，浏览器比对不了。请用 yilian verify --compare。',
     'It is too large for a browser. Use yilian verify --compare.'),
 })[result];
@@ -88,6 +89,9 @@ function ofOneFile(record, known, finding) {
   const answer = [named(finding.name), wordsOf(finding)];
   if (finding.verdict === 'foreign') {
     return verdict('bad', t('文件不是这条记录的原件。不要采信。', "The file is not this record's original."), answer);
+  }
+  if (finding.verdict === 'misnamed') {
+    return verdict('wait', t('文件是原件，但名称不对。', 'The file is an original under a wrong name.'), answer);
   }
   if (finding.verdict !== 'original') {
     return verdict('wait', t('这个文件无法比对。', 'This file cannot be compared.'), answer);
@@ -112,7 +116,7 @@ const failure = (record) => failureOf(record) && [h('strong', failureOf(record))
 export function ofOriginals(record, known, findings) {
   if (findings.length === 1) return ofOneFile(record, known, findings[0]);
   const { number, isNewest, missing } = nearest(known, findings);
-  const odd = findings.filter(({ versions }) => !versions.includes(number));
+  const odd = findings.filter((one) => one.verdict !== 'original' || !one.versions.includes(number));
   const lines = [
     ...odd.map((finding) => [named(finding.name), wordsOf(finding)]),
     ...missing.map((name) => [named(name), t('不在这些文件之中。', 'It is not among these files.')]),
