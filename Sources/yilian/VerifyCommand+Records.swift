@@ -59,7 +59,8 @@ extension VerifiedBundle {
     for case .absence(let asset) in facts {
       guard let hashed = asset.hashed else { continue }
       notices.append(
-        "an import would file \("\(asset)".quoted) as \("\(hashed)".quoted), which this proof does not cover"
+        "an import would file \("\(asset)".quoted) as \("\(hashed)".quoted), which this "
+          + "proof does not cover"
       )
     }
     return (alerts, notices)
@@ -72,8 +73,8 @@ extension VerifiedBundle {
         continue
       }
       throw Failure.refused(
-        "NOT PROVEN: the ledger files the number of \("\(asset)".quoted) as \("\(hashed)".quoted): ask "
-          + "for a proof of that name")
+        "NOT PROVEN: the ledger files the number of \("\(asset)".quoted) as "
+          + "\("\(hashed)".quoted): ask for a proof of that name")
     }
   }
 

@@ -14,8 +14,8 @@ struct VerifyCommand: ParsableCommand {
     commandName: "verify",
     abstract: "Checks a proof file offline; exit code 0 only if everything in it is proven.",
     discussion: """
-      Bad news about a proven record, such as a failed check, stands first. With --compare, the exit \
-      code is 0 only if each file is an original of one version, and a folder lacks none.
+      Bad news about a proven record, such as a failed check, stands first. With --compare, the \
+      exit code is 0 only if each file is an original of one version, and a folder lacks none.
       """)
 
   @Argument(help: "The proof, as 'yilian invoice trail --bundle' wrote it, or a certificate (PDF).")

@@ -61,7 +61,7 @@ public enum ArchiveContract {
 }
 
 extension CallScope {
-  /// F3. The right to check follows custody: whoever keeps an archive or can open it has that right.
+  /// F3. The right to check follows custody: whoever keeps an archive or can open it has it.
   fileprivate func checkMayCheck(_ name: String) throws(Refusal) {
     guard has(.archiveCustody),
       let archive = value(of: ArchiveContract.archives.asset(name), as: ArchiveState.self),

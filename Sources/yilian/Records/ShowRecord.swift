@@ -234,7 +234,7 @@ struct RecordView: Encodable {
     for line in proposal?.lines ?? lastChanges?.flatMap(\.lines) ?? [] { Terminal.print(line) }
     Terminal.print("proven", proven.words)
     if let provenBy { Terminal.print("proven by", provenBy.words) }
-    if let documents { Terminal.print(documents: documents) }
+    if let documents { Terminal.show(documents: documents) }
     for change in changes ?? [] { Terminal.print("changed", change) }
     for outline in table.map({ [$0] }) ?? contents ?? [] {
       Terminal.print("sealed content, opened with this member's own key, commitment checked:")

@@ -175,8 +175,8 @@ extension Session {
     guard let readable = history.contents(of: version, readableBy: identity.member) else {
       let owner = version.contents[0].ownerKey.recipient
       throw Objection(
-        "\(identity.member) has no key of version \(version.number) of \(asset.key): \(owner) opens "
-          + "it, as the archive's owner or reader")
+        "\(identity.member) has no key of version \(version.number) of \(asset.key): \(owner) "
+          + "opens it, as the archive's owner or reader")
     }
     return try await ledger.contents(
       readable, of: asset, under: use, by: identity, timeMs: clock.nowMs())

@@ -74,8 +74,9 @@ package struct ArchiveScan: Sendable {
     let contents = try ArchiveContents(main: main, documents: documents, algorithm: algorithm)
     guard contents.notHeld.isEmpty || areKeptElsewhere else {
       throw Objection(
-        "archive.too_large: the ledger has no room for \(contents.notHeld.listed): keep the files in "
-          + "the archive system and say so, and their digests are filed", cause: "archive.too_large"
+        "archive.too_large: the ledger has no room for \(contents.notHeld.listed): keep the "
+          + "files in the archive system and say so, and their digests are filed",
+        cause: "archive.too_large"
       )
     }
     var record = new

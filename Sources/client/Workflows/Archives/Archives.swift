@@ -63,8 +63,8 @@ package enum Archives: RecordDomain {
     where changes.isEmpty && state.head.contents.last?.schema != DocumentList.schema:
       let sealer = state.head.contents.first?.sealer ?? state.head.owner
       record.notes = [
-        "\(name) has no list of its documents, so only \(sealer) recognises the same files. --update "
-          + "files a new version"
+        "\(name) has no list of its documents, so only \(sealer) recognises the same files. "
+          + "--update files a new version"
       ]
     case .contradicted:
       record.notes = ["\(name) differs from the ledger's: --update files a new version"] + changes

@@ -135,7 +135,7 @@ package struct OriginalComparison {
       let finding = try compare(file)
       if isFolder, finding.verdict == .original {
         result.files += try ArchivedFile.carried(by: file).map {
-          try compare(CaseFile(name: whole.name, $0, digest: FileList.digest))
+          try compare(CaseFile(name: "\(whole.name)#", $0, digest: FileList.digest))
         }
       }
       guard finding.verdict != .original, whole.isInZIPByName, let parts = inside[whole.path] else {

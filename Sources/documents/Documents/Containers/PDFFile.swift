@@ -44,11 +44,11 @@ struct PDFFile {
 
   /// Draws all pages very small. The decoders make up for damaged pictures, and only warn of them.
   static func drawsWhole(in sandbox: Sandbox) throws(DocumentFault) -> Bool {
-    let damages = ["premature end", "bad Huffman code", "instead of RST", "in flate stream"]
+    let damage = #/premature end|bad Huffman code|instead of RST|in flate stream/#
     var isWhole = true
     _ = try sandbox.run(
       "pdftoppm", ["-scale-to", "32", "-gray", Sandbox.input], package: package,
-      warned: { warnings in isWhole = !damages.contains { warnings.contains($0) } })
+      warned: { warnings in isWhole = !warnings.contains(damage) })
     return isWhole
   }
 

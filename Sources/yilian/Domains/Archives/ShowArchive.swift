@@ -101,7 +101,7 @@ extension OpenedRecord {
 }
 
 extension Terminal {
-  static func print(documents: [OpenedRecord.DocumentRow]) {
+  static func show(documents: [OpenedRecord.DocumentRow]) {
     let rows = documents.map { document -> [Words] in
       let keeper: Words =
         switch document.place {
@@ -111,6 +111,6 @@ extension Terminal {
         }
       return ["\(document.name)", "\(document.size.map { "\($0)" } ?? "")", keeper]
     }
-    print(table: [["DOCUMENT", "BYTES", "KEPT"]] + rows)
+    Terminal.print(table: [["DOCUMENT", "BYTES", "KEPT"]] + rows)
   }
 }

@@ -65,7 +65,7 @@ struct ReadUnderAuthorisation: SessionCommand {
       Terminal.print("\(name)")
       let state = BuiltinContracts.record(record.value.value, in: asset.namespace)
       for alert in state?.alerts ?? [] { Terminal.print("WARNING", alert) }
-      if let documents = record.documentRows { Terminal.print(documents: documents) }
+      if let documents = record.documentRows { Terminal.show(documents: documents) }
       let outline = (try? FileReader().read(ByteSource(bytes)))?.content.outline ?? Outline()
       for line in OutlineText.lines(outline) { Terminal.print("\(line)") }
     }
