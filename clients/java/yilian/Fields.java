@@ -222,6 +222,7 @@ public final class Fields {
     public ArchiveOpen(Map<String, ?> copied) { super(copied); }
     public ArchiveOpen authorisation(String value) { fields.put("authorisation", value); return this; }
     public ArchiveOpen purpose(String value) { fields.put("purpose", value); return this; }
+    public ArchiveOpen version(long value) { fields.put("version", value); return this; }
   }
 
   public static final class ArchivePreview extends Body {
@@ -887,6 +888,8 @@ public final class Fields {
     public FileScans date(long value) { fields.put("date", value); return this; }
     public FileScans files(List<String> value) { fields.put("files", value); return this; }
     public FileScans institution(String value) { fields.put("institution", value); return this; }
+    public FileScans keptElsewhere(boolean value) { fields.put("keptElsewhere", value); return this; }
+    public FileScans names(List<String> value) { fields.put("names", value); return this; }
     public FileScans person(String value) { fields.put("person", value); return this; }
     public FileScans place(String value) { fields.put("place", value); return this; }
     public FileScans record(String value) { fields.put("record", value); return this; }

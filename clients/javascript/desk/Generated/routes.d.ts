@@ -80,7 +80,7 @@ export class Routes {
    * POST /v1/account/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  accountOpen(key: string, fields: RouteFields['accountOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  accountOpen(key: string, fields: RouteFields['accountOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/accounts/payee. Enters the standing payee of a person or institution, or confirms
    * it by the same.
@@ -164,7 +164,7 @@ export class Routes {
   /**
    * POST /v1/archive. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
-  archiveImport(file: Uint8Array, parameters?: { 'about'?: string; 'category'?: string; 'channel'?: string; 'checked'?: boolean; 'name'?: string; 'noChannel'?: boolean; 'owner'?: string; 'place'?: string; 'update'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
+  archiveImport(file: Uint8Array, parameters?: { 'about'?: string; 'category'?: string; 'channel'?: string; 'checked'?: boolean; 'name'?: string; 'noChannel'?: boolean; 'owner'?: string; 'place'?: string; 'update'?: boolean; 'viewed'?: boolean }, idempotencyKey?: string): Promise<{ 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }>; 'records'?: Array<{ 'fault'?: Problem; 'file'?: string; 'key'?: string; 'notes'?: Array<string>; 'outcome'?: 'recorded' | 'known' | 'filed' | 'refused' | 'other' }> }>;
   /**
    * POST /v1/archive/{key}/layout. Opens the record, and answers with a layout file that has
    * its originals inside.
@@ -179,7 +179,7 @@ export class Routes {
    * POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  archiveOpen(key: string, fields: RouteFields['archiveOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  archiveOpen(key: string, fields: RouteFields['archiveOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'digests'?: string; 'documents'?: Array<{ 'digest'?: string; 'file'?: number; 'name'?: string; 'place'?: 'ledger' | 'elsewhere' | 'missing'; 'size'?: number }>; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
    * in micrometres.
@@ -316,7 +316,7 @@ export class Routes {
    * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  budgetOpen(key: string, fields: RouteFields['budgetOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  budgetOpen(key: string, fields: RouteFields['budgetOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -473,7 +473,7 @@ export class Routes {
    * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  claimOpen(key: string, fields: RouteFields['claimOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  claimOpen(key: string, fields: RouteFields['claimOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
@@ -591,7 +591,7 @@ export class Routes {
    * POST /v1/scans. Files prints or scans as a business archive. With `record` and `version` it
    * updates one.
    */
-  fileScans(fields: RouteFields['fileScans'], idempotencyKey?: string): Promise<{ 'key'?: string; 'outcome'?: 'recorded' | 'known'; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
+  fileScans(fields: RouteFields['fileScans'], idempotencyKey?: string): Promise<{ 'key'?: string; 'notHeld'?: Array<string>; 'outcome'?: 'recorded' | 'known'; 'receipts'?: Array<{ 'height'?: number; 'proof'?: string; 'transaction'?: string }> }>;
   /**
    * POST /v1/persons. The key of a person's or unit's account, and their lists of the last 30
    * years.
@@ -661,7 +661,7 @@ export class Routes {
    * POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  fundOpen(key: string, fields: RouteFields['fundOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  fundOpen(key: string, fields: RouteFields['fundOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt.
    */
@@ -832,7 +832,7 @@ export class Routes {
    * POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  invoiceOpen(key: string, fields: RouteFields['invoiceOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  invoiceOpen(key: string, fields: RouteFields['invoiceOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt.
    */
@@ -1038,7 +1038,7 @@ export class Routes {
    * POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  paymentOpen(key: string, fields: RouteFields['paymentOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  paymentOpen(key: string, fields: RouteFields['paymentOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -1121,7 +1121,7 @@ export class Routes {
    * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  publicationOpen(key: string, fields: RouteFields['publicationOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  publicationOpen(key: string, fields: RouteFields['publicationOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
    * version of it.
@@ -1283,7 +1283,7 @@ export class Routes {
    * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  settlementOpen(key: string, fields: RouteFields['settlementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  settlementOpen(key: string, fields: RouteFields['settlementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
    * layout, in micrometres.
@@ -1409,7 +1409,7 @@ export class Routes {
    * POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  statementOpen(key: string, fields: RouteFields['statementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  statementOpen(key: string, fields: RouteFields['statementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with the
    * proven receipt.
@@ -1505,7 +1505,7 @@ export interface RouteFields {
   archiveCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   archiveCheck: { 'check'?: ArchivesCheck };
   archiveLayout: { 'authorisation'?: string; 'format'?: 'pdf' | 'ofd'; 'purpose'?: string; 'use'?: string };
-  archiveOpen: { 'authorisation'?: string; 'purpose'?: string };
+  archiveOpen: { 'authorisation'?: string; 'purpose'?: string; 'version'?: number };
   archivePreview: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   archiveRemoveReader: { 'member'?: string };
   archiveRevoke: { 'reason'?: string; 'version'?: number };
@@ -1554,7 +1554,7 @@ export interface RouteFields {
   confirmStaff: { 'id'?: string };
   dismiss: Record<string, any>;
   drawCode: { 'text'?: string };
-  fileScans: { 'about'?: string; 'channel'?: string; 'code'?: string; 'date'?: number; 'files'?: Array<string>; 'institution'?: string; 'person'?: string; 'place'?: string; 'record'?: string; 'reference'?: string; 'remark'?: string; 'title'?: string; 'version'?: number; 'years'?: number };
+  fileScans: { 'about'?: string; 'channel'?: string; 'code'?: string; 'date'?: number; 'files'?: Array<string>; 'institution'?: string; 'keptElsewhere'?: boolean; 'names'?: Array<string>; 'person'?: string; 'place'?: string; 'record'?: string; 'reference'?: string; 'remark'?: string; 'title'?: string; 'version'?: number; 'years'?: number };
   findPerson: { 'account'?: string; 'person'?: string; 'unit'?: string };
   fundAccept: { 'reason'?: string; 'version'?: number };
   fundAdd: { 'payments'?: Array<FundsAddEntry> };
@@ -1683,9 +1683,10 @@ export type AccountsTagged = { 'account'?: string };
 export type ArchivesCheck = { 'authentic'?: boolean; 'complete'?: boolean; 'problems'?: Array<string>; 'secure'?: boolean; 'stage'?: ArchivesCheckStage; 'timeMs'?: number; 'usable'?: boolean; 'version'?: number };
 export type ArchivesCheckCall = { 'check'?: ArchivesCheck; 'record'?: string };
 export type ArchivesCheckStage = 'FILING' | 'TRANSFER' | 'PRESERVATION';
+export type ArchivesEarlierKey = { 'attachment'?: string; 'key'?: RecordsWrappedKey };
 export type ArchivesFacts = { 'category'?: ArchivesFactsCategory; 'date'?: number; 'institution'?: string; 'matter'?: ArchivesMatter; 'years'?: number };
 export type ArchivesFactsCategory = 'INSURED' | 'CONTRIBUTION' | 'TRANSFER' | 'CHANGE' | 'MATTER';
-export type ArchivesHandOver = { 'keys'?: Array<RecordsWrappedKey>; 'operator'?: string; 'owner'?: string; 'reason'?: string; 'record'?: string; 'statement'?: string; 'version'?: number };
+export type ArchivesHandOver = { 'earlier'?: Array<ArchivesEarlierKey>; 'keys'?: Array<RecordsWrappedKey>; 'operator'?: string; 'owner'?: string; 'reason'?: string; 'record'?: string; 'statement'?: string; 'version'?: number };
 export type ArchivesMatter = { 'channel'?: string; 'outcome'?: string; 'rating'?: number; 'station'?: string };
 export type ArchivesPut = { 'draft'?: RecordsDraft; 'facts'?: ArchivesFacts };
 export type ArchivesState = { 'checks'?: Array<ArchivesCheck>; 'custodian'?: string; 'facts'?: ArchivesFacts; 'head'?: RecordsHead; 'status'?: ArchivesStateStatus };

@@ -156,6 +156,7 @@ ArchiveLayout = TypedDict("ArchiveLayout", {
 ArchiveOpen = TypedDict("ArchiveOpen", {
     "authorisation": "str",
     "purpose": "str",
+    "version": "int",
 }, total=False)
 
 ArchivePreview = TypedDict("ArchivePreview", {
@@ -669,6 +670,8 @@ FileScans = TypedDict("FileScans", {
     "date": "int",
     "files": "list[str]",
     "institution": "str",
+    "keptElsewhere": "bool",
+    "names": "list[str]",
     "person": "str",
     "place": "str",
     "record": "str",
