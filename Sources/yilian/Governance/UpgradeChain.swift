@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import BuiltinContracts
 internal import Clocks
 internal import LedgerClient
 internal import LedgerModel
@@ -27,11 +26,11 @@ struct UpgradeChain: LedgerCommand {
   var deadline: UInt64 = 168
   @Flag(help: .json) var json: Bool = false
 
-  private static var version: UInt64 { BuiltinContracts.rules.newest }
-
   private struct View: Encodable {
     var preparations: [Words]
+    /// Whether payments wait. A chain of version 4 pays.
     var needsUpgrade: Bool
+    var rulesVersion: UInt64 = 0
     /// The decision that lacks votes.
     var decision: DecisionView?
     /// The channels that still lack message types.
@@ -46,17 +45,17 @@ struct UpgradeChain: LedgerCommand {
         JointDecision(on: ledger, json: json), by: try await connection.governors(on: ledger),
         hours: deadline)
       view.decision = try await upgrade.move()
-      view.needsUpgrade = view.decision != nil
+      view.needsUpgrade = try await ledger.settings().needsUpgrade
       if !view.needsUpgrade { view.waiting = try await openChannels(by: upgrade) }
     }
+    view.rulesVersion = try await ledger.settings().rulesVersion
     if json { try Terminal.json(view) } else { show(view) }
     if let missing = view.decision?.missing { throw Objection(missing) }
   }
 
   private func prepare(on ledger: RemoteLedger) async throws -> View {
-    let settings = try await ledger.settings()
-    guard settings.needsUpgrade else {
-      return View(preparations: [], needsUpgrade: settings.rulesVersion < Self.version)
+    guard try await ledger.settings().needsUpgrade else {
+      return View(preparations: [], needsUpgrade: false)
     }
     let keeper = try await keeper(on: ledger).map { identity in
       Session(ledger.asked(by: Asker(nowMs: nowMs) { identity }), as: identity, clock: .system)
@@ -91,7 +90,7 @@ struct UpgradeChain: LedgerCommand {
       if rehearse { Terminal.print("nothing was proposed: repeat this without --rehearse") }
       return
     }
-    Terminal.print("the chain has protocol version \(Self.version) and all safeguards")
+    Terminal.print("the chain has protocol version \(view.rulesVersion) and all safeguards")
     for line in view.waiting { Terminal.print("waits: \(line)") }
     guard !view.preparations.isEmpty else { return }
     Terminal.print(
