@@ -118,7 +118,7 @@ struct SuccessorTests {
         var call = WireCastVote()
         call.changes = [change]
         let isRead = forms.map { (try? $0.prepare(call.encoded)) != nil }
-        #expect(isRead == [false, true, true, true])
+        #expect(isRead == [false, true, true, true, true])
       }
     }
   }
