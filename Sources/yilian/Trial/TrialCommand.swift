@@ -83,7 +83,7 @@ struct TrialCommand: AsyncParsableCommand {
     let named = [rulesVersion].compactMap(\.self) + chains.compactMap(\.rulesVersion)
     guard let other = named.first(where: { $0 != newest }) else { return }
     throw Failure.usage(
-      "the protocol version is \(other), and a trial needs version \(newest): "
+      "the protocol version is \(other), and a trial pays claims under version \(newest): "
         + "leave out --rules-version, and rulesVersion in the manifest")
   }
 

@@ -83,9 +83,11 @@ import Wording
     await #expect(throws: (any Error).self) { try await disc.open("A·1", version: 1) }
   }
 
-  @Test("An update after the confirmation needs the receiver's check")
+  @Test("An update after the receiver's check needs that check again")
   func lateUpdate() async throws {
     let disc = try await disc()
+    _ = try await disc.chain["insurance"].offer(archives: ["460100:A-2"], to: "keeper") { _ in }
+    _ = try await check(on: disc, as: "keeper")
     try await confirm(on: disc)
     try disc.put(["disc/A-2.txt": "other"])
     try await disc.file("disc", updates: true)

@@ -68,14 +68,14 @@ extension Session {
       throw LedgerClientFault.foreseen(
         "archive.not_accepted", "statement", "\(statement) does not name \(archive)")
     }
-    if list != nil, newest?.actor != owner,
-      let update = trail?.events.last(where: { $0.operation == "update" }),
-      try await ledger.events(of: Statements.asset(statement), since: 0)
-        .contains(where: { $0.operation == "confirm" && $0.height <= update.height })
+    // The owner's own check cannot answer what the receiver has found.
+    let events = trail?.events ?? []
+    if let checked = events.lastIndex(where: { $0.operation == "check" && $0.actor == owner }),
+      events[checked...].contains(where: { $0.operation == "update" })
     {
       throw Objection(
-        "archive.unchecked: \(archive) was updated after \(statement) was confirmed: run 'archive "
-          + "offer' again, and let \(owner) check it", cause: "archive.unchecked")
+        "archive.unchecked: \(archive) was updated after the receiver's check: run 'archive offer' "
+          + "again, and let \(owner) check it", cause: "archive.unchecked")
     }
     // The new owner gets the keys that a reader would.
     let reader = try await ledger.prepareReader(owner, of: asset, by: identity).call
