@@ -20,11 +20,7 @@ def cases(prefix: str, count: int) -> dict[str, bytes]:
     """Each case has two small pages, so that ten times as many still fit into one request."""
     codes = [f"{prefix}·2026-D30-{number:05}" for number in range(count)]
     rows = "".join(f"{code},零星报销,20260305,30年\n" for code in codes)
-    pages = {
-        f"{code}/{side}.png": page(f"{code}{side}", 20)
-        for code in codes
-        for side in (1, 2)
-    }
+    pages = {f"{code}/{side}.png": page(f"{code}{side}", 20) for code in codes for side in (1, 2)}
     return {"目录.csv": f"档号,题名,日期,保管期限\n{rows}".encode()} | pages
 
 
@@ -42,9 +38,7 @@ def by_command(world: World, count: int) -> float:
     for name, content in cases(f"C{count}", count).items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_bytes(content)
-    return measured(
-        "archive", "import", folder, "--place", 460100, "--dir", world.folder
-    )[0]
+    return measured("archive", "import", folder, "--place", 460100, "--dir", world.folder)[0]
 
 
 def at_desk(world: World, count: int) -> float:
@@ -62,9 +56,7 @@ def write_recording(file: Path, megabytes: int) -> None:
     size = megabytes * 1_000_000
     form = b"WAVEfmt " + struct.pack("<IHHIIHH", 16, 1, 1, 8000, 16000, 2, 16) + b"data"
     with file.open("wb") as sound:
-        sound.write(
-            b"RIFF" + struct.pack("<I", 36 + size) + form + struct.pack("<I", size)
-        )
+        sound.write(b"RIFF" + struct.pack("<I", 36 + size) + form + struct.pack("<I", size))
         for _ in range(megabytes):
             sound.write(os.urandom(1_000_000))
 
@@ -76,30 +68,18 @@ def recording(world: World, megabytes: int) -> None:
     write_recording(folder / "R/call.wav", megabytes)
     place = ("--dir", world.folder)
     bundle, digests = folder.parent / "proof.bundle", folder.parent / "digests.txt"
-    steps = {
-        "filed": measured(
-            "archive", "import", folder, "--place", 460100, "--checked", *place
-        )
-    }
-    steps["checked"] = measured(
-        "archive", "check", "460100:R", "--folder", folder, *place
-    )
+    steps = {"filed": measured("archive", "import", folder, "--place", 460100, "--checked", *place)}
+    steps["checked"] = measured("archive", "check", "460100:R", "--folder", folder, *place)
     world.yilian("archive", "trail", "460100:R", "--bundle", bundle)
-    world.yilian(
-        "archive", "show", "460100:R", "--as", "insurance", "--digests", digests
-    )
+    world.yilian("archive", "show", "460100:R", "--as", "insurance", "--digests", digests)
     proof = (bundle, "--digests", digests, "--genesis", world.folder / "genesis.json")
     steps["compared"] = measured("verify", *proof, "--compare", folder / "R")
     for step, (seconds, peak) in steps.items():
-        print(
-            f"a recording of {megabytes} MB is {step} in {seconds:.1f} s and {peak} MiB"
-        )
+        print(f"a recording of {megabytes} MB is {step} in {seconds:.1f} s and {peak} MiB")
 
 
 def main(count: int = 1000, megabytes: int = 1000) -> None:
-    world = World(
-        "--participants", ROOT / "genesis/province.json", "--desks", "insurance"
-    )
+    world = World("--participants", ROOT / "genesis/province.json", "--desks", "insurance")
     try:
         world.start()
         for way, run in (("by command", by_command), ("at the desk", at_desk)):

@@ -17,10 +17,7 @@ def page(seed, side=100):
     rows = b"".join(b"\0" + noise.randbytes(side) for _ in range(side))
     head = chunk(b"IHDR", struct.pack(">IIBBBBB", side, side, 8, 0, 0, 0, 0))
     return (
-        b"\x89PNG\r\n\x1a\n"
-        + head
-        + chunk(b"IDAT", zlib.compress(rows, 0))
-        + chunk(b"IEND", b"")
+        b"\x89PNG\r\n\x1a\n" + head + chunk(b"IDAT", zlib.compress(rows, 0)) + chunk(b"IEND", b"")
     )
 
 
@@ -39,9 +36,7 @@ def tiff(pages, side=100):
             278: side,
             279: side**2,
         }
-        fields = b"".join(
-            struct.pack("<HHII", tag, 4, 1, value) for tag, value in tags.items()
-        )
+        fields = b"".join(struct.pack("<HHII", tag, 4, 1, value) for tag, value in tags.items())
         following = 0 if number == pages else rows + side**2
         file += struct.pack("<H", len(tags)) + fields + struct.pack("<I", following)
         file += random.Random(number).randbytes(side**2)
@@ -51,9 +46,7 @@ def tiff(pages, side=100):
 def video(size):
     """The boxes of an MP4 file, with its index at the end."""
     boxes = {b"ftyp": b"isom\0\0\0\0", b"mdat": bytes(size), b"moov": bytes(8)}
-    return b"".join(
-        struct.pack(">I", 8 + len(data)) + name + data for name, data in boxes.items()
-    )
+    return b"".join(struct.pack(">I", 8 + len(data)) + name + data for name, data in boxes.items())
 
 
 def elements(**values):
@@ -65,9 +58,7 @@ def package(code, documents, algorithm="SHA-256", **described):
     listed = ""
     for name, content in documents.items():
         digest = hashlib.new(algorithm.replace("-", "").lower(), content).hexdigest()
-        listed += elements(
-            文档=elements(计算机文件名=name, 校验码=f"{algorithm}:{digest}")
-        )
+        listed += elements(文档=elements(计算机文件名=name, 校验码=f"{algorithm}:{digest}"))
     described = {
         "保管期限": "D30",
         "题名": "虚构人甲零星报销",
@@ -80,9 +71,7 @@ def package(code, documents, algorithm="SHA-256", **described):
 def catalogue(*entries):
     """A catalogue in the national form. Each entry is a dictionary of its elements."""
     listed = "".join(
-        elements(
-            文件=elements(顺序号=place, 题名="虚构人甲零星报销", 日期=20260305, **entry)
-        )
+        elements(文件=elements(顺序号=place, 题名="虚构人甲零星报销", 日期=20260305, **entry))
         for place, entry in enumerate(entries, 1)
     )
     text = '<?xml version="1.0" encoding="GB18030"?>' + elements(文件目录=listed)

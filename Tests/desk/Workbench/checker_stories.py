@@ -31,9 +31,7 @@ def setUpModule():
     """A network of its own, because these stories open and print records."""
     options = "--nodes", "1", "--suite", "sm", "--base-port", str(network.free_base())
     members = "--participants", network.FIXTURES / "../../genesis/province.json"
-    network.yilian(
-        "network", "create", *options, *members, "--desks", "finance", home=HOME
-    )
+    network.yilian("network", "create", *options, *members, "--desks", "finance", home=HOME)
     network.yilian("network", "start", home=HOME)
     unittest.addModuleCleanup(network.yilian, "network", "stop", home=HOME)
     for file in (INVOICE_FILE, OTHER_FILE):
@@ -56,10 +54,7 @@ def fetch(path, body=None, token=None):
 
 
 def operations(key):
-    return [
-        event["operation"]
-        for event in json.loads(fetch(f"/v1/invoice/{key}/trail"))["events"]
-    ]
+    return [event["operation"] for event in json.loads(fetch(f"/v1/invoice/{key}/trail"))["events"]]
 
 
 def kept(name, content):
@@ -72,9 +67,7 @@ def code_on(pdf):
     """What a scanner reads from the first page."""
     page = network.FOLDER / "page"
     network.run("pdftoppm", "-r", "150", "-gray", "-png", "-singlefile", pdf, page)
-    return network.run(
-        "zbarimg", "--quiet", "--raw", "-Sdisable", "-Sqrcode.enable", f"{page}.png"
-    )
+    return network.run("zbarimg", "--quiet", "--raw", "-Sdisable", "-Sqrcode.enable", f"{page}.png")
 
 
 def chooses(visitor, *files):
@@ -98,16 +91,10 @@ class Checker(Story):
 
     def test_a_page_gets_each_link_once_and_saves_whole_proofs(self):
         def decide(name, *change):
-            governors = [
-                f"{one}-governor" for one in ("finance", "insurance", "insurer")
-            ]
-            network.yilian(
-                "governance", "propose", name, *change, "--as", governors[0], home=HOME
-            )
+            governors = [f"{one}-governor" for one in ("finance", "insurance", "insurer")]
+            network.yilian("governance", "propose", name, *change, "--as", governors[0], home=HOME)
             for governor in governors:
-                network.yilian(
-                    "governance", "vote", name, "yes", "--as", governor, home=HOME
-                )
+                network.yilian("governance", "vote", name, "yes", "--as", governor, home=HOME)
             show = "governance", "show", name, "--as", "finance"
             eventually(lambda: "applied" in network.yilian(*show, home=HOME))
 
@@ -122,9 +109,7 @@ class Checker(Story):
             short, whole = (bytes(proofs[name]) for name in ("short", "whole"))
             self.assertLess(len(short), len(whole))
             files = kept("whole.bundle", whole), "--genesis", HOME / "genesis.json"
-            self.assertIn(
-                "PROVEN", network.run(network.PROGRAMS / "yilian", "verify", *files)
-            )
+            self.assertIn("PROVEN", network.run(network.PROGRAMS / "yilian", "verify", *files))
         clerk.drops(short)
         clerk.sees(REFUSED)
 
@@ -160,29 +145,19 @@ class Checker(Story):
             "Checker",
         ):
             expect(layout).to_contain_text(re.search(f"<{element}>([^<]+)", xml)[1])
-        expect(layout).to_contain_text(
-            re.compile("数量/单位.*医保编号.*收款人：收费员")
-        )
+        expect(layout).to_contain_text(re.compile("数量/单位.*医保编号.*收款人：收费员"))
         expect(layout).not_to_contain_text(network.PERSON)
-        expect(clerk.front.locator("tr", has_text="中成药费").first).to_contain_text(
-            "44.40"
-        )
+        expect(clerk.front.locator("tr", has_text="中成药费").first).to_contain_text("44.40")
         clerk.inspect("layout")
         for form in ("PDF", "OFD"):
             self.saved(clerk, f"版式 {form}", f"{name}.{form.lower()}")
-        comparing = kept(
-            "comparing.pdf", clerk.saves("可比对原件的存证证明").read_bytes()
-        )
+        comparing = kept("comparing.pdf", clerk.saves("可比对原件的存证证明").read_bytes())
         clerk.page.evaluate("() => { window.print = () => {}; }")
         clerk.presses("打印票据")
         clerk.page.locator(".paper").wait_for(state="attached")
-        paper = network.run(
-            "pdftotext", kept("paper.pdf", clerk.page.pdf(format="A4")), "-"
-        )
+        paper = network.run("pdftotext", kept("paper.pdf", clerk.page.pdf(format="A4")), "-")
         self.assertTrue("292.90" in paper and "轨迹" not in paper, paper)
-        self.assertEqual(
-            [operations(INVOICE).count(one) for one in ("use", "print")], [1, 1]
-        )
+        self.assertEqual([operations(INVOICE).count(one) for one in ("use", "print")], [1, 1])
         clerk.closes()
         clerk.drops(bundle.read_bytes())
         clerk.sees(GENUINE, "海南省人民医院")
@@ -212,9 +187,7 @@ class Checker(Story):
         outsider.sees("纸件的二维码与这份证明相符")
         outsider.drops(certificate.read_bytes())
         chain = json.loads(fetch("/v1/desk"))["chain"]
-        outsider.sees(
-            GENUINE, "条轨迹完整", "1 家中 1 家签名", "292.90", "开具并上链", chain[-4:]
-        )
+        outsider.sees(GENUINE, "条轨迹完整", "1 家中 1 家签名", "292.90", "开具并上链", chain[-4:])
         outsider.inspect("checker-proof")
         scans(outsider, code_on(certificate))
         outsider.sees("纸件的二维码与这份证明相符")
@@ -249,9 +222,7 @@ class Checker(Story):
         case = network.FOLDER / "case"
         (case / "A").mkdir(parents=True)
         (case / "目录.csv").write_text("档号,题名,日期,页数\nA,零星报销,20260305,4\n")
-        pages = [
-            kept(f"case/A/{number}.txt", b"page %d" % number) for number in range(1, 5)
-        ]
+        pages = [kept(f"case/A/{number}.txt", b"page %d" % number) for number in range(1, 5)]
         filing = "archive", "import", case, "--place", "460100", "--checked"
         network.yilian(*filing, home=HOME)
         earlier = kept("earlier.txt", pages[1].read_bytes())
@@ -281,9 +252,7 @@ class Checker(Story):
         network.yilian(*reader, home=HOME)
         judges("ok", GENUINE, kept("both.pdf", fetch(path, reason)))
         judges("ok", "version 2.*replaced", kept("second.txt", b"corrected"))
-        expect(visitor.page.locator("table")).to_contain_text(
-            "its sealed contents are replaced"
-        )
+        expect(visitor.page.locator("table")).to_contain_text("its sealed contents are replaced")
 
         failing = "archive", "check", "460100:A", "--not", "secure"
         self.assertRaises(Exception, network.yilian, *failing, home=HOME)
@@ -296,9 +265,7 @@ class Checker(Story):
         (case / "目录.csv").write_text("档号,题名,日期\nA/A,零星报销,20260305\n")
         (case / "A").rename(case / "A-A")
         network.yilian(*filing, home=HOME)
-        network.yilian(
-            "archive", "add-reader", "460100:A/A", "--reader", "finance", home=HOME
-        )
+        network.yilian("archive", "add-reader", "460100:A/A", "--reader", "finance", home=HOME)
         judges(
             "ok",
             GENUINE,
@@ -328,18 +295,14 @@ class Checker(Story):
         )
         for file in release.glob("proofs/absence-*"):
             checks(file)
-            expect(visitor.front).to_contain_text(
-                re.compile("no such record|only if the chain")
-            )
+            expect(visitor.front).to_contain_text(re.compile("no such record|only if the chain"))
         checks(network.FIXTURES / "forged/absence-0.bundle", REFUSED)
 
     def test_a_certificate_and_a_reading_give_an_operator_nothing_of_another(self):
         key = "46060225:4666342777"
         path = f"/v1/invoice/{key}"
         add = "operator", "add", "other", "--program", "--roles", "opener"
-        other = network.run(
-            network.PROGRAMS / "yilian-desk", *add, "--home", HOME / "desk-finance"
-        )
+        other = network.run(network.PROGRAMS / "yilian-desk", *add, "--home", HOME / "desk-finance")
 
         def is_admitted():
             try:
@@ -356,9 +319,7 @@ class Checker(Story):
         self.assertEqual(operations(key).count("use"), 2)
 
         for token, is_shown in ((None, True), (other, False)):
-            proof = base64.b64decode(
-                json.loads(fetch(f"{path}/trail", token=token))["proof"]
-            )
+            proof = base64.b64decode(json.loads(fetch(f"{path}/trail", token=token))["proof"])
             certificate = fetch(f"{path}/certificate", token=token)
             shown = [b"private purpose" in file for file in (proof, certificate)]
             self.assertEqual(shown, [is_shown] * 2)
