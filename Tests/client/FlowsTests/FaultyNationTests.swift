@@ -43,7 +43,7 @@ import Testing
         events.formUnion(matter.events)
       }
     }
-    #expect(events == Set(Event.all) && moves == [2, 3])
+    #expect(events == Set(Event.all) && moves == [2, 3, 4])
   }
 
   @Test("A seed repeats its history")
