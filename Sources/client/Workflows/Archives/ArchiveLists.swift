@@ -4,7 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 package import Wording
 
-/// What became of each archive of a list. One that is refused stops no other.
+/// The outcome for each archive of a list. A refused archive stops no other.
 package struct ArchiveReport: Encodable, Sendable {
   package enum Outcome: String, Encodable, Sendable {
     /// The check has passed, or the step is taken.

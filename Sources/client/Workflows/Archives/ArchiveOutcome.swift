@@ -3,7 +3,7 @@ internal import Documents
 internal import SwiftProtobuf
 package import Wording
 
-// What a check has found, in the words in which each reader sees it.
+// The outcome of a check, in the words in which each reader sees it.
 extension ArchiveCheck {
   /// The code by which a person says that they have opened what no reader here can examine.
   package static let viewed: String = "viewed"
@@ -11,9 +11,12 @@ extension ArchiveCheck {
   /// A check that has all of `Archives.qualities` but those that a person denies.
   package init(at stage: Stage, lacking: [String] = [], problems: [String] = []) {
     self.init()
-    (self.stage, self.problems) = (stage, problems)
-    (authentic, complete) = (!lacking.contains("authentic"), !lacking.contains("complete"))
-    (usable, secure) = (!lacking.contains("usable"), !lacking.contains("secure"))
+    self.stage = stage
+    self.problems = problems
+    authentic = !lacking.contains("authentic")
+    complete = !lacking.contains("complete")
+    usable = !lacking.contains("usable")
+    secure = !lacking.contains("secure")
   }
 
   package var hasPassed: Bool { authentic && complete && usable && secure }
@@ -81,7 +84,7 @@ extension ArchiveState {
     return "its newest check, of version \(check.version), \(check.outcome)"
   }
 
-  /// What a reader would otherwise take for good news, because nothing is shown.
+  /// The gaps that a reader would take for good news, because nothing is shown.
   package var notices: [Words] {
     guard !head.hasOrigin else {
       return ["checks are not forwarded: ask its origin whether this archive has passed"]

@@ -210,7 +210,7 @@ struct ArchiveSurvey: RecordGathering {
     claimed.contains(file.name) || file.isArchived && claimed.contains(file.path)
   }
 
-  /// Of two entries with one number, the second would overwrite the first, or vouch for it.
+  /// A second entry with the same number would overwrite the first, or vouch for it.
   private mutating func once(_ found: Gathered) -> Gathered {
     guard case .record(var record, let file) = found else { return found }
     let name = record.call.draft.name

@@ -4,7 +4,7 @@ internal import Wording
 /// The files below a package or catalogue, of which it gives each entry its own.
 /// - Source: docs/spec/30-archives.md, "Finding the documents".
 struct CaseFolder: Sendable {
-  /// What the other entries of a catalogue name. No entry gets another's document by a search.
+  /// The numbers and names of a catalogue's entries. No search gives one entry another's document.
   struct Others: Sendable {
     fileprivate let codes: Set<String>
     /// The keys that several numbers have, such as those of `A·1` and `A.1`.

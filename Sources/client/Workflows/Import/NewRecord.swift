@@ -25,7 +25,7 @@ package struct NewRecord: Sendable {
   var version: UInt32?
   /// What the person who imports it should know.
   var notes: [Words] = []
-  /// What is wrong with it, although it is recorded. The import then fails.
+  /// The faults with which it is recorded. The import then fails.
   var flaws: [Words] = []
   /// The faults that its further calls record.
   var furtherFlaws: [Words] = []
@@ -39,7 +39,7 @@ package struct NewRecord: Sendable {
   /// The entry that a row sets in its record, which may be on the ledger already.
   var entry: Entry?
 
-  /// What is known of it before it is submitted.
+  /// The result of comparing it with the ledger, before it is submitted.
   enum Standing: Sendable {
     case open
     /// The ledger has the same, so only its further calls are submitted.

@@ -24,7 +24,7 @@ package struct RecordImport<Kind: RecordDomain> {
     package var refused: [Refusal] = []
     /// What was found besides, such as an invoice that differs.
     package var findings: [String] = []
-    /// What is wrong without refusing a record, such as a failed check or a stray file.
+    /// The faults that refuse no record, such as a failed check or a stray file.
     package var flaws: [Words]?
     /// For each record, the documents of which the ledger has only the digests.
     var notHeld: [String: [String]]?
@@ -395,7 +395,8 @@ package struct RecordImport<Kind: RecordDomain> {
     _ place: String, _ fault: FileFault, record: String? = nil, label: String? = nil
   ) {
     judged(place, record, .refused(fault))
-    let (place, reason) = ((label ?? record).map { "\(place) \($0)" } ?? place, fault.reason)
+    let place = (label ?? record).map { "\(place) \($0)" } ?? place
+    let reason = fault.reason
     outcome.refused.append(Outcome.Refusal(place: place, reason: reason))
     show("refused", "\(place): \(reason)")
   }

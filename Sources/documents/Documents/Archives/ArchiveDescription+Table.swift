@@ -71,7 +71,7 @@ private struct CatalogueColumn {
   let heading: String
   let meaning: Meaning
 
-  /// Of two columns for one value, that with the more usual heading counts.
+  /// If two columns have one meaning, the column with the more usual heading counts.
   static func all(of texts: [String]) -> [CatalogueColumn] {
     let found = texts.map(meaning(of:))
     var taken: Set<Meaning> = []

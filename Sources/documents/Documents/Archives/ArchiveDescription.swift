@@ -1,4 +1,4 @@
-/// What a package or a catalogue says of its archives. A fault in one entry spoils no other.
+/// The entries of a package or a catalogue. A fault in one entry spoils no other.
 package struct ArchiveDescription: Sendable {
   package struct Entry: Sendable {
     /// Its 档号 if that can be read, else its place in the file.

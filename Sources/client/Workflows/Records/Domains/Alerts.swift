@@ -5,7 +5,7 @@ extension Recorded {
   /// The bad news about a record. Whoever shows the record shows these lines first.
   package var alerts: [Words] { [(self as? ArchiveState)?.failure].compactMap(\.self) }
 
-  /// What nobody has established about a record, although its reader may assume it.
+  /// The points that nobody has established, although a reader of the record may assume them.
   package var gaps: [Words] { (self as? ArchiveState)?.notices ?? [] }
 
   /// Whether a true proof of the record is no leave to use it.

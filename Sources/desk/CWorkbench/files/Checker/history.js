@@ -1,4 +1,4 @@
-// What the proven events and checks of an archive say. As in ArchiveHistory.swift.
+// An archive's proven checks and updates, in words. As in ArchiveHistory.swift.
 
 import { desk } from '../api.js';
 import { decode } from '../Proofs/schemas.js';
