@@ -159,7 +159,7 @@ struct RecordView: Encodable {
   var lastChanges: [PublicationHistory.Entry]?
   /// The bad news, such as a failed check.
   var alerts: [Words]?
-  /// What a reader might wrongly assume.
+  /// The points that a reader might wrongly assume.
   var notices: [Words]
   /// Each document of the sealed list, and who keeps it.
   var documents: [OpenedRecord.DocumentRow]?

@@ -72,7 +72,7 @@ struct TrailView: Encodable {
     var details: Outline?
     /// The bank's results, such as 拨付失败.
     var outcome: String?
-    /// What an update changed.
+    /// The changes that an update made.
     var changes: [Words]?
     /// The id of the earlier chain on which it happened.
     var predecessor: String?

@@ -13,7 +13,7 @@ extension ArchivedFile {
     return parts.count > 2 ? parts.joined(separator: "-") : number
   }
 
-  /// What the catalogue says of this file alone, with the texts that no field took.
+  /// The catalogue's entry for this file alone, with the texts that no field took.
   public var entry: Outline {
     let texts = further.map {
       Outline.Entry(key: $0.place, label: $0.place, value: .text($0.value))

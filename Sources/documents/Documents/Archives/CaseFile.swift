@@ -67,6 +67,6 @@ extension FileDigest {
 }
 
 extension ArchivedDocument {
-  /// What a message calls it.
+  /// Its name in a message.
   package var label: String { name ?? title ?? "文档" }
 }
