@@ -18,6 +18,7 @@ import typing
 import unittest
 import zipfile
 
+from case_files import package, page
 from test_chains import CHANNEL, manifest
 from waiting import eventually
 from world import FIXTURES, PROGRAMS, ROOT, Desk, World, base_port, run
@@ -151,6 +152,21 @@ class Library:
         self.assertEqual(self.call("open", "invoice", printed, {"purpose": "核对"})[0]["type"], "xml")
         self.assertIsNone(self.call("show", "invoice", "invoice/46060225:0000000000"))
         self.assertIsNone(self.call("show", "account", "account/" + "0" * 64))
+
+    def test_a_number_that_the_ledger_keeps_as_a_hash_finds_its_record(self):
+        self.connect(insurance)
+        serial = str(next(NUMBERS))[-3:]
+        # The second number looks like an identity number.
+        for number in f"J042-YB·2026-D30-{serial}1", f"46010020260305{serial}1":
+            file = io.BytesIO()
+            with zipfile.ZipFile(file, "w") as folder:
+                for name, content in package(number, {"1.png": page(1)}).items():
+                    folder.writestr(name, content)
+            [row] = self.call("record", "archive", file.getvalue().hex(), {"place": "460100"})
+            self.assertRegex(row["key"], "^460100:[0-9a-f]{32}$")
+            for method in "show", "trail":
+                self.assertEqual(self.call(method, "archive", f"460100:{number}")["key"], row["key"])
+            self.assertIsNone(self.call("show", "archive", f"460100:{number[:-1]}2"))
 
     def test_a_key_that_cannot_be_completed_is_proven_absent(self):
         self.connect(finance)
