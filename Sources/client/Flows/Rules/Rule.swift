@@ -50,6 +50,11 @@ extension FlowContext {
   /// and holds up no other.
   /// - Throws: What is no fault of this job, such as a node that does not answer.
   package func follow(_ job: Job) async throws {
+    try await follow(job, isReview: false)
+  }
+
+  /// - Parameter isReview: Whether the job is from the list, on which a person may decline it.
+  private func follow(_ job: Job, isReview: Bool) async throws {
     guard let rule = rule(of: job) else { return try await todos.remove(job) }
     var obstacle: Obstacle?
     do {
@@ -63,6 +68,7 @@ extension FlowContext {
       guard let cause = Obstacle(ofOneJob: error) else { throw error }
       obstacle = cause
     }
+    if isReview, todos[job.id] == nil { return }
     if let decline = rule.decline, todos.exceedsShare(job) { return try await decline(self, job) }
     guard try await !todos.add(job, obstacle) else { return }
     // The follower waits for room, unless a rival could stop it that way with jobs nobody wants.
@@ -98,10 +104,10 @@ extension FlowContext {
 
   /// Retries what failed, and drops what was done elsewhere or is too late.
   package func reviewTodos(of rule: Rule) async {
-    for job in todos.takeReviews(of: rule) {
+    for job in todos.takeReviews(of: rule) where todos[job.id] != nil {
       // After a failure here the job has its next review.
       if rule.retries {
-        try? await follow(job)
+        try? await follow(job, isReview: true)
       } else if (try? await isDue(job, by: rule)) == false {
         try? await todos.remove(job)
       }

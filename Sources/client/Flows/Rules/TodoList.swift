@@ -18,6 +18,8 @@ package final class TodoList: Sendable {
   private let store: any FlowStore
   private let clock: ProgramClock
   private let entries: Mutex<[String: Entry]>
+  /// While the store is read again, the ids of the entries that have changed since.
+  private let changedMeanwhile: Mutex<Set<String>?> = Mutex(nil)
 
   /// Reads the store. Blocks.
   package init(_ store: any FlowStore, clock: ProgramClock) {
@@ -26,8 +28,12 @@ package final class TodoList: Sendable {
     entries = Mutex(Dictionary(stored) { first, _ in first })
   }
 
-  /// Takes the store's to-dos after another desk has changed them.
-  package func replace(by stored: [Todo]) {
+  /// Takes the store's to-dos after another desk has changed them. A change that is made here
+  /// during the read is newer than its answer, and stays. One read runs at a time.
+  package func reread(with read: () throws -> [Todo]) rethrows {
+    changedMeanwhile.withLock { $0 = [] }
+    defer { changedMeanwhile.withLock { $0 = nil } }
+    let stored = try read()
     let now = clock.steadyMs()
     entries.withLock { entries in
       let known = entries
@@ -36,6 +42,15 @@ package final class TodoList: Sendable {
         entries[todo.job.id] = known[todo.job.id] ?? Entry(todo: todo, reviewedMs: now)
         entries[todo.job.id]?.todo = todo
       }
+      for id in changedMeanwhile.withLock({ $0 }) ?? [] { entries[id] = known[id] }
+    }
+  }
+
+  /// Follows a change that the store has taken.
+  private func change(_ id: String, by edit: (inout [String: Entry]) -> Void) {
+    entries.withLock { entries in
+      edit(&entries)
+      changedMeanwhile.withLock { _ = $0?.insert(id) }
     }
   }
 
@@ -69,14 +84,15 @@ package final class TodoList: Sendable {
     let todo = Todo(job: job, sinceMs: known?.sinceMs ?? clock.nowMs(), failure: failure)
     try await store.store(todo)
     let new = Entry(todo: todo, reviewedMs: clock.steadyMs())
-    entries.withLock { $0[id, default: new].todo = todo }
+    change(id) { $0[id, default: new].todo = todo }
     return true
   }
 
   func remove(_ job: Job) async throws {
     let id = job.id
-    guard entries.withLock({ $0.removeValue(forKey: id) }) != nil else { return }
+    guard self[id] != nil else { return }
     try await store.removeTodo(of: job)
+    change(id) { $0[id] = nil }
   }
 
   /// The names of the rules that have a job whose review is due.

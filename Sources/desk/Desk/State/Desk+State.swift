@@ -34,12 +34,10 @@ extension Desk {
   /// - Returns: The revision of the rules and to-dos that the post now has.
   private func takeOver(since known: String?) async throws -> String {
     try await DeskState.reading { [self] in
-      let (revision, stored, shared): (String, [Todo]?, Rules?) = try state.store.read { rows in
-        let revision = try rows.revision(of: [.todos, .rules])
-        guard revision != known else { return (revision, nil, nil) }
-        return (revision, try rows.values(.todos), try rows.value(.rules, "all"))
-      }
-      if let stored { todos.replace(by: stored) }
+      let revision = try state.store.read { try $0.revision(of: [.todos, .rules]) }
+      guard revision != known else { return revision }
+      try todos.reread { try state.store.read { try $0.values(.todos) } }
+      let shared: Rules? = try state.store.read { try $0.value(.rules, "all") }
       if let shared, shared != rules.current { try rules.change([:]) }
       return revision
     }
