@@ -21,17 +21,24 @@ extension EndToEnd {
 
     private func rotation(_ network: ValidatorNetwork, _ crowd: Crowd) async throws {
       let isOver = Mutex(false)
+      let served = Mutex(0)
       async let prints = {
         var count = 0
         while !isOver.withLock({ $0 }) {
           try await crowd.printWithoutRetry(through: Self.others[count % 3])
           count += 1
+          served.withLock { $0 += 1 }
           try await Task.sleep(for: .milliseconds(100))
         }
         return count
       }()
       do {
-        try await changeKey(network)
+        try await changeKey(network) { step in
+          let before = served.withLock { $0 }
+          try await network.eventually("clients are served \(step)") {
+            served.withLock { $0 } >= before + 4
+          }
+        }
       } catch {
         Issue.record("\(error)")
       }
@@ -46,7 +53,10 @@ extension EndToEnd {
       for node in ValidatorNetwork.all { try await crowd.check(node) }
     }
 
-    private func changeKey(_ network: ValidatorNetwork) async throws {
+    /// - Parameter serve: Waits until a client of each other node has been served in a step.
+    private func changeKey(_ network: ValidatorNetwork, serve: (String) async throws -> Void)
+      async throws
+    {
       let home = network.folder.home(Self.node)
       let oldKey = try Files.read(home.appending(path: "node.key"))
       let (key, passphrase) = (network.path("new.key"), network.path("new.passphrase"))
@@ -54,6 +64,7 @@ extension EndToEnd {
         "key", "create", "node-3", "--suite", "intl", "--out", key, "--passphrase-file", passphrase)
       try await network.decide(
         "rotate", "--replace-validator-key", "node-3", key, begins: 1, at: Self.others)
+      try await serve("after the decision")
 
       let change = ["node", "key", "--home", home.path, "--key", key]
       let arguments = change + ["--passphrase-file", passphrase, "--never-voted"]
@@ -61,6 +72,7 @@ extension EndToEnd {
       #expect(early.status == 1, "\(early)")
       #expect(early.error.contains("node-3 is running (process "), "\(early)")
       await network.stop(Self.node)
+      try await serve("while the validator is stopped")
       let changed = try await Programs.run(Programs.yilian, arguments)
       try #require(changed.status == 0, "\(changed)")
       #expect(try Files.read(home.appending(path: "node.key.former")) == oldKey)
@@ -73,6 +85,7 @@ extension EndToEnd {
         let (own, other) = (try await network.status(Self.node), try await network.status(0))
         return own.isValidator && own.epoch == 1 && own.reachable == 4 && other.reachable == 4
       }
+      try await serve("after the validator's return")
     }
 
     @Test("A node is given no key that it could not use, and keeps the one it has")

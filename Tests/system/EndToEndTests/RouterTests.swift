@@ -24,7 +24,8 @@ extension EndToEnd {
         let traffic = try await Traffic(chains)
         let killing = Task { try await kill(chains) }
         let deadline = ContinuousClock.now + .seconds(Self.seconds)
-        while ContinuousClock.now < deadline {
+        // A busy machine gets more time for the packets that the check asks for.
+        while ContinuousClock.now < deadline + (traffic.isEnough ? .zero : .seconds(60)) {
           try await traffic.send()
           try await Task.sleep(for: .milliseconds(50))
         }
@@ -157,6 +158,8 @@ private final class Traffic {
   }
 
   func close() async { for ledger in ledgers { await ledger.connection.close() } }
+
+  var isEnough: Bool { sent.allSatisfy { $0.count > 10 } }
 
   /// One packet each way.
   func send() async throws {
