@@ -111,6 +111,17 @@ class Operators(unittest.TestCase):
         self.assertIn(len(lines("refused", "curious", "accountShow")), range(10, 21))
         self.assertEqual(lines("secret-"), [])
 
+    def test_a_request_counts_once_against_the_limit_of_its_sender(self):
+        add = ["operator", "add", "quick", "--home", self.desk.home, "--roles", "reader"]
+        login = {"operator": "quick", "password": run("yilian-desk", *add)}
+        token = eventually(lambda: self.desk.ask("/v1/sessions", login).body.get("token"))
+        person = Desk(self.desk.home, token)
+        # The login and the stream are two of the 500 requests that a person may send at once.
+        with person.open("/v1/events?kind=invoice") as stream:
+            self.assertEqual(stream.status, 200)
+            statuses = [person.ask("/v1/todos").status for _ in range(498)]
+        self.assertEqual(statuses.count(200), 498)
+
     def test_a_webhook_follows_no_redirect(self):
         paths = []
 

@@ -56,4 +56,14 @@ import Testing
     let statuses = (0...500).map { _ in status(minute: 1) } + [status(minute: 2)]
     #expect(statuses.suffix(3) == [200, 429, 200])
   }
+
+  @Test("An upload or a stream goes on while its sender is at the limit, and ends with the login")
+  mutating func admittedRequest() throws {
+    let statuses = (0...500).map { _ in status(minute: 1) }
+    #expect(statuses.last == 429)
+    #expect(try sessions.user(behind: "first", atMs: 60_000).name == "A7")
+    sessions.logOut("first")
+    let ended = sessions
+    #expect(throws: Problem.self) { try ended.user(behind: "first", atMs: 60_000) }
+  }
 }

@@ -72,7 +72,7 @@ extension Desk {
     }
     try await write(heartbeat())
     while !Task.isShuttingDownGracefully {
-      _ = try admit(call.request, isActivity: false)
+      _ = try sender(of: call.request)
       var page: (events: LogEvents, next: UInt64) = ([], position)
       await following.log.wait(for: position, atMost: .seconds(1))
       // Asked only when there is more, so that it does not wait. The feed's events have no details.

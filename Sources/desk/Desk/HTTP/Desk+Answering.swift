@@ -111,7 +111,7 @@ extension Desk {
     _ request: WebRequest, by route: Route, key: String, body: [UInt8]
   ) async throws -> WebResponse {
     // A body can take an hour, in which its sender may be removed.
-    let user = try admit(request, isActivity: false)
+    let user = try sender(of: request)
     try user.need(route.roles)
     guard !route.isForPeople || !user.isProgram else {
       throw Problem(
@@ -142,6 +142,11 @@ extension Desk {
     try logins.sessions.withLock {
       try $0.admit(request.token, isActivity: isActivity, atMs: logins.steadyMs)
     }
+  }
+
+  /// - Throws: `Problem.notLoggedIn` if the sender of an admitted request has lost the login since.
+  func sender(of request: WebRequest) throws -> DeskOperator {
+    try logins.sessions.withLock { try $0.user(behind: request.token, atMs: logins.steadyMs) }
   }
 
   private func logIn(_ request: WebRequest) async throws -> WebResponse {

@@ -94,21 +94,24 @@ struct Sessions {
     return users[sessions[digest]?.digest ?? digest]?.name
   }
 
-  /// Whom a token stands for.
+  /// Whom a token stands for. Each call counts as a request.
   /// - Parameter isActivity: False for what a page asks by itself, while nobody may sit there.
   mutating func admit(
     _ token: String, isActivity: Bool, atMs now: UInt64
   ) throws(Problem) -> DeskOperator {
+    let user = try user(behind: token, atMs: now)
+    try count(user, atMs: now)
+    if isActivity { sessions[DeskOperator.digest(of: token)]?.usedMs = now }
+    return user
+  }
+
+  /// Whom a token still stands for, during a request that was admitted and counted.
+  func user(behind token: String, atMs now: UInt64) throws(Problem) -> DeskOperator {
     let digest = DeskOperator.digest(of: token)
-    if let program = users[digest], program.isProgram {
-      try count(program, atMs: now)
-      return program
-    }
+    if let program = users[digest], program.isProgram { return program }
     guard let session = sessions[digest], let user = users[session.digest],
       now < session.usedMs + Self.idleMs, now < session.beganMs + Self.lifeMs
     else { throw .notLoggedIn }
-    try count(user, atMs: now)
-    if isActivity { sessions[digest]?.usedMs = now }
     return user
   }
 
