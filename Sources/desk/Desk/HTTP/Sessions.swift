@@ -94,7 +94,7 @@ struct Sessions {
     return users[sessions[digest]?.digest ?? digest]?.name
   }
 
-  /// Whom a token stands for. Each call counts as a request.
+  /// The operator for whom a token stands. Each call counts as a request.
   /// - Parameter isActivity: False for what a page asks by itself, while nobody may sit there.
   mutating func admit(
     _ token: String, isActivity: Bool, atMs now: UInt64
@@ -105,7 +105,7 @@ struct Sessions {
     return user
   }
 
-  /// Whom a token still stands for, during a request that was admitted and counted.
+  /// The operator for whom a token still stands, during a request that was admitted and counted.
   func user(behind token: String, atMs now: UInt64) throws(Problem) -> DeskOperator {
     let digest = DeskOperator.digest(of: token)
     if let program = users[digest], program.isProgram { return program }
