@@ -34,6 +34,12 @@ extension StorageFault {
 
   /// The same fault seen while opening `path`, with what to do about a lock.
   func whenOpening(_ path: String) -> StorageFault {
+    if case .corrupt(let reason) = self, reason.contains("unsupported format_version") {
+      return .cannotOpen(
+        path: path,
+        reason: "a newer RocksDB may have written it (\(reason)): keep the data, and start with "
+          + "that version again")
+    }
     guard case .failed(let reason) = self else { return self }
     if reason.contains("lock hold by current process") {
       return .cannotOpen(path: path, reason: "this process has it open already")

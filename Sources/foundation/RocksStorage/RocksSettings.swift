@@ -48,6 +48,8 @@ struct RocksSettings: ~Copyable {
 
   /// Smaller values are cheaper inside the key tree than behind a pointer.
   private static let blobBytesMin: UInt64 = 512
+  /// That of RocksDB 7.8. Later versions would choose one that it cannot read.
+  private static let fileFormat: Int32 = 5
   private static let bloomBitsPerKey = 10.0
   private static let bufferFilterShare = 0.005
   private static let newFilesMerged: Int32 = 8
@@ -133,6 +135,7 @@ struct RocksSettings: ~Copyable {
     let owned = OwnedPointer(
       rocksdb_block_based_options_create(), destroyedBy: rocksdb_block_based_options_destroy)
     let blocks = owned.pointer
+    rocksdb_block_based_options_set_format_version(blocks, fileFormat)
     rocksdb_block_based_options_set_block_cache(blocks, cache)
     // The layout becomes the owner of the filter policy.
     rocksdb_block_based_options_set_filter_policy(

@@ -12,18 +12,45 @@ extension RocksStore {
     _ damage: StorageFault, in tables: [Table]
   ) throws(StorageFault) -> Bool {
     guard case .corrupt(let reason) = damage,
-      let damaged = liveFiles().first(where: { reason.contains($0.name) }),
-      let table = tables.first(where: { $0.name == damaged.table })
+      let found = liveFiles().first(where: { reason.contains($0.name) }),
+      let table = tables.first(where: { $0.name == found.table })
     else { return false }
+    let family = try database.family(table)
+    // A merge would meet the damage, or move what is rescued to where it is deleted too.
+    try setMerging(false, in: family)
+    defer { try? setMerging(true, in: family) }
+    let files = liveFiles().filter { $0.table == table.name }
+    if found.level == 0, !files.contains(where: { $0.name != found.name && $0.overlaps(found) }) {
+      // Alone in its range, it moves to a lower level without being read.
+      found.withRange { rocksdb_compact_range_cf(database.handle, family, $0, $1, $2, $3) }
+    }
+    guard let damaged = liveFiles().first(where: { $0.name == found.name }) else { return false }
     // The library lets go of the oldest file of the newest data only.
-    let going = liveFiles().filter {
-      $0.table == table.name && $0.level == damaged.level
-        && ($0.name == damaged.name || $0.level == 0 && $0.name < damaged.name)
+    let going = files.filter {
+      $0.name == damaged.name || damaged.level == 0 && $0.level == 0 && $0.name < damaged.name
     }.sorted { $0.name < $1.name }
     for file in going { try rescue(table, from: file.smallest, through: file.largest, damage) }
     try flush()
-    for file in going { rocksdb_delete_file(database.handle, file.name) }
+    if damaged.level == 0 {
+      for file in going { crocksdb_delete_new_file(database.handle, file.name) }
+    } else {
+      try checked { message in
+        damaged.withRange {
+          rocksdb_delete_file_in_range_cf(database.handle, family, $0, $1, $2, $3, message)
+        }
+      }
+    }
     return !liveFiles().contains { $0.name == damaged.name }
+  }
+
+  private func setMerging(_ isOn: Bool, in family: OpaquePointer) throws(StorageFault) {
+    try checked { message in
+      "disable_auto_compactions".withCString { name in
+        "\(!isOn)".withCString { value in
+          rocksdb_set_options_cf(database.handle, family, 1, [name], [value], message)
+        }
+      }
+    }
   }
 
   private struct File {
@@ -33,6 +60,16 @@ extension RocksStore {
     let level: Int32
     let smallest: [UInt8]
     let largest: [UInt8]
+
+    func overlaps(_ other: File) -> Bool {
+      !largest.lexicographicallyPrecedes(other.smallest)
+        && !other.largest.lexicographicallyPrecedes(smallest)
+    }
+
+    /// Lends its first and its last key to a C function.
+    func withRange(_ body: (UnsafePointer<CChar>?, Int, UnsafePointer<CChar>?, Int) -> Void) {
+      smallest.withChars { first, count in largest.withChars { body(first, count, $0, $1) } }
+    }
   }
 
   private func liveFiles() -> [File] {

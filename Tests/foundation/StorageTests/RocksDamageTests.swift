@@ -156,6 +156,24 @@ struct RocksDamageTests {
     }
   }
 
+  @Test("Data files have format 5 under every RocksDB, and a later format is not called damage")
+  func fileFormat() throws {
+    try withTemporaryDirectory { path in
+      _ = try fill(path, flushed: true)
+      let table = try file(in: path, ".sst")
+      var bytes = try Data(contentsOf: table)
+      // A file ends with its format, and a magic number of eight bytes.
+      let format = bytes.count - 12
+      #expect(Array(bytes[format..<format + 4]) == [5, 0, 0, 0])
+      bytes[format] = 99
+      try bytes.write(to: table)
+      let fault = #expect(throws: StorageFault.self) {
+        _ = try RocksStore(path: path, tables: Tables.all)
+      }
+      #expect("\(fault as Any)".contains("a newer RocksDB may have written it"))
+    }
+  }
+
   @Test("A log cut short inside its last record loses that record only")
   func tornTail() throws {
     try withTemporaryDirectory { path in
