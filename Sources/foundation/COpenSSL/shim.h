@@ -8,6 +8,7 @@
 #include <openssl/bn.h>
 #include <openssl/cms.h>
 #include <openssl/pem.h>
+#include <openssl/pkcs7.h>
 #include <openssl/x509v3.h>
 
 // Sums of flags, which Swift does not import as macros.
@@ -22,6 +23,19 @@ static inline X509 *copenssl_certificate(const STACK_OF(X509) *all, int place) {
 }
 static inline int copenssl_add(STACK_OF(X509) *all, X509 *one) { return sk_X509_push(all, one); }
 static inline void copenssl_free(STACK_OF(X509) *all) { sk_X509_free(all); }
+
+// So are those of a signed message.
+static inline PKCS7_SIGNER_INFO *copenssl_only_signer(const PKCS7_SIGNED *message) {
+  if (sk_PKCS7_SIGNER_INFO_num(message->signer_info) != 1) return NULL;
+  return sk_PKCS7_SIGNER_INFO_value(message->signer_info, 0);
+}
+static inline const ASN1_OCTET_STRING *copenssl_message_digest(PKCS7_SIGNER_INFO *signer) {
+  const ASN1_TYPE *digest = PKCS7_get_signed_attribute(signer, NID_pkcs9_messageDigest);
+  return digest && digest->type == V_ASN1_OCTET_STRING ? digest->value.octet_string : NULL;
+}
+static inline int copenssl_encode_attributes(STACK_OF(X509_ATTRIBUTE) *all, unsigned char **out) {
+  return ASN1_item_i2d((ASN1_VALUE *)all, out, ASN1_ITEM_rptr(PKCS7_ATTR_VERIFY));
+}
 
 // OpenSSL keeps the addresses of these names, not copies, and what Swift makes of a macro or a
 // string lives for one call only.

@@ -3,7 +3,7 @@ extension CryptoSuite {
   package func wrap(
     each secrets: [SecretBytes], to recipient: PublicKey
   ) throws(CryptographyFault) -> [[UInt8]] {
-    guard (self as? SMSuite)?.usesTables == true else {
+    guard (self as? SMSuite)?.usesTablesForSecrets == true else {
       return try secrets.map { (secret) throws(CryptographyFault) in try wrap(secret, to: recipient)
       }
     }

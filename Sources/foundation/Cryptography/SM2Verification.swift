@@ -7,6 +7,16 @@ public enum SM2Verification: CaseIterable, Sendable {
   /// OpenSSL, which is many times slower.
   case openSSL
 
+  /// Whether our own arithmetic may handle secrets. It is checked for constant time on x86-64 only,
+  /// so OpenSSL signs and wraps on other processors.
+  package static var tablesHandleSecrets: Bool {
+    #if arch(x86_64)
+      true
+    #else
+      false
+    #endif
+  }
+
   /// Makes this the choice of the whole process, and prepares for checking many signatures.
   ///
   /// A server calls it before it serves. It takes some milliseconds, which a short-lived program

@@ -13,6 +13,9 @@ public struct SMSuite: CryptoSuite {
 
   private let verification: SM2Verification?
   var usesTables: Bool { (verification ?? SM2Verifier.shared.verification) == .tables }
+  var usesTablesForSecrets: Bool {
+    verification.map { $0 == .tables } ?? (usesTables && SM2Verification.tablesHandleSecrets)
+  }
 
   /// Makes the suite.
   /// - Parameter verification: The code that verifies, signs and wraps, for comparisons; `nil`
@@ -66,7 +69,7 @@ public struct SMSuite: CryptoSuite {
     try key.publicKey.require(id, .signing)
     if let device = key.device { return try device.sign(message, with: key.publicKey) }
     let elliptic = try key.elliptic(id, .signing)
-    guard usesTables else { return try elliptic.sign(message) }
+    guard usesTablesForSecrets else { return try elliptic.sign(message) }
     return try elliptic.sm2Signer { SM2Signer(key) }.sign(message)
   }
 
@@ -103,7 +106,7 @@ public struct SMSuite: CryptoSuite {
     _ secret: SecretBytes, to recipient: PublicKey
   ) throws(CryptographyFault) -> [UInt8] {
     try WrapLimits.check(secret)
-    if usesTables { return try SM2Wrapper.shared.wrap(secret, to: recipient) }
+    if usesTablesForSecrets { return try SM2Wrapper.shared.wrap(secret, to: recipient) }
     let encrypted = try recipient.elliptic(id, .sealing).encrypt(secret)
     guard var reader = DER.Reader(sequence: encrypted[...]),
       let x = reader.integer(), let y = reader.integer(),

@@ -2,8 +2,8 @@ internal import COpenSSL
 
 /// X.509 certificates by which signatures of people and institutions on documents are verified.
 ///
-/// It knows detached signatures in CMS (PKCS #7), and bare ones: SM2 with SM3, ECDSA and RSA with
-/// SHA-256. OpenSSL does not read CMS with SM2.
+/// It knows detached signatures in CMS (PKCS #7) and GM/T 0010, and bare ones: SM2 with SM3, ECDSA
+/// and RSA with SHA-256.
 public struct SignerCertificates: Sendable {
   /// Who signed, as the certificate says.
   public struct Signer: Hashable, Sendable {
@@ -41,6 +41,7 @@ public struct SignerCertificates: Sendable {
     else { return nil }
     let signer =
       store.signer(of: data, message: signature, others)
+      ?? SignedMessage(signature)?.signer(of: data, among: anchors + others, trustedBy: store)
       ?? (anchors + others).first { certificate in
         serialNumber.map(certificate.hasSerialNumber) != false
           && certificate.isSignature(signature, of: data) && store.isTrusted(certificate, others)

@@ -12,7 +12,9 @@ struct Mechanism: Encodable {
   /// What a chain of this suite uses, in nodes and in their clients.
   /// - Parameter usesSM2Tables: Whether our own arithmetic does SM2, and not OpenSSL.
   static func all(of id: SuiteID, usesSM2Tables: Bool) -> [Mechanism] {
-    let sm2 = usesSM2Tables ? "Yilian (SM2Curve)" : "OpenSSL"
+    let own =
+      SM2Verification.tablesHandleSecrets ? "Yilian (SM2Curve)" : "OpenSSL, Yilian (SM2Curve)"
+    let sm2 = usesSM2Tables ? own : "OpenSSL"
     let (signature, hash, cipher, wrapping, link): (Part, Part, Part, Part, Part) =
       switch id {
       case .sm:

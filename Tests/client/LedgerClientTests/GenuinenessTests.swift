@@ -39,6 +39,43 @@ struct GenuinenessTests {
     #expect(try judge(String(decoding: unsigned, as: UTF8.self), all) == .notSigned)
   }
 
+  @Test(
+    "BouncyCastle's signatures over the header and the data are verified, and no altered file is",
+    arguments: [
+      "sm2-plain", "sm2-pkcs7", "sm2-pkcs7-attributes", "sm2-gmt0010", "sm2-gmt0010-attributes",
+      "rsa-plain", "rsa-pkcs7", "rsa-pkcs7-attributes",
+    ])
+  func prescribed(form: String) throws {
+    let value = Data(try file("prescribed/\(form).der")).base64EncodedString()
+    let signed = String(decoding: try file("signed/sm2.xml"), as: UTF8.self)
+    let text = signed.replacing(/<SignatureValue>[^<]*/, with: "<SignatureValue>\(value)")
+    let seal = "../prescribed/seal-\(form.prefix(3))"
+    let signers = try InvoiceSigners(trusted: [trusted(seal, issuer: Self.hospital)])
+    #expect(try judge(text, signers) == .verified)
+    // The writing of the hash that the supervisor signs is not known.
+    let supervised = text.replacing(
+      "</EInvoiceSignature>",
+      with: "<Signature><SignatureValue>AAAA</SignatureValue></Signature></EInvoiceSignature>")
+    #expect(try judge(supervised, signers) == .verified)
+
+    let parts = try #require(text.firstMatch(of: /<Header>.*<\/EInvoiceData>/)).0
+    let otherPayer = parts.replacing("王刚", with: "王钢")
+    let forgeries = [
+      text.replacing(parts, with: otherPayer),
+      text.replacing("<Version>1.0", with: "<Version>1.1"),
+      text.replacing(parts, with: "<!--\(parts)-->\(otherPayer)"),
+      text.replacing(parts, with: "<!--\(parts)-->\(parts.replacing("<RecName>", with: "<RecName>甲"))"),
+      text.replacing("</Header>", with: "</Header><Remark>甲</Remark>"),
+      text.replacing("</EInvoiceData>", with: "</EInvoiceData><Remark>甲</Remark>"),
+      text.replacing("</EInvoice>", with: "<Remark>甲</Remark></EInvoice>"),
+    ]
+    for forged in forgeries { #expect(try judge(forged, signers) == .notCheckable) }
+    let strangers = [
+      try trusted(seal, issuer: "H46020000006"), try trusted("seal-sm2", issuer: Self.hospital),
+    ]
+    #expect(try judge(text, InvoiceSigners(trusted: strangers)) == .notCheckable)
+  }
+
   @Test("An SM2 signature is verified as r and s side by side, and with any leading zeros")
   func forms() throws {
     let text = String(decoding: try file("signed/sm2.xml"), as: UTF8.self)
@@ -71,6 +108,9 @@ struct GenuinenessTests {
     let signers = try InvoiceSigners(trusted: [trusted("seal-sm2", issuer: Self.hospital)])
     #expect(try judge(text, signers) == .verified)
     #expect(try judge(forged, signers) == .notCheckable)
+    // No field of an invoice has the payee's name.
+    let unread = "<!--\(signed)-->" + signed.replacing("<RecName>", with: "<RecName>甲")
+    #expect(try judge(text.replacing(signed, with: unread), signers) == .notCheckable)
   }
 
   @Test("A certificate speaks for its own issuer and range, whatever the file says of itself")

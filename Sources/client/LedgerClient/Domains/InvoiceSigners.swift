@@ -51,9 +51,9 @@ public struct InvoiceSigners: Sendable {
 
   /// What can be said of an invoice's signatures.
   ///
-  /// It is verified if each is, over the bytes of `EInvoiceData` that were read, and one is of
-  /// somebody who speaks for this invoice. The rest is not checkable rather than false: what
-  /// exactly issuers sign is not public.
+  /// It is verified if somebody who speaks for it has signed the `Header` and the `EInvoiceData`
+  /// that were read. A signature of `EInvoiceData` alone counts if all others hold too. The rest is
+  /// not checkable rather than false, because no genuine file has confirmed these forms.
   /// - Parameter parser: The one that read the invoice, perhaps by a province's dialect.
   /// - Source: docs/spec/13-e-invoice-files.md
   public func judge(
@@ -63,15 +63,25 @@ public struct InvoiceSigners: Sendable {
     guard !signatures.isEmpty else { return .notSigned }
     // Noon in China.
     let time = invoice.issueDate.daysSince1970 * 86_400 + 4 * 3_600
-    let isBelieved = speakers.contains { speaker in
-      speaker.speaks(for: invoice)
-        && signatures.contains { signature in
-          speaker.certificates.signer(of: signature, time: time).map(speaker.isBelieved) == true
-        }
+    func isBelieved(over contents: [[UInt8]]) -> Bool {
+      speakers.contains { speaker in
+        speaker.speaks(for: invoice)
+          && signatures.contains { signature in
+            speaker.certificates.signer(of: signature, over: contents, time: time)
+              .map(speaker.isBelieved) == true
+          }
+      }
     }
-    guard isBelieved,
-      signatures.allSatisfy({ certificates.signer(of: $0, time: time) != nil }),
-      parser.reads(invoice, in: signatures.first?.contents().first ?? [])
+    let data = signatures[0].contents()
+    let prescribed = signatures[0].prescribedContents()
+    // The supervisor signs a hash whose writing the rule leaves open.
+    if isBelieved(over: prescribed) {
+      let elements = Array("<EInvoice>".utf8) + (prescribed.last ?? []) + Array("</EInvoice>".utf8)
+      return parser.reads(invoice, in: elements) ? .verified : .notCheckable
+    }
+    guard isBelieved(over: data),
+      signatures.allSatisfy({ certificates.signer(of: $0, over: data, time: time) != nil }),
+      parser.reads(invoice, in: data.first ?? [])
     else { return .notCheckable }
     return .verified
   }
@@ -79,9 +89,11 @@ public struct InvoiceSigners: Sendable {
 
 extension SignerCertificates {
   /// Who signed one of the contents that a signature may be of.
-  fileprivate func signer(of signature: InvoiceSignature, time: Int) -> Signer? {
+  fileprivate func signer(of signature: InvoiceSignature, over contents: [[UInt8]], time: Int)
+    -> Signer?
+  {
     let forms = CurveSignature.forms(of: signature.bytes)
-    for content in signature.contents() {
+    for content in contents {
       for form in forms {
         let found = signer(of: content, form, serialNumber: signature.serialNumber, time: time)
         if let found { return found }

@@ -3,7 +3,7 @@
 /// OpenSSL takes them only in strict DER. Devices write them side by side, and some libraries write
 /// DER with a leading zero too few or too many. All say the same numbers, and nothing is named by
 /// the bytes of an invoice's signature.
-struct CurveSignature {
+package struct CurveSignature {
   private static let numberBytes: Int = 32
   private static let sequenceTag: UInt8 = 0x30
   private static let integerTag: UInt8 = 0x02
@@ -13,7 +13,7 @@ struct CurveSignature {
   private let s: ArraySlice<UInt8>
 
   /// The bytes as they are, and each other signature in strict DER that they can mean.
-  static func forms(of bytes: [UInt8]) -> [[UInt8]] {
+  package static func forms(of bytes: [UInt8]) -> [[UInt8]] {
     let readings = [Self(sideBySide: bytes), Self(sequence: bytes)]
     return [bytes] + readings.compactMap { $0?.der }.filter { $0 != bytes }
   }
