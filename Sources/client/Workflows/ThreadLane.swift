@@ -57,6 +57,33 @@ package final class ThreadLane: TaskExecutor {
     throw CancellationError()
   }
 
+  /// The same for work whose memory the caller has reserved: once it has begun, it is waited for.
+  package func run<Value: Sendable>(
+    beginningWithin time: Duration, _ work: @escaping @Sendable () throws -> Value
+  ) async throws -> Value {
+    let (outcomes, outcome) = AsyncStream<Result<Value, any Error>>.makeStream()
+    let ticket = add { outcome.yield(Result(catching: work)) }
+    let timer = Task { [name] in
+      try? await Task.sleep(for: time)
+      let hasBegun = state.withLock { state in
+        defer { state.waiting.removeAll { $0.ticket == ticket } }
+        return !state.waiting.contains { $0.ticket == ticket }
+      }
+      guard !hasBegun else { return }
+      outcome.yield(.failure(Overdue(description: "\(name) had no thread for \(time)")))
+    }
+    defer { timer.cancel() }
+    // A task of its own, which the caller's cancellation does not end.
+    let waiting = Task { await outcomes.first { _ in true } }
+    let first = await withTaskCancellationHandler {
+      await waiting.value
+    } onCancel: {
+      timer.cancel()
+    }
+    guard let first else { throw CancellationError() }
+    return try first.get()
+  }
+
   package func enqueue(_ job: consuming ExecutorJob) {
     let job = UnownedJob(job)
     add { unsafe job.runSynchronously(on: self.asUnownedTaskExecutor()) }

@@ -21,7 +21,7 @@ func blocking<Value: Sendable>(
 }
 
 /// The same for work that parses these files. Pictures and PDF files are read by other programs.
-/// - Throws: `Problem.busy` if those have not done it within a minute.
+/// - Throws: `Problem.busy` if those have not begun it within a minute.
 func parsing<Value: Sendable>(
   _ files: [[UInt8]], _ work: @escaping @Sendable () throws -> Value
 ) async throws -> Value {
@@ -33,7 +33,7 @@ func parsing<Value: Sendable>(
   }
   guard hasPicture else { return try await blocking(work) }
   do {
-    return try await ThreadLane.pictures.run(within: .seconds(60), work)
+    return try await ThreadLane.pictures.run(beginningWithin: .seconds(60), work)
   } catch is ThreadLane.Overdue {
     throw Problem.busy
   }

@@ -93,7 +93,7 @@ enum DocumentCondition: Equatable {
   }
 
   private static func examine(zip bytes: [UInt8], isOFD: Bool) throws(DocumentFault) -> Self {
-    let package = try OFDPackage(bytes)
+    let package = try OFDPackage(bytes, within: Allowance(for: bytes))
     guard package != nil || !isOFD else { return .damaged }
     try package?.parse()
     // Unpacking compares the checksum of each part.

@@ -52,7 +52,10 @@ enum EmbeddedFiles {
 /// A file that was packed with gzip.
 enum GzipFile {
   /// What is in it, as far as the sandbox lets it grow.
-  static func contents(of file: [UInt8]) throws(DocumentFault) -> [UInt8] {
-    try Sandbox(file).run("gzip", ["--decompress", "--stdout"], package: "gzip")
+  static func contents(of file: [UInt8], within allowance: Allowance? = nil)
+    throws(DocumentFault) -> [UInt8]
+  {
+    try Sandbox(file)
+      .run("gzip", ["--decompress", "--stdout"], package: "gzip", allowance: allowance)
   }
 }

@@ -6,16 +6,18 @@ struct OFDPackage {
   private static let limits = DocumentLimits(bytes: 8 << 20, elements: 200_000)
   /// Most attachments that are looked at.
   private static let filesMax = 64
-  /// Most bytes of all pages together, and of all attachments that are no text.
+  /// Most bytes of all pages together.
   private static let bytesMax: Int = 64 << 20
 
   private let archive: ZIPArchive
+  private let allowance: Allowance
   private let entries: [ZIPArchive.Entry]
   /// Entries by their name in lower case.
   private let names: [String: ZIPArchive.Entry]
 
   /// - Returns: `nil` for a ZIP archive that is no OFD document.
-  init?(_ bytes: [UInt8]) throws(DocumentFault) {
+  init?(_ bytes: [UInt8], within allowance: Allowance) throws(DocumentFault) {
+    self.allowance = allowance
     archive = try ZIPArchive(bytes, title: "OFD or ZIP file")
     entries = try archive.entries()
     names = Dictionary(entries.map { ($0.name.lowercased(), $0) }) { first, _ in first }
@@ -28,18 +30,9 @@ struct OFDPackage {
     if found.isEmpty {
       found = entries.filter { $0.name.lowercased().contains("/attach") }
     }
-    var files: [(String, [UInt8])] = []
-    var otherBytes = 0
-    for entry in found.prefix(Self.filesMax) {
-      let bytes = try archive.read(entry)
-      if case .text = FileForm(bytes) {
-        files.append((entry.name, bytes))
-      } else if otherBytes + bytes.count <= Self.bytesMax {
-        otherBytes += bytes.count
-        files.append((entry.name, bytes))
-      }
+    return try found.prefix(Self.filesMax).map { (entry) throws(DocumentFault) in
+      (entry.name, try read(entry))
     }
-    return files
   }
 
   /// The text of each page and of each template behind pages, one object of text a line.
@@ -98,7 +91,7 @@ struct OFDPackage {
 
   /// - Returns: `nil` for a resource that is no picture.
   func picture(_ resource: ZIPArchive.Entry) throws(DocumentFault) -> [UInt8]? {
-    let bytes = try archive.read(resource)
+    let bytes = try read(resource)
     return if case .picture = FileForm(bytes) { bytes } else { nil }
   }
 
@@ -161,6 +154,12 @@ struct OFDPackage {
   }
 
   private func document(_ entry: ZIPArchive.Entry) throws(DocumentFault) -> Document {
-    try Document(SourceText(archive.read(entry)).bytes, limits: Self.limits)
+    try Document(SourceText(read(entry)).bytes, limits: Self.limits)
+  }
+
+  /// An entry that is larger than it claims is refused at that size.
+  private func read(_ entry: ZIPArchive.Entry) throws(DocumentFault) -> [UInt8] {
+    try allowance.spend(Int(clamping: entry.bytes))
+    return try archive.read(entry)
   }
 }

@@ -58,7 +58,9 @@ struct PDFFile {
   }
 
   /// The embedded files.
-  func attachments() throws(DocumentFault) -> [(name: String, bytes: [UInt8])] {
+  func attachments(
+    within allowance: Allowance
+  ) throws(DocumentFault) -> [(name: String, bytes: [UInt8])] {
     let list = String(
       decoding: try sandbox.run("pdfdetach", ["-list", Sandbox.input], package: Self.package),
       as: UTF8.self)
@@ -68,7 +70,7 @@ struct PDFFile {
       guard let colon = line.firstIndex(of: ":"), let number = Int(line[..<colon]) else { continue }
       let bytes = try sandbox.run(
         "pdfdetach", ["-save", "\(number)", "-o", Sandbox.output, Sandbox.input],
-        package: Self.package)
+        package: Self.package, allowance: allowance)
       files.append((String(line[colon...].dropFirst(2)), bytes))
     }
     return files
@@ -131,6 +133,7 @@ extension FileForm {
   /// The files inside a PDF file, by their names; `nil` for a file of another form.
   package static func attachments(of bytes: [UInt8]) throws(DocumentFault) -> [String: [UInt8]]? {
     guard bytes.starts(with: "%PDF-".utf8) else { return nil }
-    return Dictionary(try PDFFile(bytes).attachments()) { first, _ in first }
+    let files = try PDFFile(bytes).attachments(within: Allowance(for: bytes))
+    return Dictionary(files) { first, _ in first }
   }
 }

@@ -13,7 +13,7 @@ struct Sandbox {
   static let output = "/dev/stdout"
 
   private static let memoryMax = 1 << 30
-  private static let outputMax = 32 << 20
+  static let outputMax = 32 << 20
   /// A folder in which nobody can make a file, not even root.
   private static let closedFolder: String = "/proc"
 
@@ -53,12 +53,13 @@ struct Sandbox {
   /// - Parameters:
   ///   - succeeds: Exit codes that mean it read the file.
   ///   - scratch: For its temporary files; without one it can make none.
+  ///   - allowance: Pays for what it prints.
   ///   - warned: Gets its standard error, if it succeeds.
   /// - Returns: What it printed.
   /// - Throws: `programMissing` naming the package to install, or `programFailed`.
   func run(
     _ program: String, _ arguments: [String], package: String, succeeds: Set<Int32> = [0],
-    scratch: ScratchFolder? = nil, warned: ((String) -> Void)? = nil
+    scratch: ScratchFolder? = nil, allowance: Allowance? = nil, warned: ((String) -> Void)? = nil
   ) throws(DocumentFault) -> [UInt8] {
     let search = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
     guard
@@ -109,13 +110,18 @@ struct Sandbox {
       throw .programFailed(program, reason: words.map(String.init) ?? "it ended with \(status)")
     }
     warned?(String(decoding: Self.contents(of: errors), as: UTF8.self))
+    try allowance?.spend(Self.size(of: output))
     return Self.contents(of: output)
   }
 
   private static func contents(of file: FileHandle) -> [UInt8] {
-    try? file.seek(toOffset: 0)
-    return (try? file.readToEnd()).map { Array($0) } ?? []
+    let size = size(of: file)
+    return [UInt8](unsafeUninitializedCapacity: size) { bytes, count in
+      count = max(0, pread(file.fileDescriptor, bytes.baseAddress, size, 0))
+    }
   }
+
+  private static func size(of file: FileHandle) -> Int { Int((try? file.seekToEnd()) ?? 0) }
 }
 
 extension DocumentFault {

@@ -123,7 +123,8 @@ final class ZIPArchive {
           title, what: "more than \(most) bytes in “\(entry.name)”", limit: "\(most) bytes")
       }
       // Ends early for a damaged entry, whose check sum or size differs.
-      guard !piece.isEmpty || (count == Int(clamping: entry.bytes) && !file.isDamaged) else {
+      let claimed = Int(clamping: entry.bytes)
+      guard count <= claimed, !piece.isEmpty || (count == claimed && !file.isDamaged) else {
         throw .damaged(title, reason: "“\(entry.name)” has other bytes than it should")
       }
       return piece

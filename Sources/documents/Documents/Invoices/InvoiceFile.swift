@@ -34,33 +34,43 @@ extension InvoiceParser {
   /// It may run programs of the host for seconds: not for threads that others wait for.
   /// - Throws: `isOtherKind` holds for what is no medical e-invoice.
   public func read(_ file: [UInt8]) throws(DocumentFault) -> InvoiceFile {
-    try read(file, named: nil, depth: 0)
+    try read(file, named: nil, Nesting(allowance: Allowance(for: file)))
+  }
+
+  /// The place of a file inside the one that is read.
+  private struct Nesting {
+    let allowance: Allowance
+    var depth: Int = 0
+
+    var deeper: Nesting { Nesting(allowance: allowance, depth: depth + 1) }
   }
 
   private func read(
-    _ file: [UInt8], named name: String?, depth: Int
+    _ file: [UInt8], named name: String?, _ nesting: Nesting
   ) throws(DocumentFault) -> InvoiceFile {
-    guard depth < Self.depthMax else {
+    guard nesting.depth < Self.depthMax else {
       throw .nestedTooDeep(name ?? "file", limit: Self.depthMax)
     }
     guard !file.isEmpty else { throw .truncated(bytes: 0) }
     switch FileForm(file) {
-    case .text: return try readText(file, named: name, depth: depth)
-    case .zip: return try readOFD(file, depth: depth)
-    case .pdf: return try readPDF(file, depth: depth)
+    case .text: return try readText(file, named: name, nesting)
+    case .zip: return try readOFD(file, nesting)
+    case .pdf: return try readPDF(file, nesting)
     case .picture: return .named(try Print(picture: file).onlyInvoice())
     case .other(let form): throw .unreadForm("a \(form)")
-    case .gzip: return try read(GzipFile.contents(of: file), named: name, depth: depth + 1)
+    case .gzip:
+      let unpacked = try GzipFile.contents(of: file, within: nesting.allowance)
+      return try read(unpacked, named: name, nesting.deeper)
     case .unknown:
       guard let carried = EmbeddedFiles.file(in: file) else {
         throw .unreadForm("a file of no known form")
       }
-      return try read(carried, named: name, depth: depth + 1)
+      return try read(carried, named: name, nesting.deeper)
     }
   }
 
   private func readText(
-    _ file: [UInt8], named name: String?, depth: Int
+    _ file: [UInt8], named name: String?, _ nesting: Nesting
   ) throws(DocumentFault) -> InvoiceFile {
     let refusal: DocumentFault
     do {
@@ -75,50 +85,54 @@ extension InvoiceParser {
         code: named.reference.code, name: named.bareInvoice?.name ?? "医疗")
       return .named(named)
     }
-    if let found = try only(of: EmbeddedFiles.find(in: document), depth: depth) { return found }
+    if let found = try only(of: EmbeddedFiles.find(in: document), nesting) { return found }
     throw refusal
   }
 
   /// The files in a file, of which one may have the invoice's data.
-  func carried(by file: [UInt8]) throws(DocumentFault) -> [(name: String, bytes: [UInt8])] {
+  func carried(by file: [UInt8], within allowance: Allowance) throws(DocumentFault)
+    -> [(name: String, bytes: [UInt8])]
+  {
     switch FileForm(file) {
-    case .text: EmbeddedFiles.find(in: try Document(SourceText(file).bytes, limits: Self.limits))
-    case .zip: try OFDPackage(file)?.attachments() ?? []
-    case .pdf: try PDFFile(file).attachments()
+    case .text: EmbeddedFiles.find(in: try Document(Self.source(file).bytes, limits: Self.limits))
+    case .zip: try OFDPackage(file, within: allowance)?.attachments() ?? []
+    case .pdf: try PDFFile(file).attachments(within: allowance)
     default: []
     }
   }
 
-  private func readOFD(_ file: [UInt8], depth: Int) throws(DocumentFault) -> InvoiceFile {
-    guard let package = try OFDPackage(file) else {
+  private func readOFD(_ file: [UInt8], _ nesting: Nesting) throws(DocumentFault) -> InvoiceFile {
+    guard let package = try OFDPackage(file, within: nesting.allowance) else {
       throw .unreadForm("a ZIP archive inside another file")
     }
-    return try read(attachments: package.attachments(), depth: depth) {
+    return try read(attachments: package.attachments(), nesting) {
       Print(package, attached: $0)
     }
   }
 
-  private func readPDF(_ file: [UInt8], depth: Int) throws(DocumentFault) -> InvoiceFile {
+  private func readPDF(_ file: [UInt8], _ nesting: Nesting) throws(DocumentFault) -> InvoiceFile {
     let document = try PDFFile(file)
-    return try read(attachments: document.attachments(), depth: depth) {
+    return try read(attachments: document.attachments(within: nesting.allowance), nesting) {
       Print(document, attached: $0)
     }
   }
 
   /// The invoice that is attached as a text, or else the one that the pages name.
   private func read(
-    attachments: [(name: String, bytes: [UInt8])], depth: Int, print: (InvoiceReference?) -> Print
+    attachments: [(name: String, bytes: [UInt8])], _ nesting: Nesting,
+    print: (InvoiceReference?) -> Print
   ) throws(DocumentFault) -> InvoiceFile {
     func isText(_ file: (name: String, bytes: [UInt8])) -> Bool {
       if case .text = FileForm(file.bytes) { true } else { false }
     }
-    let attached = try only(of: attachments.filter(isText), depth: depth)
+    let attached = try only(of: attachments.filter(isText), nesting)
     let print = print(attached?.reference)
     if let attached { try print.check(attached) }
     var found = if let attached { attached } else { InvoiceFile.named(try print.onlyInvoice()) }
     // A container in a container costs too much to go deeper.
-    for file in attachments.filter({ !isText($0) }).prefix(depth == 0 ? Self.containersMax : 0) {
-      try check(file, isOf: found.reference, depth: depth)
+    let containers = attachments.filter { !isText($0) }
+    for file in containers.prefix(nesting.depth == 0 ? Self.containersMax : 0) {
+      try check(file, isOf: found.reference, nesting)
     }
     if let gap = print.gap, case .invoice(var invoice, let name) = found {
       invoice.writing.notes.append(
@@ -130,13 +144,13 @@ extension InvoiceParser {
 
   /// Refuses an attached container that has another invoice.
   private func check(
-    _ file: (name: String, bytes: [UInt8]), isOf own: InvoiceReference, depth: Int
+    _ file: (name: String, bytes: [UInt8]), isOf own: InvoiceReference, _ nesting: Nesting
   ) throws(DocumentFault) {
     let other: InvoiceReference
     do {
-      other = try read(file.bytes, named: file.name, depth: depth + 1).reference
+      other = try read(file.bytes, named: file.name, nesting.deeper).reference
     } catch {
-      if error.isSeveral { throw error }
+      if error.isSeveral || nesting.allowance.isExceeded { throw error }
       return
     }
     guard other != own else { return }
@@ -147,7 +161,7 @@ extension InvoiceParser {
   /// - Returns: `nil` where all are something else.
   /// - Throws: `severalInvoices`, or why an invoice is refused if there is no good one.
   private func only(
-    of files: [(name: String, bytes: [UInt8])], depth: Int
+    of files: [(name: String, bytes: [UInt8])], _ nesting: Nesting
   ) throws(DocumentFault) -> InvoiceFile? {
     var invoices: [InvoiceFile] = []
     var named: [InvoiceFile] = []
@@ -156,13 +170,13 @@ extension InvoiceParser {
     var refusedNumbers: [String] = []
     for file in files {
       do throws(DocumentFault) {
-        let found = try read(file.bytes, named: file.name, depth: depth + 1)
+        let found = try read(file.bytes, named: file.name, nesting.deeper)
         if case .invoice = found { invoices.append(found) } else { named.append(found) }
       } catch {
-        if error.isSeveral { throw error }
+        if error.isSeveral || nesting.allowance.isExceeded { throw error }
         guard !error.isUnknownKind else { continue }
         refusal = refusal ?? error
-        let taken = (try? trace(file.bytes).taken) ?? []
+        let taken = (try? trace(file.bytes, within: nesting.allowance).taken) ?? []
         refusedNumbers += taken.filter { $0.field == "number" }.map(\.value.withoutWideLetters)
       }
     }

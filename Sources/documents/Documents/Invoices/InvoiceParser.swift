@@ -24,7 +24,7 @@ public struct InvoiceParser: Sendable {
   /// total, a breakdown to its item, ways of payment to the total; a red one names its blue.
   /// - Throws: The first fault found; nothing of a faulty file is returned.
   public func parse(_ bytes: [UInt8]) throws(DocumentFault) -> Invoice {
-    let source = try SourceText(bytes)
+    let source = try Self.source(bytes)
     let document = try Document(source.bytes, limits: Self.limits)
     var invoice = try invoice(in: document, source)
     invoice.writing.signatures = InvoiceSignature.find(in: document, of: bytes)
@@ -36,6 +36,19 @@ public struct InvoiceParser: Sendable {
   /// Of an OFD, a PDF or a message it is the first attached text that a dialect matches.
   /// - Throws: Where there is no tree of elements, or no dialect matches.
   public func trace(_ file: [UInt8]) throws(DocumentFault) -> InvoiceTrace {
+    try trace(file, within: Allowance(for: file))
+  }
+
+  /// Refuses a text that is too large in any encoding before it is decoded.
+  static func source(_ bytes: [UInt8]) throws(DocumentFault) -> SourceText {
+    let widestBytes = 2 * limits.bytes
+    guard bytes.count <= widestBytes else {
+      throw .tooLarge(bytes: bytes.count, limit: limits.bytes)
+    }
+    return try SourceText(bytes)
+  }
+
+  func trace(_ file: [UInt8], within allowance: Allowance) throws(DocumentFault) -> InvoiceTrace {
     var refusal = DocumentFault.unreadForm("a file without a text that a dialect matches")
     if case .text = FileForm(file) {
       do {
@@ -44,14 +57,14 @@ public struct InvoiceParser: Sendable {
         refusal = error
       }
     }
-    for carried in try carried(by: file) {
+    for carried in try carried(by: file, within: allowance) {
       if let trace = try? traceText(carried.bytes) { return trace }
     }
     throw refusal
   }
 
   private func traceText(_ bytes: [UInt8]) throws(DocumentFault) -> InvoiceTrace {
-    let source = try SourceText(bytes)
+    let source = try Self.source(bytes)
     let document = try Document(source.bytes, limits: Self.limits)
     var fields = try fields(of: document)
     do throws(DocumentFault) {

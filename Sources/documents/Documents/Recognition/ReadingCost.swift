@@ -19,7 +19,9 @@ package enum ReadingCost {
     let sizes = entries.map { min(Int(clamping: $0.bytes), OriginalFiles.bytesMax) }
     let copied = copies * sizes.reduce(file.count, +)
     // An OFD document has fonts and pictures, and its texts have an invoice's limits.
-    if entries.contains(where: { $0.name.lowercased() == "ofd.xml" }) { return copied }
+    if entries.contains(where: { $0.name.lowercased() == "ofd.xml" }) {
+      return copies * file.count + unpacking(file.count)
+    }
     let costs = zip(entries, sizes).map { entry, size in
       let start = try? archive.pieces(of: entry, most: size)()
       return start.map { bytes(beginning: $0, count: size) } ?? unknown
@@ -29,18 +31,28 @@ package enum ReadingCost {
 
   private static func bytes(beginning start: [UInt8], count: Int) -> Int {
     switch FileForm(start) {
-    case .pdf, .picture: return copies * count
+    case .picture: return copies * count
+    case .pdf: return copies * count + unpacking(count)
     case .gzip: return unknown
-    case .zip, .other: return growth * count
+    case .zip: return max(growth * count, unpacking(count))
+    case .other: return growth * count
     case .text, .unknown:
-      return count <= archiveMax.bytes && hasGzip(start) ? unknown : growth * count
+      guard count <= archiveMax.bytes else { return growth * count }
+      if hasValue(beginning: "H4sI", in: start) { return unknown }
+      let hasPrint = ["JVBERi0", "UEsDB"].contains { hasValue(beginning: $0, in: start) }
+      return growth * count + (hasPrint ? unpacking(count) : 0)
     }
   }
 
-  /// Whether a text, or a value in it, begins as gzip does in Base64.
-  private static func hasGzip(_ text: [UInt8]) -> Bool {
+  /// The allowance of a PDF file or an OFD document, one copy of it, and a page that is drawn.
+  private static func unpacking(_ count: Int) -> Int {
+    2 * Allowance.total(forFileOf: count) + Sandbox.outputMax
+  }
+
+  /// Whether a text, or a value in it, begins as a form of file does in Base64.
+  private static func hasValue(beginning code: String, in text: [UInt8]) -> Bool {
     var rest = text[...]
-    while let place = rest.offset(of: "H4sI") {
+    while let place = rest.offset(of: code) {
       if place == 0 || "\">[, \t\n".utf8.contains(text[place - 1]) { return true }
       rest = text[(place + 1)...]
     }

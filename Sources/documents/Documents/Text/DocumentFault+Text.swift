@@ -80,6 +80,14 @@ extension DocumentFault {
       remedy: "Check that the file is one document and not a batch.")
   }
 
+  /// A text in XML has more different names than any document needs.
+  static func tooManyNames(limit: Int) -> DocumentFault {
+    DocumentFault(
+      code: "document.too_many_elements", place: "names", value: "more than \(limit)",
+      description: "The file has more than \(limit) different names of elements and attributes.",
+      remedy: "Check that the file is one document and not a batch.")
+  }
+
   /// An element has more attributes than `DocumentLimits.attributes`.
   public static func tooManyAttributes(limit: Int) -> DocumentFault {
     DocumentFault(

@@ -9,12 +9,16 @@ struct XMLReader: ~Copyable {
   /// the name and each name is read once.
   private typealias Names = [UnsafePointer<xmlChar>: Document.Name]
 
+  /// libxml2 takes longer for each further name or namespace that it keeps.
+  private static let namesMax: Int = 20_000
+
   private let reader: xmlTextReaderPtr
   private let errors: ErrorLog
   private let bytesCount: Int
   private let lastByte: UInt8?
   private var elementNames = Names(minimumCapacity: Document.usualNames)
   private var attributeNames: Names = [:]
+  private var namespaces: Set<String> = []
   /// The namespace of the element before, which was found harmless.
   private var lastNamespace: UnsafePointer<xmlChar>?
 
@@ -117,6 +121,12 @@ struct XMLReader: ~Copyable {
         Self.name(name, in: &attributeNames) { text throws(DocumentFault) in
           try builder.name("@" + text)
         }, Self.text(xmlTextReaderConstValue(reader)))
+      if xmlTextReaderIsNamespaceDecl(reader) == 1 {
+        namespaces.insert(Self.text(xmlTextReaderConstValue(reader)))
+      }
+    }
+    guard elementNames.count + attributeNames.count + namespaces.count <= Self.namesMax else {
+      throw .tooManyNames(limit: Self.namesMax)
     }
     if isEmpty { builder.end() }
   }

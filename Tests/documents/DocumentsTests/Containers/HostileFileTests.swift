@@ -123,6 +123,23 @@ struct HostileFileTests {
     #expect(fault?.value == "it needed more time or memory than a file may cost")
   }
 
+  @Test("Attachments that each fit are refused when they are too large together")
+  func allowance() throws {
+    // It grows less than one part of an archive may.
+    let block = (0..<4_000).flatMap { Array("\($0 * 7_919 % 10_007) ".utf8) }
+    let part = Array(repeatElement(block, count: (3 << 20) / block.count).joined())
+    let few = try MadeUpPicture.ofd("页", attached: [part, part])
+    let many = try MadeUpPicture.ofd("页", attached: Array(repeating: part, count: 16))
+    let words = "bytes packed inside"
+    #expect(fault(of: many)?.description.contains(words) == true)
+    #expect(fault(of: few)?.description.contains(words) == false)
+    let invoice = Array(
+      try Data(contentsOf: Checkout.fixtures.appending(path: "signed/sm2.xml")))
+    // A container in a container has no allowance of its own.
+    let nested = try MadeUpPicture.ofd(attached: [invoice, few, few])
+    #expect(fault(of: nested)?.description.contains(words) == true)
+  }
+
   @Test("A file of a gigabyte is refused without being read", .timeLimit(.minutes(1)))
   func gigabyte() throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
