@@ -378,6 +378,7 @@ let relay = area(
       name: "FISCOGateway",
       dependencies: [
         "ForeignGateway", "GatewayKit", "ForeignChains", "OutboundHTTP", "LedgerModel", "Wire",
+        "LedgerClient",
         "Clocks", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "AsyncHTTPClient", package: "async-http-client"),
@@ -788,7 +789,7 @@ let systemTests = area(
         "Wire",
         "Cryptography", "YilianGateway", "GatewayKit", "GatewayConformance", "BureauServer",
         "RESTGateway", "TestLedger", "ForeignNodes", "ForeignChains", "FabricGateway",
-        "FISCOGateway",
+        "FISCOGateway", "ForeignGateway",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "NIOCore", package: "swift-nio"),
@@ -846,9 +847,11 @@ let package = Package(
   swiftLanguageModes: [.v6]
 )
 
-// The large model check needs an optimised test program, and builds only the targets it uses.
-if Context.environment["YILIAN_MODEL"] != nil {
-  var used: Set<String> = ["ConsensusTests"]
+// The large model check needs an optimised test program, and the store's tests another RocksDB. Each
+// builds only the targets that it uses.
+let soleTests = ["YILIAN_MODEL": "ConsensusTests", "YILIAN_ROCKSDB": "StorageTests"]
+if let tests = soleTests.first(where: { Context.environment[$0.key] != nil })?.value {
+  var used: Set<String> = [tests]
   for target in package.targets.reversed() where used.contains(target.name) {
     for case .byNameItem(let name, _) in target.dependencies { used.insert(name) }
   }

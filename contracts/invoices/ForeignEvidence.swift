@@ -1,4 +1,4 @@
-internal import LedgerModel
+package import LedgerModel
 internal import Wire
 
 // I34. The contract cannot see a foreign chain's evidence, which is sealed. So each organisation
@@ -32,7 +32,7 @@ extension InvoiceContract {
     }
   ).since(2)
 
-  static let notVerified: Refusal.Code = Refusal.Code(
+  package static let notVerified: Refusal.Code = Refusal.Code(
     "invoice.not_verified",
     "it came from a foreign chain: a member of your organisation must open it, which checks its "
       + "evidence")

@@ -106,10 +106,13 @@ public enum RelayContract {
 
   /// Whether the content of a packet belongs to a record of its destination.
   public static func isOfRecord(_ packet: RelayPacket) -> Bool {
-    let asset = messageType(packet.messageType).flatMap {
-      $0.bringsRecordContent ? $0.delivery(packet) : nil
-    }
-    return asset.flatMap { BuiltinContracts.assets(in: $0.namespace) }?.hasContents ?? false
+    record(broughtBy: packet).flatMap { BuiltinContracts.assets(in: $0.namespace) }?.hasContents
+      ?? false
+  }
+
+  /// The asset at its destination to which a packet's content belongs.
+  package static func record(broughtBy packet: RelayPacket) -> AssetID? {
+    messageType(packet.messageType).flatMap { $0.bringsRecordContent ? $0.delivery(packet) : nil }
   }
 
   static func messageType(_ name: String) -> (any MessageType.Type)? {
@@ -183,7 +186,7 @@ extension RelayContract {
   }
 
   /// Which packet used a business key at its destination.
-  static func receivedKey(_ packet: RelayPacket) -> AssetID {
+  package static func receivedKey(_ packet: RelayPacket) -> AssetID {
     AssetID(namespace: "relay.received.key", key: "\(packet.messageType):\(packet.businessKey)")
   }
 }

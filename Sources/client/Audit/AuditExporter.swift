@@ -83,15 +83,10 @@ public struct AuditExporter {
 
   private mutating func collectTrail(of asset: AssetID) async throws {
     guard !evidence.hasHistory(of: asset) else { return }
-    var bundle = try await source.proveTrail(of: asset)
+    let bundle = try await source.proveTrail(of: asset)
     try evidence.add(bundle)
     // AU8. The closed part would tell the file's readers whom else the record concerns.
-    if case let closed = bundle.items[0].trail.current.closed, !closed.isEmpty {
-      let digest = evidence.suite.closedDigest(closed.octets, of: asset.indexKey(evidence.suite))
-      bundle.items[0].trail.current.closed = Data()
-      bundle.items[0].trail.current.closedDigest = digest.bytes.data
-    }
-    keep(bundle)
+    keep(bundle.withoutClosedParts(evidence.suite))
   }
 
   private mutating func collectValues(

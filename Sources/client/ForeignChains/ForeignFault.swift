@@ -23,6 +23,9 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
     case unknownResult = "unknown_result"
     case unconfirmed
     case noRecord = "no_record"
+    case twoFacts = "two_facts"
+    case otherRecords = "other_records"
+    case ownerFirst = "owner_first"
   }
 
   package let cause: Cause
@@ -75,6 +78,13 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
     case .unconfirmed:
       "see there whether the call had effect, and correct confirm or result in the trust root"
     case .noRecord: "have the record restored; use passOver only if it reverses no invoice"
+    case .twoFacts:
+      "ask that chain's administrators which one holds, have them report it under a higher version "
+        + "or reverse the invoice, and then use passOver for this transaction"
+    case .otherRecords:
+      "wait until the gateway has shared the invoice again with its own file alone: see "
+        + "docs/operating/upgrade-next.md"
+    case .ownerFirst: "ask the record's owner to open it, and to grant it again"
     }
   }
 }

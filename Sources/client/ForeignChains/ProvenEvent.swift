@@ -1,5 +1,4 @@
 package import SwiftProtobuf
-internal import Wire
 
 /// By whom a foreign chain's record is proven.
 public struct ForeignGrade: Hashable, Sendable, Encodable {
@@ -11,17 +10,28 @@ public struct ForeignGrade: Hashable, Sendable, Encodable {
     case author
     /// FISCO BCOS: sealers signed the block. The gateway says that several nodes read it alike.
     case nodes
+    /// The record's author signed it. Only its owner sees the evidence, which has other records.
+    case signature
+    /// The owner has confirmed evidence that only the owner sees, because it has other records.
+    case owner
   }
 
   /// The chain and its contract.
   public let chain: String
   public let basis: Basis
-  /// Each peer with its organisation, or the start of each sealer's key.
+  /// Each peer with its organisation, the start of each sealer's key, or the owner's organisation.
   public let signers: [String]
   /// The block that wrote the record.
   public let block: UInt64
   /// The name in the author's certificate.
   public package(set) var author: String?
+
+  package init(chain: String, basis: Basis, signers: [String], block: UInt64) {
+    self.chain = chain
+    self.basis = basis
+    self.signers = signers
+    self.block = block
+  }
 }
 
 /// A record whose evidence holds under a trust root.
@@ -81,28 +91,6 @@ extension TrustRoot {
 
   /// An attachment's size, less what sealing adds.
   package static let evidenceBytes: Int = 2 * 1_024 * 1_024 - 1_024
-
-  /// Checks evidence, and reads it by each rule of a type that it fits.
-  /// - Parameter timeMs: The time of its deposit.
-  /// - Returns: At least one.
-  package func events(in evidence: [UInt8], of type: String, atMs timeMs: UInt64)
-    throws(ForeignFault) -> [ProvenEvent]
-  {
-    guard let evidence = try? ForeignEvidence(strict: evidence, limit: Self.evidenceBytes),
-      fabric != nil ? !evidence.fabric.isEmpty : evidence.hasFisco
-    else { throw ForeignFault(.malformed, "the content is no evidence of \(name)") }
-    let rules = (collect ?? []).filter { $0.type == type }
-    let events =
-      if let fabric {
-        try fabric.events(in: evidence.fabric.octets, by: rules, at: Int(timeMs / 1_000))
-      } else {
-        try fisco?.events(in: evidence.fisco, by: rules) ?? []
-      }
-    guard !events.isEmpty else {
-      throw ForeignFault(.otherCall, "the evidence fits no rule for \(type)")
-    }
-    return events
-  }
 }
 
 extension Message {

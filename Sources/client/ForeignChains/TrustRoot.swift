@@ -94,9 +94,13 @@ package struct TrustRoot: Codable, Hashable, Sendable {
     return Array((try? encoder.encode(self)) ?? Data())
   }
 
-  /// The types of messages that the mapping knows, each once.
+  /// The type of the packets that keep evidence of several records.
+  package static let keepingType: String = "notice"
+
+  /// The types of messages that its channel needs, each once.
   package var messageTypes: [String] {
-    Set((collect ?? []).map(\.type) + (submit ?? []).map(\.type)).sorted()
+    let mapped = (collect ?? []).map(\.type) + (submit ?? []).map(\.type)
+    return Set(mapped + (mayProveSeveral ? [Self.keepingType] : [])).sorted()
   }
 
   /// The chain and its contract, in a few words.

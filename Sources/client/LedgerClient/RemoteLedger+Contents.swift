@@ -95,7 +95,9 @@ extension RemoteLedger {
         key: key, by: identity)
       let foreign =
         received.hasDepositor
-        ? try await proof(of: received, content, bundle: response.bundle, by: identity) : nil
+        ? try await proof(
+          of: received, content, record: value, bundle: response.bundle, by: identity,
+          timeMs: timeMs) : nil
       return OpenedRecord(
         value: value, bundle: response.bundle, file: .init(foreign?.file ?? content.plaintext),
         foreign: foreign)

@@ -227,14 +227,22 @@ extension RemoteLedger {
   public func prepareReader(
     _ member: String, of record: AssetID, by identity: Identity
   ) async throws(LedgerClientFault) -> PreparedCall {
+    try await prepareReader(member, of: record, by: identity, isDryRun: false)
+  }
+
+  /// - Parameter isDryRun: Opens no evidence, so the call must not be submitted.
+  package func prepareReader(
+    _ member: String, of record: AssetID, by identity: Identity, isDryRun: Bool
+  ) async throws(LedgerClientFault) -> PreparedCall {
     guard let value = try await value(of: record).fact else {
       throw .refused(Records.notFound, field: record.namespace, value: record.key)
     }
-    let head = try recordHead(value)
+    var head = try recordHead(value)
     guard head.owner == identity.member else {
       throw .refused(Records.notOwner, field: "member", value: identity.member)
     }
     let reader = try await self.member(member)
+    if !isDryRun { head = try await headsToRelease(of: [value], by: identity)[0].get() }
     var call = RecordAddReader()
     call.record = record.key
     call.member = member

@@ -1,5 +1,6 @@
 public import BuiltinContracts
 public import Cryptography
+internal import ForeignChains
 internal import LedgerModel
 internal import LightVerifier
 package import Wire
@@ -127,6 +128,31 @@ extension RemoteLedger {
     packet sequence: UInt64, received channel: String, source: any CryptoSuite,
     by identity: Identity, timeMs: UInt64
   ) async throws(LedgerClientFault) -> (file: [UInt8], foreign: ForeignProof?)? {
+    guard
+      let (received, content, bundle) = try await opened(
+        packet: sequence, received: channel, source: source, by: identity, timeMs: timeMs)
+    else { return nil }
+    guard received.hasDepositor else {
+      return (try received.packet.file(of: content.plaintext, suite: source), nil)
+    }
+    guard EvidenceForm(of: received.packet) != .kept else {
+      throw .refused(
+        code: ForeignFault(.otherRecords, "").code, field: "packet",
+        value: "\(channel):\(sequence)",
+        remedy: "it keeps the evidence of the packets after it: open one of their records")
+    }
+    let foreign = try await proof(
+      of: received, content, record: nil, bundle: bundle, by: identity, timeMs: timeMs)
+    return (foreign.file, foreign)
+  }
+
+  /// The content as it was sealed, with the packet's proven record.
+  func opened(
+    packet sequence: UInt64, received channel: String, source: any CryptoSuite,
+    by identity: Identity, timeMs: UInt64
+  ) async throws(LedgerClientFault) -> (
+    received: RelayReceivedPacket, content: PacketContent, bundle: WireProofBundle
+  )? {
     let asset = RelayContract.received(channel, sequence)
     let (message, answer) = try await message(RelayReceivedPacket.self, of: asset)
     guard let received = message else { return nil }
@@ -155,10 +181,6 @@ extension RemoteLedger {
     guard content.isContent(of: received.packet, suite: source) else {
       throw .sealing(.otherCommitment)
     }
-    guard received.hasDepositor else {
-      return (try received.packet.file(of: content.plaintext, suite: source), nil)
-    }
-    let foreign = try await proof(of: received, content, bundle: answer.bundle, by: identity)
-    return (foreign.file, foreign)
+    return (received, content, answer.bundle)
   }
 }

@@ -3,6 +3,7 @@ package import ForeignChains
 package import ForeignGateway
 internal import Foundation
 package import GatewayKit
+internal import LedgerClient
 internal import SwiftProtobuf
 internal import Wire
 
@@ -58,10 +59,6 @@ extension FISCOChain {
     throws -> WireGatewayAttempt
   {
     let suite = fisco.cryptography
-    guard let key, key.curve == suite.curve else {
-      throw GatewayFault.violation(
-        reason: "key in router.json must name an account's key on \(suite.curve.rawValue)")
-    }
     let transaction = FISCOTransaction(
       chain: fisco.chain, group: fisco.group, blockLimit: until,
       nonce: call.nonce(ofAttempt: number).map { "\(100 + Int($0))" }.joined(),
@@ -70,9 +67,18 @@ extension FISCOChain {
     var attempt = WireGatewayAttempt()
     (attempt.number, attempt.id, attempt.lastBlock) = (number, hash.hex, until)
     attempt.transaction = try transaction.encoded(
-      hash: hash, signature: suite.sign(hash, with: key)
+      hash: hash, signature: signature(of: hash, suite)
     ).data
     return attempt
+  }
+
+  /// The signature of the router's account.
+  private func signature(of hash: [UInt8], _ suite: FISCOSuite) throws -> [UInt8] {
+    guard let key, key.curve == suite.curve else {
+      throw GatewayFault.violation(
+        reason: "key in router.json must name an account's key on \(suite.curve.rawValue)")
+    }
+    return try suite.sign(hash, with: key)
   }
 
   private func input(_ call: [ForeignValue], _ suite: FISCOSuite) throws(ForeignFault) -> [UInt8] {
@@ -186,10 +192,14 @@ extension FISCOChain {
     -> Bool?
   {
     guard let query = call.confirmation else { return nil }
-    let data = try input(query, fisco.cryptography)
+    let suite = fisco.cryptography
+    let data = try input(query, suite)
+    // From 3.4 on, a node takes the caller from this signature. Earlier nodes ignore it.
+    let caller = try signature(of: suite.hash(Array(fisco.address.utf8) + data), suite)
     let outputs = try await nodes.ask(needed(fisco), having: block) { node in
       let answer = try await node.ask(
-        "call", in: fisco, .text("0x" + fisco.address), .text("0x" + data.hex))
+        "call", in: fisco, .text("0x" + fisco.address), .text("0x" + data.hex),
+        .text("0x" + caller.hex))
       guard answer["blockNumber"]?.text.flatMap({ UInt64($0) }) ?? block >= block else {
         throw GatewayFault.unreachable(reason: "\(node.name) is behind")
       }

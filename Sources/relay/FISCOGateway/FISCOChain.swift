@@ -4,6 +4,7 @@ package import ForeignChains
 package import ForeignGateway
 internal import Foundation
 internal import GatewayKit
+internal import LedgerClient
 internal import Wire
 
 /// A group of FISCO BCOS 3, through any of some nodes, of which several may have to agree.
@@ -15,6 +16,12 @@ package struct FISCOChain: ForeignChain {
     let transactions: [[UInt8]]
     let receipts: [ForeignReceipt]
     let tree: FISCOTree
+  }
+
+  /// A log, and the evidence that it shares with the others of its receipt.
+  package struct Logged: Sendable {
+    let log: ForeignReceipt.Log
+    let evidence: [UInt8]
   }
 
   struct BlockName: Hashable, Sendable {
@@ -55,11 +62,11 @@ package struct FISCOChain: ForeignChain {
   }
 
   package func events(in number: UInt64, under root: TrustRoot) async throws
-    -> [ForeignEvent<[UInt8]>]
+    -> [ForeignEvent<Logged>]
   {
     let fisco = try root.fiscoPart
     let block = try await block(number, fisco)
-    var events: [ForeignEvent<[UInt8]>] = []
+    var events: [ForeignEvent<Logged>] = []
     for (index, receipt) in block.receipts.enumerated() {
       let id = block.transactions[index].hex
       guard !root.passesOver(id) else { continue }
@@ -68,20 +75,21 @@ package struct FISCOChain: ForeignChain {
       }.map { hint in
         let place = EventPlace(
           root, block: number, transaction: index, item: hint.log, rule: hint.rule)
-        return ForeignEvent(at: place, in: id, hint.evidence)
+        let logged = Logged(log: receipt.logs[hint.log], evidence: hint.evidence)
+        return ForeignEvent(at: place, in: id, logged)
       }
     }
     return events
   }
 
-  package func evidence(for event: ForeignEvent<[UInt8]>, under root: TrustRoot) -> [UInt8] {
-    event.subject
+  package func evidence(for event: ForeignEvent<Logged>, under root: TrustRoot) -> [UInt8] {
+    event.subject.evidence
   }
 
-  package func clues(to event: ForeignEvent<[UInt8]>, evidence: [UInt8]?, under root: TrustRoot)
+  package func clues(to event: ForeignEvent<Logged>, evidence: [UInt8]?, under root: TrustRoot)
     -> [[UInt8]]
   {
-    root.fisco?.clues(in: event.subject, by: (root.collect ?? [])[event.place.rule]) ?? []
+    event.subject.log.clues(by: (root.collect ?? [])[event.place.rule])
   }
 
   /// How many nodes must give the same answer.

@@ -32,6 +32,8 @@ struct Backlog: Sendable {
   var recordRetries: Retries<EventPlace> = Retries()
   /// Records before this place may have been set aside in a journal that is lost.
   private(set) var rereading: EventPlace?
+  /// The last packet that was searched for an invoice to share again; `.max` once all are.
+  private(set) var searched: UInt64 = 0
   /// The numbers in the records at which collecting has stopped.
   var stalledAt: Set<String> = []
   /// Quiet records whose invoice has arrived.
@@ -61,6 +63,7 @@ struct Backlog: Sendable {
       if aside != nil, before == nil { everSetAside += 1 }
       woken.remove(place.position)
     case .rereading(let place): rereading = place
+    case .searched(let sequence): searched = sequence
     }
   }
 
@@ -101,12 +104,13 @@ struct Backlog: Sendable {
     }
   }
 
-  /// A quiet one is due only if its invoice has arrived, or a posting waits for it.
+  /// A quiet red invoice is due only if its blue one has arrived, or a posting waits for it.
   func dueRecords(steadyMs: UInt64) -> [(key: EventPlace, value: WireGatewaySetAside)] {
     let held = records.isEmpty ? [] : calls.filter(isHeld).map(\.record)
     return records.filter { place, aside in
       recordRetries.isDue(place, atMs: steadyMs)
-        && (!aside.quiet || woken.contains(place) || held.contains(where: aside.mentions(record:)))
+        && (!aside.quiet || aside.again || woken.contains(place)
+          || held.contains(where: aside.mentions(record:)))
     }.sorted { $0.key < $1.key }
   }
 

@@ -56,6 +56,7 @@ package struct EventPlace: Hashable, Comparable, Sendable, CustomStringConvertib
 
   package var block: UInt64 { numbers[1] }
   var round: UInt64 { numbers[0] }
+  var item: Int { Int(clamping: numbers[3]) }
   package var rule: Int { Int(clamping: numbers[4]) }
   /// Whether it stands for all items of an event, because they cannot be told apart.
   var isWholeEvent: Bool { numbers[3] == FabricHint.wholeEvent }
@@ -78,6 +79,32 @@ package struct EventPlace: Hashable, Comparable, Sendable, CustomStringConvertib
 
   package static func < (left: EventPlace, right: EventPlace) -> Bool {
     left.numbers.lexicographicallyPrecedes(right.numbers)
+  }
+}
+
+/// The key of a record's document. The chain answers an id only once, so each try has its own.
+struct DocumentKey: CustomStringConvertible {
+  private static let again: Substring = "again"
+
+  let place: EventPlace
+  /// Whether it replaces the content of a stored invoice.
+  var isAgain: Bool = false
+  /// The number of earlier tries that the chain refused.
+  var refusals: UInt32 = 0
+
+  var description: String {
+    "\(place)" + (isAgain ? ".\(Self.again)" : "") + (refusals == 0 ? "" : ".\(refusals)")
+  }
+}
+
+extension DocumentKey {
+  init?(_ text: String) {
+    let parts = text.split(separator: ".")
+    guard let place = parts.first.flatMap({ EventPlace(String($0)) }) else { return nil }
+    self.init(
+      place: place, isAgain: parts.contains(Self.again),
+      refusals: parts.last.flatMap { UInt16($0) }.map(UInt32.init) ?? 0)
+    guard description == text else { return nil }
   }
 }
 

@@ -170,7 +170,8 @@ extension ForeignChainGateway {
       guard earlier != nil else { return .outcome(.noMapping) }
       throw ForeignFault(.mapping, "submit has no rule for \(type) any more")
     }
-    let (known, now) = (try await facts(document), clock.nowMs())
+    let known = try await home.facts(of: document)
+    let now = clock.nowMs()
     let call: ForeignCall
     do { call = try ForeignCall(document, by: rule, known, nowMs: now) } catch {
       guard earlier == nil, open.timeoutMs <= now else { throw error }

@@ -1,22 +1,10 @@
-internal import BuiltinContracts
-internal import Clocks
 internal import ForeignChains
 package import GatewayKit
-internal import LedgerClient
-internal import SwiftProtobuf
 internal import Synchronization
 internal import Wire
 
 extension ForeignChainGateway {
   typealias Event = ForeignEvent<Chain.Subject>
-
-  /// An event whose block holds.
-  struct Finding: Sendable {
-    let event: Event
-    var evidence: [UInt8]?
-    /// `nil` if the event does not meet the condition of its rule.
-    var document: Result<GatewayDocument?, ForeignFault> = .success(nil)
-  }
 
   /// The place of the last document, and how many records had been set aside by then. A journal
   /// with fewer was lost or restored, and the records that it lacks must be found again.
@@ -55,11 +43,13 @@ extension ForeignChainGateway {
           let after = last?.round == UInt64(trust.root.round ?? 1) ? last : nil
           documents = try await page(after: after, most: most, under: trust)
           try await endRereading(after: after, isAtEnd: documents.isEmpty)
+          if documents.isEmpty { try await findStoredInvoices(under: trust) }
           last = documents.last.flatMap { EventPlace($0.id.key) } ?? last
         }
+        let given = documents.map { ($0.id, (record: $0.record, substance: $0.substance)) }
         memory.withLock { memory in
           if memory.given.count > LaneLimits().underWay { memory.given = [:] }
-          for document in documents { memory.given[document.id] = document.record }
+          memory.given.merge(given) { $1 }
         }
         let count = backlog.withLock { $0.everSetAside }
         var page = GatewayPage(
@@ -169,56 +159,5 @@ extension ForeignChainGateway {
     let events = try await chain.events(in: block, under: trust.root)
     memory.withLock { if $0.trust?.terms == trust.terms { $0.block = (block, events) } }
     return events
-  }
-
-  /// - Parameter key: Of its document, if that is not its place.
-  /// - Throws: A fault of the nodes. That of the record is part of the finding.
-  func examine(_ event: Event, as key: String? = nil, under trust: Trust) async throws -> Finding {
-    var finding = Finding(event: event)
-    do {
-      let evidence = try await chain.evidence(for: event, under: trust.root)
-      finding.evidence = evidence
-      finding.document = .success(
-        try document(key ?? "\(event.place)", by: event.place.rule, evidence, trust))
-    } catch {
-      let fault = (error as? ForeignFault)?.about(event.transaction)
-      guard finding.evidence != nil || fault?.isOfRecord == true else {
-        // Its block is read again, perhaps from an honest node by then.
-        memory.withLock { $0.block = nil }
-        throw fault ?? error
-      }
-      finding.document = .failure(
-        fault ?? ForeignFault(.mapping, "\(error)").about(event.transaction))
-    }
-    return finding
-  }
-
-  private func document(_ key: String, by index: Int, _ evidence: [UInt8], _ trust: Trust) throws
-    -> GatewayDocument?
-  {
-    let (terms, root) = (trust.terms, trust.root)
-    let rule = (root.collect ?? [])[index]
-    guard evidence.count <= TrustRoot.evidenceBytes else {
-      throw ForeignFault(
-        .mapping, "its evidence has \(evidence.count) bytes, and \(TrustRoot.evidenceBytes) fit")
-    }
-    let proven = try root.events(in: evidence, of: rule.type, atMs: clock.nowMs())
-    guard let own = proven.first(where: { $0.rule == rule }) else {
-      throw ForeignFault(.otherCall, "the evidence is not for its rule")
-    }
-    guard try own.isRecord else { return nil }
-    var route = RelayPacket()
-    (route.sourceChain, route.destinationChain) = (terms.remoteChain, terms.localChain)
-    let record = try ForeignRecord(own, under: root, along: route, suite: suite)
-    let packet = record.packet
-    // A record has no deadline. The chain's gateway gives its packet one.
-    let heading = GatewayDocument.Heading(
-      messageType: rule.type, sender: terms.place, recipient: root.recipient, policy: packet.policy,
-      purpose: root.purpose, timeoutMs: .max, businessKey: packet.businessKey)
-    return try GatewayDocument(
-      id: DocumentID(origin: terms.place, key: key), heading: heading, body: packet.body.octets,
-      told: packet.told.octets,
-      content: .init(schema: packet.schema, schemaVersion: 1, bytes: record.file)
-    ).proven(by: evidence)
   }
 }

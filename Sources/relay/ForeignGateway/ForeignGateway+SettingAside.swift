@@ -16,13 +16,14 @@ extension ForeignChainGateway {
   /// Refusals of a record that the chain has already, or does not want.
   private static var harmless: Set<String> {
     [
-      "gateway.conflict", "relay.business_key_used", "record.duplicate", "message.older_version",
+      "gateway.conflict", keyUsed, "record.duplicate", "message.older_version",
       "contract.other_register", "invoice.other_origin", "invoice.red_flushed",
       "invoice.already_exchanged",
     ]
   }
   /// Refusals of a record that builds on another, such as a status on its invoice.
   private static var orphaned: Set<String> { ["record.not_found", noBlue] }
+  private static var keyUsed: String { "relay.business_key_used" }
   private static var noBlue: String { "invoice.blue_not_found" }
 
   func setAside(_ finding: Finding, because fault: any Error, under trust: Trust) async throws {
@@ -42,17 +43,22 @@ extension ForeignChainGateway {
     guard !due.isEmpty else { return [] }
     // An outage uses up no try.
     _ = try await chain.height(under: trust.root)
-    memory.withLock { $0.block = nil }
-    var tried: [(event: Event, refusals: UInt32)] = []
-    for (place, aside) in due.prefix(min(most, Self.retriesAtOnce)) {
+    let next = due.prefix(min(most, Self.retriesAtOnce))
+    memory.withLock { memory in
+      if !memory.isRetrying { memory.block = nil }
+      memory.isRetrying = next.count < due.count
+    }
+    var tried: [(event: Event, key: DocumentKey)] = []
+    for (place, aside) in next {
       putOff(place)
       try await noting(at: place) {
-        let event = try await event(at: place, of: aside, under: trust)
-        if let event { tried.append((event, aside.refusals)) }
+        guard let event = try await event(at: place, of: aside, under: trust) else { return }
+        let key = DocumentKey(place: event.place, isAgain: aside.again, refusals: aside.refusals)
+        tried.append((event, key))
       }
     }
-    let results = await tried.mapInParallel { event, refusals in
-      try await self.examine(event, as: Self.key(event.place, refusals), under: trust)
+    let results = await tried.mapInParallel { event, key in
+      try await self.examine(event, as: key, under: trust)
     }
     var (documents, bytes) = ([GatewayDocument](), 0)
     for ((event, _), result) in zip(tried, results) {
@@ -76,26 +82,27 @@ extension ForeignChainGateway {
   package func settle(_ id: DocumentID, as outcome: GatewayOutcome) async throws(GatewayFault) {
     try await answering {
       try await reads.take {
-        let record = memory.withLock { $0.given[id] }
+        let given = memory.withLock { $0.given[id] }
         let known = try await journal.entry(of: id)
-        guard let (place, refusals) = Self.place(in: id.key), known?.digest.isEmpty != false else {
+        guard let key = DocumentKey(id.key), known?.digest.isEmpty != false else {
           throw GatewayFault.refused(.unknownDocument)
         }
-        if record == nil, known == nil {
+        if given == nil, known == nil {
           let trust = try await trust()
-          guard id.origin == trust.terms.place, try await isEvent(place, under: trust) else {
+          guard id.origin == trust.terms.place, try await isEvent(key.place, under: trust) else {
             throw GatewayFault.refused(.unknownDocument)
           }
         }
-        let review = try await review(place, refusals, outcome, isRepeated: known != nil)
+        let review = try await review(id, key, outcome, isRepeated: known != nil)
         let entry = WireGatewayJournalEntry.with {
           ($0.id, $0.outcome) = (WireGatewayDocumentId(id), WireGatewayOutcome(outcome))
+          $0.substance = (given?.substance ?? []).data
         }
         try await write((known == nil ? [.entry(entry)] : []) + review, sync: !review.isEmpty)
         memory.withLock { $0.given[id] = nil }
         if outcome == .done {
           backlog.withLock {
-            $0.wake(after: record) { Self.orphaned.contains(where: $0.cause.hasPrefix) }
+            $0.wake(after: given?.record) { Self.orphaned.contains(where: $0.cause.hasPrefix) }
           }
         }
         guard try known?.outcome.checked() ?? outcome == outcome else {
@@ -112,13 +119,23 @@ extension ForeignChainGateway {
 
   /// Ends the wait of a record that has arrived, and sets one aside that the chain refused.
   private func review(
-    _ place: EventPlace, _ refusals: UInt32, _ outcome: GatewayOutcome, isRepeated: Bool
+    _ id: DocumentID, _ key: DocumentKey, _ outcome: GatewayOutcome, isRepeated: Bool
   ) async throws -> [Journal.Change] {
+    let place = key.place
+    let refusals = key.refusals
     let position = place.position
     let known = backlog.withLock { $0.records[position] }
     guard known?.refusals ?? refusals == refusals else { return [] }
-    guard case .refused(let code) = outcome, !Self.harmless.contains("\(code)") else {
-      return known == nil ? [] : [.record(position, nil)]
+    guard known?.again ?? key.isAgain == key.isAgain else { return [] }
+    let arrived: [Journal.Change] = known == nil ? [] : [.record(position, nil)]
+    guard case .refused(let code) = outcome else { return arrived }
+    var cause = "\(code): this chain refused it"
+    if "\(code)" == Self.keyUsed {
+      guard !key.isAgain, let fault = try await contradiction(in: id, at: place, under: trust())
+      else { return arrived }
+      cause = "\(fault)"
+    } else if Self.harmless.contains("\(code)"), !key.isAgain {
+      return arrived
     }
     // Without an earlier record that waits, it is about one that was not collected so far.
     let isOrphan = known?.quiet != false && Self.orphaned.contains("\(code)")
@@ -130,8 +147,9 @@ extension ForeignChainGateway {
         .first(where: { $0.place.position == position })
     else { return [] }
     let finding = try await examine(event, under: trust)
-    var aside = aside(finding, because: "\(code): this chain refused it", under: trust)
+    var aside = aside(finding, because: cause, under: trust)
     aside.refusals = refusals + 1
+    aside.again = key.isAgain
     if isOrphan, case .success(let document?) = finding.document {
       aside.quiet = !backlog.withLock { $0.hasRecord(named: document.record, before: place) }
     }
@@ -140,7 +158,7 @@ extension ForeignChainGateway {
       // Each refusal stays on the chain, so no timer repeats it.
       backlog.recordRetries.suspend(position)
       if isRepeated || code == .staleEvidence { backlog.recordRetries.forget(position) }
-      let quiet = backlog.records.filter(\.value.quiet).keys
+      let quiet = backlog.records.filter { $0.value.quiet && !$0.value.again }.keys
       let oldest = known == nil && quiet.count >= Self.setAsideMax ? quiet.min() : nil
       return (oldest.map { [.record($0, nil)] } ?? []) + [.record(position, aside)]
     }
@@ -191,17 +209,5 @@ extension ForeignChainGateway {
     backlog.withLock {
       $0.recordRetries.putOff(place, by: Retries<EventPlace>.rarely, fromMs: clock.steadyMs())
     }
-  }
-
-  /// The chain answers an id only once, so each refusal needs a new one.
-  private static func key(_ place: EventPlace, _ refusals: UInt32) -> String {
-    refusals == 0 ? "\(place)" : "\(place).\(refusals)"
-  }
-
-  private static func place(in key: String) -> (EventPlace, refusals: UInt32)? {
-    let parts = key.split(separator: ".")
-    guard let place = parts.first.flatMap({ EventPlace(String($0)) }) else { return nil }
-    let refusals = parts.last.flatMap { UInt16($0) }.map(UInt32.init) ?? 0
-    return Self.key(place, refusals) == key ? (place, refusals) : nil
   }
 }

@@ -4,10 +4,11 @@ package import Cryptography
 internal import ForeignChains
 internal import Foundation
 package import GatewayKit
+internal import LedgerClient
 internal import LedgerModel
 internal import SwiftProtobuf
 internal import Synchronization
-package import Wire
+internal import Wire
 
 /// Attaches a foreign chain whose contract knows nothing of gateways.
 /// - Source: docs/spec/38-foreign-chains.md, "The gateway".
@@ -16,6 +17,8 @@ package final class ForeignChainGateway<Chain: ForeignChain>: SettingAside {
   struct Trust: Sendable {
     let terms: WireChannelRecord
     let root: TrustRoot
+    /// The hash of the trust root.
+    let digest: Data
   }
 
   /// Only saves questions: nothing is lost with it.
@@ -25,8 +28,10 @@ package final class ForeignChainGateway<Chain: ForeignChain>: SettingAside {
     var block: (number: UInt64, events: [ForeignEvent<Chain.Subject>])?
     /// No document follows `after` up to the event `last`, nor before that block.
     var empty: (after: EventPlace?, last: EventPlace?, before: UInt64)?
-    /// Documents that were given and are not settled, each with the name of its record.
-    var given: [DocumentID: String] = [:]
+    /// Documents that were given and are not settled.
+    var given: [DocumentID: (record: String, substance: [UInt8])] = [:]
+    /// Whether the last retry left records that are due, which then share the block that it read.
+    var isRetrying: Bool = false
   }
 
   /// Most bytes of a content that goes into a call.
@@ -39,30 +44,27 @@ package final class ForeignChainGateway<Chain: ForeignChain>: SettingAside {
   let memory: Mutex<Memory> = Mutex(Memory())
   let journal: Journal
   let backlog: Mutex<Backlog>
-  let facts: @Sendable (GatewayDocument) async throws -> SourceFacts
+  let home: any DepositingChain
+  /// The records of one receipt share its check, and the packets that keep it.
+  let checked: Memo<EvidenceName, WholeEvidence> = Memo(capacity: 8)
+  let kept: Memo<EvidenceName, [UInt64]> = Memo(capacity: 8)
   let calls: Turns = Turns()
   /// Only one caller at a time tells the outcome of a record, or sets one aside.
   let reads: Turns = Turns()
   private let writes: Turns = Turns()
-  private let terms: @Sendable () async throws -> WireChannelRecord
 
   /// Blocks while it reads the journal.
-  /// - Parameters:
-  ///   - suite: That of this project's chain.
-  ///   - terms: Gives the channel's terms as they are now, proven.
-  ///   - facts: Asks the chain that sent a document.
+  /// - Parameter suite: That of this project's chain.
   package init(
     _ name: String, chain: Chain, journal: Journal, suite: any CryptoSuite, clock: ProgramClock,
-    terms: @escaping @Sendable () async throws -> WireChannelRecord,
-    facts: @escaping @Sendable (GatewayDocument) async throws -> SourceFacts
+    home: any DepositingChain
   ) throws {
     self.name = name
     self.chain = chain
     self.journal = journal
     self.suite = suite
     self.clock = clock
-    self.terms = terms
-    self.facts = facts
+    self.home = home
     backlog = Mutex(try journal.backlog())
   }
 
@@ -88,13 +90,15 @@ package final class ForeignChainGateway<Chain: ForeignChain>: SettingAside {
 
   /// The terms in force. What was read under others is forgotten, and what failed is due again.
   func trust() async throws -> Trust {
-    let terms = try await terms()
+    let terms = try await home.terms()
     if let known = memory.withLock({ $0.trust }), known.terms == terms { return known }
     guard !terms.trustRoot.isEmpty else {
       throw ForeignFault(
         .trustRoot, "channel \(terms.id) has none: use 'channel open --trust-root'")
     }
-    let trust = Trust(terms: terms, root: try TrustRoot(decoding: terms.trustRoot.octets))
+    let trust = Trust(
+      terms: terms, root: try TrustRoot(decoding: terms.trustRoot.octets),
+      digest: terms.depositor(suite).trustRoot)
     memory.withLock { $0 = Memory(trust: trust, given: $0.given) }
     retry()
     return trust

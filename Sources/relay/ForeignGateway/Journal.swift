@@ -14,6 +14,7 @@ internal import Wire
 ///     journal   04 ‖ place     SetAside of a record
 ///     journal   05             how many records were ever set aside
 ///     journal   06             the place up to which the chain is read again, after a loss
+///     journal   07             the last packet that was searched for an invoice to share again
 ///
 /// - Source: docs/spec/38-foreign-chains.md, "The journal".
 package struct Journal: Sendable {
@@ -24,6 +25,7 @@ package struct Journal: Sendable {
     case call(DocumentID, WireGatewaySetAside?)
     case record(EventPlace, WireGatewaySetAside?)
     case rereading(EventPlace?)
+    case searched(UInt64)
   }
 
   package static let table: Table = Table("journal")
@@ -58,7 +60,8 @@ package struct Journal: Sendable {
         backlog.make(try place.map { .record($0, aside) } ?? .call(DocumentID(aside.id), aside))
       }
     }
-    backlog.everSetAside = try everSetAside()
+    backlog.everSetAside = try number(5)
+    backlog.make(.searched(try number(7)))
     try each(6) { backlog.make(.rereading(EventPlace(String(decoding: $0, as: UTF8.self)))) }
     return backlog
   }
@@ -68,7 +71,9 @@ package struct Journal: Sendable {
   /// - Parameter sync: `false` if nothing depends on them after a loss of power.
   func write(_ changes: [Change], sync: Bool) async throws {
     try await NIOThreadPool.singleton.runIfActive {
-      var (batch, newest, count) = (WriteBatch(), try newest(), try everSetAside())
+      var batch = WriteBatch()
+      var newest = try newest()
+      var count = try number(5)
       func set(_ key: [UInt8], to aside: WireGatewaySetAside?) {
         guard let aside else { return batch.delete(Self.table, key) }
         batch.put(Self.table, key, aside.encoded)
@@ -86,6 +91,7 @@ package struct Journal: Sendable {
           set(key, to: aside)
         case .rereading(let place?): batch.put(Self.table, [6], Array("\(place)".utf8))
         case .rereading(nil): batch.delete(Self.table, [6])
+        case .searched(let sequence): batch.put(Self.table, [7], sequence.bigEndianBytes)
         }
       }
       try store.write(batch, sync: sync)
@@ -107,8 +113,8 @@ package struct Journal: Sendable {
     batch.put(Self.table, key, entry.encoded)
   }
 
-  private func everSetAside() throws -> UInt64 {
-    (try store.get(Self.table, [5]) ?? []).reduce(0) { $0 << 8 | UInt64($1) }
+  private func number(_ key: UInt8) throws -> UInt64 {
+    (try store.get(Self.table, [key]) ?? []).reduce(0) { $0 << 8 | UInt64($1) }
   }
 
   private func each(_ kind: UInt8, _ body: ([UInt8]) throws -> Void) throws {

@@ -25,8 +25,7 @@ extension RouterParts {
       let foreign = try ForeignChainGateway(
         name, chain: chain,
         journal: Journal(try SystemBridge.open(folder, tables: [Journal.table])),
-        suite: genesis.suite, clock: .system, terms: { try await own.terms() },
-        facts: { try await own.facts(of: $0) })
+        suite: genesis.suite, clock: .system, home: own)
       var limits = LaneLimits()
       (limits.waiting, limits.together, limits.idlePause) = (128, 64, .milliseconds(200))
       limits.recoversLost = true

@@ -113,7 +113,7 @@ final class ChainNodes: Sendable {
   /// The next question goes to another node.
   func moveOn() { ledger.leave(ledger.connection) }
 
-  private func ask<Value: Sendable>(
+  func ask<Value: Sendable>(
     _ body: (RemoteLedger) async throws(LedgerClientFault) -> Value
   ) async throws(GatewayFault) -> Value {
     let node = ledger.connection

@@ -94,6 +94,15 @@ struct PlacePackets: Sendable {
     return suite.authenticate(message.span, key: identity.sealingKeys[keyAge].secret).bytes
   }
 
+  /// The same for the same evidence. Nobody else can calculate it, and use it up as a business key.
+  func name(ofEvidence evidence: [UInt8], for recipient: String) -> String {
+    let message =
+      [Domain.depositBlinding.rawValue] + chain.bytes + Array(channel.utf8) + [1]
+      + Array(recipient.utf8) + [0] + evidence
+    let hash = suite.authenticate(message.span, key: identity.sealingKeys[0].secret)
+    return "evidence:" + hash.bytes.prefix(16).hex
+  }
+
   private func seal(
     _ content: PacketContent, in packet: RelayPacket, to recipient: WireMemberRecord
   ) throws(CryptographyFault) -> (sealed: RelaySealed, ciphertext: [UInt8]) {

@@ -33,9 +33,8 @@ struct TrailOptions: ParsableArguments {
     changes: PublicationHistory? = nil
   ) async throws {
     let answer = try await ledger.trail(of: asset, most: most ?? .max)
-    if let bundle {
-      try Files.write(answer.bundle.encoded, to: URL(filePath: bundle), isSecret: true)
-    }
+    let saved = bundle == nil ? [] : answer.bundle.withoutClosedParts(ledger.suite).encoded
+    if let bundle { try Files.write(saved, to: URL(filePath: bundle), isSecret: true) }
     guard let trail = answer.fact else {
       if let bundle { Terminal.error("wrote the proof of absence to \(bundle)") }
       throw Failure.refused(
@@ -48,7 +47,7 @@ struct TrailOptions: ParsableArguments {
     for alert in record?.alerts ?? [] { Terminal.print("WARNING", alert) }
     view.show()
     if let bundle {
-      Terminal.print("proof", "\(bundle), \(answer.bundle.encoded.count) bytes")
+      Terminal.print("proof", "\(bundle), \(saved.count) bytes")
     }
   }
 }

@@ -10,11 +10,15 @@ struct EvidenceOptions: ParsableArguments {
   @Option(help: "Write a foreign chain's evidence here, for 'yilian packet verify'.")
   var evidence: String?
 
-  func save(_ proof: ForeignProof?) throws {
+  @Flag(help: "With --evidence, for the owner: include the other records of its transaction.")
+  var withOtherRecords: Bool = false
+
+  func save(_ proof: ForeignProof?, on ledger: RemoteLedger, by identity: Identity) async throws {
     guard let evidence else { return }
     guard let proof else {
       throw Failure.usage("--evidence is for what came from a foreign chain, and this did not")
     }
-    try Files.write(proof.saved, to: URL(filePath: evidence), isSecret: true)
+    let bytes = try await ledger.saved(proof, withOtherRecords: withOtherRecords, by: identity)
+    try Files.write(bytes, to: URL(filePath: evidence), isSecret: true)
   }
 }

@@ -62,6 +62,6 @@ struct OpenPacket: LedgerCommand {
     try Files.write(content, to: URL(filePath: out), isSecret: true)
     Terminal.print("wrote \(content.count) bytes to \(out), commitment checked")
     if let proof { Terminal.print("proven by", proof.grade.words) }
-    try foreign.save(proof)
+    try await foreign.save(proof, on: ledger, by: identity)
   }
 }

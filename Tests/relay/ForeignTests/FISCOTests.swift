@@ -125,7 +125,8 @@ struct FISCOTests {
       proven, under: root, along: RelayPacket(), suite: SMSuite(), isOrderedByPlace: true)
     #expect(try InvoiceUse(serializedBytes: old.packet.told).events == proven.version)
     _ = try ForeignRecord(
-      verifying: old.packet, by: evidence, under: root, atMs: 0, suite: SMSuite())
+      verifying: old.packet, by: WholeEvidence(evidence, under: root, atMs: 0), under: root,
+      suite: SMSuite())
   }
 
   @Test(

@@ -200,7 +200,8 @@ struct FabricTests {
       do {
         let time = rig.nowMs() + days * 86_400_000
         _ = try ForeignRecord(
-          verifying: packet, by: evidence, under: root, atMs: time, suite: SMSuite())
+          verifying: packet, by: WholeEvidence(evidence, under: root, atMs: time), under: root,
+          suite: SMSuite())
         return nil
       } catch { return error.cause }
     }

@@ -113,15 +113,16 @@ extension MemoryFISCO: RiggedChain {
 final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
   private struct State {
     var nowMs: UInt64 = 1_800_000_000_000
-    var terms = WireChannelRecord.with { ($0.id, $0.place) = ("foreign", "place") }
     var store = MemoryStore()
     var gateway: ForeignChainGateway<Foreign.Chain>?
     var offered: [DocumentID] = []
-    var facts = SourceFacts(limitFen: 3_226, unit: "office")
   }
 
   let foreign: Foreign
   let board: Switchboard
+  let home = MemoryHome(
+    .with { ($0.id, $0.place) = ("foreign", "place") }, SourceFacts(limitFen: 3_226, unit: "office")
+  )
   let contentBytesMax = ForeignChainGateway<Foreign.Chain>.contentBytesMax
   private let state = Mutex(State())
 
@@ -134,14 +135,17 @@ final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
 
   var gateway: any Gateway { state.withLock { $0.gateway } ?? MemoryGateway() }
   var root: TrustRoot {
-    get throws { try TrustRoot(decoding: state.withLock { $0.terms.trustRoot.octets }) }
+    get throws { try TrustRoot(decoding: home.terms().trustRoot.octets) }
   }
 
   /// A joint decision.
   func trust(_ root: String) throws {
     let json = Array(#"{"recipient": "hospital", "purpose": "对账", \#(root)}"#.utf8)
     let checked = try TrustRoot(decoding: json)
-    state.withLock { $0.terms.trustRoot = checked.encoded.data }
+    home.state.withLock { state in
+      state.terms.trustRoot = checked.encoded.data
+      state.terms.messageTypes = checked.messageTypes
+    }
   }
 
   func restart() throws {
@@ -151,8 +155,7 @@ final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
     let gateway = try ForeignChainGateway(
       "foreign", chain: foreign.adapter(clock, board),
       journal: Journal(state.withLock { $0.store }),
-      suite: SMSuite(), clock: clock, terms: { [unowned self] in state.withLock { $0.terms } },
-      facts: { [unowned self] _ in state.withLock { $0.facts } })
+      suite: SMSuite(), clock: clock, home: home)
     state.withLock { $0.gateway = gateway }
   }
 
@@ -162,8 +165,19 @@ final class ForeignRig<Foreign: RiggedChain>: GatewayRig {
 
   func retry() { state.withLock { $0.gateway }?.retry() }
 
+  /// The evidence that the gateway has kept for the owner.
+  var kept: [[UInt8]] { home.state.withLock { $0.kept } }
+
+  /// This project's chain refuses a document, because an earlier one has used its business key.
+  func refuse(_ second: GatewayDocument, for first: GatewayDocument) async throws {
+    let rival = RivalDocument(key: first.id.key, agrees: first.body == second.body)
+    home.state.withLock { $0.rivals[second.id] = rival }
+    let code = try #require(GatewayCode("relay.business_key_used"))
+    try await gateway.settle(second.id, as: .refused(code))
+  }
+
   /// This project's chain would no longer send a document.
-  func object(_ code: GatewayCode) { state.withLock { $0.facts.outcome = .refused(code) } }
+  func object(_ code: GatewayCode) { home.state.withLock { $0.facts.outcome = .refused(code) } }
 
   func loseJournal() throws {
     state.withLock { $0.store = MemoryStore() }

@@ -156,8 +156,8 @@ struct RecordedFabricTests {
     func gateway() throws -> ForeignChainGateway<FabricChain> {
       try .init(
         "fabric", chain: FabricChain(NodeRotation([("peer", client)])),
-        journal: Journal(MemoryStore()), suite: SMSuite(), clock: clock, terms: { terms },
-        facts: { _ in SourceFacts(limitFen: 80_000) })
+        journal: Journal(MemoryStore()), suite: SMSuite(), clock: clock,
+        home: MemoryHome(terms, SourceFacts(limitFen: 80_000)))
     }
     let documents = try await gateway().documents(after: nil, limit: 2).documents
     #expect(documents.map(\.heading.messageType) == ["invoice.share", "invoice.share"])

@@ -85,14 +85,25 @@ package final class MemoryFISCO: Sendable {
   /// Adds a block with an event of the contract, between two receipts without one.
   /// - Parameter asOutput: Another contract only returns the bytes of that log.
   package func emit(_ event: String, _ values: [ForeignValue], asOutput: Bool = false) throws {
+    try emit(event, each: [values], asOutput: asOutput)
+  }
+
+  /// The same for several events of one transaction.
+  package func emit(_ event: String, each events: [[ForeignValue]], asOutput: Bool = false) throws {
     let declared = try Solidity(event)
-    var (log, receipt) = (ForeignReceipt.Log(), ForeignReceipt())
-    (log.address, log.topics) = (Self.contract, [declared.topic(suite).data])
-    log.data = try declared.encode(values).data
+    let logs = try events.map { values in
+      var log = ForeignReceipt.Log()
+      log.address = Self.contract
+      log.topics = [declared.topic(suite).data]
+      log.data = try declared.encode(values).data
+      return log
+    }
+    let log = logs[0]
+    var receipt = ForeignReceipt()
     if asOutput {
       receipt.output = Data(log.address.utf8) + log.topics[0] + log.data
     } else {
-      receipt.logs = [log]
+      receipt.logs = logs
     }
     try state.withLock { state in
       let ids = (0..<3).map { sha256([$0] + "\(state.blocks.count)".utf8) }
@@ -145,6 +156,9 @@ package final class MemoryFISCO: Sendable {
         if state.losesReceipts { throw NodeError(code: 3_008, reason: "storage error") }
         return receipt(given[0].hexadecimal ?? [], lie, given[1] == .flag(true), state)
       case "call":
+        guard try isAdmitted(callerOf: given) else {
+          return .fields(["status": .number("16"), "output": .text("0x")])
+        }
         let text = try Self.firstText(given[1].hexadecimal ?? [])
         let count = try state.calls.count { try Self.firstText($0) == text }
         let output = try Solidity("r(uint256)").encode([.number("\(count)")])
@@ -156,6 +170,18 @@ package final class MemoryFISCO: Sendable {
         return .null
       }
     }
+  }
+
+  /// A node takes a query's caller from its signature, and the contract answers no anonymous one.
+  private func isAdmitted(callerOf query: [ForeignValue]) throws -> Bool {
+    guard query.count == 3, let signature = query[2].hexadecimal else { return false }
+    let hash = suite.hash(Array(Self.contract.utf8) + (query[1].hexadecimal ?? []))
+    return suite.isValid(signature, of: hash, by: try signer(of: signature))
+  }
+
+  /// With SM2 a signature brings its public key.
+  private func signer(of signature: [UInt8]) throws -> [UInt8] {
+    suite == .sm ? Array(signature.dropFirst(64)) : Array(try Self.account(suite).point.dropFirst())
   }
 
   private func receipt(_ id: [UInt8], _ lie: Lie?, _ proves: Bool, _ state: State) -> ForeignValue {
@@ -211,9 +237,7 @@ package final class MemoryFISCO: Sendable {
     let fields = Self.tars(&rest, below: "")
     func field(_ tag: String) -> [UInt8] { fields[tag] ?? [] }
     let id = suite.hash([0, 0, 0, 0] + ["1.2", "1.3", "1.4", "1.5", "1.6", "1.7"].flatMap(field))
-    let account =
-      suite == .sm
-      ? Array(field("3").dropFirst(64)) : Array(try Self.account(suite).point.dropFirst())
+    let account = try signer(of: field("3"))
     guard id == field("2"), suite.isValid(field("3"), of: id, by: account),
       field("1.6") == Array("0x\(Self.contract)".utf8)
     else { throw NodeError(code: 10_008, reason: "InvalidSignature") }

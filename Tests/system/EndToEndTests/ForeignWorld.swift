@@ -75,9 +75,10 @@ struct ForeignWorld: Sendable {
     let members = TestMember.folder.path
     let people = [
       ("insurance", #""reimburser", "sender", "publisher""#), ("gateway", #""router""#),
+      ("insurer", #""reimburser", "governor""#),
       ("governor", #""governor", "auditor""#),
     ].map {
-      #"{"id": "\#($0)", "organisation": "bureau", "roles": [\#($1)], "region": "", "indexKey": \#($0 == "insurance")}"#
+      #"{"id": "\#($0)", "organisation": "\#($0 == "insurer" ? "company" : "bureau")", "roles": [\#($1)], "region": "", "indexKey": \#($0 == "insurance")}"#
     }
     let channels = ["fabric", "fisco"].map {
       """
@@ -87,7 +88,8 @@ struct ForeignWorld: Sendable {
     }
     return """
       {"chains": [{"name": "province", "suite": "sm", "nodes": 1, "participants": {
-         "organisations": [{"id": "bureau", "name": "Bureau", "region": ""}], "registers": [],
+         "organisations": [{"id": "bureau", "name": "Bureau", "region": ""},
+                           {"id": "company", "name": "Company", "region": ""}], "registers": [],
          "members": [\(people.joined(separator: ", "))]}}],
        "routers": [{"name": "router", "chain": "province", "member": "gateway", "gateways": [
          {"channel": "fabric", "url": "grpcs://127.0.0.1:\(port + 100)", "trustRoots": "\(members)/a.pem",
@@ -179,13 +181,26 @@ struct ForeignWorld: Sendable {
     return try Files.read(file)
   }
 
+  var routerHome: URL { network.url.deletingLastPathComponent().appending(path: "routers/router") }
+
+  /// Stops all programs, lets a test change their files, and starts them again.
+  func restart(_ meanwhile: () throws -> Void = {}) async throws {
+    let chains = network.url.deletingLastPathComponent().path
+    try await Programs.succeed("network", "stop", "--dir", chains)
+    try meanwhile()
+    try await Programs.succeed("network", "start", "--dir", chains)
+  }
+
   /// Deposits an invoice as the gateway member, without the router's checks.
-  func deposit(_ share: InvoiceShare, evidence: [UInt8]) async throws {
-    let (terms, suite) = (try #require(try await ledger.terms("fabric").terms), ledger.suite)
+  func deposit(
+    _ share: InvoiceShare, evidence: [UInt8], over channel: String = "fabric",
+    as name: String = "forged"
+  ) async throws {
+    let (terms, suite) = (try #require(try await ledger.terms(channel).terms), ledger.suite)
     var packet = RemoteLedger.packet(share)
     let content = PacketContent(evidence, blinding: randomBytes(32))
     (packet.version, packet.channel, packet.sender, packet.recipient) = (
-      1, "fabric", "fabric", "insurance"
+      1, channel, channel, "insurance"
     )
     (packet.sourceChain, packet.destinationChain) = (terms.remoteChain, terms.localChain)
     (packet.policy, packet.purpose, packet.timeoutMs) = (
@@ -200,9 +215,9 @@ struct ForeignWorld: Sendable {
     )
     let sealed = try content.sealed(
       in: packet, .destination, key: key, nonce: randomBytes(suite.nonceByteCount), suite: suite)
-    var call = RelayDeposit.with { ($0.origin, $0.key, $0.packet) = ("fabric", "forged", packet) }
+    var call = RelayDeposit.with { ($0.origin, $0.key, $0.packet) = (channel, name, packet) }
     call.document =
-      RelayContract.documentHash("fabric", "fabric", "forged", suite: suite).bytes.data
+      RelayContract.documentHash(channel, channel, name, suite: suite).bytes.data
     call.sealed.attachment = suite.hash(.attachment, sealed).bytes.data
     call.sealed.keys = [
       try .with {

@@ -80,64 +80,29 @@ package struct FISCORoot: Codable, Hashable, Sendable {
     return counted.map { $0.bytes.prefix(8).hex }
   }
 
-  /// The events of a receipt that the mapping collects, each with its evidence.
+  /// The events of a receipt that the mapping collects. They share the bytes of one evidence.
   /// - Parameter proof: Leads from the receipt to the header.
   package func hints(
     in receipt: ForeignReceipt, of header: ForeignHeader, by root: TrustRoot,
     proof: () -> [[UInt8]]
   ) throws(ForeignFault) -> [(log: Int, rule: Int, evidence: [UInt8])] {
-    var hints: [(log: Int, rule: Int, evidence: [UInt8])] = []
+    var found: [(log: Int, rule: Int)] = []
     for (index, log) in receipt.logs.enumerated() where receipt.status == 0 {
       for (rule, collected) in (root.collect ?? []).enumerated()
       where isEvent(try Solidity(collected.event), log) {
-        var evidence = ForeignEvidence()
-        (evidence.fisco.header, evidence.fisco.receipt) = (header, receipt)
-        (evidence.fisco.proof, evidence.fisco.log) = (proof().map(\.data), UInt32(index))
-        hints.append((index, rule, evidence.encoded))
+        found.append((index, rule))
       }
     }
-    return hints
+    guard !found.isEmpty else { return [] }
+    var evidence = ForeignEvidence()
+    evidence.fisco.header = header
+    evidence.fisco.receipt = receipt
+    evidence.fisco.proof = proof().map(\.data)
+    let bytes = evidence.encoded
+    return found.map { ($0.log, $0.rule, bytes) }
   }
 
-  /// The bytes of the log that evidence is for, and its fields if the rule can read them.
-  package func clues(in evidence: [UInt8], by rule: TrustRoot.Collected) -> [[UInt8]] {
-    guard let logged = try? ForeignEvidence(foreign: evidence).fisco,
-      let log = logged.receipt.logs.dropFirst(Int(logged.log)).first
-    else { return [] }
-    let topics = log.topics.dropFirst().map(\.octets)
-    let fields = try? Solidity(rule.event).decode(log.data.octets, topics: topics)
-    return [fields?.json ?? log.data.octets] + topics
-  }
-
-  private func isEvent(_ event: Solidity, _ log: ForeignReceipt.Log) -> Bool {
+  func isEvent(_ event: Solidity, _ log: ForeignReceipt.Log) -> Bool {
     log.address.lowercased() == address && log.topics.first?.octets == event.topic(cryptography)
-  }
-
-  func events(in logged: ForeignLoggedEvent, by rules: [TrustRoot.Collected])
-    throws(ForeignFault) -> [ProvenEvent]
-  {
-    let (header, receipt) = (logged.header, logged.receipt)
-    let signers = try signers(of: header)
-    guard receipt.block == header.number, receipt.status == 0,
-      let index = FISCOTree.index(
-        of: receipt.hash(cryptography), by: logged.proof.map(\.octets),
-        in: header.receiptsRoot.octets, cryptography),
-      logged.log < 1 << 12, let log = receipt.logs.dropFirst(Int(logged.log)).first
-    else { throw ForeignFault(.altered, "block \(header.number) has no such receipt") }
-    let version = try ProvenEvent.version(
-      block: header.number, place: UInt64(index) << 12 | UInt64(logged.log))
-    let grade = ForeignGrade(
-      chain: name, basis: authors == nil ? .nodes : .author, signers: signers, block: header.number)
-    var events: [ProvenEvent] = []
-    for rule in rules {
-      let event = try Solidity(rule.event)
-      guard isEvent(event, log) else { continue }
-      let fields = try event.decode(log.data.octets, topics: log.topics.dropFirst().map(\.octets))
-      events.append(
-        ProvenEvent(
-          rule: rule, fields: fields, version: version, time: Int(header.timeMs / 1_000),
-          grade: grade))
-    }
-    return events
   }
 }

@@ -8,11 +8,35 @@ extension ForeignEvidence: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.data(1) { self.fabric = value }
     if let value = reader.message(2, ForeignLoggedEvent.self) { self.fisco = value }
+    if let value = reader.message(3, ForeignExcerpt.self) { self.excerpt = value }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.data(1, self.fabric)
     if self.hasFisco { writer.message(2, self.fisco) }
+    if self.hasExcerpt { writer.message(3, self.excerpt) }
+  }
+}
+
+extension ForeignExcerpt: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.file = value }
+    if let value = reader.data(2) { self.signature = value }
+    if let value = reader.uint64(3) { self.block = value }
+    if let value = reader.uint64(4) { self.time = value }
+    if let value = reader.uint32(5) { self.log = value }
+    if let value = reader.packed(6, WireReader.uint64(of:)) { self.packets = value }
+    if let value = reader.data(7) { self.trustRoot = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.file)
+    writer.data(2, self.signature)
+    writer.uint64(3, self.block)
+    writer.uint64(4, self.time)
+    writer.uint32(5, self.log)
+    writer.packed(6, self.packets, WireWriter.varint(of:))
+    writer.data(7, self.trustRoot)
   }
 }
 
@@ -135,6 +159,8 @@ extension ForeignSavedProof: WireMessage {
     if let value = reader.data(18) { self.trustRoot = value }
     if let value = reader.data(19) { self.blinding = value }
     if let value = reader.data(20) { self.evidence = value }
+    if let value = reader.data(21) { self.confirmation = value }
+    if let value = reader.data(22) { self.whole = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -143,5 +169,7 @@ extension ForeignSavedProof: WireMessage {
     writer.data(18, self.trustRoot)
     writer.data(19, self.blinding)
     writer.data(20, self.evidence)
+    writer.data(21, self.confirmation)
+    writer.data(22, self.whole)
   }
 }

@@ -45,11 +45,52 @@ public nonisolated struct ForeignEvidence: Sendable {
   /// Clears the value of `fisco`. Subsequent reads from it will return its default value.
   public mutating func clearFisco() {self._fisco = nil}
 
+  /// in the place of evidence that holds other records too
+  public var excerpt: ForeignExcerpt {
+    get {_excerpt ?? ForeignExcerpt()}
+    set {_excerpt = newValue}
+  }
+  /// Returns true if `excerpt` has been explicitly set.
+  public var hasExcerpt: Bool {self._excerpt != nil}
+  /// Clears the value of `excerpt`. Subsequent reads from it will return its default value.
+  public mutating func clearExcerpt() {self._excerpt = nil}
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 
   fileprivate var _fisco: ForeignLoggedEvent? = nil
+  fileprivate var _excerpt: ForeignExcerpt? = nil
+}
+
+/// One record's own part of evidence that is kept once, for the owner.
+public nonisolated struct ForeignExcerpt: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var file: Data = Data()
+
+  /// an author's, if the mapping names one
+  public var signature: Data = Data()
+
+  public var block: UInt64 = 0
+
+  /// of the block or the query, in seconds since 1970
+  public var time: UInt64 = 0
+
+  /// FISCO BCOS: index in the receipt
+  public var log: UInt32 = 0
+
+  /// of the same channel; their contents together are the evidence
+  public var packets: [UInt64] = []
+
+  /// the hash of the one under which the gateway checked it
+  public var trustRoot: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
 }
 
 public nonisolated struct ForeignLoggedEvent: @unchecked Sendable {
@@ -222,6 +263,12 @@ public nonisolated struct ForeignSavedProof: Sendable {
 
   public var evidence: Data = Data()
 
+  /// with an excerpt: a ProofBundle that shows the owner's confirmation
+  public var confirmation: Data = Data()
+
+  /// with an excerpt: the evidence, with its other records
+  public var whole: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -233,7 +280,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.foreign.v1"
 
 nonisolated extension ForeignEvidence: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Evidence"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}fabric\0\u{1}fisco\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}fabric\0\u{1}fisco\0\u{1}excerpt\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -243,6 +290,7 @@ nonisolated extension ForeignEvidence: SwiftProtobuf.Message, SwiftProtobuf._Mes
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularBytesField(value: &self.fabric) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._fisco) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._excerpt) }()
       default: break
       }
     }
@@ -259,12 +307,76 @@ nonisolated extension ForeignEvidence: SwiftProtobuf.Message, SwiftProtobuf._Mes
     try { if let v = self._fisco {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
+    try { if let v = self._excerpt {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: ForeignEvidence, rhs: ForeignEvidence) -> Bool {
     if lhs.fabric != rhs.fabric {return false}
     if lhs._fisco != rhs._fisco {return false}
+    if lhs._excerpt != rhs._excerpt {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ForeignExcerpt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Excerpt"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}file\0\u{1}signature\0\u{1}block\0\u{1}time\0\u{1}log\0\u{1}packets\0\u{3}trust_root\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.file) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.signature) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.block) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 5: try { try decoder.decodeSingularUInt32Field(value: &self.log) }()
+      case 6: try { try decoder.decodeRepeatedUInt64Field(value: &self.packets) }()
+      case 7: try { try decoder.decodeSingularBytesField(value: &self.trustRoot) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.file.isEmpty {
+      try visitor.visitSingularBytesField(value: self.file, fieldNumber: 1)
+    }
+    if !self.signature.isEmpty {
+      try visitor.visitSingularBytesField(value: self.signature, fieldNumber: 2)
+    }
+    if self.block != 0 {
+      try visitor.visitSingularUInt64Field(value: self.block, fieldNumber: 3)
+    }
+    if self.time != 0 {
+      try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 4)
+    }
+    if self.log != 0 {
+      try visitor.visitSingularUInt32Field(value: self.log, fieldNumber: 5)
+    }
+    if !self.packets.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.packets, fieldNumber: 6)
+    }
+    if !self.trustRoot.isEmpty {
+      try visitor.visitSingularBytesField(value: self.trustRoot, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: ForeignExcerpt, rhs: ForeignExcerpt) -> Bool {
+    if lhs.file != rhs.file {return false}
+    if lhs.signature != rhs.signature {return false}
+    if lhs.block != rhs.block {return false}
+    if lhs.time != rhs.time {return false}
+    if lhs.log != rhs.log {return false}
+    if lhs.packets != rhs.packets {return false}
+    if lhs.trustRoot != rhs.trustRoot {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -628,7 +740,7 @@ nonisolated extension ForeignReceipt.Log: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ForeignSavedProof: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SavedProof"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\u{10}format\0\u{1}bundle\0\u{3}trust_root\0\u{1}blinding\0\u{1}evidence\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\u{10}format\0\u{1}bundle\0\u{3}trust_root\0\u{1}blinding\0\u{1}evidence\0\u{1}confirmation\0\u{1}whole\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -641,6 +753,8 @@ nonisolated extension ForeignSavedProof: SwiftProtobuf.Message, SwiftProtobuf._M
       case 18: try { try decoder.decodeSingularBytesField(value: &self.trustRoot) }()
       case 19: try { try decoder.decodeSingularBytesField(value: &self.blinding) }()
       case 20: try { try decoder.decodeSingularBytesField(value: &self.evidence) }()
+      case 21: try { try decoder.decodeSingularBytesField(value: &self.confirmation) }()
+      case 22: try { try decoder.decodeSingularBytesField(value: &self.whole) }()
       default: break
       }
     }
@@ -662,6 +776,12 @@ nonisolated extension ForeignSavedProof: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.evidence.isEmpty {
       try visitor.visitSingularBytesField(value: self.evidence, fieldNumber: 20)
     }
+    if !self.confirmation.isEmpty {
+      try visitor.visitSingularBytesField(value: self.confirmation, fieldNumber: 21)
+    }
+    if !self.whole.isEmpty {
+      try visitor.visitSingularBytesField(value: self.whole, fieldNumber: 22)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -671,6 +791,8 @@ nonisolated extension ForeignSavedProof: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.trustRoot != rhs.trustRoot {return false}
     if lhs.blinding != rhs.blinding {return false}
     if lhs.evidence != rhs.evidence {return false}
+    if lhs.confirmation != rhs.confirmation {return false}
+    if lhs.whole != rhs.whole {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

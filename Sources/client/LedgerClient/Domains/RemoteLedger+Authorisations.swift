@@ -56,12 +56,18 @@ extension RemoteLedger {
       try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
       return false
     }
+    var withheld: LedgerClientFault?
     for (record, owner) in zip(state.use.records, state.owners)
     where owner == identity.member && state.keys(of: record) == nil {
-      guard let asset = AssetID(named: record),
-        let head = try await value(of: asset).fact.flatMap({ Records.head(of: $0.value) }),
-        case let contents = head.contents(readableBy: identity.member), !contents.isEmpty
-      else { continue }
+      guard let asset = AssetID(named: record), let value = try await value(of: asset).fact else {
+        continue
+      }
+      var contents: [ReadableContent] = []
+      switch try await headsToRelease(of: [value], by: identity)[0] {
+      case .success(let head): contents = head.contents(readableBy: identity.member)
+      case .failure(let fault): withheld = fault
+      }
+      guard !contents.isEmpty else { continue }
       do {
         let keys = try contents.prefix(Limits.attachmentsPerCall).map { content in
           let key = try dataKey(of: content, for: identity)
@@ -78,9 +84,11 @@ extension RemoteLedger {
         throw .cryptography(.libraryFailure(operation: "\(error)"))
       }
     }
-    guard !answer.keys.isEmpty else { return false }
-    try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
-    return true
+    if !answer.keys.isEmpty {
+      try await submitOne(prepare(AuthorisationContract.name, "answer", answer), by: identity)
+    }
+    if let withheld { throw withheld }
+    return !answer.keys.isEmpty
   }
 
   /// The part of a consent for which its use gets no keys; `nil` if there is none.

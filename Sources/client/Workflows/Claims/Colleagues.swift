@@ -42,17 +42,22 @@ extension RemoteLedger {
     guard !records.isEmpty else { return }
     let standing = try await standing()
     guard standing.settings.rulesVersion >= rules else { return }
-    let heads = try await zip(records, allValues(of: records)).compactMap { record, value in
-      value.flatMap { Records.head(of: $0.value) }.map { (record: record, head: $0) }
-    }.filter { $0.head.owner == identity.member && !$0.head.contents.isEmpty }
-    guard !heads.isEmpty else { return }
+    let owned = try await allValues(of: records).compactMap(\.self).filter { value in
+      let head = Records.head(of: value.value)
+      return head?.owner == identity.member && head?.contents.isEmpty == false
+    }
+    guard !owned.isEmpty else { return }
     let own = try await member(identity.member).organisation
     let reviewers = try await members(with: AccountContract.reviewer, for: own, standing)
+    func missing(in head: RecordHead?) -> [Member] {
+      reviewers.filter { head?.contents(readableBy: $0.id).isEmpty == true }
+    }
+    let closed = owned.filter { !missing(in: Records.head(of: $0.value)).isEmpty }
     var calls: [Transaction.Call] = []
-    for (record, head) in heads {
-      let missing = reviewers.filter { head.contents(readableBy: $0.id).isEmpty }
-      calls += try readers(missing, of: record, head, by: identity).map {
-        prepare(record.namespace, "addReader", $0).call
+    for (record, release) in try await zip(closed, headsToRelease(of: closed, by: identity)) {
+      let head = try release.get()
+      calls += try readers(missing(in: head), of: record.asset, head, by: identity).map {
+        prepare(record.asset.namespace, "addReader", $0).call
       }
     }
     try await add(readers: calls, by: identity)

@@ -86,6 +86,16 @@ extension ForeignGrade {
       \(chain), block \(block): sealed by \(all). That it is an event rests on restricted \
       deployment, and on the gateway's report that several nodes agree
       """
+    case .signature:
+      """
+      \(chain): signed by \(author ?? ""). Only the owner sees the evidence of block \(block), \
+      because it holds other records
+      """
+    case .owner:
+      """
+      \(chain): confirmed by \(all), which owns the invoice. Only the owner sees the evidence of \
+      block \(block), because it holds other records
+      """
     }
   }
 }

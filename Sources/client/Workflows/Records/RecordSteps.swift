@@ -124,7 +124,7 @@ extension Session {
 
   /// Lets a member read a record's sealed contents.
   package func addReader(_ member: String, to record: AssetID) async throws -> Plan {
-    Plan(try await ledger.prepareReader(member, of: record, by: identity))
+    Plan(try await ledger.prepareReader(member, of: record, by: identity, isDryRun: dryRun != nil))
   }
 
   package func removeReader(_ member: String, from record: AssetID) -> Plan {

@@ -95,10 +95,12 @@ package struct ForeignBlocks {
     guard let receipt else { return }
     let read = try ForeignReceipt(json: receipt)
     let proof = try Inspection.proof(in: receipt)
-    for hint in try fisco.hints(in: read, of: header, by: root, proof: { proof }) {
+    let hints = try fisco.hints(in: read, of: header, by: root) { proof }
+    guard let first = hints.first else { return }
+    let whole = try WholeEvidence(first.evidence, under: root, atMs: 0)
+    for hint in hints {
       let rule = (root.collect ?? [])[hint.rule]
-      for event in try root.events(in: hint.evidence, of: rule.type, atMs: 0)
-      where event.rule == rule {
+      for event in try whole.events(of: rule.type, log: hint.log) where event.rule == rule {
         guard try event.isRecord else { continue }
         var shown = Mapped(block: header.number, type: rule.type)
         (shown.body, shown.fileBytes) = try preview(event, root)

@@ -66,6 +66,11 @@ function foreignNote(grade) {
     nodes: t(`由 ${signers} 出块。它确为合约事件，依据是该链限制部署合约，且网关称多个节点一致。`,
       `sealed by ${signers}. That it is an event rests on restricted deployment, and on the `
         + "gateway's report that several nodes agree."),
+    signature: t(`由 ${author} 签名。区块的证据还含有其他记录，只有所有者能核验。`,
+      `signed by ${author}. Only the owner sees the block's evidence, because it holds other records.`),
+    owner: t(`由所有者 ${signers} 确认。区块的证据还含有其他记录，只有所有者能核验。`,
+      `confirmed by ${signers}, which owns the invoice. Only the owner sees the block's evidence, `
+        + 'because it holds other records.'),
   }[basis];
   return note(t(`外链证据已由工作台核验。${chain}，第 ${block} 块：`,
     `The desk checked a foreign chain's evidence. ${chain}, block ${block}: `), proof);

@@ -12,7 +12,7 @@ internal import Wire
 internal import Wording
 internal import Workflows
 
-// A record's certificate (存证证明). Its proof is the one that the trail's route gives the operator.
+// A record's certificate (存证证明). Its proof is that of the trail's route, without the closed part.
 extension Kind {
   var certificateRoutes: [Route] {
     let path = "/v1/\(name)/{key}/certificate"
@@ -65,7 +65,7 @@ extension Desk {
     let hasAccess = trail.events.contains(where: \.isAccess)
     let withholds = hasAccess ? try await !showsPurposes(to: call.user) : false
     let bundle = withholds ? answer.bundle.withoutTrails : answer.bundle
-    let bytes = shown(bundle, to: call.user).encoded
+    let bytes = bundle.withoutClosedParts(ledger.suite).encoded
     let events = withholds ? [] : trail.events
     let (units, organisations) = (try await unitNames(), try await session.organisationNames().byID)
     let form = try ExportForm(query: ["format": "xlsx", "lang": "zh", "amounts": "yuan"])

@@ -4,8 +4,8 @@ internal import Workflows
 extension JSON {
   /// The schema of `provenBy`, which only a foreign chain's record has.
   static let foreignGrade: JSON = .shape([
-    "chain": .string, "basis": .choice(["endorsed", "author", "nodes"]), "block": .whole,
-    "signers": .array(.string), "author": .string,
+    "chain": .string, "basis": .choice(["endorsed", "author", "nodes", "signature", "owner"]),
+    "block": .whole, "signers": .array(.string), "author": .string,
   ])
 
   init(_ grade: ForeignGrade) {

@@ -238,25 +238,8 @@ extension Desk {
 
   /// A proof for an operator. Whom its records concern stays in it for keepers only.
   func proof(_ bundle: WireProofBundle, for call: Call) -> JSON {
-    .base64(shown(bundle, to: call.user).shortened(for: call.knownEpoch).encoded)
-  }
-
-  func shown(_ bundle: WireProofBundle, to user: DeskOperator) -> WireProofBundle {
-    func close(_ value: inout WireValueProof) {
-      guard !value.closed.isEmpty else { return }
-      let key = AssetID(namespace: value.namespace, key: value.key).indexKey(ledger.suite)
-      value.closedDigest = ledger.suite.closedDigest(value.closed.octets, of: key).bytes.data
-      value.closed.removeAll()
-    }
-    var bundle = bundle
-    for place in bundle.items.indices where !user.has(.only(.keeper)) {
-      switch bundle.items[place].proof {
-      case .value: close(&bundle.items[place].value)
-      case .trail: close(&bundle.items[place].trail.current)
-      default: break
-      }
-    }
-    return bundle
+    let shown = call.user.has(.only(.keeper)) ? bundle : bundle.withoutClosedParts(ledger.suite)
+    return .base64(shown.shortened(for: call.knownEpoch).encoded)
   }
 }
 

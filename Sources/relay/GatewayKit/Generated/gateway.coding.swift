@@ -214,6 +214,7 @@ extension WireGatewayJournalEntry: WireMessage {
     if let value = reader.message(4, WireGatewayOutcome.self) { self.outcome = value }
     if let value = reader.data(5) { self.document = value }
     if let value = reader.message(6, WireGatewayAttempt.self) { self.attempt = value }
+    if let value = reader.data(7) { self.substance = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -223,6 +224,7 @@ extension WireGatewayJournalEntry: WireMessage {
     if self.hasOutcome { writer.message(4, self.outcome) }
     writer.data(5, self.document)
     if self.hasAttempt { writer.message(6, self.attempt) }
+    writer.data(7, self.substance)
   }
 }
 
@@ -251,6 +253,7 @@ extension WireGatewaySetAside: WireMessage {
     while let value = reader.string(5, evenEmpty: true) { self.mentions.append(value) }
     if let value = reader.uint32(6) { self.refusals = value }
     if let value = reader.bool(7) { self.quiet = value }
+    if let value = reader.bool(8) { self.again = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -261,5 +264,6 @@ extension WireGatewaySetAside: WireMessage {
     for value in self.mentions { writer.string(5, value, evenEmpty: true) }
     writer.uint32(6, self.refusals)
     writer.bool(7, self.quiet)
+    writer.bool(8, self.again)
   }
 }

@@ -585,6 +585,9 @@ public nonisolated struct WireGatewayJournalEntry: Sendable {
   /// Clears the value of `attempt`. Subsequent reads from it will return its default value.
   public mutating func clearAttempt() {self._attempt = nil}
 
+  /// of a record that came from there: a hash of what its file says
+  public var substance: Data = Data()
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -645,6 +648,9 @@ public nonisolated struct WireGatewaySetAside: Sendable {
 
   /// of a red invoice whose blue one may never come: no alert
   public var quiet: Bool = false
+
+  /// of a stored invoice, which is to be shared with its own file alone
+  public var again: Bool = false
 
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1359,7 +1365,7 @@ nonisolated extension WireGatewayFailure.Where: SwiftProtobuf._ProtoNameProvidin
 
 nonisolated extension WireGatewayJournalEntry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".JournalEntry"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}id\0\u{1}digest\0\u{1}outcome\0\u{1}document\0\u{1}attempt\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}id\0\u{1}digest\0\u{1}outcome\0\u{1}document\0\u{1}attempt\0\u{1}substance\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1373,6 +1379,7 @@ nonisolated extension WireGatewayJournalEntry: SwiftProtobuf.Message, SwiftProto
       case 4: try { try decoder.decodeSingularMessageField(value: &self._outcome) }()
       case 5: try { try decoder.decodeSingularBytesField(value: &self.document) }()
       case 6: try { try decoder.decodeSingularMessageField(value: &self._attempt) }()
+      case 7: try { try decoder.decodeSingularBytesField(value: &self.substance) }()
       default: break
       }
     }
@@ -1401,6 +1408,9 @@ nonisolated extension WireGatewayJournalEntry: SwiftProtobuf.Message, SwiftProto
     try { if let v = self._attempt {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
     } }()
+    if !self.substance.isEmpty {
+      try visitor.visitSingularBytesField(value: self.substance, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1411,6 +1421,7 @@ nonisolated extension WireGatewayJournalEntry: SwiftProtobuf.Message, SwiftProto
     if lhs._outcome != rhs._outcome {return false}
     if lhs.document != rhs.document {return false}
     if lhs._attempt != rhs._attempt {return false}
+    if lhs.substance != rhs.substance {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1463,7 +1474,7 @@ nonisolated extension WireGatewayAttempt: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".SetAside"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}cause\0\u{3}since_ms\0\u{1}transaction\0\u{1}mentions\0\u{1}refusals\0\u{1}quiet\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}id\0\u{1}cause\0\u{3}since_ms\0\u{1}transaction\0\u{1}mentions\0\u{1}refusals\0\u{1}quiet\0\u{1}again\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1478,6 +1489,7 @@ nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf.
       case 5: try { try decoder.decodeRepeatedStringField(value: &self.mentions) }()
       case 6: try { try decoder.decodeSingularUInt32Field(value: &self.refusals) }()
       case 7: try { try decoder.decodeSingularBoolField(value: &self.quiet) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.again) }()
       default: break
       }
     }
@@ -1509,6 +1521,9 @@ nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf.
     if self.quiet != false {
       try visitor.visitSingularBoolField(value: self.quiet, fieldNumber: 7)
     }
+    if self.again != false {
+      try visitor.visitSingularBoolField(value: self.again, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1520,6 +1535,7 @@ nonisolated extension WireGatewaySetAside: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.mentions != rhs.mentions {return false}
     if lhs.refusals != rhs.refusals {return false}
     if lhs.quiet != rhs.quiet {return false}
+    if lhs.again != rhs.again {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

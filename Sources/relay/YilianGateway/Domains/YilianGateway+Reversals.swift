@@ -36,7 +36,14 @@ extension YilianGateway {
 }
 
 extension GatewayDocument {
+  /// A further share tells the invoice's use too.
   fileprivate var updatedInvoice: AssetID? {
+    if heading.messageType == "invoice.share",
+      let share = try? InvoiceShare(strict: body, limit: Limits.valueBytes), share.again > 0,
+      [share.facts.code, share.facts.number].allSatisfy({ Records.isNumber($0) })
+    {
+      return InvoiceContract.asset(code: share.facts.code, number: share.facts.number)
+    }
     guard heading.messageType == "invoice.status",
       let status = try? InvoiceUpdate(strict: body, limit: Limits.valueBytes),
       [status.code, status.number].allSatisfy({ Records.isNumber($0) })

@@ -67,7 +67,7 @@ struct ShowInvoice: LedgerCommand {
         let (sealed, file) = (try ledger.invoiceState(main.value.value), main.original)
         if let original { try Files.write(file, to: URL(filePath: original), isSecret: true) }
         view.provenBy = main.foreign?.grade
-        try foreign.save(main.foreign)
+        try await foreign.save(main.foreign, on: ledger, by: identity)
         if let standard {
           let form = try main.standard ?? InvoiceFiles(main).invoice(readBy: parser).standardForm
           try Files.write(form, to: URL(filePath: standard), isSecret: true)

@@ -1,12 +1,12 @@
-/// Lets the calls of a wave share what they read. Failures are not kept.
-actor Memo<Key: Hashable & Sendable, Value: Sendable> {
+/// Lets concurrent tasks share what they read. Failures are not kept.
+package actor Memo<Key: Hashable & Sendable, Value: Sendable> {
   private let capacity: Int
   private var tasks: [Key: Task<Value, any Error>] = [:]
 
-  init(capacity: Int) { self.capacity = capacity }
+  package init(capacity: Int) { self.capacity = capacity }
 
-  func value(for key: Key, _ read: @escaping @Sendable () async throws -> Value) async throws
-    -> Value
+  package func value(for key: Key, _ read: @escaping @Sendable () async throws -> Value)
+    async throws -> Value
   {
     if let known = tasks[key] { return try await known.value }
     if tasks.count >= capacity { tasks = [:] }
