@@ -117,6 +117,9 @@ desk.not_proven:
 desk.objection:
   - "the desk refused the step itself: follow the answer's remedy, and look up its field 'cause' on this page"
   - 工作台自行拒绝了这一步：请按答复中的处理办法办理，并在本页查找 cause 字段的错误码
+desk.proxy_refused:
+  - "a proxy before the nodes refused the desk's request: have its limit or its rules corrected, and repeat the request with the same Idempotency-Key"
+  - 节点前的代理服务器拒绝了工作台的请求：请调整其大小限制或规则，再用同一个 Idempotency-Key 重试
 fund.earlier_approval:
   - "the named claims were approved before the chain's upgrade, and fail today's checks: remove the cause and repeat the step, or use 'fund stop' and 'claim annulReview'. If a batch is named, end it with 'fund revoke', and put its claims into a new batch"
   - 所列申报在链升级之前已终审，但未通过现行检查：请消除原因后重试，或用 'fund stop' 止付并用 'claim annulReview' 撤销审核。所列的是批次的，请用 'fund revoke' 撤销，并把其中的申报编入新批次

@@ -1,7 +1,7 @@
 /// Why a node did not answer as asked.
 public enum ClientFault: Error, Hashable, Sendable {
-  /// No connection, or it broke before the answer was complete, or a proxy answered for the node
-  /// with 408, 429 or 5xx. The request may have had effect.
+  /// No connection, or it broke before the answer was complete, or a proxy answered for the node.
+  /// The request may have had effect.
   case unreachable(url: String, reason: String)
   /// The node refused, and says why and what to do.
   case refused(ProblemReport)

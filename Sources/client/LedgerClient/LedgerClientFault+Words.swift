@@ -4,6 +4,10 @@ extension LedgerClientFault: CustomStringConvertible {
     switch self {
     case .node(.unreachable(ClientFault.keyDevice, let reason)):
       "the key device failed (\(reason)): check it, and try again"
+    case .node(.unreachable(let url, let reason)) where isTooLargeForProxy:
+      "at \(url), \(reason): raise that proxy's limit on the size of a request"
+    case .node(.unreachable(let url, let reason)) where isOfProxy:
+      "at \(url), \(reason): check the address, and that proxy's rules"
     case .node(.unreachable(let url, let reason)):
       "no node answers at \(url) (\(reason)): start it, or name another with --node"
     case .node(.timedOut(let url)):

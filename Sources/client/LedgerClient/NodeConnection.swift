@@ -34,6 +34,8 @@ public struct NodeConnection: Sendable {
 
   /// The member who asks; `nil` for a stranger.
   var identity: Identity? { try? asker?.asker.identity() }
+  /// The time by the clock of the member who asks.
+  var askerMs: UInt64? { asker?.asker.nowMs() }
 
   /// Answers a request in the place of a node. The member is `nil` for a stranger.
   package typealias Responder =
@@ -42,7 +44,7 @@ public struct NodeConnection: Sendable {
 
   /// Prepares a connection; nothing is sent before the first question.
   /// - Parameters:
-  ///   - url: `http://` or `https://`, a host and a port, and nothing else.
+  ///   - url: `http://` or `https://`, a host, a port, and the path under which a proxy serves it.
   ///   - trustRoots: A PEM file of the authorities to trust instead of the system's. Without it,
   ///     the variable `SSL_CERT_FILE` may name one.
   ///   - ownCertificates: PEM files with certificates that are trusted besides the authorities.
@@ -124,7 +126,9 @@ public struct NodeConnection: Sendable {
     let host = ["http://", "https://"].compactMap { scheme in
       url.hasPrefix(scheme) ? url.dropFirst(scheme.count) : nil
     }.first
-    guard let host, !host.isEmpty, !host.contains("/"), !host.contains("?") else {
+    guard let host, !host.isEmpty, !host.hasPrefix("/"), !host.hasSuffix("/"),
+      !host.contains(where: "?#".contains)
+    else {
       throw .unreachable(url: url, reason: "not of the form http://host:port or https://host:port")
     }
     guard protected.allow(url) else {
@@ -170,7 +174,7 @@ public struct NodeConnection: Sendable {
         let bytes = try await read(response, transfer)
         let isProblem = response.headers.first(name: "content-type") == Self.problemType
         if !isProblem, accepting.contains(response.status.code) { return bytes }
-        throw refusal(response, bytes)
+        throw refusal(response, bytes, sentBytes: body?.count ?? 0)
       }
     } catch {
       guard !isPublic, error.isOfAsker, let turn, asker?.asker.passOn(from: turn) == true else {
@@ -263,14 +267,19 @@ public struct NodeConnection: Sendable {
     return bytes
   }
 
-  /// The node's problem. Without one, a proxy may be answering for a node that is away.
-  func refusal(_ response: HTTPClientResponse, _ bytes: [UInt8]) -> ClientFault {
+  /// The node's problem. Without one, a proxy has refused, or answers for a node that is away.
+  func refusal(
+    _ response: HTTPClientResponse, _ bytes: [UInt8], sentBytes: Int = 0
+  ) -> ClientFault {
     let status = Int(response.status.code)
-    guard response.headers.first(name: "content-type") == Self.problemType,
-      let problem = try? WireProblem(serializedBytes: bytes), !problem.code.isEmpty
+    let isProblem = response.headers.first(name: "content-type") == Self.problemType
+    guard isProblem, let problem = try? WireProblem(serializedBytes: bytes), !problem.code.isEmpty
     else {
-      return [408, 429].contains(status) || 500..<600 ~= status
-        ? .unreachable(url: url, reason: "HTTP status \(status)")
+      if [408, 429].contains(status) || 500..<600 ~= status {
+        return .unreachable(url: url, reason: "HTTP status \(status)")
+      }
+      return !isProblem && 300..<500 ~= status
+        ? ClientFault(proxyStatus: status, at: url, sentBytes: sentBytes)
         : .protocolViolation(reason: "HTTP status \(status) without a problem")
     }
     return .refused(

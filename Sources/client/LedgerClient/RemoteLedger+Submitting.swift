@@ -133,14 +133,23 @@ extension RemoteLedger {
     _ transaction: Transaction
   ) async throws(LedgerClientFault) -> WireSubmitResponse {
     var asked = 0
+    var refusedByProxies = 0
+    var proxyFault: ClientFault?
     while true {
       let node = connection
       do throws(ClientFault) {
         return try await node.submitOnce(transaction)
       } catch {
         asked += 1
-        guard asked < max(Self.attempts, nodes.count + 1), error.isTransient, !Task.isCancelled
-        else { throw .node(error) }
+        if error.isOfProxy {
+          refusedByProxies += 1
+          proxyFault = error
+        }
+        guard error.isTransient else { throw .node(error) }
+        // A proxy's refusal does not pass with time, and it says more than a node that is away.
+        guard asked < max(Self.attempts, nodes.count + 1), refusedByProxies < nodes.count,
+          !Task.isCancelled
+        else { throw .node(proxyFault ?? error) }
         nodes.moveOn(from: node)
         guard asked.isMultiple(of: nodes.count) else { continue }
         try? await Task.sleep(for: .seconds(error.retryAfter ?? 1 + asked / nodes.count))

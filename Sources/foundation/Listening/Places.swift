@@ -19,7 +19,8 @@ public struct Places {
   public mutating func take(_ amount: Int = 1, for caller: Caller) -> Bool {
     guard caller != .thisMachine else { return true }
     let own = taken[caller, default: 0] + amount
-    guard own <= perCaller, takenOutside + amount <= outside else { return false }
+    let isWithinShare = own <= perCaller || caller == .proxies
+    guard isWithinShare, takenOutside + amount <= outside else { return false }
     taken[caller] = own
     takenOutside += amount
     return true

@@ -25,12 +25,11 @@ struct EventStream: Sendable {
   /// Starts a stream at `position`.
   /// - Throws: What the node says about that position, while there is still a status to say it.
   func response(
-    from position: UInt64, of service: any NodeService, on connection: any Channel
+    from position: UInt64, of service: any NodeService, for call: Call
   ) async throws(Problem) -> Response {
     let first = try await service.feed(from: position, limit: Self.batch, waitMs: 0)
-    guard let place = places.take(1, for: Caller(connection.remoteAddress)) else {
-      throw .overloaded("event streams", limit: places.limit)
-    }
+    let place = try places.place(for: call.caller)
+    let connection = call.connection
     connection.closeFuture.whenComplete { _ in withExtendedLifetime(place) {} }
     return Response(
       status: .ok, headers: [.contentType: Answer.eventStreamType, .cacheControl: "no-store"],

@@ -218,7 +218,7 @@ struct NodeRoutes: Sendable {
 
   @Sendable private func search(_ call: Call) async throws -> Response {
     try await page(call) { service, request in
-      let place = try events.places.place(for: call.connection)
+      let place = try events.places.place(for: call.caller)
       defer { withExtendedLifetime(place) {} }
       return try await service.search(request, before: call.query["before"] ?? .max)
     }
@@ -233,7 +233,7 @@ struct NodeRoutes: Sendable {
     ) { bytes in
       let request = try WireLogPageRequest(checking: bytes)
       let answering = try await service.answering(call.question(body: bytes))
-      try await request.wait(at: answering, in: events.places, on: call.connection)
+      try await request.wait(at: answering, in: events.places, for: call)
       return try Answer.message(try await read(answering, request), as: call.form)
     }
   }
@@ -295,12 +295,12 @@ struct NodeRoutes: Sendable {
     let name = "last-event-id"
     guard let text = HTTPField.Name(name).flatMap({ call.request.headers[$0] }) else {
       return try await events.response(
-        from: call.query["from"] ?? 0, of: service.answering(call.question()), on: call.connection)
+        from: call.query["from"] ?? 0, of: service.answering(call.question()), for: call)
     }
     let last = try Query.number(name, text)
     guard last < .max else { throw Problem.invalidNumber(name, text) }
     return try await events.response(
-      from: last + 1, of: service.answering(call.question()), on: call.connection)
+      from: last + 1, of: service.answering(call.question()), for: call)
   }
 
   @Sendable private func metrics(_ call: Call) async throws -> Response {

@@ -39,14 +39,14 @@ extension WireLogPageRequest {
 
   /// Returns when there is something to answer, or the time is over.
   /// - Parameter places: A caller who waits takes one, as an event stream does.
-  func wait(at service: any NodeService, in places: Quota, on connection: any Channel)
+  func wait(at service: any NodeService, in places: Quota, for call: Call)
     async throws(Problem)
   {
     guard waitMs > 0 else { return }
-    let place = try places.place(for: connection)
+    let place = try places.place(for: call.caller)
     defer { withExtendedLifetime(place) {} }
     for restMs in stride(from: Int(waitMs), to: 0, by: -Self.sliceMs) {
-      guard connection.isActive, !Task.isShuttingDownGracefully, !Task.isCancelled,
+      guard call.connection.isActive, !Task.isShuttingDownGracefully, !Task.isCancelled,
         await !service.hasNews(for: self, waitMs: min(restMs, Self.sliceMs))
       else { return }
     }
@@ -55,8 +55,8 @@ extension WireLogPageRequest {
 
 extension Quota {
   /// The place of an event stream, for a request that lasts.
-  func place(for connection: any Channel) throws(Problem) -> Share {
-    guard let place = take(1, for: Caller(connection.remoteAddress)) else {
+  func place(for caller: Caller) throws(Problem) -> Share {
+    guard let place = take(1, for: caller) else {
       throw .overloaded("event streams", limit: limit)
     }
     return place

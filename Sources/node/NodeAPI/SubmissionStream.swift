@@ -26,7 +26,7 @@ struct SubmissionStream: Sendable {
     guard Form(contentType: sent) == .protobuf else { throw .protobufOnly(sent) }
     let window = SharedWindow(
       SubmissionWindow(transactionBytes: limits.submissionsBytes), memory: memory,
-      caller: Caller(call.connection.remoteAddress))
+      caller: call.caller)
     return Response(
       status: .ok, headers: [.contentType: Form.protobuf.contentType],
       body: ResponseBody { writer in try await run(window, call.request.body, &writer) })

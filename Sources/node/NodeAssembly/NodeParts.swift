@@ -224,6 +224,7 @@ struct NodeParts {
     var api = APIConfiguration(
       host: configuration.servedHost, port: configuration.apiPort,
       hostNames: configuration.hostNames ?? [])
+    api.proxies = configuration.proxies ?? []
     api.limits.connections = connections
     api.limits.eventStreams = configuration.eventStreams ?? api.limits.eventStreams
     api.tls = Self.tlsFiles(configuration, home: home)
@@ -236,6 +237,7 @@ struct NodeParts {
     Self.operatorAddress(configuration).map { address in
       var listener = APIConfiguration(
         host: address.host, port: address.port, hostNames: configuration.hostNames ?? [])
+      listener.proxies = configuration.proxies ?? []
       listener.limits.connections = 32
       return listener
     }

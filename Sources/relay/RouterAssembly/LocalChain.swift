@@ -228,22 +228,17 @@ final class LocalChain: Sendable {
     }
   }
 
-  /// Signs the calls as one transaction, each carried out by itself, and waits for the receipts.
+  /// Submits the calls, each carried out by itself, and waits for the receipts.
   func submit(
     _ calls: [CarriedCall]
   ) async throws(LedgerClientFault) -> [RouterCore.CallOutcome] {
-    let suite = suite
-    let prepared = calls.map { call in
-      Transaction.Call(
-        contract: RelayContract.name, method: call.method, arguments: call.arguments,
-        attachments: call.attachment.map { [suite.hash(.attachment, $0)] } ?? [])
-    }
     let receipts: [Receipt]
     do {
-      receipts = try await ledger.submit(
-        prepared, attachments: calls.compactMap(\.attachment),
-        at: reached.withLock { $0 }, by: identity)
+      receipts = try await self.receipts(of: calls)
     } catch {
+      // A packet that no proxy lets in must not hold up the other direction.
+      let settling = calls.filter(\.kind.settlesSentPacket)
+      if error.isTooLargeForProxy, !settling.isEmpty { _ = try? await self.receipts(of: settling) }
       moveOn()
       throw error
     }
@@ -255,6 +250,26 @@ final class LocalChain: Sendable {
           call.kind,
           refusal: .init(code: refused.code, field: refused.field, value: refused.value))
       }
+    }
+  }
+
+  private func receipts(of calls: [CarriedCall]) async throws(LedgerClientFault) -> [Receipt] {
+    let prepared = calls.map { call in
+      Transaction.Call(
+        contract: RelayContract.name, method: call.method, arguments: call.arguments,
+        attachments: call.attachment.map { [suite.hash(.attachment, $0)] } ?? [])
+    }
+    return try await ledger.submitInParts(
+      prepared, attachments: calls.compactMap(\.attachment), at: reached.withLock { $0 },
+      by: identity)
+  }
+}
+
+extension CarriedCall.Kind {
+  fileprivate var settlesSentPacket: Bool {
+    switch self {
+    case .acknowledge, .timeOut: true
+    case .update, .receive, .skip, .lapse, .blame: false
     }
   }
 }

@@ -2,8 +2,9 @@ internal import LedgerClient
 
 /// What failed on the own chain, to a router's operators: they name its nodes in `router.json`.
 func wordsForOperators(_ error: any Error) -> String {
-  guard case .node(.unreachable(let url, let reason))? = error as? LedgerClientFault,
-    url != ClientFault.keyDevice
+  guard let fault = error as? LedgerClientFault,
+    case .node(.unreachable(let url, let reason)) = fault,
+    url != ClientFault.keyDevice, !fault.isOfProxy
   else {
     return "\(error)"
   }

@@ -16,6 +16,7 @@ struct TraceExport: Sendable {
   private static let client: WebClient = WebClient(timeout: Duration(timeout))
 
   private let url: String
+  private let headers: HTTPHeaders
   private let service: String
   private let tracer: Tracer
 
@@ -34,8 +35,23 @@ struct TraceExport: Sendable {
       throw ValidationError("OTEL_TRACES_SAMPLER_ARG is '\(ratio)': use a number from 0 to 1.")
     }
     url = endpoint + (endpoint.hasSuffix("/") ? "" : "/") + "v1/traces"
+    headers = try Self.headers(in: environment["OTEL_EXPORTER_OTLP_HEADERS"] ?? "")
     service = environment["OTEL_SERVICE_NAME"] ?? program
     self.tracer = tracer
+  }
+
+  private static func headers(in list: String) throws -> HTTPHeaders {
+    var headers = HTTPHeaders()
+    for pair in list.split(separator: ",") {
+      let parts = pair.split(separator: "=", maxSplits: 1)
+        .compactMap { $0.trimmingCharacters(in: .whitespaces).removingPercentEncoding }
+      // The refusal does not repeat the value, which holds a token.
+      guard parts.count == 2 else {
+        throw ValidationError("OTEL_EXPORTER_OTLP_HEADERS is malformed: use NAME=VALUE,NAME=VALUE.")
+      }
+      headers.add(name: parts[0], value: parts[1])
+    }
+    return headers
   }
 
   /// Exports until the task is cancelled, and then what is left.
@@ -61,6 +77,7 @@ struct TraceExport: Sendable {
       spans, resource: ["service.name": service, "service.version": Release.version])
     var request = HTTPClientRequest(url: url)
     request.method = .POST
+    request.headers = headers
     request.headers.add(name: "content-type", value: "application/json")
     request.body = .bytes(ByteBuffer(bytes: document))
     return try await Self.client.execute(request, timeout: Self.timeout).status

@@ -22,6 +22,10 @@ public struct APIConfiguration: Hashable, Sendable {
   /// Names with a dot under which clients reach the API, besides `host`. Plain HTTP answers to no
   /// others.
   public var hostNames: [String]
+  /// The IP addresses of the proxies that say who calls.
+  public var proxies: [String] = []
+  /// The header to which each of them appends its caller's address.
+  public var forwardingHeader: String = "X-Forwarded-For"
   /// Whether `/metrics` is served; not if operators have a listener of their own.
   public var servesMetrics = true
   /// Bounds on what clients may take.

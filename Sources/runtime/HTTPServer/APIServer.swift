@@ -1,3 +1,4 @@
+internal import HTTPTypes
 internal import Hummingbird
 internal import HummingbirdCore
 internal import Listening
@@ -44,10 +45,12 @@ public struct APIServer: Service {
   ) throws(APIFault) {
     let limits = configuration.limits
     slot = try configuration.tls.map(ServedCertificate.init).map(CertificateSlot.init)
+    let proxies = Proxies(configuration.proxies)
     application = Application(
       // A certificate names the host: browsers let no page pass for another.
       responder: RouteTable(
         routes: routes, hosts: configuration.tls == nil ? HostNames(configuration) : nil,
+        proxies: proxies, forwardingHeader: HTTPField.Name(configuration.forwardingHeader),
         answers: Quota(limits.answerBytesInFlight),
         other: handler.map { ($0, Quota(limits.bodyBytesInFlight)) }, metrics: metrics),
       server: Self.transport(slot, limits: limits),
@@ -56,7 +59,7 @@ public struct APIServer: Service {
         backlog: limits.backlog,
         availableConnectionsDelegate: .maximum(limits.connections, logger: logger)),
       onServerRunning: { channel in
-        await Self.bound(channel, connections: limits.connections, logger: logger)
+        await Self.bound(channel, connections: limits.connections, proxies, logger: logger)
         await onServerRunning(channel.localAddress?.port ?? configuration.port)
       },
       logger: logger)
@@ -82,11 +85,14 @@ public struct APIServer: Service {
   package func serve(_ certificate: ServedCertificate) { slot?.certificate = certificate }
 
   /// Bounds what the listener accepts.
-  private static func bound(_ listener: any Channel, connections: Int, logger: Logger) async {
+  private static func bound(
+    _ listener: any Channel, connections: Int, _ proxies: Proxies, logger: Logger
+  ) async {
     // Fails only if it is closed already.
     try? await listener.eventLoop.submit {
       try listener.pipeline.syncOperations.addHandlers(
-        [AcceptPause(logger: logger), ConnectionGate(connections: connections)], position: .first)
+        [AcceptPause(logger: logger), ConnectionGate(connections: connections, proxies: proxies)],
+        position: .first)
     }.get()
   }
 

@@ -2,7 +2,7 @@ package import Cryptography
 internal import Foundation
 internal import HTTPTypes
 package import HummingbirdCore
-internal import Listening
+package import Listening
 package import NIOCore
 internal import NIOPosix
 package import SwiftProtobuf
@@ -12,6 +12,7 @@ internal import Wire
 package struct Call: Sendable {
   package let request: Request
   package let connection: any Channel
+  package let caller: Caller
   /// Of the path's placeholders, still percent-encoded, in their order.
   let values: [Substring]
   package let query: Query
@@ -54,8 +55,7 @@ package struct Call: Sendable {
     let sent = request.headers[.contentType] ?? ""
     guard let sentForm = Form(contentType: sent) else { throw Problem.unsupportedMediaType(sent) }
     var body = BodyReader(
-      limit: sentForm == .json ? min(limit, json) : limit, memory: memory,
-      caller: Caller(connection.remoteAddress))
+      limit: sentForm == .json ? min(limit, json) : limit, memory: memory, caller: caller)
     defer { withExtendedLifetime(body) {} }
     let bytes = try await body.read(request)
     switch sentForm {

@@ -33,6 +33,8 @@ final class ConnectionGuard: ChannelDuplexHandler, RemovableChannelHandler {
   }
 
   func handlerAdded(context: ChannelHandlerContext) {
+    // Fails only in a pipeline without an HTTP decoder, where no request has a version.
+    try? HTTP10Handler.add(to: context.pipeline.syncOperations)
     watch(context)
   }
 

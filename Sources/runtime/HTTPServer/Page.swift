@@ -1,4 +1,5 @@
 internal import HTTPTypes
+internal import Listening
 internal import NIOCore
 
 /// Something that a program tells its readers, made anew for each.
@@ -44,8 +45,8 @@ public struct Page: Sendable {
     Route(.get, path) { call in
       // A connection within one machine comes from the address to which it goes, or from loopback.
       let reader = call.connection.remoteAddress?.ipAddress ?? ""
-      let isReaderLocal =
-        reader == call.connection.localAddress?.ipAddress || reader == "127.0.0.1"
+      let isPeerLocal = reader == call.connection.localAddress?.ipAddress || reader == "127.0.0.1"
+      let isReaderLocal = isPeerLocal && call.caller == Caller(call.connection.remoteAddress)
       let (status, bytes) = try await content(isReaderLocal)
       return Answer.response(status, contentType, ByteBuffer(bytes: bytes))
     }

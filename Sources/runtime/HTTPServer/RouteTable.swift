@@ -10,6 +10,8 @@ struct RouteTable: HTTPResponder {
   let routes: [Route]
   /// What a request's host may be; `nil`: anything.
   let hosts: HostNames?
+  let proxies: Proxies
+  let forwardingHeader: HTTPField.Name?
   /// Memory for answers that are being written.
   let answers: Quota
   /// Answers what has no route here, with memory for the bodies.
@@ -19,6 +21,8 @@ struct RouteTable: HTTPResponder {
 
   func respond(to request: Request, context: ConnectionContext) async throws -> Response {
     let start = ContinuousClock.now
+    let wantsHeadOnly = request.method == .head
+    let request = Self.asGetIfHealthCheck(request)
     let form = Form(accept: request.headers[.accept])
     let path = Route.segments(of: request.uri.path)
     let found = find(request.method, path)
@@ -37,9 +41,17 @@ struct RouteTable: HTTPResponder {
       found?.route.name ?? "other", status: response.status.code,
       bytes: found?.route.path.hasPrefix("/v1/") == true ? response.body.contentLength ?? 0 : 0,
       duration: .now - start)
-    // An answer to HEAD ends with its head.
-    if request.method == .head { response.body = ResponseBody() }
-    return response
+    return wantsHeadOnly ? response.createHeadResponse() : response
+  }
+
+  /// Load balancers ask for health with HEAD or OPTIONS, unless they are told otherwise.
+  private static func asGetIfHealthCheck(_ request: Request) -> Request {
+    guard request.method == .head || request.method == .options,
+      ["/healthz", "/readyz"].contains(request.uri.path)
+    else { return request }
+    var head = request.head
+    head.method = .get
+    return Request(head: head, body: request.body)
   }
 
   /// A route, with the values of its placeholders.
@@ -59,10 +71,12 @@ struct RouteTable: HTTPResponder {
     if let hosts, !hosts.allow(request.head.authority) {
       throw Problem.unknownHost(request.head.authority ?? "")
     }
-    let caller = Caller(connection.remoteAddress)
+    let caller = proxies.caller(
+      from: connection.remoteAddress,
+      forwardedFor: forwardingHeader.flatMap { request.headers[$0] })
     if let (route, values) = found {
       let call = Call(
-        request: request, connection: connection, values: values,
+        request: request, connection: connection, caller: caller, values: values,
         query: try Query(request, for: route), form: form)
       return try keepingShare(try await route.handler(call), for: caller)
     }

@@ -26,15 +26,7 @@ public struct WebRequest: Sendable {
   }
 
   /// A number that is the same for the requests of one address while the program runs.
-  /// - Parameter header: In it a proxy on this machine puts the client's address last. It counts
-  ///   only on that proxy's connections.
-  public func origin(behindProxy header: String?) -> Int {
-    guard caller == .thisMachine,
-      let address = header.flatMap(self.header)?.split(separator: ",").last
-    else { return caller.hashValue }
-    let text = String(address.filter { $0 != " " })
-    return Caller(try? SocketAddress(ipAddress: text, port: 0)).hashValue
-  }
+  public var origin: Int { caller.hashValue }
 
   /// Reads the body, which may be empty. It counts as the server's memory until `use` returns.
   /// - Throws: `Problem` before more than `limit` bytes are kept, or what ended the connection.

@@ -69,6 +69,8 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   /// Hosts of nodes, webhooks and PostgreSQL that need no TLS, because a proxy or a private line
   /// protects them.
   public var protectedHosts: [String]?
+  /// The IP addresses of proxies, whose `X-Forwarded-For` says who calls.
+  public var proxies: [String]?
   /// A connection string of PostgreSQL for the projection; without it SQLite in the home.
   public var postgresql: String?
   /// A folder with styles for layout files that replace the built-in ones.
@@ -108,6 +110,9 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
         path: file.path,
         reason: "name both tlsCertificate and tlsKey: only on loopback a desk answers without HTTPS"
       )
+    }
+    if let reason = ProxyAddresses.obstacle(in: proxies) {
+      throw .malformed(path: file.path, reason: reason)
     }
   }
 

@@ -48,6 +48,8 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
   public var hostNames: [String]?
   /// Values of `apiHost` at which a proxy or a private line protects plain HTTP.
   public var protectedHosts: [String]?
+  /// The IP addresses of proxies, whose `X-Forwarded-For` says who calls.
+  public var proxies: [String]?
   /// Bytes of transactions that may wait to be ordered; of each member, what the chain's settings
   /// say.
   public var poolBytes: Int
@@ -159,7 +161,7 @@ public struct NodeConfiguration: Codable, Hashable, Sendable {
     guard (tlsCertificate == nil) == (tlsKey == nil) else {
       return "tlsCertificate and tlsKey go together: name both for HTTPS, or none"
     }
-    return nil
+    return ProxyAddresses.obstacle(in: proxies)
   }
 
   /// The fields that differ from those a node started with, and that no reload applies.

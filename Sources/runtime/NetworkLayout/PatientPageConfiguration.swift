@@ -13,7 +13,8 @@ public struct PatientPageConfiguration: Codable, Hashable, Sendable {
   public var tlsKey: String?
   /// The origins of the sites that may show the page in a frame.
   public var embedders: [String]?
-  /// The header in which a proxy on this machine puts the visitor's address last.
+  /// The header in which proxies put the visitor's address last. With it, a proxy on this machine
+  /// need not be listed.
   public var addressHeader: String?
   /// Codes and logins that one address may ask for in an hour.
   public var attemptsPerAddress: Int?

@@ -125,6 +125,8 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
   /// Hosts of nodes and foreign chains, and a `statusHost`, that need no TLS, because a proxy or a
   /// private line protects them.
   public var protectedHosts: [String]?
+  /// The IP addresses of proxies, whose `X-Forwarded-For` says who calls.
+  public var proxies: [String]?
   /// Ids of the channels to serve.
   public var channels: [String]
   /// Whom to dial. A router that is not named here may dial us, if a channel's terms have its keys.
@@ -213,6 +215,7 @@ public struct RouterConfiguration: Codable, Hashable, Sendable {
 
   /// What no router can run with; `nil` if there is nothing.
   private var obstacle: String? {
+    if let reason = ProxyAddresses.obstacle(in: proxies) { return reason }
     let ports = [("linkPort", linkPort), ("statusPort", statusPort)]
     for (field, port) in ports + peers.map({ ("port of \($0.name)", $0.port) })
     where !(1...65_535 ~= port) {

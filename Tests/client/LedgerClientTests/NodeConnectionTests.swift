@@ -297,8 +297,6 @@ struct NodeConnectionTests {
     "What answers without being a node is a protocol violation",
     arguments: [
       "HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\nhello",
-      "HTTP/1.1 403 Forbidden\r\ncontent-length: 5\r\ncontent-type: text/html\r\n\r\nhello",
-      "HTTP/1.1 302 Found\r\ncontent-length: 0\r\nlocation: /v1/other\r\n\r\n",
       "HTTP/1.1 404 Not Found\r\ncontent-length: 2\r\n"
         + "content-type: application/x-protobuf;message=Problem\r\n\r\n{}",
     ])
@@ -331,6 +329,20 @@ struct NodeConnectionTests {
       await #expect(throws: fault) { try await node.status() }
       await #expect(throws: fault) { _ = try await node.events() }
       await #expect(throws: fault) { _ = try await NodeStream(to: node) }
+    }
+  }
+
+  @Test(
+    "A proxy's refusal is named with its size, and proves no absence",
+    arguments: [302, 401, 403, 404, 413])
+  func proxyRefusal(_ status: Int) async throws {
+    let answer = "HTTP/1.1 \(status) No\r\ncontent-length: 5\r\nlocation: /v1/other\r\n" + "connection: close\r\n\r\nhello"
+    try await withImpostor(answer) { node in
+      let fault = ClientFault.unreachable(
+        url: node.url, reason: "a proxy refused 3 bytes with HTTP status \(status)")
+      await #expect(throws: fault) { try await node.submit([1, 2, 3] as [UInt8]) }
+      let absence = await #expect(throws: ClientFault.self) { try await node.status() }
+      #expect(absence?.isOfProxy == true && absence?.isTransient == true)
     }
   }
 

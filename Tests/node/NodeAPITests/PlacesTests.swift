@@ -44,6 +44,41 @@ struct PlacesTests {
     #expect(try caller("127.0.0.2") != .thisMachine)
   }
 
+  @Test(
+    "Only a named proxy says who calls, and only by what it has appended",
+    arguments: [
+      ("10.0.0.5", "198.51.100.7", "198.51.100.7"),
+      ("::ffff:10.0.0.5", "203.0.113.9, 198.51.100.7", "198.51.100.7"),
+      ("10.0.0.5", "203.0.113.9,198.51.100.7, 10.0.0.6", "198.51.100.7"),
+      ("10.0.0.5", nil, "10.0.0.5"),
+      ("10.0.0.5", "127.0.0.1", "10.0.0.5"),
+      ("198.51.100.7", "203.0.113.9", "198.51.100.7"),
+      ("198.51.100.7", "10.0.0.5", "198.51.100.7"),
+      ("127.0.0.1", "198.51.100.7", "198.51.100.7"),
+      ("127.0.0.1", "198.51.100.7, 127.0.0.1", "198.51.100.7"),
+    ] as [(String, String?, String)])
+  func forwarded(peer: String, header: String?, expected: String) throws {
+    let proxies = Proxies(["10.0.0.5", "10.0.0.6", "127.0.0.1"])
+    let address = try SocketAddress(ipAddress: peer, port: 1)
+    let found = proxies.caller(from: address, forwardedFor: header)
+    #expect(try found == caller(expected))
+  }
+
+  @Test("A caller whom a proxy on this machine does not name is no operator")
+  func unnamed() throws {
+    let peer = try SocketAddress(ipAddress: "127.0.0.1", port: 1)
+    #expect(Proxies(["127.0.0.1"]).caller(from: peer, forwardedFor: "unknown") != .thisMachine)
+  }
+
+  @Test("A proxy's connections may take more than a quarter, but not the operator's places")
+  func proxyConnections() throws {
+    let holder = Proxies(["10.0.0.5"]).holder(
+      ofConnectionFrom: try SocketAddress(ipAddress: "10.0.0.5", port: 1))
+    var places = Places(all: 80)
+    let taken = (0..<80).count { _ in places.take(for: holder) }
+    #expect(taken == 70)
+  }
+
   @Test("Clients get the files that are left, and a limit that leaves too few is refused")
   func files() throws {
     #expect(try OpenFiles.share(of: 20_000, wanted: 4_096, reserve: 512) == 4_096)

@@ -18,6 +18,7 @@ INVOICE, CLAIM_FEN, BATCH = "46060125:3361672518", 28_320, "430000:PC-1"
 ACCOUNT = "9900000000000009"
 CLERK, REVIEWER = "--operator staff:H1", "--as review-1 --operator staff:R1"
 LEADS = "\nyilian_desk_runs_flows 1"
+PROXY = "https://10.0.0.3:8443"
 DESKS = {"hunan": "https://10.0.0.2:7600", "hunan-2": "https://10.0.0.3:7601"}
 
 
@@ -48,11 +49,14 @@ class Nation(World):
 
     def bureau_prepares(self):
         """Certificates, and a database on the machine that the bad day spares."""
-        for name in ("hunan", "hunan-2", "db"):
+        for name in ("hunan", "hunan-2", "db", "proxy"):
             sh(f"""cd {self.folder}; openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 \
                 -nodes -keyout own/{name}.key -subj /CN={name}.example -out exchange/{name}.csr \
                 -addext subjectAltName=DNS:{name}.example 2>/dev/null""")
-        self.authority_signs("31536000", "hunan", "hunan-2", "db")
+        self.authority_signs("31536000", "hunan", "hunan-2", "db", "proxy")
+        self.machines["hunan-2"].succeed(
+            "mv /mnt/own/proxy.key /root; cp /mnt/exchange/{proxy,authority}.pem /root"
+        )
         self.machines["hunan"].succeed("mv /mnt/own/hunan* /root; cp /mnt/exchange/*.pem /root")
         for name in DESKS:
             self.machines[name].succeed(
@@ -112,7 +116,7 @@ class Nation(World):
             yilian account confirm {entry} {REVIEWER}""")
 
     def claim_is_reviewed(self):
-        """Up to the last review, at the first machine, whose desk also runs the flows."""
+        """Up to the last review, through the proxy. The first machine's desk runs the flows."""
         body = json.loads((FIXTURES / "applications/application.json").read_text())
         del body["settlements"], body["verify"]
         body["region"] = "430100"
@@ -120,7 +124,7 @@ class Nation(World):
         (self.folder / "invoices/application.json").write_text(json.dumps(body))
         sent = self.on("national", "application send /mnt/invoices/application.json --json")
         self.claim = f"/v1/claim/{json.loads(sent)['claim']}"
-        self.desk, self.tokens = DESKS["hunan"], {}
+        self.tokens = {}
         for post in ("review-1", "review-2", "review-3", "treasurer"):
             password = self.machines["hunan"].succeed(
                 f"cat /var/lib/yilian/desk/posts/{post}/first-password"
@@ -132,7 +136,7 @@ class Nation(World):
         self.ask("review-1", f"{self.claim}/namePayee", entry)
         self.reviewed = self.seen("review-1", self.claim)
         self.review = self.ask("review-1", f"{self.claim}/review", self.reviewed, key="review-1")
-        assert LEADS in self.ask("review-1", "/v1/metrics")
+        assert LEADS in self.ask("review-1", "/v1/metrics", at=DESKS["hunan"])
 
     def check_by_sms(self, application):
         """What the hub's provider signs once the applicant has typed the code."""
@@ -153,7 +157,7 @@ class Nation(World):
     def power_fails(self, name):
         """The sessions go on at the standby. Its flows post the claim at the invoice's origin."""
         self.machines[name].power_off()
-        start, self.desk = time.monotonic(), DESKS["hunan-2"]
+        start = time.monotonic()
 
         def say(what):
             print(f"      {what} {time.monotonic() - start:.0f} s after the loss", flush=True)
@@ -164,7 +168,7 @@ class Nation(World):
         self.ask("review-2", f"{self.claim}/decide", self.seen("review-2", self.claim))
         say("it records a step")
         metrics = "/v1/metrics"
-        wait_for("the lease", lambda: LEADS in self.ask("review-1", metrics))
+        wait_for("the lease", lambda: LEADS in self.ask("review-1", metrics, at=DESKS["hunan-2"]))
         say("it runs the flows")
         self.reaches("treasurer", self.claim, "APPROVED")
         say("the claim is posted at finance")
@@ -209,7 +213,7 @@ class Nation(World):
 
         wait_for(f"{path} to be {status}", has_it)
 
-    def ask(self, post, path, body=None, key=None, missing=None):
+    def ask(self, post, path, body=None, key=None, missing=None, at=PROXY):
         headers = {"authorization": f"Bearer {self.tokens[post]}"} if post else {}
         headers |= {"idempotency-key": key} if key else {}
         data = None if body is None else json.dumps(body).encode()
@@ -219,9 +223,7 @@ class Nation(World):
             urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust)
         )
         try:
-            with opener.open(
-                urllib.request.Request(self.desk + path, data, headers), None, 60
-            ) as got:
+            with opener.open(urllib.request.Request(at + path, data, headers), None, 60) as got:
                 return (
                     json.load(got) if "json" in got.headers["content-type"] else got.read().decode()
                 )

@@ -44,8 +44,8 @@ SWIFT = {
         " MixedVersions OldData Readiness Settings SharedRequests Snapshot UnknownRules Years"
     ),
     "routers": end_to_end(
-        "BankPlace ChainGateway Chains ForeignChainStories Forwarding Identities Ministry"
-        " PacketContents PacketOpenings Reimbursement Routers Shares SystemGateways"
+        "BankPlace ChainGateway Chains ForeignBatches ForeignChainStories Forwarding Identities"
+        " Ministry PacketContents PacketOpenings Reimbursement Routers Shares SystemGateways"
     ),
     "commands": ["EndToEndTests.EndToEnd/"],
     "large-files": suites("Documents", "HostileFile/largest Print/large Print/largeKinds"),
@@ -135,6 +135,7 @@ DESK = {
         "test_readiness.",
     ],
     "desk-clients": ["test_clients.", "test_deadlines."],
+    "proxies": ["test_proxies."],
     "desk-stories": [""],
 }
 FLOWS = {"flow-costs": ["flow_costs.", "flow_aged."], "flows": [""]}

@@ -36,7 +36,7 @@ UNWATCHED = (
     *(".ci/generated", ".ci/lint-"),
 )
 # CI passes also if it skips these, so only a recorded run says that they passed.
-MAY_BE_SKIPPED = ["buckets"]
+MAY_BE_SKIPPED = ["buckets", "rocksdb"]
 # Names that release 7b7eea7b took, and the stages that have their tests.
 FORMER_NAMES = {
     "deadlines": ["connections", "large-files"],
@@ -167,6 +167,9 @@ class Tiers:
             (*NODE, *COMMANDS, "Tests/system/Devices/"),
             self.suite("device-faults", "devices", "--pattern", "outages.py", takes=NETWORK),
         )
+        store = ("Sources/foundation/RocksStorage/", "Sources/foundation/CRocksDB/")
+        # It has the machine's network: micromamba fetches the libraries.
+        yield from watching(store, background("rocksdb", "scripts/test-rocksdb"))
         yield from watching((*RELAY, *RULES, end_to_end), self.with_deadlines("routers"))
         yield from watching(
             (*COMMANDS, *RULES, *DOCUMENTS, end_to_end), self.with_deadlines("commands")
@@ -214,6 +217,8 @@ class Tiers:
             stage = self.suite(name, "flows", *chosen, takes=NATION)
             yield from watching((*RULES, *RELAY, *DESK, stories), stage)
         yield from watching((*DESK, stories), self.desk("desk-stories"), self.desk("desk-faults"))
+        proxies = (*DESK, *RELAY, stories, "Sources/runtime/", "packaging/proxies/")
+        yield from watching(proxies, self.desk("proxies"))
         yield from watching((*DESK, stories, "docs/guides/desk.md"), self.desk("desk-clients"))
         yield from watching(
             (*DESK, "Tests/desk/Workbench/"),

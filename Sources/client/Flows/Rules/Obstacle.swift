@@ -82,6 +82,8 @@ package struct Obstacle: Error, Codable, Hashable, Sendable {
       self.init(
         "desk.no_key_device", status: 503, field: "key", value: "", remedy: "\(fault)",
         retryAfter: 2)
+    case .node where fault.isOfProxy:
+      self.init("desk.proxy_refused", status: 502, field: "nodes", value: "", remedy: "\(fault)")
     case .node, .outdated:
       self.init(
         "desk.no_node", status: 503, field: "nodes", value: "",

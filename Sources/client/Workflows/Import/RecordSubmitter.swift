@@ -79,12 +79,23 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
       }
       calls += record.further.map { $0.naming(staff) }
     }
+    let ownCount = calls.count
     if let index {
       let companions = try await Kind.companions(of: records, index, with: self)
       calls += companions.map(\.call)
       attachments += companions.flatMap(\.attachments)
     }
-    return try await refusals(of: calls, attachments)
+    guard rehearsalMs == nil, !calls.isEmpty else {
+      return try await refusals(of: calls, attachments)
+    }
+    let receipts = try await ledger.submit(
+      calls, attachments: attachments, ofRecords: records.count, by: identity)
+    if let receipts { return receipts.prefix(ownCount).map(\.refusal) }
+    var verdicts: [Receipt.Refused?] = []
+    for (half, values) in zip(records.halves, known.halves) {
+      verdicts += try await submit(half, updating: values)
+    }
+    return verdicts
   }
 
   private func foreseen(_ code: String, of record: NewRecord) -> Receipt.Refused? {
@@ -160,13 +171,17 @@ package struct RecordSubmitter<Kind: RecordDomain>: Sendable {
   ) async throws -> [Receipt.Refused?] {
     guard !calls.isEmpty else { return [] }
     guard let rehearsalMs else {
-      return try await ledger.submit(calls, attachments: attachments, by: identity).map {
-        if case .refused(let refused) = $0.outcome { refused } else { nil }
-      }
+      return try await ledger.submit(calls, attachments: attachments, by: identity).map(\.refusal)
     }
     var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: rehearsalMs)
     var refusals: [Receipt.Refused?] = []
     for call in calls { refusals.append(try await rehearsal.run(call)) }
     return refusals
+  }
+}
+
+extension Receipt {
+  fileprivate var refusal: Refused? {
+    if case .refused(let refused) = outcome { refused } else { nil }
   }
 }

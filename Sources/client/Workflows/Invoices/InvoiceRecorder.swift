@@ -158,7 +158,12 @@ package struct InvoiceRecorder: Sendable {
     let funds = try await ledger.statingFunds(
       of: batch.filter { $0.invoice.otherFundsFen > 0 }.map(\.invoice))
     let receipts = try await ledger.submit(
-      calls.map(\.call) + funds + links, attachments: calls.flatMap(\.attachments), by: identity)
+      calls.map(\.call) + funds + links, attachments: calls.flatMap(\.attachments),
+      ofRecords: batch.count, by: identity)
+    guard let receipts else {
+      for half in batch.halves { try await submit(half, &done) }
+      return
+    }
     var outcomes = zip(batch, receipts).map { ($0, ReceiptOutcome($1)) }
     for place in outcomes.indices where outcomes[place].1.code == "invoice.red_payer_differs" {
       if let outcome = try await resubmitIfSamePayer(batch[place]) { outcomes[place].1 = outcome }
@@ -316,7 +321,7 @@ package struct InvoiceRecorder: Sendable {
   private func submit(
     _ additions: [Addition], _ done: ImportRow.Outcome
   ) async throws -> [ImportRow] {
-    let receipts = try await ledger.submit(
+    let receipts = try await ledger.submitInParts(
       additions.map(\.call.call), attachments: additions.flatMap(\.call.attachments), by: identity)
     return zip(additions, receipts).map { addition, receipt in
       switch addition.content {

@@ -16,6 +16,7 @@ extension Desk {
     var api = APIConfiguration(
       host: configuration.host, port: configuration.port, hostNames: configuration.hostNames ?? [])
     api.tls = tlsFiles(of: configuration)
+    api.proxies = configuration.proxies ?? []
     // Under the lock, so that a reload cannot pass between reading the files and serving them.
     let server = try listener.withLock { listener in
       let server = try APIServer(configuration: api, logger: logger) { await self.answer($0) }

@@ -116,7 +116,7 @@ extension Desk {
     ledger.submitting = { [self] (transaction, submit) async throws(LedgerClientFault) in
       log(transaction, by: call)
       let receipts = try await submit()
-      submitted.withLock { $0.append(transaction.id) }
+      if !receipts.isEmpty { submitted.withLock { $0.append(transaction.id) } }
       return receipts
     }
     let value = try await work(ledger)

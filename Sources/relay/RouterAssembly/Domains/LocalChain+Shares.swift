@@ -121,7 +121,7 @@ extension LocalChain {
     while !prepared.isEmpty {
       let count = Self.fitting(prepared.map(\.call))
       let batch = prepared.prefix(count)
-      let receipts = try await ledger.submit(
+      let receipts = try await ledger.submitInParts(
         batch.map(\.call.call), attachments: batch.flatMap(\.call.attachments), by: identity)
       for (item, receipt) in zip(batch, receipts) { outcomes[item.index] = .init(receipt) }
       prepared.removeFirst(count)

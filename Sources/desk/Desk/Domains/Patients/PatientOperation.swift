@@ -188,7 +188,7 @@ extension PatientPage {
   }
 
   private func attempt(_ count: Visitors.Count, _ visit: Visit) throws {
-    let address = visit.request.origin(behindProxy: settings.addressHeader)
+    let address = visit.request.origin
     try visitors.withLock { try $0.attempt([.address(address), count], atMs: steadyMs) }
   }
 

@@ -58,6 +58,11 @@ final class PatientPage: Sendable {
     var api = APIConfiguration(
       host: settings.host ?? "127.0.0.1", port: port,
       hostNames: [settings.url.flatMap { URLComponents(string: $0)?.host }].compactMap(\.self))
+    api.proxies = desk.configuration.proxies ?? []
+    if let header = settings.addressHeader {
+      api.forwardingHeader = header
+      api.proxies += ["127.0.0.1", "::1"]
+    }
     // Visitors must leave descriptors for the staff and for the desk's files.
     api.limits.connections = 512
     if let chain = settings.tlsCertificate, let key = settings.tlsKey {
@@ -114,6 +119,7 @@ final class PatientPage: Sendable {
     if ["GET", "HEAD"].contains(request.method), let file = Self.file(at: request.path) {
       return file
     }
+    if request.method == "GET", request.path == "/readyz" { return readiness }
     guard let operation = PatientOperation.all["\(request.method) \(request.path)"] else {
       throw Problem.patient("unknown", 404)
     }
@@ -137,6 +143,14 @@ final class PatientPage: Sendable {
       let name = DeskOperator.digest(of: String(decoding: whole.encoded, as: UTF8.self))
       return try await repeats.once(name, atMs: steadyMs, work)
     }
+  }
+
+  /// Logins live in one desk's memory, so only the page of the desk with the lease is ready.
+  private var readiness: WebResponse {
+    let isReady = desk.obstacles.isEmpty && desk.lease.isHeld
+    return WebResponse(
+      status: isReady ? 200 : 503, contentType: "text/plain; charset=utf-8",
+      Array((isReady ? "ok\n" : "not ready\n").utf8))
   }
 
   private static func file(at path: String) -> WebResponse? {
