@@ -51,12 +51,23 @@ struct PlainExchange: Sendable {
         "businessKey": .text(heading.businessKey), "timeoutMs": .number("\(heading.timeoutMs)"),
       ]
       fields["body"] = StandardDocument.fields(of: document.body, type: heading.messageType)
+      fields["recordStatus"] = Self.recordStatus(in: document).map(ForeignValue.text)
       if let bytes = document.content?.bytes {
         let text = bytes.contains(0) ? nil : String(validating: bytes, as: UTF8.self)
         fields[text == nil ? "file" : "text"] = text.map(ForeignValue.text) ?? .bytes(bytes)
       }
       return (number, .fields(fields))
     }
+  }
+
+  /// The status of a forwarded record. One that has ended comes without its file.
+  private static func recordStatus(in document: GatewayDocument) -> String? {
+    guard !document.told.isEmpty else { return nil }
+    var packet = RelayPacket()
+    packet.messageType = document.heading.messageType
+    packet.body = document.body.data
+    return RelayContract.record(broughtBy: packet)
+      .flatMap { BuiltinContracts.record(document.told, in: $0.namespace) }?.statusName
   }
 
   func answer(_ json: [UInt8], to name: String) async throws {
