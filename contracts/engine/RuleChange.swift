@@ -49,6 +49,8 @@ package enum RuleChange: CaseIterable, Sendable {
   case cityPolicies
   /// A hand-over's list names its archives, and an archive's readers and custodian check it.
   case archiveCustody
+  /// A decision can retire another chain.
+  case retiredChains
 
   /// The first version that has the change.
   package var since: UInt64 {
@@ -60,7 +62,7 @@ package enum RuleChange: CaseIterable, Sendable {
     case .billEntries, .oneMonth, .latestWord, .keptApplications, .approvedPublications,
       .consentTags, .cityPolicies:
       4
-    case .archiveCustody: 5
+    case .archiveCustody, .retiredChains: 5
     }
   }
 

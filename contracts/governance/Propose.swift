@@ -8,7 +8,7 @@ extension GovernanceContract {
     "propose", roles: [governor], arguments: WirePropose.self,
     touches: { call in
       [Governance.proposal(call.proposal), Governance.open]
-        + Registry.assets(of: judged(call.changes))
+        + assets(judging: call.changes)
     },
     perform: { (call, scope) throws(Refusal) in
       try call.proposal.checkProposalID()
@@ -64,6 +64,11 @@ extension GovernanceContract {
   static func judged(_ changes: [WireChange]) -> [WireChange] {
     Array(changes.prefix(Governance.changesPerProposal))
   }
+
+  static func assets(judging changes: [WireChange]) -> [AssetID] {
+    let retired = judged(changes).flatMap(\.retireChain.judgedChannels)
+    return Registry.assets(of: judged(changes)) + retired.map(RelayContract.channel)
+  }
 }
 
 extension CallScope {
@@ -107,6 +112,7 @@ extension CallScope {
       if case .setChannel(let terms) = change.kind { try check(terms, index) }
       if case .annulRecord(let record) = change.kind { try check(annulled: record, index) }
       _ = try registry.apply(change, field: "changes[\(index)]")
+      if case .retireChain(let retirement) = change.kind { try check(retirement, index) }
     }
   }
 }
@@ -114,6 +120,7 @@ extension CallScope {
 extension WireChange {
   /// The first version of the rules that knows all its fields.
   var rulesNeeded: UInt64 {
+    if case .retireChain = kind { return RuleChange.retiredChains.since }
     let needsSecond =
       setRegister.namesHub || !setChannel.trustRoot.isEmpty || !trustChain.successor.isEmpty
     return max(setSettings.rulesNeeded, needsSecond ? 2 : 1)
@@ -142,6 +149,15 @@ extension CallScope {
       throw Refusal(
         GovernanceContract.malformed, field: "changes[\(index)].set_permission.method",
         value: "\(rule.contract).\(rule.method)")
+    }
+  }
+
+  /// G14. No packet of a retired chain is under way or undecided.
+  fileprivate func check(_ retirement: WireRetirement, _ index: Int) throws(Refusal) {
+    for id in retirement.channels {
+      let state = value(of: RelayContract.channel(id), as: RelayChannelState.self)
+      guard let state, state.unsettled > 0 || state.open > 0 else { continue }
+      throw Refusal(.channelInUse, field: "changes[\(index)].retire_chain.channels", value: id)
     }
   }
 

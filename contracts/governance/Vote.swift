@@ -8,7 +8,7 @@ extension GovernanceContract {
     "vote", roles: [governor], arguments: WireCastVote.self,
     touches: { call in
       [Governance.proposal(call.proposal), Governance.open, Governance.pending]
-        + Registry.assets(of: judged(call.changes))
+        + assets(judging: call.changes)
     },
     perform: { (call, scope) throws(Refusal) in
       try call.opinion.checkOpinion("opinion")

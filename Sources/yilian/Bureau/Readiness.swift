@@ -171,9 +171,12 @@ struct Readiness {
 
   private func channel(_ id: String, in session: Session, maySend: Bool) async throws -> [Condition]
   {
-    guard let terms = try await session.ledger.terms(id).terms, !terms.closed else {
+    guard let terms = try await session.ledger.terms(id).terms else {
       let remedy: Words = "each organisation's governor runs 'yilian network join' or 'admit'"
       return [Condition(false, "", else: "channel \(id) is not open: \(remedy)")]
+    }
+    guard !terms.closed else {
+      return [Condition(true, "channel \(id) is closed by decision", else: "")]
     }
     let days = try await session.daysOfTrust(over: terms)
     var all = [

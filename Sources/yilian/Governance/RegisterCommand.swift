@@ -4,6 +4,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Wire
 internal import Wording
+internal import Workflows
 
 struct RegisterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -66,7 +67,8 @@ struct ListRegisters: LedgerCommand {
     let hasHubs = view.registers.contains { $0.through != nil }
     let hubHeading: Words = "THROUGH"
     if hasHubs { rows[0].append(hubHeading) }
-    for entry in view.registers {
+    let retired = registers.records.filter(\.marksRetiredChain)
+    for (entry, record) in zip(view.registers, registers.records) where !record.marksRetiredChain {
       rows.append([
         "\(entry.kind)", entry.prefix.isEmpty ? "all others" : "\(entry.shortPrefix)…",
         entry.organisation.isEmpty ? "-" : "\(entry.organisation)",
@@ -76,6 +78,7 @@ struct ListRegisters: LedgerCommand {
       if hasHubs { rows[rows.count - 1].append("\(entry.through ?? "-")") }
     }
     Terminal.print(table: rows)
+    for mark in retired { Terminal.print(mark.words) }
     Terminal.print(
       "proven", "state of height \(view.provenHeight), header \(view.headerHash)")
   }

@@ -14,6 +14,7 @@ struct ChainCommand: ParsableCommand {
     abstract: "Upgrades this chain, lets it trust another, or carries it over.",
     subcommands: [
       UpgradeChain.self, LinkChain.self, InspectChain.self, SucceedChain.self, CompareChain.self,
+      RetireChain.self,
     ])
 }
 

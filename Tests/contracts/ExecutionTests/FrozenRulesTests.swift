@@ -51,7 +51,9 @@ struct FrozenRulesTests {
     let blocks = try FrozenBlock.chains(ofRules: version).joined().filter { $0.rules == version }
     let declared: [Refusal.Code] =
       Refusal.Code.ledger + Records.codes + BuiltinContracts.all.flatMap(\.codes)
+    let ofRetirements = [Refusal.Code.channelInUse, .retiredChain]
     var missing = Set(declared.map(\.name)).subtracting(blocks.flatMap(\.codes))
+    if version < RuleChange.retiredChains.since { missing.subtract(ofRetirements.map(\.name)) }
     let name = version < 4 ? "rules" : "rules-\(version)"
     let file = Checkout.fixtures.appending(path: "ledgers/\(name)-absent-refusals.json")
     let absences = try JSONDecoder().decode([Absence].self, from: Data(contentsOf: file))

@@ -1,5 +1,6 @@
 import Cryptography
 import LedgerModel
+import SwiftProtobuf
 import TestSupport
 import Wire
 
@@ -13,6 +14,16 @@ extension RefusalCase {
       "Invoices that one chain records are not given to another", .otherOrigin,
       "set_register.chain", "4607 has another"
     ) { _ in .setRegister(.invoices("46071", "", chain: [UInt8](repeating: 7, count: 32))) },
+    // Retirement
+    retiring("A chain with an open channel stays", .channelInUse, "retire_chain.channels", "c") {
+      terms, retirement in [.setChannel(terms), .retireChain(retirement)]
+    },
+    retiring(
+      "No channel opens to a retired chain", .retiredChain, "set_channel.remote_chain",
+      String(repeating: "07", count: 32)
+    ) { terms, retirement in
+      [.retireChain(.with { $0.chain = retirement.chain }), .setChannel(terms)]
+    },
     // Validators
     change("A validator has a name", malformed, "add_validator.name", "a b") {
       .addValidator(try $0.validator("a b", key: 50))
@@ -341,6 +352,39 @@ extension RefusalCase {
   private static let malformed = Refusal.Code.malformedChange
 
   /// A proposal of this one change.
+  /// One proposal trusts another chain, and has two further changes of which the last is refused.
+  private static func retiring(
+    _ title: String, _ code: Refusal.Code, _ field: String, _ value: String,
+    _ kinds: @escaping @Sendable (WireChannelRecord, WireRetirement) -> [WireChange.OneOf_Kind]
+  ) -> RefusalCase {
+    governed(
+      title, code, "changes[2].\(field)", value,
+      given: { try $0.givenRules(RuleChange.retiredChains.since) },
+      { chain in
+        var other = WireChainRecord()
+        other.name = "other"
+        other.suite = chain.suite.id.name
+        other.headerFormat = 1
+        other.validators = chain.genesis.validators.records
+        other.chainID = [UInt8](repeating: 7, count: 32).data
+        other.revision = 1
+        other.trustingMs = 30 * 86_400_000
+        var terms = WireChannelRecord()
+        terms.id = "c"
+        terms.localChain = chain.genesis.lineageID.bytes.data
+        terms.remoteChain = other.chainID
+        terms.messageTypes = ["notice"]
+        terms.window = 1
+        terms.maxTimeoutMs = 3_600_000
+        terms.mechanism = "intl"
+        terms.carriers = ["router"]
+        var retirement = WireRetirement()
+        retirement.chain = other.chainID
+        retirement.channels = [terms.id]
+        return chain.propose("p", ([.trustChain(other)] + kinds(terms, retirement)).map { WireChange($0) })
+      })
+  }
+
   private static func change(
     _ title: String, _ code: Refusal.Code, _ field: String, _ value: String,
     _ kind: @escaping @Sendable (TestChain) throws -> WireChange.OneOf_Kind?

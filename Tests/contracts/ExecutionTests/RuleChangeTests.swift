@@ -55,6 +55,7 @@ struct RuleChangeTests {
       (2, { $0.setRegister.hub = [1].data }), (2, { $0.setChannel.trustRoot = [1].data }),
       (2, { $0.trustChain.successor = [1].data }),
       (3, { $0.setSettings.providers = [.with { $0.liveFace = true }] }),
+      (5, { $0.retireChain = WireRetirement() }),
     ]
     var chain = try TestChain(rules: rules)
     for (since, set) in fields {

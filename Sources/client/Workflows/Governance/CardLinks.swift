@@ -69,6 +69,7 @@ package struct CardLinks {
       links = try await ManifestLinks(hub: own, around: [card.name], terms, to: card, on: ledger)
       return
     }
+    try ledger.checkMayAdmit(card.genesis())
     let ways = Set(registers.records.filter(\.namesHub).map(\.through))
     guard let way = named ?? (ways.count == 1 ? ways.first : nil),
       let id = Digest(try await ledger.existingTerms(way).remoteChain.octets),
@@ -172,7 +173,7 @@ extension ManifestLinks {
       let lacking = providers.filter { known[$0.name] == nil }
       return lacking.isEmpty ? [] : [WireChange(.setSettings(.with { $0.providers = lacking }))]
     }
-    addsGrounds = true
+    isOfCard = true
     carriers = try await ledger.members()
       .filter { $0.roles.contains(ChainsManifest.routerRole) && !$0.isSuspended }
       .prefix(Channel.carriersMax).map(\.id)

@@ -121,7 +121,7 @@ package struct ChainCard: Codable {
     try Files.encode(signed, to: URL(filePath: path))
   }
 
-  func genesis() throws -> Genesis { try Genesis(document: Array(document.utf8)) }
+  package func genesis() throws -> Genesis { try Genesis(document: Array(document.utf8)) }
 
   func record() throws -> WireChainRecord {
     try WireChainRecord(serializedBytes: [UInt8](hex: anchor) ?? [])

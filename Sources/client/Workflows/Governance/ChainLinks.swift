@@ -27,8 +27,18 @@ extension RemoteLedger {
     return now - min(now, client?.timeMs ?? trust.timeMs) > trust.trustingMs
   }
 
-  /// Refuses a successor chain under version 1 of the rules, which cannot name one.
+  /// Refuses a trial on a chain that is none: its records and identity checks are made up.
+  func checkMayAdmit(_ other: Genesis) throws {
+    guard other.settings.providers.isTrial, !genesis.settings.providers.isTrial else { return }
+    throw Objection(
+      "\(other.name) is a trial, and \(genesis.name) is none: found that chain again, without "
+        + "\"trial\" in its manifest")
+  }
+
+  /// Refuses a successor chain under version 1 of the rules, which cannot name one. A trial that
+  /// is trusted already may be trusted again.
   func checkMayTrust(_ other: Genesis) async throws {
+    if try await trustedChain(other.lineageID).record == nil { try checkMayAdmit(other) }
     guard other.predecessor != nil, try await settings().rulesVersion == 1 else { return }
     throw Objection(
       "\(other.name) is a successor chain, and \(genesis.name) needs protocol version 2 to "

@@ -28,6 +28,7 @@ extension JointDecision {
     by governors: [Governor], show: (WireRegister) -> Void
   ) async throws -> DecisionView? {
     try await checkRulesHaveHubs()
+    try ledger.checkMayAdmit(origin)
     let terms = try await ledger.existingTerms(channel)
     let (own, id) = (try await ledger.registers().registers, origin.lineageID)
     guard !terms.leadsToPlace, terms.remoteChain.octets != id.bytes, id != ledger.genesis.lineageID

@@ -34,9 +34,9 @@ package struct ManifestLinks {
   var providers: (RemoteLedger) async throws -> [WireChange] = { _ in [] }
   /// The deciding chain's carriers, if the manifest does not have its members.
   var carriers: [String]?
-  /// Whether a channel that is open gets the sharing rules that it lacks. A folder's manifest adds
-  /// none, because governors may have removed them.
-  var addsGrounds: Bool = false
+  /// Whether governors ask for the links now. A folder's manifest neither adds a sharing rule to an
+  /// open channel nor readmits a retired chain, because governors may have decided otherwise since.
+  var isOfCard: Bool = false
 
   /// Has all governors of one chain decide what is missing there.
   /// - Parameters:
@@ -94,7 +94,11 @@ package struct ManifestLinks {
     where !manifest.channels(between: chain, and: other).isEmpty {
       guard let (remote, anchor) = chains[other]?.trust else { continue }
       let known = try await ledger.trustedChain(remote.lineageID).record
-      if let known, try await !ledger.isDue(known, for: remote, atMs: clock.nowMs()) { continue }
+      if chains[chain]?.ranges.isRetired(remote.lineageID.bytes) == true {
+        guard isOfCard else { continue }
+      } else if let known, try await !ledger.isDue(known, for: remote, atMs: clock.nowMs()) {
+        continue
+      }
       try await ledger.checkMayTrust(remote)
       if known?.idOfHeaders != remote.chainID.bytes {
         try await ledger.checkNothingLost(by: remote)
@@ -128,7 +132,7 @@ package struct ManifestLinks {
     -> WireChannelRecord?
   {
     guard var open else { return terms }
-    guard addsGrounds else { return nil }
+    guard isOfCard else { return nil }
     guard open.remoteChain == terms.remoteChain else {
       throw Objection(
         "channel \(terms.id) leads to another chain of that name: found the chain under a new name")
@@ -185,7 +189,9 @@ package struct ManifestLinks {
       let hub = manifest.hubChannel(from: chain, to: other).flatMap { channel in
         channels.first { $0.id == channel.id }
       }
-      guard let theirs = chains[other] else { continue }
+      guard let theirs = chains[other], isOfCard || !before.isRetired(theirs.id.bytes) else {
+        continue
+      }
       // Governors may have linked the two chains since the folder was made.
       let isPassed = hub != nil && !before.followsDirectly(theirs.id.bytes)
       guard isPassed || !manifest.channels(between: chain, and: other).isEmpty else { continue }

@@ -21,6 +21,7 @@ extension Session {
     try changes.requireNoSafeguardOff()
     try await ledger.checkRules(of: changes)
     try await ledger.checkSafeguards(of: changes)
+    try await ledger.checkRetirements(among: changes)
     let changes = try await ledger.skippedVersions(before: changes) + changes
     changes.forEach(show)
     try await check(changes, of: id, onStandstill)
@@ -38,6 +39,7 @@ extension Session {
     if approves { try await ledger.checkRules(of: changes) }
     if approves, proposal.status == .open {
       try await check(changes, of: id, onStandstill)
+      try await ledger.checkRetirements(among: changes)
       if changes.contains(where: { $0.replaceIndexKey.generation > 0 }),
         let keeper = try await keeper()
       {

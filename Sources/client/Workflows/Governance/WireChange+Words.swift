@@ -36,6 +36,11 @@ extension WireChange {
       record.words
     case .distrustCertificate(let name): "no longer trust certificate \(name)"
     case .setRegister(let register): register.words
+    case .retireChain(let retirement):
+      retirement.freesRanges
+        ? "retire chain \(retirement.chain.octets.hex), and free its ranges: "
+          + "none of them was ever used"
+        : "retire chain \(retirement.chain.octets.hex), and keep its ranges for its successor"
     case .annulRecord(let record): "annul \(record)"
     case .replaceIndexKey(let key):
       "replace the index key by number \(key.generation + 1), for "

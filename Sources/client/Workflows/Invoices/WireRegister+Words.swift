@@ -11,6 +11,7 @@ extension WireRegister {
   }
 
   private var path: Words {
+    guard !marksRetiredChain else { return "chain \(prefix) is retired" }
     guard kind != Registers.hub else { return "make this chain a hub, run by \(organisation)" }
     guard kind != Registers.chain || chain.isEmpty else {
       return namesHub

@@ -27,6 +27,7 @@ extension WireChange: WireMessage {
     if case .none = self.kind, let value = reader.message(20, WireRegister.self) { self.setRegister = value }
     if case .none = self.kind, let value = reader.string(21, evenEmpty: true) { self.annulRecord = value }
     if case .none = self.kind, let value = reader.message(22, WireIndexKeyReplacement.self) { self.replaceIndexKey = value }
+    if case .none = self.kind, let value = reader.message(23, WireRetirement.self) { self.retireChain = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -52,6 +53,21 @@ extension WireChange: WireMessage {
     if case .setRegister(let value)? = self.kind { writer.message(20, value) }
     if case .annulRecord(let value)? = self.kind { writer.string(21, value, evenEmpty: true) }
     if case .replaceIndexKey(let value)? = self.kind { writer.message(22, value) }
+    if case .retireChain(let value)? = self.kind { writer.message(23, value) }
+  }
+}
+
+extension WireRetirement: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    if let value = reader.data(1) { self.chain = value }
+    while let value = reader.string(2, evenEmpty: true) { self.channels.append(value) }
+    if let value = reader.bool(3) { self.freesRanges = value }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    writer.data(1, self.chain)
+    for value in self.channels { writer.string(2, value, evenEmpty: true) }
+    writer.bool(3, self.freesRanges)
   }
 }
 

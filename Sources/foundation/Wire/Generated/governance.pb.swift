@@ -217,6 +217,15 @@ public nonisolated struct WireChange: Sendable {
     set {kind = .replaceIndexKey(newValue)}
   }
 
+  /// from version 5 of the rules on
+  public var retireChain: WireRetirement {
+    get {
+      if case .retireChain(let v)? = kind {return v}
+      return WireRetirement()
+    }
+    set {kind = .retireChain(newValue)}
+  }
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public nonisolated enum OneOf_Kind: Equatable, Sendable {
@@ -248,8 +257,29 @@ public nonisolated struct WireChange: Sendable {
     /// the record's asset
     case annulRecord(String)
     case replaceIndexKey(WireIndexKeyReplacement)
+    /// from version 5 of the rules on
+    case retireChain(WireRetirement)
 
   }
+
+  public init() {}
+}
+
+/// Another chain has left for good.
+public nonisolated struct WireRetirement: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  public var chain: Data = Data()
+
+  /// all that lead to it
+  public var channels: [String] = []
+
+  /// no record has ever crossed
+  public var freesRanges: Bool = false
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
 }
@@ -702,7 +732,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.v1"
 
 nonisolated extension WireChange: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Change"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}add_validator\0\u{3}remove_validator\0\u{3}replace_validator_key\0\u{3}add_organisation\0\u{3}suspend_organisation\0\u{3}reinstate_organisation\0\u{3}add_member\0\u{3}suspend_member\0\u{3}reinstate_member\0\u{3}replace_member_keys\0\u{3}set_member_roles\0\u{3}set_settings\0\u{3}set_permission\0\u{3}add_observer\0\u{3}remove_observer\0\u{3}trust_chain\0\u{3}set_channel\0\u{3}trust_certificate\0\u{3}distrust_certificate\0\u{3}set_register\0\u{3}annul_record\0\u{3}replace_index_key\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}add_validator\0\u{3}remove_validator\0\u{3}replace_validator_key\0\u{3}add_organisation\0\u{3}suspend_organisation\0\u{3}reinstate_organisation\0\u{3}add_member\0\u{3}suspend_member\0\u{3}reinstate_member\0\u{3}replace_member_keys\0\u{3}set_member_roles\0\u{3}set_settings\0\u{3}set_permission\0\u{3}add_observer\0\u{3}remove_observer\0\u{3}trust_chain\0\u{3}set_channel\0\u{3}trust_certificate\0\u{3}distrust_certificate\0\u{3}set_register\0\u{3}annul_record\0\u{3}replace_index_key\0\u{3}retire_chain\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -956,6 +986,19 @@ nonisolated extension WireChange: SwiftProtobuf.Message, SwiftProtobuf._MessageI
           self.kind = .replaceIndexKey(v)
         }
       }()
+      case 23: try {
+        var v: WireRetirement?
+        var hadOneofValue = false
+        if let current = self.kind {
+          hadOneofValue = true
+          if case .retireChain(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.kind = .retireChain(v)
+        }
+      }()
       default: break
       }
     }
@@ -1055,6 +1098,10 @@ nonisolated extension WireChange: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       guard case .replaceIndexKey(let v)? = self.kind else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 22)
     }()
+    case .retireChain?: try {
+      guard case .retireChain(let v)? = self.kind else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 23)
+    }()
     case nil: break
     }
     try unknownFields.traverse(visitor: &visitor)
@@ -1062,6 +1109,46 @@ nonisolated extension WireChange: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
   public static func ==(lhs: WireChange, rhs: WireChange) -> Bool {
     if lhs.kind != rhs.kind {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireRetirement: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Retirement"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}chain\0\u{1}channels\0\u{3}frees_ranges\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.chain) }()
+      case 2: try { try decoder.decodeRepeatedStringField(value: &self.channels) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.freesRanges) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.chain.isEmpty {
+      try visitor.visitSingularBytesField(value: self.chain, fieldNumber: 1)
+    }
+    if !self.channels.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.channels, fieldNumber: 2)
+    }
+    if self.freesRanges != false {
+      try visitor.visitSingularBoolField(value: self.freesRanges, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: WireRetirement, rhs: WireRetirement) -> Bool {
+    if lhs.chain != rhs.chain {return false}
+    if lhs.channels != rhs.channels {return false}
+    if lhs.freesRanges != rhs.freesRanges {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -88,6 +88,7 @@ extension WireChange {
     case .setRegister: "setRegister"
     case .annulRecord: "annulRecord"
     case .replaceIndexKey: "replaceIndexKey"
+    case .retireChain: "retireChain"
     case nil: "none"
     }
   }
@@ -117,6 +118,8 @@ extension WireChange {
     case .setChannel(let terms):
       [Channel.asset(terms.id), TrustedChain.asset(terms.remoteChain.octets)]
         + (terms.leadsToPlace ? [Member.asset(terms.gateway)] : [])
+    case .retireChain(let retirement):
+      [TrustedChain.asset(retirement.chain.octets)] + retirement.judgedChannels.map(Channel.asset)
     case .trustCertificate, .distrustCertificate: [TrustedCertificates.asset]
     case .setRegister(let record):
       if record.namesHub {

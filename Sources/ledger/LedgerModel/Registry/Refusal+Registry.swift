@@ -23,10 +23,16 @@ extension Refusal.Code {
   public static let otherOrigin = Self(
     "governance.other_origin",
     "the chain that records a range cannot change: give a longer prefix to the other chain")
+  public static let channelInUse: Self = Self(
+    "governance.channel_in_use",
+    "close the channel, and wait until all its packets are settled or decided")
+  public static let retiredChain: Self = Self(
+    "governance.retired_chain",
+    "a decision has retired that chain: trust it again first, with 'yilian chain link --again'")
 
   /// All of them, for those who explain refusals.
   public static let registryChanges: [Self] = [
     malformedChange, subjectExists, unknownSubject, noChange, keyInUse, validatorCount,
-    tooManyValidatorsChanged, lastOrganisation, otherRules, otherOrigin,
+    tooManyValidatorsChanged, lastOrganisation, otherRules, otherOrigin, channelInUse, retiredChain,
   ]
 }

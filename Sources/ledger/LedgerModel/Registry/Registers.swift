@@ -146,7 +146,9 @@ extension Registry {
       throw Refusal(
         .unknownSubject, field: "\(field).chain", value: record.chain.octets.prefix(40).hex)
     }
-    var next = registers
+    // A chain behind a hub is never trusted here, so its ranges readmit it.
+    if !record.namesHub { try checkNotRetired(record.chain.octets, "\(field).chain") }
+    var next = registers.readmitting(record.chain.octets)
     next.set(record)
     guard next != registers else {
       throw Refusal(.noChange, field: field, value: "\(record.kind) \(record.prefix)")

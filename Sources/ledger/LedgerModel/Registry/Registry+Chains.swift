@@ -18,7 +18,7 @@ extension Registry {
       throw Refusal(.malformedChange, field: "\(field).suite", value: record.suite)
     }
     chains[asset.key] = record
-    return [RegistryWrite(asset: asset, value: record.encoded)]
+    return [RegistryWrite(asset: asset, value: record.encoded)] + readmit(chain.id.bytes)
   }
 
   /// A channel is opened, or gets other terms; the two chains that it joins stay.
@@ -32,6 +32,7 @@ extension Registry {
       throw Refusal(
         .unknownSubject, field: "\(field).remote_chain", value: terms.remoteChain.octets.hex)
     }
+    if !terms.closed { try checkNotRetired(terms.remoteChain.octets, "\(field).remote_chain") }
     if let before = channels[terms.id] {
       guard before != terms else {
         throw Refusal(.noChange, field: field, value: terms.id)

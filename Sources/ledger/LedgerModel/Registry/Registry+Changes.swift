@@ -44,6 +44,7 @@ extension Registry {
     case .setRegister(let record): try set(record, "\(field).set_register")
     case .annulRecord(let name): try annul(name, "\(field).annul_record")
     case .replaceIndexKey(let key): try replace(key, "\(field).replace_index_key")
+    case .retireChain(let retirement): try retire(retirement, "\(field).retire_chain")
     case nil: throw Refusal(.malformedChange, field: field, value: "")
     }
   }
