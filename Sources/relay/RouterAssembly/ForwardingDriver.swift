@@ -1,8 +1,11 @@
+internal import BuiltinContracts
 internal import Clocks
 internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import Logging
+internal import NetworkLayout
 internal import RouterCore
 internal import Telemetry
 internal import Wire
@@ -18,6 +21,7 @@ actor ForwardingDriver {
   /// Without a rest after work, each block of a busy chain would cost a transaction.
   private static let restMs: UInt64 = 100
   private static let pauseAfterFailureMs: UInt64 = 2_000
+  private static let closedCause: String = "the channel is closed"
 
   /// A lane whose place is confirmed in this run.
   private struct Progress {
@@ -26,6 +30,8 @@ actor ForwardingDriver {
     var place: LogPlace
     /// When a place that has only passed other events is to be stored.
     var storeMs: UInt64?
+    /// The channel over which a failing change's copy came, by the change's position.
+    var origins: [UInt64: String] = [:]
 
     var hasRoom: Bool { queue.room > 0 }
   }
@@ -46,6 +52,9 @@ actor ForwardingDriver {
   private var isStalled: Bool = false
   /// Why a change failed last.
   private var lastFailure: String?
+  private var terms: WireChannelRecord = WireChannelRecord()
+  /// Whether all failing changes are due in the next round.
+  private var isRetrying: Bool = false
 
   init(
     channel: String, sharer: SharingDriver.Sharer, store: any PlaceStore, clock: ProgramClock,
@@ -74,6 +83,23 @@ actor ForwardingDriver {
     }
   }
 
+  /// Tries every failing change again.
+  func retry() { isRetrying = true }
+
+  /// Each record that the other chain lacks, with its oldest failed change, or else its oldest.
+  var waiting: [WaitingWork] {
+    let changes = progress.values.flatMap(\.queue.waiting)
+      .sorted { $0.change.position < $1.change.position }
+    let failedFirst = changes.filter { $0.cause != nil } + changes.filter { $0.cause == nil }
+    var listed: Set<AssetID> = []
+    return failedFirst.filter { listed.insert($0.change.assets[0]).inserted }.map { change, cause in
+      let kind: WaitingWork.Kind = terms.closed ? .closed : cause == nil ? .underWay : .failed
+      return WaitingWork(
+        kind, on: channel, record: "\(change.assets[0])", cause: kind == .failed ? cause : nil,
+        sinceMs: change.timeMs)
+    }
+  }
+
   /// Gives each lane one turn.
   func step() async -> StepResult {
     do {
@@ -99,7 +125,11 @@ actor ForwardingDriver {
     if log.hasEnded { (log, progress, seen) = (sharer.chain.following.log, [:], nil) }
     logSize = try await log.mark(covering: 0).logSize
     var (isBusy, hasWorked, failure): (Bool, Bool, (any Error)?) = (false, false, nil)
-    for lane in try await lanes() {
+    let lanes = try await lanes()
+    if exchange(&isRetrying, with: false) {
+      for name in progress.keys { progress[name]?.queue.wake { _ in true } }
+    }
+    for lane in lanes {
       do {
         let count = try await advance(lane)
         let isBehind = progress[lane.name].map { $0.hasRoom && $0.queue.unread < logSize } ?? false
@@ -109,26 +139,54 @@ actor ForwardingDriver {
         failure = error
       }
     }
-    let queues = progress.values.map(\.queue)
-    let failing = queues.reduce(0) { $0 + $1.failing }
-    watch.setForwarding(
-      channel, waiting: queues.reduce(0) { $0 + $1.count }, failing: failing,
-      oldestMs: queues.compactMap(\.oldest?.timeMs).min(), reason: failing > 0 ? lastFailure : nil)
+    report()
+    if hasWorked { reportHeld() }
     if let failure { throw failure }
     return isBusy ? .worked : hasWorked ? .notBefore(ms: clock.steadyMs() + Self.restMs) : .idle
+  }
+
+  /// Records behind a closed channel are counted, but they are neither failing nor late.
+  private func report() {
+    let queues = progress.values.map(\.queue)
+    let open = terms.closed ? [] : queues
+    let failing = open.reduce(0) { $0 + $1.failing }
+    watch.setForwarding(
+      channel, waiting: queues.reduce(0) { $0 + $1.count }, failing: failing,
+      oldestMs: open.compactMap(\.oldest?.timeMs).min(), reason: failing > 0 ? lastFailure : nil)
+  }
+
+  /// Notes the failing copies for the chains that sent them.
+  private func reportHeld() {
+    var held: [String: NeighbourNews.Held] = [:]
+    var counted: Set<AssetID> = []
+    for own in progress.sorted(by: { $0.key < $1.key }).map(\.value) where !own.origins.isEmpty {
+      for (change, cause) in own.queue.waiting {
+        guard let origin = own.origins[change.position], let cause,
+          counted.insert(change.assets[0]).inserted
+        else { continue }
+        if held[origin] == nil {
+          held[origin] = .init(count: 0, example: "\(change.assets[0]) on \(channel): \(cause)")
+        }
+        held[origin]?.count += 1
+      }
+    }
+    watch.neighbours.hold(held, on: channel)
   }
 
   private func lanes() async throws -> [Forwarder.Lane] {
     let ledger = sharer.chain.ledger
     let epoch = ledger.followed?.epoch
     if let seen, seen.epoch == epoch, epoch != nil || seen.logSize == logSize { return seen.lanes }
-    let lanes = sharer.lanes(
-      of: try await Forwarder(
-        over: channel, on: ledger, as: sharer.chain.identity, policy: sharer.policy,
-        nowMs: clock.nowMs))
+    let forwarder = try await Forwarder(
+      over: channel, on: ledger, as: sharer.chain.identity, policy: sharer.policy,
+      nowMs: clock.nowMs)
+    if forwarder.terms != terms { retry() }
+    terms = forwarder.terms
+    let lanes = sharer.lanes(of: forwarder)
     for name in Set(progress.keys).subtracting(lanes.map(\.name)) {
       progress[name] = nil
       log.forget(name)
+      reportHeld()
     }
     seen = (epoch, logSize, lanes)
     return lanes
@@ -139,15 +197,15 @@ actor ForwardingDriver {
     var own = if let known = progress[lane.name] { known } else { try await confirm(lane) }
     defer { progress[lane.name] = own }
     if own.hasRoom, own.queue.unread < logSize {
-      let page = try await log.page(
-        PageRequest(for: lane.name, from: own.queue.unread, where: lane.concerns))
-      let (changes, next) = lane.changes(in: page, most: own.queue.room)
-      own.queue.add(changes.map { ($0.position, $0) }, next: next)
+      own.queue = try await readingOn(own.queue, of: lane)
     }
     let due = own.queue.takeDue(atMs: clock.steadyMs(), most: lane.roundCount)
+    var failed: [LogChange] = []
     for (change, outcome) in zip(due, due.isEmpty ? [] : try await lane.handle(due)) {
-      note(outcome, of: change, in: &own.queue)
+      if note(outcome, of: change, in: &own.queue) { failed.append(change) }
+      if outcome == .done { own.origins[change.position] = nil }
     }
+    own.origins.merge(await origins(of: failed.filter { own.origins[$0.position] == nil })) { $1 }
     guard own.queue.resumption != own.place.position else { return due.count }
     let storeMs = own.storeMs ?? clock.steadyMs() + LogPlace.lagMs
     own.storeMs = storeMs
@@ -160,25 +218,59 @@ actor ForwardingDriver {
     return due.count
   }
 
+  /// Takes the log's next page. A failing change is due again once its record is acknowledged.
+  private func readingOn(_ queue: ForwardingQueue<LogChange>, of lane: Forwarder.Lane) async throws
+    -> ForwardingQueue<LogChange>
+  {
+    let hasFailing = queue.failing > 0
+    let page = try await log.page(
+      PageRequest(for: lane.name, from: queue.unread) { event in
+        lane.concerns(event) || hasFailing && event.operation == "acknowledge"
+      })
+    let concerning = page.events.filter { lane.concerns($0.event) }
+    let own = EventPage(concerning, next: page.next, mark: page.mark)
+    let (changes, next) = lane.changes(in: own, most: queue.room)
+    let acknowledgements = page.events.filter { $0.event.operation == "acknowledge" }
+    let acknowledged = Set(acknowledgements.map(\.event.asset))
+    var queue = queue
+    if !acknowledged.isEmpty { queue.wake { acknowledged.contains($0.assets[0]) } }
+    queue.add(changes.map { ($0.position, $0) }, next: next)
+    return queue
+  }
+
+  /// - Returns: Whether the change rests now.
   private func note(
     _ outcome: Forwarder.Outcome, of change: LogChange, in queue: inout ForwardingQueue<LogChange>
-  ) {
+  ) -> Bool {
     switch outcome {
     case .done:
       queue.finish(change.position)
-      guard let tracer = Tracer.shared else { break }
+      guard let tracer = Tracer.shared else { return false }
       tracer.record(
         TraceSpan(
           "forward", of: change.transaction, startNs: tracer.pastNs(change.timeMs),
           attributes: ["yilian.channel": channel]))
-    case .waiting: break
+      return false
+    case _ where terms.closed:
+      queue.fail(change.position, atMs: clock.steadyMs(), because: Self.closedCause)
+      return true
+    case .waiting: return false
     case .failed(let reason):
       lastFailure = "\(change.assets[0]): \(reason)"
-      queue.fail(change.position, atMs: clock.steadyMs())
+      queue.fail(change.position, atMs: clock.steadyMs(), because: reason)
       logger.warning(
         "forwarding failed, retrying",
         metadata: ["record": "\(change.assets[0])", "reason": "\(reason)"])
+      return true
     }
+  }
+
+  /// The channels over which these changes' records came, by position; empty for an own record.
+  private func origins(of changes: [LogChange]) async -> [UInt64: String] {
+    // It is only for the senders' operators, and is asked again after the next failure.
+    let values = (try? await sharer.chain.ledger.allValues(of: changes.map { $0.assets[0] })) ?? []
+    let channels = values.map { $0.flatMap { Records.head(of: $0.value) }?.origin.channel ?? "" }
+    return Dictionary(zip(changes.map(\.position), channels)) { $1 }
   }
 
   /// Compares a lane's place with the chain. After a restore it begins with the log again: a record

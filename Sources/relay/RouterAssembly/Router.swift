@@ -113,10 +113,11 @@ public final class Router: Service {
     bridges = try parts.bridges(home: home, logger: logger)
     status = StatusServer(
       host: parts.configuration.statusHost, port: parts.configuration.statusPort,
-      hostNames: parts.configuration.hostNames ?? [],
+      hostNames: parts.configuration.hostNames ?? [], proxies: parts.configuration.proxies ?? [],
       protected: ProtectedHosts(parts.configuration.protectedHosts),
       name: parts.configuration.name, chain: parts.configuration.chain, watch: watch,
-      ledger: chain.ledger, shared: sharers.keys.sorted(), bridges: bridges, logger: logger)
+      ledger: chain.ledger, shared: sharers.keys.sorted(), forwarding: forwarding, bridges: bridges,
+      logger: logger)
     retryRequest = RouterConfiguration.retryRequest(in: home)
     self.parts = parts
     self.board = board
@@ -152,7 +153,7 @@ public final class Router: Service {
           group.addTask { await NodeWatch(self.parts.ledger).run() }
           for driver in forwarding { group.addTask { await driver.run() } }
           for bridge in bridges { group.addTask { await bridge.run() } }
-          if !bridges.isEmpty { group.addTask { await self.takeRetryRequests() } }
+          group.addTask { await self.takeRetryRequests() }
           // Ends with the first that fails.
           while try await group.next() != nil {}
         }
@@ -171,6 +172,7 @@ public final class Router: Service {
       }
       guard taken != nil else { continue }
       for bridge in bridges { bridge.system.settingAside?.retry() }
+      for driver in forwarding { await driver.retry() }
     }
   }
 }

@@ -114,6 +114,9 @@ actor RouterDriver {
         switch try RouterMessage(message) {
         case .ask(let ask): take(ask, from: router)
         case .answer(let answer): handle(.answered(answer, by: router))
+        case .refusal(let report) where report.number == 0:
+          guard board.version(of: report.channel).view?.router(router) != nil else { break }
+          watch.neighbours.hear(report, atMs: clock().steadyMs)
         case .refusal(let refusal): handle(.refused(refusal, by: router))
         }
       } catch {
@@ -128,6 +131,10 @@ actor RouterDriver {
     // Names that no terms have are not kept.
     guard board.version(of: ask.channel).view?.router(router) != nil else {
       return refuse(ask, "router.unknown_channel", ask.channel, router)
+    }
+    watch.neighbours.hear(ask, atMs: clock().steadyMs)
+    if let report = watch.neighbours.report(to: ask.channel) {
+      links.send(kind: RouterMessage.Kind.refusal.rawValue, report.encoded, to: PeerKey(router.key))
     }
     waiting[key] = ask
     if let answer = answers[key] { answer.cancel() } else { answerNext(key) }

@@ -40,6 +40,7 @@ final class RouterWatch: Sendable {
   }
 
   private let state = Mutex(State())
+  let neighbours: NeighbourNews = NeighbourNews()
 
   var overview: [ChannelOverview] { state.withLock { $0.overview } }
   var counts: Counts { state.withLock { $0.counts } }

@@ -7,13 +7,14 @@ internal import RouterCore
 internal import Telemetry
 
 /// Tells operators how the router stands, over plain HTTP: `/healthz`, `/readyz`, `/v1/status`
-/// (JSON), `/metrics` (Prometheus).
+/// and `/v1/waiting` (JSON), `/metrics` (Prometheus).
 ///
 /// The status and the obstacles name records, so other machines need a protected line for them.
 struct StatusServer: Sendable {
   let host: String
   let port: Int
   let hostNames: [String]
+  let proxies: [String]
   let protected: ProtectedHosts
   let name: String
   let chain: String
@@ -21,6 +22,7 @@ struct StatusServer: Sendable {
   let ledger: RemoteLedger
   /// The channels over which it shares.
   let shared: [String]
+  let forwarding: [ForwardingDriver]
   let bridges: [SystemBridge]
   let logger: Logger
 
@@ -44,6 +46,8 @@ struct StatusServer: Sendable {
     let gateways: [Gateway]
     /// The conditions that stop its work, and those that soon would.
     let unmet: [String]
+    /// The reports of the other chains' routers on work that waits there.
+    let heard: [WaitingWork]
   }
 
   /// Work that is undone for so long counts as stopped.
@@ -64,16 +68,17 @@ struct StatusServer: Sendable {
 
   func run() async throws {
     var configuration = APIConfiguration(host: host, port: port, hostNames: hostNames)
+    configuration.proxies = proxies
     configuration.limits.connections = Self.connectionsMax
     let isProtected = protected.allowPlainText(at: host)
     let pages = [
       Page("/healthz", contentType: "text/plain; charset=utf-8") { Array("ok\n".utf8) },
       Page(readiness: "/readyz", isLocal: !isProtected) { obstacles },
       Page("/v1/status", contentType: "application/json", isLocal: !isProtected) {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        // Texts and whole numbers: nothing that JSON cannot hold.
-        return (try? encoder.encode(await report())).map { Array($0) } ?? []
+        Self.json(await report())
+      },
+      Page("/v1/waiting", contentType: "application/json", isLocal: !isProtected) {
+        Self.json(await waiting())
       },
       Page("/metrics", contentType: Exposition.contentType) { Array(await metrics().utf8) },
     ]
@@ -81,6 +86,13 @@ struct StatusServer: Sendable {
   }
 
   static let connectionsMax = 64
+
+  private static func json(_ value: some Encodable) -> [UInt8] {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    // Texts and whole numbers: nothing that JSON cannot hold.
+    return (try? encoder.encode(value)).map { Array($0) } ?? []
+  }
 
   func gateways() async -> [Gateway] {
     var reports: [Gateway] = []
@@ -96,6 +108,7 @@ struct StatusServer: Sendable {
           channel: channel.channel, chain: channel.chain, sent: channel.sent,
           unsettled: channel.unsettled, received: channel.received,
           linkedRouters: channel.linked, routers: channel.routers, why: channel.why)
-      }, gateways: await gateways(), unmet: obstacles + ledger.nodeWarnings)
+      }, gateways: await gateways(), unmet: obstacles + ledger.nodeWarnings,
+      heard: heard)
   }
 }

@@ -244,6 +244,22 @@ extension SystemBridge {
       channel: channel, system: system.name, lanes: lanes, unusableNodes: troubles?.nodes ?? [])
   }
 
+  /// Each lane that stands or has documents under way, and each document that is set aside.
+  func waiting() async -> [WaitingWork] {
+    let lanes = await report().lanes.filter { $0.why != nil || $0.underWay ?? 0 > 0 }.map {
+      WaitingWork(
+        $0.why == nil ? .unsettled : .stalled, on: channel, count: $0.underWay ?? 0, cause: $0.why,
+        sinceMs: $0.sinceMs)
+    }
+    guard let troubles = system.settingAside?.troubles else { return lanes }
+    return lanes
+      + (troubles.records + troubles.calls).map {
+        WaitingWork(
+          .setAside, on: channel, record: "\($0.id.origin)/\($0.id.key)", cause: $0.cause,
+          sinceMs: $0.sinceMs)
+      }
+  }
+
   private static func words(_ aside: WireGatewaySetAside) -> String {
     "\(aside.id.origin)/\(aside.id.key): \(aside.cause)"
   }

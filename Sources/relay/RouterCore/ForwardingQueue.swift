@@ -9,6 +9,7 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
     let change: Change
     var dueMs: UInt64 = 0
     var restMs: UInt64 = 0
+    var cause: String?
   }
 
   /// Most changes in memory that have not failed: the log is read further when some are done.
@@ -38,6 +39,16 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   package var room: Int { max(0, Self.capacity - (count - failing)) }
   /// The change that has waited longest.
   package var oldest: Change? { entries.first?.change }
+  /// All changes, each with the cause of its last failure.
+  package var waiting: [(change: Change, cause: String?)] { entries.map { ($0.change, $0.cause) } }
+
+  /// Makes failing changes due at once, because their cause may be gone.
+  package mutating func wake(where isWoken: (Change) -> Bool) {
+    guard failing > 0 else { return }
+    for place in entries.indices where entries[place].restMs > 0 && isWoken(entries[place].change) {
+      entries[place].dueMs = 0
+    }
+  }
 
   /// Takes what the log has from `unread` to before `next`.
   public mutating func add(_ changes: [(position: UInt64, change: Change)], next: UInt64) {
@@ -74,7 +85,7 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   }
 
   /// The change did not arrive: it rests twice as long as the last time.
-  public mutating func fail(_ position: UInt64, atMs now: UInt64) {
+  public mutating func fail(_ position: UInt64, atMs now: UInt64, because cause: String? = nil) {
     guard let place = place(of: position) else { return }
     if entries[place].restMs == 0 {
       guard failing < Self.failingMax else {
@@ -85,5 +96,6 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
     }
     let restMs = min(max(2 * entries[place].restMs, Self.restMs.lowerBound), Self.restMs.upperBound)
     (entries[place].restMs, entries[place].dueMs) = (restMs, now + restMs)
+    entries[place].cause = cause
   }
 }

@@ -55,4 +55,6 @@ struct Passage: Sendable {
   var stalled: String?
   /// Why the own key device failed on the last answer. The channel stays stalled while it asks.
   var deviceFault: String?
+  /// Why the last answer could not be submitted. The channel stays stalled while it asks again.
+  var submitFault: String?
 }

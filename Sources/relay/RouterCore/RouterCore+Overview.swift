@@ -26,7 +26,8 @@ extension RouterCore {
         unsettled: view.map { _ in passage.unsettled.count }, received: view?.state.received,
         linked: view.map { view in view.routers.count { linked.contains($0) } },
         routers: view?.routers.count,
-        why: passage.stalled ?? passage.phase.words)
+        why: view?.terms.closed == true
+          ? "closed by decision" : passage.stalled ?? passage.phase.words)
     }
   }
 }

@@ -110,6 +110,7 @@ extension RouterCore {
         return
       }
       guard judgement.calls.isEmpty else { return submit(judgement.calls, channel, router) }
+      passages[channel]?.submitFault = nil
       passages[channel]?.refusals[router] = nil
       // What is known of the own chain grows old while nothing happens.
       return pause(channel, settings.pauseMs)
@@ -137,6 +138,7 @@ extension RouterCore {
 
   mutating func submitted(_ channel: String, _ outcomes: [CallOutcome]) {
     guard case .submitting(let router) = passages[channel]?.phase else { return }
+    if router != nil { passages[channel]?.submitFault = nil }
     var blame: CallOutcome.Refused?
     for outcome in outcomes {
       note(.carried(channel: channel, outcome))
@@ -195,7 +197,9 @@ extension RouterCore {
       return
     case (.looking, .looking), (.recovering, .recovering), (.submitting, .submitting(nil)): break
     // What the answer led to may be what cannot be submitted.
-    case (.judging, .judging(let router)), (.submitting, .submitting(let router?)):
+    case (.judging, .judging(let router)): rest(router, channel)
+    case (.submitting, .submitting(let router?)):
+      passages[channel]?.submitFault = reason
       rest(router, channel)
     default: return
     }
@@ -211,7 +215,9 @@ extension RouterCore {
     passages[channel]?.phase = .idle(untilMs: now.steadyMs)
   }
 
-  mutating func stall(_ channel: String, _ reason: String?) {
+  /// A closed channel is never stalled: nobody expects it to move.
+  mutating func stall(_ channel: String, _ cause: String?) {
+    let reason = passages[channel]?.shown?.terms.closed == true ? nil : cause
     guard passages[channel]?.stalled != reason else { return }
     passages[channel]?.stalled = reason
     note(.stalled(channel: channel, reason: reason))
@@ -271,13 +277,15 @@ extension RouterCore {
         : "no router of \(view.chain.name) is linked and answers"
       // A refusal that has come only twice may be another router's being quicker.
       let isBackingOff = passage.refusals.keys.contains(where: linked.contains)
-      stall(channel, isBackingOff ? lastingRefusal(passage, view) : reason)
+      let ownFault = view.routers.contains(where: linked.contains) ? passage.submitFault : nil
+      stall(channel, ownFault ?? (isBackingOff ? lastingRefusal(passage, view) : reason))
       // The terms may have changed.
       passages[channel]?.view = nil
       passages[channel]?.phase = .idle(untilMs: now.steadyMs + settings.restMs.lowerBound)
       return
     }
-    stall(channel, passage.deviceFault ?? lastingRefusal(passage, view) ?? overdue(passage, view))
+    let ownFault = passage.deviceFault ?? passage.submitFault
+    stall(channel, ownFault ?? lastingRefusal(passage, view) ?? overdue(passage, view))
     passages[channel]?.turn += 1
     fetchOld(channel, passage)
     let ask = ask(view, passage)

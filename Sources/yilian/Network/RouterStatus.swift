@@ -51,6 +51,7 @@ struct RouterStatus: Codable {
     var channels: [Channel]
     var gateways: [Gateway]?
     var unmet: [String]?
+    var heard: [WaitingWork]?
   }
 
   var name: String
@@ -61,6 +62,8 @@ struct RouterStatus: Codable {
   var gateways: [Gateway] = []
   /// The conditions that stop its work, and those that soon would.
   var unmet: [String]?
+  /// The reports of the other chains' routers on work that waits there.
+  var heard: [WaitingWork]?
   /// Why it does not answer.
   var why: String?
 
@@ -75,6 +78,7 @@ struct RouterStatus: Codable {
       channels = told.channels
       gateways = told.gateways ?? []
       unmet = told.unmet?.isEmpty == false ? told.unmet : nil
+      heard = told.heard?.isEmpty == false ? told.heard : nil
       up = true
     } catch {
       channels = []
@@ -113,6 +117,9 @@ struct RouterStatus: Codable {
       }
       for line in router.unmet ?? [] where !lines.contains(line) {
         Terminal.print("\(router.name): \(Words(finished: line))")
+      }
+      for news in router.heard ?? [] {
+        Terminal.print("\(router.name): \(news.channel): waiting: \(news.count); \(news.words)")
       }
       for gateway in router.gateways {
         for line in gateway.reasons {

@@ -12,7 +12,10 @@ struct ChannelCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "channel",
     abstract: "Opens and closes channels to other chains, and shows their status.",
-    subcommands: [OpenChannel.self, CloseChannel.self, ShowChannel.self])
+    subcommands: [
+      OpenChannel.self, CloseChannel.self, ShowChannel.self, CompareChannel.self,
+      ListDisclosures.self,
+    ])
 }
 
 /// A joint decision that opens a channel, or changes its terms.

@@ -68,6 +68,16 @@ struct ChannelView: Encodable {
     }
   }
 
+  /// The newest packets that the other chain has refused, and the last of them.
+  struct Refused: Encodable {
+    var count: Int
+    var packet: String
+    var cause: Words
+  }
+
+  /// Routers send a refused record again within an hour, so an older refusal waits for nothing.
+  static let refusalsMs: UInt64 = 2 * 3_600_000
+
   /// Name of this chain.
   var chain: String
   var terms: TermsView
@@ -86,6 +96,9 @@ struct ChannelView: Encodable {
   var waitingHere: UInt64?
   /// The other chain, if no node of it answered here.
   var unreachable: String?
+  /// Present if the other chain has closed the channel.
+  var closedThere: Bool?
+  var refused: Refused?
   /// What the channel waits for; the first sentence is the most pressing.
   var why: [Words] = []
   var proven: ProvenState
@@ -121,6 +134,7 @@ struct ChannelView: Encodable {
       reasons.append(
         "closed by governance proposal: nothing new is sent, and packets under way are settled")
     }
+    if closedThere == true { reasons.append("\(other) has closed the channel: ask its governors") }
     switch client?.state {
     case .frozen:
       reasons.append(
@@ -161,6 +175,11 @@ struct ChannelView: Encodable {
       reasons.append(
         "packets from \(other) not received here yet: \(waitingHere); the next one is "
           + "\(terms.channel):\(received + 1)")
+    }
+    if let refused {
+      reasons.append(
+        "\(other) has refused \(refused.count) of the newest packets, last \(refused.packet) "
+          + "(\(refused.cause)): see 'yilian channel compare' and 'yilian router waiting'")
     }
     if reasons.isEmpty { reasons.append("nothing waits") }
     if let unreachable {

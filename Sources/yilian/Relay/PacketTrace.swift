@@ -47,6 +47,8 @@ struct PacketTrace: Encodable {
   var checks: [Check] = []
   var refused: [Refused] = []
   var proven: [Proof] = []
+  /// The chain whose own record of the packet the asker may not see; absent if there is none.
+  var closedSide: String?
 
   /// Whether the chains agree on everything.
   var isSound: Bool { checks.allSatisfy(\.holds) }
@@ -56,6 +58,13 @@ struct PacketTrace: Encodable {
       Step(
         chain: chain, step: step, time: isoTime(event.timeMs), height: event.height,
         by: event.actor, transaction: event.transactionID.hex, detail: detail))
+  }
+
+  mutating func add(_ header: BlockHeader, of chain: any PacketFacts) {
+    proven.append(
+      Proof(
+        chain: chain.genesis.name, state: ProvenState(header), height: header.executed.height,
+        headerHash: header.hash.hex))
   }
 
   mutating func expect(_ claim: Words, _ holds: Bool) {
@@ -81,6 +90,11 @@ struct PacketTrace: Encodable {
         "refused",
         "on \(refusal.chain) at height \(refusal.height), \(refusal.method) by \(refusal.by): "
           + "\(refusal.sentence)\(times)")
+    }
+    if let closedSide {
+      Terminal.print(
+        "note",
+        "only members of \(closedSide) see its own steps; this chain has checked its proofs")
     }
     for proof in proven {
       Terminal.print(

@@ -12,7 +12,7 @@ internal import Workflows
 
 extension PacketTracer {
   func addRecords(
-    _ received: RelayReceivedPacket, of sent: RelaySentPacket, to trace: inout PacketTrace
+    _ received: RelayReceivedPacket, of sent: RelaySentPacket?, to trace: inout PacketTrace
   ) async throws {
     let bodies = try received.records.map {
       try message(RelayReencryptionBody.self, $0.body.octets)
@@ -36,9 +36,9 @@ extension PacketTracer {
       trace.expect(
         "\(body.router), a router of \(chain.genesis.name) in the channel's terms, signed the "
           + "record that it re-encrypted this packet",
-        isSigned && body.isAbout(sent.packet))
+        isSigned && body.isAbout(sent?.packet ?? received.packet))
     }
-    guard let first = bodies.first, let last = bodies.last else { return }
+    guard let sent, let first = bodies.first, let last = bodies.last else { return }
     let links = zip(bodies, bodies.dropFirst()).allSatisfy { $0.digestOut == $1.digestIn }
     trace.expect(
       "the records lead from the ciphertext on \(source.genesis.name) to the one on "

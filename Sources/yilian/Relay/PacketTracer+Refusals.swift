@@ -13,11 +13,16 @@ extension PacketTracer {
     to trace: inout PacketTrace
   ) async throws {
     guard let sent = origin.trail.events.first else { return }
-    let isSettled = origin.value.state != .sent
-    trace.refused += try await source.refusals(
-      until: isSettled ? origin.trail.current.leaf.position : nil, since: sent.timeMs)
+    trace.refused += try await refusals(atSourceOf: origin)
     trace.refused += try await destination.refusals(
       until: arrival?.trail.current.leaf.position, since: sent.timeMs)
+  }
+
+  func refusals(atSourceOf origin: Part<RelaySentPacket>) async throws -> [PacketTrace.Refused] {
+    guard let sent = origin.trail.events.first else { return [] }
+    let isSettled = origin.value.state != .sent
+    return try await source.refusals(
+      until: isSettled ? origin.trail.current.leaf.position : nil, since: sent.timeMs)
   }
 }
 
@@ -34,7 +39,9 @@ extension AskedFacts {
     var last = end ?? 0
     if end == nil { last = try await ledger.newestHeader()?.executed.logSize ?? 0 }
     var found: [PacketTrace.Refused] = []
-    for position in try await candidates(until: last).suffix(Self.shownMax).reversed() {
+    // Not every member who may see a packet may follow the log.
+    let positions = try await unlessRefused { [last] in try await candidates(until: last) } ?? []
+    for position in positions.suffix(Self.shownMax).reversed() {
       let receipt = try await ledger.receipt(at: position)
       guard try await ledger.provenHeader(at: receipt.height).timeMs >= timeMs else { break }
       let outcome = ReceiptOutcome(receipt)

@@ -20,17 +20,9 @@ struct PacketTracer {
   }
 
   func trace() async throws -> PacketTrace {
-    let sentAt = RelayContract.sent(name.channel, name.sequence)
-    let sent = try await part(RelaySentPacket.self, sentAt, on: source)
-    guard let origin = sent.part else {
-      throw Failure.refused(
-        "packet \(name) was not sent from \(source.genesis.name): its absence is proven at "
-          + "\(sent.header.stateInWords)")
-    }
+    let (origin, header) = try await sentPart()
     var trace = PacketTrace(packet: PacketView(origin.value))
-    for event in origin.trail.events.prefix(1) {
-      trace.add("sent", event, on: source.genesis.name, contentWords(origin.value))
-    }
+    addSending(of: origin, to: &trace)
     let receivedAt = RelayContract.received(name.channel, name.sequence)
     let received = try await part(RelayReceivedPacket.self, receivedAt, on: destination)
     if let arrival = received.part {
@@ -39,6 +31,32 @@ struct PacketTracer {
       try await addAbsence(origin.value, received.header, to: &trace)
     }
     try await addBlames(to: &trace)
+    try addEnd(of: origin, to: &trace)
+    check(origin, received.part, &trace)
+    try await addRefusals(origin, received.part, to: &trace)
+    trace.add(header, of: source)
+    trace.add(received.header, of: destination)
+    return trace
+  }
+
+  func sentPart() async throws -> (Part<RelaySentPacket>, BlockHeader) {
+    let sentAt = RelayContract.sent(name.channel, name.sequence)
+    let sent = try await part(RelaySentPacket.self, sentAt, on: source)
+    guard let origin = sent.part else {
+      throw Failure.refused(
+        "packet \(name) was not sent from \(source.genesis.name): its absence is proven at "
+          + "\(sent.header.stateInWords)")
+    }
+    return (origin, sent.header)
+  }
+
+  func addSending(of origin: Part<RelaySentPacket>, to trace: inout PacketTrace) {
+    for event in origin.trail.events.prefix(1) {
+      trace.add("sent", event, on: source.genesis.name, contentWords(origin.value))
+    }
+  }
+
+  func addEnd(of origin: Part<RelaySentPacket>, to trace: inout PacketTrace) throws {
     for event in origin.trail.events.dropFirst() {
       guard event.operation != "giveUp" else {
         trace.add(
@@ -50,15 +68,6 @@ struct PacketTracer {
         Self.done(event.operation), event, on: source.genesis.name,
         event.operation == "compensate" ? "because \(outcome.failure.words)" : outcome.words)
     }
-    check(origin, received.part, &trace)
-    try await addRefusals(origin, received.part, to: &trace)
-    for (chain, header) in [(source, sent.header), (destination, received.header)] {
-      trace.proven.append(
-        PacketTrace.Proof(
-          chain: chain.genesis.name, state: ProvenState(header), height: header.executed.height,
-          headerHash: header.hash.hex))
-    }
-    return trace
   }
 
   /// What operations on a packet are called once they are done.
@@ -100,8 +109,9 @@ struct PacketTracer {
 
 // What the destination has.
 extension PacketTracer {
-  private func add(
-    _ arrival: Part<RelayReceivedPacket>, of origin: Part<RelaySentPacket>,
+  /// - Parameter origin: `nil` if the asker may not see it.
+  func add(
+    _ arrival: Part<RelayReceivedPacket>, of origin: Part<RelaySentPacket>?,
     to trace: inout PacketTrace
   ) async throws {
     guard let received = arrival.trail.events.first else { return }
@@ -117,14 +127,16 @@ extension PacketTracer {
         "height \(headerName.height) of \(source.genesis.name), which proves the packet")
       // A successor does not have the headers of its predecessor.
       let used = try BlockHeader(decoding: header.value.header.octets, suite: source.genesis.suite)
-      if used.chainID == source.genesis.chainID || origin.trail.events.first?.origin == nil {
+      let isInherited =
+        origin.map { $0.trail.events.first?.origin != nil } ?? (source.genesis.predecessor != nil)
+      if used.chainID == source.genesis.chainID || !isInherited {
         let own = try await source.provenHeader(at: headerName.height)
         trace.expect(
           "the header that proved it on \(there) is \(source.genesis.name)'s own",
           own.encoded == header.value.header.octets)
       }
     }
-    try await addRecords(arrival.value, of: origin.value, to: &trace)
+    try await addRecords(arrival.value, of: origin?.value, to: &trace)
     trace.add("received", received, on: there, arrivalWords(arrival))
     for event in arrival.trail.events.dropFirst() {
       let outcome = try message(RelayAcknowledgement.self, event.details)
@@ -132,7 +144,7 @@ extension PacketTracer {
     }
     trace.expect(
       "it was received on \(there) before its timeout",
-      received.timeMs < origin.value.packet.timeoutMs)
+      received.timeMs < (origin?.value.packet ?? arrival.value.packet).timeoutMs)
   }
 
   private func arrivalWords(_ arrival: Part<RelayReceivedPacket>) -> Words {

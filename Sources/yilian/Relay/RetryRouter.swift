@@ -8,22 +8,13 @@ internal import Workflows
 struct RetryRouter: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "retry",
-    abstract: "Has a running router try again the records and calls that it has set aside.")
+    abstract: "Has a running router try again what has failed, or what it has set aside.")
 
   @OptionGroup var routers: RouterOptions
 
   func run() async throws {
     do {
-      var wasTaken = false
-      for home in try routers.homes() {
-        let configuration = try RouterConfiguration(home: home)
-        guard configuration.gateways?.contains(where: { $0.foreign != nil }) == true else {
-          continue
-        }
-        try await ask(configuration, in: home)
-        wasTaken = true
-      }
-      guard wasTaken else { throw Failure.usage("no router there joins a foreign chain") }
+      for home in try routers.homes() { try await ask(RouterConfiguration(home: home), in: home) }
     } catch {
       throw Failure(error)
     }

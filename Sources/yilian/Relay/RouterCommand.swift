@@ -8,7 +8,7 @@ struct RouterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "router",
     abstract: "Runs a router between chains, and shows the status of routers.",
-    subcommands: [Run.self, Status.self, RetryRouter.self])
+    subcommands: [Run.self, Status.self, ListWaiting.self, RetryRouter.self])
 }
 
 extension RouterCommand {

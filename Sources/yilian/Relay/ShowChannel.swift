@@ -52,6 +52,16 @@ extension ChannelView {
       let (answers, there) = try await Self.state(of: terms.id, ifAnswering: other)
       if let there { waitingHere = there.sent - min(received, there.sent) }
       if !answers { unreachable = other.genesis.name }
+      if answers, try await other.terms(terms.id).terms?.closed == true { closedThere = true }
+    }
+    // Only those who carry packets may read them.
+    let sinceMs = nowMs - min(nowMs, Self.refusalsMs)
+    let refusals = try await unlessRefused {
+      try await ledger.refusals(on: terms.id, sinceMs: sinceMs)
+    }
+    if let refusals, let last = refusals.last {
+      let packet = "\(terms.id):\(last.sequence)"
+      refused = Refused(count: refusals.count, packet: packet, cause: last.cause)
     }
     why = reasons(nowMs: nowMs)
   }
@@ -59,7 +69,7 @@ extension ChannelView {
 
 extension ChannelView {
   /// A channel's state, unless no node answers: what the other chain knows is shown all the same.
-  fileprivate static func state(
+  static func state(
     of channel: String, ifAnswering ledger: RemoteLedger
   ) async throws -> (answers: Bool, state: RelayChannelState?) {
     do {

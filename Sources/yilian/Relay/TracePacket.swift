@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import BuiltinContracts
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
@@ -15,8 +16,9 @@ struct TracePacket: LedgerCommand {
     discussion: """
       Each chain proves what happened on it. The command then checks that the two agree on the \
       packet's bytes, on the header that proved it, on the records of re-encryption and on the \
-      outcome. It also shows calls of routers that were refused meanwhile. Exit code 1 if the \
-      chains disagree.
+      outcome. It also shows calls of routers that were refused meanwhile. Without a member's \
+      key of the other chain, it shows this chain's steps and what is public there. Exit code 1 if \
+      the chains disagree.
       """)
 
   @Argument(help: "CHANNEL:SEQUENCE")
@@ -44,12 +46,13 @@ struct TracePacket: LedgerCommand {
       }
       let source = AskedFacts(direction.received ? other : ledger)
       let destination = AskedFacts(direction.received ? ledger : other)
-      let trace = try await PacketTracer(
-        name: packet, source: source, destination: destination
-      ).trace()
+      let tracer = PacketTracer(name: packet, source: source, destination: destination)
+      let trace = try await trace(with: tracer, seesBoth: maySee(other))
       if json { try Terminal.json(trace) } else { trace.show() }
       if let bundle {
-        let size = try save(source.proofs, destination.proofs, to: URL(filePath: bundle))
+        let size = try save(
+          source.proofs, destination.proofs, isWhole: trace.closedSide == nil,
+          to: URL(filePath: bundle))
         if !json { Terminal.print("proof", "\(bundle), \(size) bytes") }
       }
       guard trace.isSound else {
@@ -58,11 +61,31 @@ struct TracePacket: LedgerCommand {
     }
   }
 
+  /// Whether a key at hand may see the packet on the other chain.
+  private func maySee(_ other: RemoteLedger) async throws -> Bool {
+    let there =
+      direction.received
+      ? RelayContract.sent(packet.channel, packet.sequence)
+      : RelayContract.received(packet.channel, packet.sequence)
+    do {
+      _ = try await other.value(of: there)
+      return true
+    } catch {
+      guard case .node(.refused) = error, !error.isOutage else { throw error }
+      return false
+    }
+  }
+
+  private func trace(with tracer: PacketTracer, seesBoth: Bool) async throws -> PacketTrace {
+    if seesBoth { return try await tracer.trace() }
+    return try await direction.received ? tracer.traceAtDestination() : tracer.traceAtSource()
+  }
+
   private func save(
-    _ source: WireChainProofs, _ destination: WireChainProofs, to file: URL
+    _ source: WireChainProofs, _ destination: WireChainProofs, isWhole: Bool, to file: URL
   ) throws -> Int {
     var proof = WirePacketProof()
-    proof.format = 1
+    proof.format = isWhole ? 1 : WirePacketProof.oneSideFormat
     proof.channel = packet.channel
     proof.sequence = packet.sequence
     proof.source = source
@@ -71,4 +94,9 @@ struct TracePacket: LedgerCommand {
     try Files.write(bytes, to: file, isSecret: true)
     return bytes.count
   }
+}
+
+extension WirePacketProof {
+  /// The format of a proof that has the packet's own record on one chain only.
+  static let oneSideFormat: UInt32 = 2
 }

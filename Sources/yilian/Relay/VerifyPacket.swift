@@ -41,10 +41,10 @@ struct VerifyPacket: AsyncParsableCommand {
       guard let name = PacketName(argument: "\(proof.channel):\(proof.sequence)") else {
         throw Failure.refused("NOT PROVEN: \(file) does not name a packet")
       }
-      let trace = try await PacketTracer(
+      let tracer = PacketTracer(
         name: name, source: try facts(proof.source, source),
-        destination: try facts(proof.destination, destination)
-      ).trace()
+        destination: try facts(proof.destination, destination))
+      let trace = try await trace(with: tracer, format: proof.format)
       if json { try Terminal.json(trace) } else { trace.show() }
       guard trace.isSound else {
         throw Failure.refused("NOT PROVEN: the two chains do not agree on packet \(name)")
@@ -52,6 +52,13 @@ struct VerifyPacket: AsyncParsableCommand {
     } catch {
       throw Failure(error)
     }
+  }
+
+  private func trace(with tracer: PacketTracer, format: UInt32) async throws -> PacketTrace {
+    guard format == WirePacketProof.oneSideFormat else { return try await tracer.trace() }
+    let sentAt = RelayContract.sent(tracer.name.channel, tracer.name.sequence)
+    let hasSource = (try? await tracer.source.trail(of: sentAt)) != nil
+    return try await hasSource ? tracer.traceAtSource() : tracer.traceAtDestination()
   }
 
   private struct ForeignView: Encodable {
@@ -83,9 +90,9 @@ struct VerifyPacket: AsyncParsableCommand {
     } catch let fault as WireFault {
       throw Failure.refused("NOT PROVEN: \(file): \(ModelFault.wire(fault))")
     }
-    guard proof.format == 1 else {
+    guard 1...WirePacketProof.oneSideFormat ~= proof.format else {
       throw Failure.refused(
-        "NOT PROVEN: \(file) has format \(proof.format): this version reads format 1")
+        "NOT PROVEN: \(file) has format \(proof.format): this version reads formats 1 and 2")
     }
     return proof
   }

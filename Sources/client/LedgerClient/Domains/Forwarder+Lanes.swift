@@ -11,9 +11,8 @@ extension Forwarder {
       PassedDocument.voucher.asset("").namespace, InvoiceContract.paperEntries,
     ])
 
-  /// All that the channel's terms ask of this member; nothing while the channel is closed.
+  /// All that the channel's terms ask of this member. While it is closed, their changes wait.
   public var lanes: [Lane] {
-    guard !way.terms.closed else { return [] }
     let records = (registers.isHub ? [false, true] : [false]).flatMap { copies in
       way.terms.grounds.compactMap { ground in
         guard ground.kind == PublicationContract.name else {

@@ -16,10 +16,10 @@ extension Forwarder {
 
   private typealias Shared = (place: Int, invoice: AssetID, packet: RelayPacket)
 
-  /// The lane of a subscription; none while the channel is closed or has no ground for invoices.
+  /// The lane of a subscription; none while the channel has no ground for invoices.
   package var subscription: [Lane] {
     let grounds = way.terms.standingGrounds
-    guard !way.terms.closed, !grounds.isEmpty, way.terms.messageTypes.contains(Self.shareType)
+    guard !grounds.isEmpty, way.terms.messageTypes.contains(Self.shareType)
     else { return [] }
     let name =
       [way.terms.id, identity.member, Self.shareType]
@@ -126,7 +126,7 @@ extension Forwarder {
     _ calls: [(place: Int, call: PreparedCall)], noting failures: inout [Int: String]
   ) async throws {
     guard !calls.isEmpty else { return }
-    let receipts = try await ledger.submit(
+    let receipts = try await ledger.submitInParts(
       calls.map(\.call.call), attachments: calls.flatMap(\.call.attachments), by: identity)
     for (call, receipt) in zip(calls, receipts) {
       guard case .refused(let refused) = receipt.outcome, !Self.passing.contains(refused.code)

@@ -1,7 +1,7 @@
 internal import BuiltinContracts
 public import LedgerModel
 internal import SwiftProtobuf
-internal import Wire
+package import Wire
 
 /// Sends what changed on a chain over a channel, as a member who speaks for the records.
 ///
@@ -66,6 +66,7 @@ public struct Forwarder: Sendable {
     (registers, hasBillEntries) = (standing.registers, standing.settings.has(.billEntries))
   }
 
+  package var terms: WireChannelRecord { way.terms }
   var organisation: String { member.organisation }
 
   func packet(
@@ -140,6 +141,7 @@ public struct Forwarder: Sendable {
 
   /// What the organisation may send now, less a reserve for what its people send.
   func room() async throws -> Int {
+    guard !way.terms.closed else { return 0 }
     let asset = RelayContract.channel(way.terms.id)
     let state = try await ledger.message(RelayChannelState.self, of: asset).message
     let room = (state ?? RelayChannelState()).room(for: organisation, window: way.terms.window)
@@ -192,7 +194,7 @@ public struct Forwarder: Sendable {
       bytes += content?.count ?? 0
     }
     guard !calls.isEmpty else { return outcomes }
-    let receipts = try await ledger.submit(
+    let receipts = try await ledger.submitInParts(
       calls.map(\.call), attachments: calls.flatMap(\.attachments), by: identity)
     for (place, receipt) in zip(places, receipts) {
       guard case .refused(let refused) = receipt.outcome, !Self.passing.contains(refused.code)

@@ -17,6 +17,17 @@ struct ForwardingQueueTests {
     }
   }
 
+  @Test("A failing change keeps its cause, and is due at once when it is woken")
+  func woken() {
+    var queue = queue(1...2)
+    for position in 1...2 as ClosedRange<UInt64> {
+      queue.fail(position, atMs: 0, because: "cause \(position)")
+    }
+    #expect(queue.waiting.map(\.cause) == ["cause 1", "cause 2"])
+    queue.wake { $0 == 2 }
+    #expect(queue.takeDue(atMs: 1, most: 2) == [2])
+  }
+
   @Test("Changes that wait do not keep later ones from their turn, however slow a round is")
   func turns() {
     var queue = queue(1...6)

@@ -2,9 +2,10 @@ import BuiltinContracts
 import Cryptography
 import LedgerModel
 import LedgerStore
-import RouterCore
 import Testing
 import Wire
+
+@testable import RouterCore
 
 /// What one router's machine makes of what it is told, step by step.
 struct RouterMachineTests {
@@ -71,6 +72,52 @@ struct RouterMachineTests {
       }
     }
     #expect(stalls == ["away", nil])
+  }
+
+  @Test("A channel whose packet cannot be submitted keeps that cause until the packet is in")
+  func submitFault() throws {
+    let view = try view { _ in }
+    var story = CoreStory()
+    story.tell(.linked(try #require(view.routers.first)))
+    let call = CarriedCall(kind: .receive(1), method: "receive", arguments: [], attachment: nil)
+    var stalls: [String?] = []
+    for isRefused in [true, false] {
+      story.run(for: 120_000) { effect, _ in
+        switch effect {
+        case .look: return .looked(view)
+        case .ask(let ask, let router):
+          var answer = WireRouterAnswer()
+          answer.number = ask.number
+          answer.channel = ask.channel
+          return .answered(answer, by: router)
+        case .judge: return .judged(channel: view.id, Judgement(calls: [call], fault: nil))
+        case .submit where isRefused: return .failed(channel: view.id, .submitting, reason: "proxy")
+        case .submit: return .submitted(channel: view.id, [.init(call.kind, refusal: nil)])
+        case .note(.stalled(_, let reason)): stalls.append(reason)
+        default: break
+        }
+        return nil
+      }
+    }
+    #expect(stalls == ["proxy", nil])
+  }
+
+  @Test("A closed channel without any router is not stalled", arguments: [true, false])
+  func closed(isClosed: Bool) throws {
+    let open = try view { _ in }
+    var terms = open.terms
+    terms.closed = isClosed
+    let view = ChannelView(
+      terms: terms, state: open.state, chain: open.chain, client: open.client, timeMs: open.timeMs)
+    var story = CoreStory()
+    var isStalled = false
+    story.run(for: 20_000) { effect, _ in
+      if case .note(.stalled(_, _?)) = effect { isStalled = true }
+      if case .look = effect { return .looked(view) }
+      return nil
+    }
+    #expect(isStalled == !isClosed)
+    #expect((story.core.overview.first?.why == "closed by decision") == isClosed)
   }
 
   @Test("What a node that is behind does not have yet is no packet that was settled")
