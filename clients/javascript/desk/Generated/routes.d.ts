@@ -80,7 +80,7 @@ export class Routes {
    * POST /v1/account/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  accountOpen(key: string, fields: RouteFields['accountOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  accountOpen(key: string, fields: RouteFields['accountOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/accounts/payee. Enters the standing payee of a person or institution, or confirms
    * it by the same.
@@ -179,7 +179,7 @@ export class Routes {
    * POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  archiveOpen(key: string, fields: RouteFields['archiveOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'digests'?: string; 'documents'?: Array<{ 'digest'?: string; 'file'?: number; 'name'?: string; 'place'?: 'ledger' | 'elsewhere' | 'missing'; 'size'?: number }>; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  archiveOpen(key: string, fields: RouteFields['archiveOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'digests'?: string; 'documents'?: Array<{ 'digest'?: string; 'file'?: number; 'name'?: string; 'place'?: 'ledger' | 'elsewhere' | 'missing'; 'size'?: number }>; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/archive/{key}/preview. Opens the record, and answers with the pages of its layout,
    * in micrometres.
@@ -316,7 +316,7 @@ export class Routes {
    * POST /v1/budget/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  budgetOpen(key: string, fields: RouteFields['budgetOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  budgetOpen(key: string, fields: RouteFields['budgetOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
@@ -473,7 +473,7 @@ export class Routes {
    * POST /v1/claim/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  claimOpen(key: string, fields: RouteFields['claimOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  claimOpen(key: string, fields: RouteFields['claimOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/claim/{key}/papers. Opens a claim's papers: a checked application's payee, and
    * today's calculation.
@@ -661,7 +661,7 @@ export class Routes {
    * POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
    */
-  fundOpen(key: string, fields: RouteFields['fundOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  fundOpen(key: string, fields: RouteFields['fundOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/fund/{key}/order. Calls `fund.order`, and answers with the proven receipt.
    */
@@ -832,7 +832,7 @@ export class Routes {
    * POST /v1/invoice/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  invoiceOpen(key: string, fields: RouteFields['invoiceOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  invoiceOpen(key: string, fields: RouteFields['invoiceOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/invoice/{key}/post. Calls `invoice.post`, and answers with the proven receipt.
    */
@@ -979,7 +979,7 @@ export class Routes {
    * POST /v1/packets/{key}/open. Opens the document that arrived for the member in packet
    * CHANNEL:SEQUENCE.
    */
-  packetOpen(key: string, fields: RouteFields['packetOpen']): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'sender'?: string; 'sourceChain'?: string }>;
+  packetOpen(key: string, fields: RouteFields['packetOpen']): Promise<{ 'businessKey'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'type'?: string }>; 'messageType'?: string; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'sender'?: string; 'sourceChain'?: string }>;
   /**
    * GET /v1/packets/{key}/trail. Packet CHANNEL:SEQUENCE of one direction, with all that this
    * chain did to it, proven.
@@ -1038,7 +1038,7 @@ export class Routes {
    * POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  paymentOpen(key: string, fields: RouteFields['paymentOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  paymentOpen(key: string, fields: RouteFields['paymentOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
@@ -1121,7 +1121,7 @@ export class Routes {
    * POST /v1/publication/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  publicationOpen(key: string, fields: RouteFields['publicationOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  publicationOpen(key: string, fields: RouteFields['publicationOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/publication/{key}/publish. Publishes a document for everybody to read, or a new
    * version of it.
@@ -1283,7 +1283,7 @@ export class Routes {
    * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
    */
-  settlementOpen(key: string, fields: RouteFields['settlementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  settlementOpen(key: string, fields: RouteFields['settlementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/settlement/{key}/preview. Opens the record, and answers with the pages of its
    * layout, in micrometres.
@@ -1409,7 +1409,7 @@ export class Routes {
    * POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
    */
-  statementOpen(key: string, fields: RouteFields['statementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
+  statementOpen(key: string, fields: RouteFields['statementOpen'], idempotencyKey?: string): Promise<{ 'caution'?: string; 'files'?: Array<{ 'blinding'?: string; 'content'?: string; 'fields'?: Array<{ 'key'?: string; 'label'?: string; 'value'?: any }>; 'name'?: string; 'type'?: string }>; 'proof'?: string; 'provenBy'?: { 'author'?: string; 'basis'?: 'endorsed' | 'author' | 'nodes' | 'signature' | 'owner'; 'block'?: number; 'chain'?: string; 'signers'?: Array<string> }; 'use'?: string }>;
   /**
    * POST /v1/statement/{key}/removeReader. Calls `statement.removeReader`, and answers with the
    * proven receipt.
