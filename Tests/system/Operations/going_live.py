@@ -28,9 +28,12 @@ class Nation(World):
     def nation_runs(self):
         """The shipped nation. Only the desks that a claim of Hunan passes are started.
 
-        Hunan is no trial, so the hub and finance register a provider beside their mock.
+        Hunan is no trial, and joins none. So the hub and finance register a provider, and no mock.
         """
         manifest = json.loads((FIXTURES.parents[1] / "network/nation.json").read_text())
+        del manifest["standInProvider"]
+        for chain in manifest["chains"]:
+            del chain["participants"]["trial"]
         for chain in manifest["chains"][:2]:
             del chain["desks"]
         (self.folder / "invoices/nation.json").write_text(json.dumps(manifest))
