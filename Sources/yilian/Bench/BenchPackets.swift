@@ -153,11 +153,13 @@ struct BenchPackets: AsyncParsableCommand {
   private func randomRun() -> String { String(UInt32.random(in: 0...UInt32.max), radix: 36) }
 
   private func sendAll(_ name: String, from: End, to: End) async throws {
-    let batch = min(Self.batch, Int(from.window))
+    // One organisation gets half of the window (R32).
+    let share = max(1, from.window / 2)
+    let batch = min(Self.batch, Int(share))
     for first in stride(from: 0, to: packets, by: batch) {
       let keys = (first..<min(first + batch, packets)).map { "\(name)\($0)" }
       // What is refused would be work for nothing, and measured.
-      while try await from.state(channel).unsettled + UInt32(keys.count) > from.window {
+      while try await from.state(channel).unsettled + UInt32(keys.count) > share {
         try await Task.sleep(for: .milliseconds(20))
       }
       try await send(keys, from: from, to: to)

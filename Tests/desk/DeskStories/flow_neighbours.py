@@ -213,3 +213,15 @@ class Neighbours(unittest.TestCase):
         self.addCleanup(run, "yilian", "network", "stop", "--dir", real)
         refused = attempt("chain", "link", "--chain", self.genesis("beijing"), "--dir", real)
         self.assertIn("beijing is a trial", refused.stderr)
+
+
+class Benchmark(unittest.TestCase):
+    def test_it_keeps_to_a_senders_share_of_the_window(self):
+        whole = manifest()
+        for channel in whole["channels"]:
+            channel["window"] = 64
+        with Nation(whole, desks={}) as nation:
+            other = ("--other", nation.folder / "national", "--as", "insurance")
+            load = ("--singles", 0, "--content", 0, "--packets", 100)
+            report = nation.yilian("beijing", "packet", "bench", CHANNEL, *other, *load)
+        self.assertIn("all settled", report)
