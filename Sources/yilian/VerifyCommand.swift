@@ -43,8 +43,6 @@ struct VerifyCommand: ParsableCommand {
     var chain: String
     var epoch: UInt64
     var state: ProvenState
-    var height: UInt64
-    var headerHash: String
     var money: [MoneySummary]
     var facts: [Words]
     var trails: [TrailView]
@@ -109,8 +107,7 @@ struct VerifyCommand: ParsableCommand {
     }
     let result = Result(
       proven: true, chain: genesis.chainID.hex, epoch: verified.header.epoch,
-      state: ProvenState(verified.header), height: verified.header.executed.height,
-      headerHash: verified.header.hash.hex, money: money(in: verified, genesis),
+      state: ProvenState(verified.header), money: money(in: verified, genesis),
       facts: verified.facts.map(Self.sentence),
       trails: trails, alerts: alerts.isEmpty ? nil : alerts,
       notices: notices.isEmpty ? nil : notices,

@@ -38,15 +38,11 @@ struct ShowEvidence: LedgerCommand {
 
     var lies: [Lie]
     var proven: ProvenState
-    var provenHeight: UInt64
-    var headerHash: String
   }
 
   func run(on ledger: RemoteLedger) async throws {
     let (lies, answer) = try await ledger.evidence()
-    let view = View(
-      lies: try lies.map(View.Lie.init), proven: ProvenState(answer.header),
-      provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
+    let view = View(lies: try lies.map(View.Lie.init), proven: ProvenState(answer.header))
     if json { try Terminal.json(view) } else { show(view) }
   }
 

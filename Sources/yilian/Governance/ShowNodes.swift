@@ -24,8 +24,6 @@ struct ShowNodes: LedgerCommand {
     var epoch: UInt64
     var nodes: [Node]
     var proven: ProvenState
-    var provenHeight: UInt64
-    var headerHash: String
   }
 
   func run(on ledger: RemoteLedger) async throws {
@@ -34,8 +32,7 @@ struct ShowNodes: LedgerCommand {
       epoch: record.epoch,
       nodes: record.validators.validators.map { Self.node($0, "validator") }
         + record.observers.nodes.map { Self.node($0, "observer") },
-      proven: ProvenState(answer.header),
-      provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
+      proven: ProvenState(answer.header))
     if json { return try Terminal.json(view) }
     let rows: [[Words]] = view.nodes.map { ["\($0.name)", $0.role, "\($0.key)"] }
     Terminal.print(table: [["NODE", "ROLE", "KEY"]] + rows)

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Cryptography
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
@@ -42,8 +41,6 @@ struct ShowPending: LedgerCommand {
 
     var decisions: [Decision]
     var proven: ProvenState
-    var provenHeight: UInt64
-    var headerHash: String
   }
 
   func run(on ledger: RemoteLedger) async throws {
@@ -53,8 +50,7 @@ struct ShowPending: LedgerCommand {
         View.Decision(
           proposal: $0.proposal, height: $0.height, changes: $0.changes.map(\.words))
       },
-      proven: ProvenState(answer.header),
-      provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
+      proven: ProvenState(answer.header))
     if json { try Terminal.json(view) } else { show(view) }
   }
 

@@ -83,8 +83,6 @@ struct TrailView: Encodable {
   /// Events on the ledger.
   var total: UInt64
   var proven: ProvenState
-  var provenHeight: UInt64
-  var headerHash: String
   var events: [Event]
   /// A publication's changed cells.
   var changes: PublicationHistory?
@@ -96,7 +94,6 @@ struct TrailView: Encodable {
     complete = shown.first?.sequence == 0
     total = trail.current.leaf.sequence + 1
     proven = ProvenState(header)
-    (provenHeight, headerHash) = (proven.height, proven.headerHash)
     // The digest of an event is what the next one names; the last one's is in the index.
     let digests = shown.dropFirst().map(\.previous) + [trail.current.leaf.head]
     let notes = trail.notes

@@ -102,8 +102,6 @@ struct ChannelView: Encodable {
   /// What the channel waits for; the first sentence is the most pressing.
   var why: [Words] = []
   var proven: ProvenState
-  var provenHeight: UInt64
-  var headerHash: String
 
   init(
     _ terms: TermsView, from chain: String, client: ClientView?, state: RelayChannelState?,
@@ -118,7 +116,6 @@ struct ChannelView: Encodable {
     open = state?.open ?? 0
     if terms.trust != nil, let count = state?.blamed, count > 0 { disputed = count }
     self.proven = proven
-    (provenHeight, headerHash) = (proven.height, proven.headerHash)
   }
 
   /// A router brings headers while packets are under way, so a client should not be older then.

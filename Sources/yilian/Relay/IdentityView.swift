@@ -60,8 +60,6 @@ struct IdentityView: Encodable {
   /// The newest first.
   var recognitions: [Recognition]
   var proven: ProvenState
-  var provenHeight: UInt64
-  var headerHash: String
 
   /// - Parameters:
   ///   - localKey: Registered now for the member that the newest statement names here.
@@ -83,7 +81,6 @@ struct IdentityView: Encodable {
         revoked: recognition.revokedMs == 0 ? nil : isoTime(recognition.revokedMs))
     }
     proven = ProvenState(header)
-    (provenHeight, headerHash) = (proven.height, proven.headerHash)
   }
 
   func show() {

@@ -47,8 +47,6 @@ struct ListPackets: LedgerCommand {
     var sent: [PacketView]
     var received: [PacketView]
     var proven: ProvenState
-    var provenHeight: UInt64
-    var headerHash: String
   }
 
   func validate() throws {
@@ -59,9 +57,7 @@ struct ListPackets: LedgerCommand {
     _ = try await ledger.existingTerms(channel)
     let (state, last) = try await ledger.message(
       RelayChannelState.self, of: RelayContract.channel(channel))
-    var view = View(
-      sent: [], received: [], proven: ProvenState(last.header),
-      provenHeight: last.header.executed.height, headerHash: last.header.hash.hex)
+    var view = View(sent: [], received: [], proven: ProvenState(last.header))
     let sent = (state?.sent ?? 0).newest(limit)
     view.sent = try await ledger.messages(
       RelaySentPacket.self, of: sent.map { RelayContract.sent(channel, $0) }
@@ -131,7 +127,6 @@ struct ShowPacket: LedgerCommand {
             + "\(header.stateInWords)")
     }
     view.proven = ProvenState(header)
-    (view.provenHeight, view.headerHash) = (header.executed.height, header.hash.hex)
     if json { try Terminal.json(view) } else { view.show() }
   }
 }

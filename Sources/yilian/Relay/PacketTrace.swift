@@ -38,8 +38,6 @@ struct PacketTrace: Encodable {
   struct Proof: Encodable {
     var chain: String
     var state: ProvenState
-    var height: UInt64
-    var headerHash: String
   }
 
   var packet: PacketView
@@ -61,10 +59,7 @@ struct PacketTrace: Encodable {
   }
 
   mutating func add(_ header: BlockHeader, of chain: any PacketFacts) {
-    proven.append(
-      Proof(
-        chain: chain.genesis.name, state: ProvenState(header), height: header.executed.height,
-        headerHash: header.hash.hex))
+    proven.append(Proof(chain: chain.genesis.name, state: ProvenState(header)))
   }
 
   mutating func expect(_ claim: Words, _ holds: Bool) {

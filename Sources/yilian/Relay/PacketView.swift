@@ -28,8 +28,6 @@ struct PacketView: Encodable {
   /// Members of this chain who can open it.
   var openedBy: [String] = []
   var proven: ProvenState?
-  var provenHeight: UInt64?
-  var headerHash: String?
 
   init(_ sent: RelaySentPacket) {
     self.init(sent.packet, sent.sealed, state: sent.state.words)

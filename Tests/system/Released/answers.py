@@ -90,8 +90,18 @@ def has_lapsed(name, old, new):
     return False
 
 
+def repeated_fields(answer):
+    """The fields that stored answers have beside a proven state, with that state's values."""
+    for name, height in ("proven", "provenHeight"), ("state", "height"):
+        state = answer.get(name)
+        if isinstance(state, dict) and "headerHash" in state:
+            return {height: state["height"], "headerHash": state["headerHash"]}
+    return {}
+
+
 def differences(old, new, path="", anchors=ANCHORS):
     if isinstance(old, dict) and isinstance(new, dict):
+        new = repeated_fields(new) | new
         for name, value in old.items():
             is_anchor = name in anchors or f"{path}.{name}" in anchors
             if (name in new and is_anchor) or has_lapsed(name, old, new):

@@ -57,8 +57,6 @@ package struct ProposalView: Encodable {
   package var decidedHeight: UInt64?
   package var obstacle: Words?
   package var proven: ProvenState
-  var provenHeight: UInt64
-  var headerHash: String
 
   package init(_ id: String, _ proposal: WireProposal, roster: Roster, at header: BlockHeader) {
     self.id = id
@@ -83,7 +81,6 @@ package struct ProposalView: Encodable {
       obstacle = "\(proposal.obstacle.code): \(proposal.obstacle.field) is '\(value)'"
     }
     proven = ProvenState(header)
-    (provenHeight, headerHash) = (proven.height, proven.headerHash)
   }
 
   /// How the votes stand. Those of a decided proposal were counted among the organisations of then,

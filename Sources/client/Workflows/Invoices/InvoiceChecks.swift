@@ -11,8 +11,6 @@ package struct Authentication: Encodable {
   package var authentic = false
   package var differs: [Words] = []
   package var proven: ProvenState
-  var provenHeight: UInt64
-  var headerHash: String
   package var redFlushed: Bool?
   package var postedYuan: String?
 }
@@ -26,9 +24,7 @@ extension Session {
     for purpose: String, by person: String?
   ) async throws -> (result: Authentication, state: InvoiceState?, header: BlockHeader) {
     let (state, answer) = try await ledger.invoice(code: invoice.code, number: invoice.number)
-    var result = Authentication(
-      proven: ProvenState(answer.header),
-      provenHeight: answer.header.executed.height, headerHash: answer.header.hash.hex)
+    var result = Authentication(proven: ProvenState(answer.header))
     guard let state, state.status != .annulled else {
       result.differs = ["code or number"]
       return (result, nil, answer.header)

@@ -61,8 +61,6 @@ struct InvoiceView: Encodable {
   var postings: [Posting]
   var readers: [String]
   var proven: ProvenState
-  var provenHeight: UInt64
-  var headerHash: String
   /// The packet in which another chain shared it.
   var origin: String?
   /// For a copy that came through a hub: the chain ids of its origin and of the hub.
@@ -133,7 +131,6 @@ struct InvoiceView: Encodable {
       }
     }
     proven = ProvenState(header)
-    (provenHeight, headerHash) = (proven.height, proven.headerHash)
   }
 
   /// Whose members or units these are, if they are another chain's.
