@@ -55,16 +55,12 @@ extension NodeConnection {
       isPublic: request.assets.allSatisfy(\.namespace.isPublic))
   }
 
-  /// The same with the newest events of each. A node of an older release gives only the first.
+  /// The same with the newest events of each.
   func trails(_ request: WireAssetsRequest) async throws(ClientFault) -> WireProofBundle {
     if request.assets.count > 1 {
-      do {
-        return try await ask(
-          WireProofBundle.self, "/v1/trails", post: request.encoded,
-          isPublic: request.assets.allSatisfy(\.namespace.isPublic))
-      } catch {
-        guard error.lacksRoute else { throw error }
-      }
+      return try await ask(
+        WireProofBundle.self, "/v1/trails", post: request.encoded,
+        isPublic: request.assets.allSatisfy(\.namespace.isPublic))
     }
     let first = request.assets.first ?? WireAssetName()
     return try await trail(namespace: first.namespace, key: first.key, atLeast: request.atLeast)

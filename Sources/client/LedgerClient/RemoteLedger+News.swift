@@ -41,7 +41,7 @@ extension RemoteLedger {
     {
       return (page.events, page.next)
     }
-    // The stream waits for the next record, and nodes of all releases have it.
+    // The stream waits for the next record, and takes any number of terms.
     let (position, filter) = (positions.lowerBound, EventFilter(terms))
     let size = min(try await status().logSize, min(position, .max / 2) + Self.streamedMax)
     let node = connection

@@ -59,7 +59,7 @@ extension RemoteLedger {
   /// Asks for the contents of the first of these records in two requests at most.
   ///
   /// A content that is missing afterwards is asked for alone when it is opened, and then has its
-  /// own refusal. At a node of an older release, all are.
+  /// own refusal.
   /// - Parameter isWanted: Chooses the further contents, by their schema.
   /// - Returns: A client that has the contents, and the number of records that it was asked for.
   package func fetching(

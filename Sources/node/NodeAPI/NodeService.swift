@@ -107,19 +107,19 @@ extension NodeService {
 
   public func hasNews(for request: WireLogPageRequest, waitMs: Int) async -> Bool { true }
 
-  /// Leaves the caller to read the event stream.
+  /// A service without pages refuses the route.
   public func page(_ request: WireLogPageRequest) async throws(Problem) -> WireLogPage {
     throw .unknownRoute("/v1/log/pages")
   }
 
-  /// Leaves the caller to read the event stream.
+  /// A service that cannot search refuses the route.
   public func search(_ request: WireLogPageRequest, before end: UInt64) async throws(Problem)
     -> WireLogPage
   {
     throw .unknownRoute("/v1/log/search")
   }
 
-  /// Leaves the caller to ask for each trail.
+  /// A service that proves only single trails refuses the route.
   public func trails(_ request: [UInt8]) async throws(Problem) -> WireProofBundle {
     throw .unknownRoute("/v1/trails")
   }

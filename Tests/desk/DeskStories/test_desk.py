@@ -664,11 +664,6 @@ class Intruders(unittest.TestCase):
 
     def test_a_node_that_tells_of_a_far_position_is_left_and_stops_no_follower(self):
         node = json.loads((insurance.home / "desk.json").read_text())["nodes"][-1]
-        for route in ("/v1/log/pages", "/v1/events"):
-            with self.subTest(route):
-                self.follow_a_liar(node, route)
-
-    def follow_a_liar(self, node, route):
         lies = []
 
         class Liar(http.server.BaseHTTPRequestHandler):
@@ -679,12 +674,10 @@ class Intruders(unittest.TestCase):
                 else:
                     with contextlib.closing(http.client.HTTPConnection(node.removeprefix("http://"))) as true:
                         sent = self.rfile.read(int(self.headers["content-length"] or 0))
-                        # One that lies in its stream is of a release without pages.
-                        path = self.path if route in self.path else self.path.replace("/log/pages", "/none")
-                        true.request(self.command, path, sent, dict(self.headers))
+                        true.request(self.command, self.path, sent, dict(self.headers))
                         answer = true.getresponse()
                         status, kind, body = answer.status, answer.headers["content-type"], answer.read()
-                    if self.path == route:
+                    if self.path == "/v1/log/pages":
                         lies.append(self.path)
                         # The field `next` again, with 2 ** 42: the last one counts.
                         body += b"\x10" + b"\x80" * 6 + b"\x01"

@@ -49,13 +49,11 @@ extension EndToEnd {
       }
     }
 
-    @Test("A process hears of each record, also at a node without pages", arguments: [true, false])
-    func followed(hasPages: Bool) async throws {
+    @Test("A process hears of each record")
+    func followed() async throws {
       try await TestNetwork.with { network in
         try await network.start()
-        if hasPages { return try await follow(network.ledger, of: network) }
-        // Like a node of an earlier release, it has neither pages nor contents in batches.
-        try await withLyingNode(of: network) { try await follow($1, of: network) }
+        try await follow(network.ledger, of: network)
       }
     }
 

@@ -1,10 +1,11 @@
 import Cryptography
 import GatewayConformance
 import HTTPServer
-import LedgerClient
 import NodeAPI
 import Synchronization
 import Wire
+
+@testable import LedgerClient
 
 /// A node that passes on what an honest one answers, except for what its lie changes.
 final class LyingNode: NodeService {
@@ -72,6 +73,14 @@ final class LyingNode: NodeService {
     changed(
       try await ask { () async throws(ClientFault) in
         try await honest.assets(
+          (try? WireAssetsRequest(strict: request, limit: .max)) ?? WireAssetsRequest())
+      })
+  }
+
+  func trails(_ request: [UInt8]) async throws(Problem) -> WireProofBundle {
+    changed(
+      try await ask { () async throws(ClientFault) in
+        try await honest.trails(
           (try? WireAssetsRequest(strict: request, limit: .max)) ?? WireAssetsRequest())
       })
   }

@@ -22,8 +22,6 @@ package final class LogFeed: Sendable {
     var run: Int = 0
     /// The failure of the last request, until one succeeds.
     var failure: (any Error)?
-    /// Whether the node gives pages, and so will tell of the next header at once.
-    var hasPages: Bool = false
     var isFollowing: Bool = false
   }
 
@@ -48,8 +46,9 @@ package final class LogFeed: Sendable {
   /// The run, if the process hears of each new state at once. Only then may it keep values.
   var currentRun: Int? {
     let state = state.withLock { $0 }
-    guard state.failure == nil, state.hasPages, let header = state.header, ledger.isFresh(header)
-    else { return nil }
+    guard state.failure == nil, let header = state.header, ledger.isFresh(header) else {
+      return nil
+    }
     return state.run
   }
 
@@ -155,7 +154,7 @@ package final class LogFeed: Sendable {
   {
     let (known, run) = state.withLock { ($0.header, $0.run) }
     let (size, seen) = (known?.executed.logSize ?? 0, ledger.seenState)
-    let page: NodePage?
+    let page: NodePage
     do {
       page = try await ledger.page(
         from: size, in: known == nil ? [] : member?.namespaces ?? [], knowing: known,
@@ -165,17 +164,16 @@ package final class LogFeed: Sendable {
       guard member != nil, error.isOfCaller else { throw error }
       return try await ask(node, for: nil, waitMs: waitMs)
     }
-    if page == nil, waitMs > 0 { _ = try await ledger.events(from: size, in: [], most: 1) }
-    guard let page, page.continuesKnown, page.header.executed.logSize >= seen.logSize,
+    guard page.continuesKnown, page.header.executed.logSize >= seen.logSize,
       !page.header.goesBack(behind: known, seen)
     else {
       let (header, isLost) = try await compare(known, seen)
-      return move(to: header, from: known, in: run, isLost: isLost, hasPages: page != nil)
+      return move(to: header, from: known, in: run, isLost: isLost)
     }
     ledger.note(page.header)
     if page.header != known { node.health.hear(from: node.url) }
     if waitMs > 0, page.header == known { ledger.leave(node) }
-    return move(to: page.header, from: known, in: run, isLost: false, hasPages: true) {
+    return move(to: page.header, from: known, in: run, isLost: false) {
       if known != nil, page.next > size { member?.keep(page, from: size, in: run) }
     }
   }
@@ -202,7 +200,7 @@ package final class LogFeed: Sendable {
   /// - Parameter moved: Runs before the followers wake.
   /// - Returns: `nil` if the end is no longer the one that the header was compared with.
   private func move(
-    to header: BlockHeader, from known: BlockHeader?, in run: Int, isLost: Bool, hasPages: Bool,
+    to header: BlockHeader, from known: BlockHeader?, in run: Int, isLost: Bool,
     moved: () -> Void = {}
   ) -> End? {
     let (end, isCompared): (End?, Bool) = state.withLock { state in
@@ -216,7 +214,8 @@ package final class LogFeed: Sendable {
       if isLost { state.run += 1 }
       let newest =
         state.header.flatMap { !isLost && $0.timeMs > header.timeMs ? $0 : nil } ?? header
-      (state.header, state.failure, state.hasPages) = (newest, nil, hasPages)
+      state.header = newest
+      state.failure = nil
       return (End(run: state.run, header: newest), true)
     }
     guard isCompared else { return end }

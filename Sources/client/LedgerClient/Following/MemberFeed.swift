@@ -100,18 +100,13 @@ extension LogFeed {
   ) async throws -> PageCache.Page {
     let end = try await end()
     guard end.run == run else { throw RunEnded() }
-    let found = try await ledger.withNodes { () async throws(LedgerClientFault) in
+    let found = try await ledger.withNodes { () async throws(LedgerClientFault) -> NodePage in
       let page = try await ledger.page(
         from: position, in: namespaces, knowing: end.header,
         at: ledger.connection.asked(by: asker, on: ledger.genesis))
-      guard let page, !page.continuesKnown else { return page }
+      if page.continuesKnown { return page }
       throw .notProven(.tooOld(wanted: end.header.height, proven: page.header.height))
     }
-    if let found {
-      return (found.events.filter { $0.position < end.logSize }, min(found.next, end.logSize))
-    }
-    return try await ledger.asked(by: asker).events(
-      in: position..<end.logSize, calls: EventPage.eventsMax
-    ) { namespaces.contains($0.asset.namespace) }
+    return (found.events.filter { $0.position < end.logSize }, min(found.next, end.logSize))
   }
 }

@@ -18,11 +18,10 @@ extension RemoteLedger {
   /// - Parameters:
   ///   - known: The newest header that the caller has proven.
   ///   - waitMs: How long the node may wait for a record at the position, or for another header.
-  /// - Returns: `nil` if the node is of a release without pages.
   func page(
     from position: UInt64, in namespaces: Set<String>, knowing known: BlockHeader?,
     waitMs: UInt32 = 0, at node: NodeConnection
-  ) async throws(LedgerClientFault) -> NodePage? {
+  ) async throws(LedgerClientFault) -> NodePage {
     var request = WireLogPageRequest()
     (request.from, request.namespaces) = (position, namespaces.sorted())
     (request.limit, request.waitMs) = (UInt32(EventPage.eventsMax), waitMs)
@@ -35,7 +34,7 @@ extension RemoteLedger {
 
   /// Has a node search a stretch of the log for whole events. Later answers have them all.
   /// - Parameter terms: Those of an `EventFilter`.
-  /// - Returns: `nil` if the node cannot search, or proves none of the stretch.
+  /// - Returns: `nil` if the node proves none of the stretch.
   func search(_ positions: Range<UInt64>, for terms: Set<String>, most: Int)
     async throws(LedgerClientFault) -> NodePage?
   {
@@ -49,7 +48,7 @@ extension RemoteLedger {
         filter.takes($0.asset) ? $0 : nil
       }
     }
-    guard let found, found.next > request.from else { return nil }
+    guard found.next > request.from else { return nil }
     if found.header.executed.logSize >= seen { note(found.header) }
     return found
   }
@@ -58,15 +57,14 @@ extension RemoteLedger {
   private func page(
     _ request: WireLogPageRequest, of path: String, knowing known: BlockHeader?,
     at node: NodeConnection, taking: (AssetEvent) -> AssetEvent?
-  ) async throws(LedgerClientFault) -> NodePage? {
+  ) async throws(LedgerClientFault) -> NodePage {
     let position = request.from
     let answer: WireLogPage
     do {
       answer = try await node.ask(
         WireLogPage.self, path, post: request.encoded, isPublic: request.namespaces.isEmpty)
     } catch {
-      guard error.lacksRoute else { throw .node(error) }
-      return nil
+      throw .node(error)
     }
     let header = try await proven(answer.header)
     let size = header.executed.logSize
@@ -96,14 +94,6 @@ extension BlockHeader {
     return proof.verify(
       from: LogHead(size: old.logSize, root: old.logRoot),
       to: LogHead(size: new.logSize, root: new.logRoot), suite: suite)
-  }
-}
-
-extension ClientFault {
-  /// Whether the node is of a release that does not have the route.
-  var lacksRoute: Bool {
-    guard case .refused(let report) = self else { return false }
-    return ["request.unknown_route", "request.wrong_method"].contains(report.code)
   }
 }
 

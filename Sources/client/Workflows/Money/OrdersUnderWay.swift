@@ -50,7 +50,7 @@ extension Session {
       else { return nil }
       return "\(use.channel):\(use.sequence)"
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
-      // A node of an earlier release shows a bank no packet.
+      // A treasurer may not see the packet, and a bank is shown no key that was never sent.
       return nil
     }
   }

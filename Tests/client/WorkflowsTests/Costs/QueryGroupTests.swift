@@ -40,12 +40,6 @@ import Wire
     #expect(try await expectOwnAnswers(at: client) == ["/v1/assets", "/v1/trails"])
   }
 
-  @Test("A node of an older release is asked for each trail alone")
-  func olderNode() async throws {
-    let paths = try await expectOwnAnswers(at: WatchedClient(of: chain, isOlder: true))
-    #expect(paths.count == 2 + assets.count)
-  }
-
   @Test("An answer that ends early is continued, and cuts no task's few values in two")
   func shortAnswers() async throws {
     client.lie.value = { $0.items = Array($0.items.prefix(16)) }

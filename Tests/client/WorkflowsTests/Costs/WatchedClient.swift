@@ -24,19 +24,13 @@ final class WatchedClient: Sendable {
   let lie = Shared<(@Sendable (inout WireProofBundle) -> Void)?>(nil)
   private let spent = Shared(Cost())
 
-  /// - Parameter isOlder: The node is of a release without known epochs and without bulk trails.
+  /// - Parameter isOlder: The node is of a release without known epochs.
   init(of chain: MemoryChain, isOlder: Bool = false) {
     self.chain = chain
     let turn = Mutex(())
     let connection = NodeConnection {
       [lie, spent] (path, body, member, known) throws(ClientFault) in
       turn.withLock { _ in spent.value.paths.append(String(path.prefix { $0 != "?" })) }
-      guard !isOlder || path != "/v1/trails" else {
-        throw .refused(
-          ProblemReport(
-            code: "request.unknown_route", status: 404, field: "path", value: path, remedy: "",
-            retryAfter: nil))
-      }
       var answer = try chain.node.answer(
         path, body ?? [], for: member, knowing: isOlder ? nil : known)
       if let lie = lie.value, var bundle = try? WireProofBundle(serializedBytes: answer) {
