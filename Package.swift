@@ -237,7 +237,6 @@ let documents = area(
     .systemLibrary(
       name: "CQREncode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
     .target(name: "Documents", dependencies: ["CLibXML2", "CLibZip"]),
-    .target(name: "EInvoice", dependencies: ["Documents"]),
     .target(name: "Layout", dependencies: ["Documents", "CLibZip", "CHarfBuzz", "CQREncode"]),
   ])
 
@@ -684,8 +683,7 @@ let nodeTests = area(
 let documentTests = area(
   "Tests/documents",
   [
-    .testTarget(
-      name: "DocumentsTests", dependencies: ["TestSupport", "Documents", "EInvoice", "CLibZip"]),
+    .testTarget(name: "DocumentsTests", dependencies: ["TestSupport", "Documents", "CLibZip"]),
     .testTarget(name: "LayoutTests", dependencies: ["TestSupport", "Layout", "Documents"]),
   ])
 
@@ -819,7 +817,6 @@ let package = Package(
     .library(name: "BuiltinContracts", targets: ["BuiltinContracts"]),
     .library(name: "ForeignChains", targets: ["ForeignChains"]),
     .library(name: "Storage", targets: ["Storage"]),
-    .library(name: "EInvoice", targets: ["EInvoice"]),
     // For the package in Tests/Fuzz.
     .library(name: "FuzzEntries", targets: ["FuzzEntries"]),
   ],

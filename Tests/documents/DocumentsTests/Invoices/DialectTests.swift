@@ -59,6 +59,21 @@ struct DialectTests {
     #expect(invoice.payment?.furtherFunds.map(\.name) == ["医疗救助"])
   }
 
+  @Test("A dialect file with the keys of 4ac7929 names the same places as today's code")
+  func legacyKeys() throws {
+    let list = Dialect.List(place: "Rows/Row", fields: [.name: ["Name"]])
+    let dialect = Dialect(
+      name: "own", identifyingPlaces: ["Head"], fields: [.pooledFund: ["Fund"], .cash: ["Own"]],
+      items: list, auxiliaryItems: list)
+    let rows = #"{"path": "Rows/Row", "fields": {"name": ["Name"], "specification": ["Size"]}}"#
+    let text = """
+      {"name": "own", "root": "Fapiao", "caseSensitive": true, "identifyingPaths": ["Head"],
+       "fields": {"settlement.pooledFundAmount": ["Fund"], "settlement.ownAmount": ["Own"]},
+       "items": \(rows), "auxiliaryItems": \(rows)}
+      """
+    #expect(try Dialect.load(json: text) == dialect)
+  }
+
   @Test("A dialect of one line goes before the national one, and changes only what it says")
   func provinceOfTheStandard() throws {
     let text = try Fixtures.text(Fixtures.settled)
