@@ -43,9 +43,8 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
   var insurance: String?
   @Option(help: "The first day, yyyymmdd.")
   var from: UInt32?
-  @Option(
-    name: [.customLong("until"), .long], help: "The last day, yyyymmdd. (default: the first)")
-  var to: UInt32?
+  @Option(help: "The last day, yyyymmdd. (default: the first)")
+  var until: UInt32?
   @Option(help: "Show only the records in this status; the sums stay those of all.")
   var status: String?
   @Flag(help: .json) var json = false
@@ -77,7 +76,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
     guard named.count <= 1, parties.contains(party) else {
       throw ValidationError("Name one of \(parties.map { "--\($0)" }.joined(separator: ", ")).")
     }
-    for day in [from, to].compactMap(\.self) where CalendarDate(number: day) == nil {
+    for day in [from, until].compactMap(\.self) where CalendarDate(number: day) == nil {
       throw ValidationError("\(day) is not a date: write it as yyyymmdd.")
     }
     let known =
@@ -154,7 +153,7 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
       guard let first = from.flatMap(CalendarDate.init(number:)) else { return [] }
       return Kind.dailyLists(
         of: lists.party, code, insurance: insurance, from: first,
-        to: to.flatMap(CalendarDate.init(number:)) ?? first)
+        to: until.flatMap(CalendarDate.init(number:)) ?? first)
     }
   }
 
@@ -163,12 +162,13 @@ struct ListRecords<Kind: RecordDomain>: LedgerCommand {
     let session = Session(
       ledger, as: try connection.identity(default: Kind.recorder), clock: .system)
     let agency = try await session.member().organisation
-    let last = to.flatMap(CalendarDate.init(number:)) ?? session.today
+    let last = until.flatMap(CalendarDate.init(number:)) ?? session.today
     let first =
       from.flatMap(CalendarDate.init(number:))
       ?? year.flatMap { CalendarDate(number: $0 * 10_000 + 101) }
       ?? CalendarDate(daysSince1970: last.daysSince1970 - 365)
-    let end = to == nil ? year.flatMap { CalendarDate(number: $0 * 10_000 + 1_231) } ?? last : last
+    let end =
+      until == nil ? year.flatMap { CalendarDate(number: $0 * 10_000 + 1_231) } ?? last : last
     let insurances = insurance.map { [$0] } ?? Settlement.insurances
     if !json {
       Terminal.print(

@@ -14,9 +14,8 @@ internal import Workflows
 
 /// How much of a trail is shown, and where its proof goes.
 struct TrailOptions: ParsableArguments {
-  @Option(
-    name: [.customLong("limit"), .long], help: "Show at most this many of the newest events.")
-  var most: Int?
+  @Option(help: "Show at most this many of the newest events.")
+  var limit: Int?
 
   @Option(help: "Write the self-contained proof here; check it with 'yilian verify'.")
   var bundle: String?
@@ -24,7 +23,7 @@ struct TrailOptions: ParsableArguments {
   @Flag(help: .json) var json = false
 
   func validate() throws {
-    if let most, most < 1 { throw ValidationError("--most is \(most): use 1 or more.") }
+    if let limit, limit < 1 { throw ValidationError("--limit is \(limit): use 1 or more.") }
   }
 
   /// - Parameter asset: With what it is for people.
@@ -32,7 +31,7 @@ struct TrailOptions: ParsableArguments {
     _ asset: AssetID, called subject: Words, on ledger: RemoteLedger,
     changes: PublicationHistory? = nil
   ) async throws {
-    let answer = try await ledger.trail(of: asset, most: most ?? .max)
+    let answer = try await ledger.trail(of: asset, most: limit ?? .max)
     let saved = bundle == nil ? [] : answer.bundle.withoutClosedParts(ledger.suite).encoded
     if let bundle { try Files.write(saved, to: URL(filePath: bundle), isSecret: true) }
     guard let trail = answer.fact else {
@@ -40,7 +39,7 @@ struct TrailOptions: ParsableArguments {
       throw Failure.refused(
         "there is no \(subject): its absence is proven at \(answer.header.stateInWords)")
     }
-    var view = TrailView(trail, header: answer.header, most: most ?? .max)
+    var view = TrailView(trail, header: answer.header, most: limit ?? .max)
     view.changes = changes
     if json { return try Terminal.json(view) }
     let record = BuiltinContracts.record(trail.current.value, in: asset.namespace)

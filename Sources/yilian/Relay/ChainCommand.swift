@@ -40,9 +40,7 @@ struct LinkChain: LedgerCommand {
   @Option(help: "Days for which the newest known header of the other chain is trusted, 7 to 366.")
   var trustingDays = ChainTrust.standardDays
 
-  @Flag(
-    name: [.long, .customLong("anew")],
-    help: "Trust it again, after it contradicted itself or expired.")
+  @Flag(help: "Trust it again, after it contradicted itself or expired.")
   var again = false
 
   @Option(help: "For a successor chain: the genesis document of the chain that it continues.")

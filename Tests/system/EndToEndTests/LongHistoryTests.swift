@@ -28,7 +28,7 @@ extension EndToEnd {
         let name = [Samples.code, Samples.number(1)]
         let file = network.folder.url.appending(path: "long.bundle").path
         let few = try await network.yilian(
-          "invoice", "trail", name[0], name[1], "--most", "5", "--json")
+          "invoice", "trail", name[0], name[1], "--limit", "5", "--json")
         #expect(try few.json()["events"].all.count == 5)
         #expect(try few.json()["complete"].bool == false)
         let all = try await network.yilian(

@@ -173,7 +173,7 @@ extension EndToEnd {
       try await office.done("claim show 460000:C2", says: "paid", "460000:N2")
       try await office.done("payment list --batch 460000:B1", says: "37 in force")
       try await office.done(
-        "fund list --bank bank --insurance 310 --from 20251010 --to 20251031", says: "2 in force")
+        "fund list --bank bank --insurance 310 --from 20251010 --until 20251031", says: "2 in force")
       try await office.done("budget show 460000:2025-310-allowance", says: "4614.00")
 
       let lines = [("total", 40, 4821), ("paid", 39, 4719), ("failed", 1, 102)]

@@ -126,7 +126,7 @@ extension EndToEnd {
     private func request(_ chains: TwoChains, from: [String], most: Int) async throws -> JSON {
       let outcome = try await Programs.run(
         Programs.yilian,
-        ["invoice", "request", "--channel", "ab", "--to", "clerk", "--as", "clerk", "--most"]
+        ["invoice", "request", "--channel", "ab", "--to", "clerk", "--as", "clerk", "--limit"]
           + ["\(most)", "--wait", "60", "--json", "--dir", chains.folder.chain("b").url.path]
           + from)
       try #require(outcome.status == 0, "\(outcome)")

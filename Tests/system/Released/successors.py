@@ -301,7 +301,7 @@ def chains():
     expect("the origin counts the postings of three chains", shown["postedYuan"] == "31.81", shown)
     record_new("chains/finance")
     must("channel open province-finance --release insurance 0 报销 --dir chains/finance")
-    crosses("invoice request --from 0 --most 20")
+    crosses("invoice request --from 0 --limit 20")
     arrived = "invoice show 46060125 5318778745 --dir chains/province --as insurance"
     expect("a new invoice is shared", eventually(lambda: not yilian(arrived).returncode))
 
@@ -314,7 +314,7 @@ def one_chain_again():
     for chain in "province", "finance":
         must(f"network start --dir chains/{chain}")
     link = "chain link --dir chains/province --chain chains/finance/genesis.json"
-    refused(f"{link} --anew", "--succeeds")
+    refused(f"{link} --again", "--succeeds")
     refused(f"{link} --succeeds chains/national/genesis.json", "--succeeds")
     must(f"{link} --succeeds former.json")
     must("network start --dir chains")

@@ -15,10 +15,8 @@ struct ScopeOptions: ParsableArguments {
   var record: [String] = []
   @Option(help: "The first day of the records, yyyymmdd.")
   var from: UInt32
-  @Option(
-    name: [.customLong("until"), .long],
-    help: "The last day of the records, yyyymmdd. (default: no end)")
-  var to: UInt32 = 0
+  @Option(help: "The last day of the records, yyyymmdd. (default: no end)")
+  var until: UInt32 = 0
   @Option(help: "The purpose of the access (用途).")
   var purpose: String
   @Option(help: "Days for which the right is asked, at most 366.")
@@ -31,7 +29,7 @@ struct ScopeOptions: ParsableArguments {
   func facts(custodian: String = "", levels: UInt32 = 0) throws -> AuthorisationFacts {
     .init(
       kinds: kinds, records: record.map { AssetID(writtenAs: $0)?.description ?? $0 }, from: from,
-      until: to, purpose: purpose,
+      until: until, purpose: purpose,
       expiresMs: ProgramClock.system.timeMs(inSeconds: min(days, 366) * 86_400), uses: uses,
       outlet: try choice(outlet ?? "counter", "--outlet", of: AuthorisationFacts.Outlet.allCases),
       custodian: custodian, levels: levels)

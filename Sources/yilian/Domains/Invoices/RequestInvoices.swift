@@ -16,8 +16,8 @@ struct RequestInvoices: AsyncParsableCommand {
 
   @Option(help: "Position in the other chain's log to start from; 0 is the first.")
   var from: UInt64?
-  @Option(name: [.customLong("limit"), .long], help: "Maximum number of invoices, 1 to 10000.")
-  var most: UInt32 = 1_000
+  @Option(help: "Maximum number of invoices, 1 to 10000.")
+  var limit: UInt32 = 1_000
   @Option(
     help: "Number of the request; the highest one counts. (default: the time in milliseconds)")
   var number: UInt64?
@@ -31,9 +31,9 @@ struct RequestInvoices: AsyncParsableCommand {
     guard crossing.channel != nil else {
       throw ValidationError("--channel and --to must be given.")
     }
-    guard 1...InvoiceContract.Limit.requested ~= most else {
+    guard 1...InvoiceContract.Limit.requested ~= limit else {
       throw ValidationError(
-        "--most is \(most): use 1 to \(InvoiceContract.Limit.requested).")
+        "--limit is \(limit): use 1 to \(InvoiceContract.Limit.requested).")
     }
   }
 
@@ -54,14 +54,14 @@ struct RequestInvoices: AsyncParsableCommand {
     try await connection.act { session in
       let feed = try await InvoiceFeed(over: crossing, in: session)
       let number = number ?? nowMs()
-      let (name, cursor) = try await feed.request(number: number, from: from, most: most)
+      let (name, cursor) = try await feed.request(number: number, from: from, most: limit)
       var view = View(packet: "\(name)", request: number, from: cursor)
       if !json {
         Terminal.print(
-          "asked for at most \(most) invoices from position \(cursor) on, as packet \(name)")
+          "asked for at most \(limit) invoices from position \(cursor) on, as packet \(name)")
       }
       if let wait {
-        let (arrived, next) = try await feed.wait(for: Int(most), seconds: wait) { invoice in
+        let (arrived, next) = try await feed.wait(for: Int(limit), seconds: wait) { invoice in
           if !json { Terminal.print("\(invoice.code) \(invoice.number)") }
         }
         view.arrived = arrived
@@ -78,7 +78,7 @@ struct RequestInvoices: AsyncParsableCommand {
       if let record, record.state == .compensated {
         throw Failure.refused("\(name) had no effect: \(record.outcome.words)")
       }
-      if !json, let arrived = view.arrived, arrived.count < Int(most), record?.state == .sent {
+      if !json, let arrived = view.arrived, arrived.count < Int(limit), record?.state == .sent {
         Terminal.print("the request is under way: see 'yilian packet trace \(name)'")
       }
     }

@@ -44,7 +44,7 @@ struct ShowBatchTrail: LedgerCommand {
       if let bundle = trail.bundle {
         try Files.write(forwarded.proof, to: URL(filePath: bundle), isSecret: true)
       }
-      let view = TrailView(forwarded.trail, header: forwarded.header, most: trail.most ?? .max)
+      let view = TrailView(forwarded.trail, header: forwarded.header, most: trail.limit ?? .max)
       guard !trail.json else { return try Terminal.json(view) }
       Terminal.print("forwarded from chain \(forwarded.genesis.chainID.hex)")
       view.show()

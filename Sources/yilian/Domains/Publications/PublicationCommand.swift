@@ -39,8 +39,8 @@ struct Publish: AsyncParsableCommand {
   var document = ""
   @Option(help: "The first day on which it holds, yyyymmdd.")
   var from: UInt32
-  @Option(name: [.customLong("until"), .long], help: "The last day, yyyymmdd. (default: no end)")
-  var to: UInt32 = 0
+  @Option(help: "The last day, yyyymmdd. (default: no end)")
+  var until: UInt32 = 0
   @Option(help: "The document itself; everybody can read it.")
   var file: [String] = []
   @OptionGroup var staff: StaffOption
@@ -52,7 +52,7 @@ struct Publish: AsyncParsableCommand {
     try checkStyle(sort, documents)
     try await connection.act(as: Publications.recorder) {
       let plan = try await $0.publish(
-        name.record, .init(sort, title: title, document: document, from: from, until: to),
+        name.record, .init(sort, title: title, document: document, from: from, until: until),
         documents: documents, by: staff.person ?? "")
       try await options.change(name.record, by: plan, in: $0, done: "published \(name.record)")
     }

@@ -85,15 +85,15 @@ struct PublishShares: RecordCommand {
   var title: String
   @Option(help: "The first day on which it holds, yyyymmdd.")
   var from: UInt32
-  @Option(name: [.customLong("until"), .long], help: "The last day, yyyymmdd. (default: no end)")
-  var to: UInt32 = 0
+  @Option(help: "The last day, yyyymmdd. (default: no end)")
+  var until: UInt32 = 0
   @OptionGroup var staff: StaffOption
   @OptionGroup var options: CallOptions
 
   func run(in session: Session) async throws {
     let document = try GapShares(shares.map(Self.share)).document()
     let plan = try await session.publish(
-      name.record, PublicationFacts(.plan, title: title, document: "", from: from, until: to),
+      name.record, PublicationFacts(.plan, title: title, document: "", from: from, until: until),
       documents: [document], by: staff.person ?? "")
     try await options.change(name.record, by: plan, in: session, done: "published \(name.record)")
   }
