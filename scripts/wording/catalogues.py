@@ -12,8 +12,6 @@ from .texts import Text
 
 # foreign.po is not among them: its texts are in no source, and it is edited by hand.
 NAMES = ["help", "remedies", "errors", "messages"]
-# Nodes send these texts, and an older node sends the older wording.
-SENT_BY_NODES = {"remedies", "errors"}
 HEADER = {"Language": "zh_CN", "Content-Type": "text/plain; charset=UTF-8"}
 
 
@@ -38,9 +36,7 @@ class Catalogues:
             for entry in polib.pofile(str(file), encoding="utf-8")
             if entry.msgstr
         ]
-        # Of several entries with one text, that with an earlier wording counts.
-        ranked = sorted(self.entries, key=lambda entry: bool(entry.previous_msgid))
-        self.by_english = {entry.msgid: entry for entry in ranked}
+        self.by_english = {entry.msgid: entry for entry in self.entries}
         self.check_agreement()
         # The changes that `updated` made, and the work that it leaves to a translator.
         self.notes: list[str] = []
@@ -98,9 +94,6 @@ class Catalogues:
             self.tasks.append(f"{place}: translate the new text: {text.english}")
             return entry
         entry.msgstr = old.msgstr
-        earlier = old.previous_msgid or old.msgid
-        if text.catalogue in SENT_BY_NODES and earlier != text.english:
-            entry.previous_msgid = earlier
         # Values are numbered in the order of the English text, which a rewording can change.
         if old.fuzzy or (old.msgid != text.english and count_values(text.english) > 1):
             entry.flags.append("fuzzy")

@@ -20,11 +20,11 @@ enum Chinese {
   }
 
   /// Texts that arrive as finished strings: from the command-line parser, libraries and nodes.
-  private static let finished = (foreign + help + remedies + errors + stored).flatMap(\.pairs)
+  private static let finished = (foreign + help + remedies + errors + stored).map(\.pair)
 
   /// Chinese texts by English ones.
   static let texts = Dictionary(
-    translations.flatMap(\.pairs), uniquingKeysWith: { first, _ in first })
+    translations.map(\.pair), uniquingKeysWith: { first, _ in first })
 
   private static let finishedTexts = Dictionary(finished, uniquingKeysWith: { first, _ in first })
 

@@ -4,18 +4,13 @@ struct Translation: Equatable {
   private(set) var key = ""
   /// `msgid`: the English text, as the source has it.
   private(set) var english = ""
-  /// `#| msgid`: an earlier wording, which older nodes still send. Empty if there is none.
-  private(set) var earlierEnglish = ""
   /// `msgstr`
   private(set) var chinese = ""
 
   /// A code, a command and its option, or a type and its member.
   var scope: String { String(key.prefix { $0 != "#" }) }
 
-  /// Each English wording with the Chinese text.
-  var pairs: [(english: String, chinese: String)] {
-    [english, earlierEnglish].filter { !$0.isEmpty }.map { ($0, chinese) }
-  }
+  var pair: (english: String, chinese: String) { (english, chinese) }
 
   /// The translated entries of a catalogue, without its header and its obsolete entries.
   static func all(in catalogue: String) -> [Translation] {
@@ -32,12 +27,11 @@ struct Translation: Equatable {
       guard let quote = line.firstIndex(of: UInt8(ascii: "\"")) else { continue }
       let head = String(decoding: line[..<quote], as: UTF8.self)
       // A string without a keyword continues the one above it.
-      if !head.isEmpty, head != "#| " { keyword = head }
+      if !head.isEmpty { keyword = head }
       let text = unescaped(line[quote...].dropFirst().dropLast())
       switch keyword {
       case "msgctxt ": entry.key += text
       case "msgid ": entry.english += text
-      case "#| msgid ": entry.earlierEnglish += text
       case "msgstr ": entry.chinese += text
       default: break
       }

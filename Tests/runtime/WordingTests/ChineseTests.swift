@@ -6,7 +6,7 @@ import Testing
 
 /// The catalogues of Chinese texts against the sources.
 @Suite("Chinese") struct ChineseTests {
-  private let pairs = Chinese.translations.flatMap(\.pairs)
+  private let pairs = Chinese.translations.map(\.pair)
 
   @Test("Every text that people read has a Chinese one, and no Chinese one is left over")
   func complete() throws {
@@ -68,12 +68,10 @@ import Testing
     #expect(chinese("use 1 to 9 bytes", "request.invalid") == "请使用 1 至 9 字节")
   }
 
-  @Test("A text with values is translated in the words of an older node too")
-  func earlierWording() {
-    for english in ["sign the query again", "sign the question again"] {
-      let text = "the node's clock says 9: \(english), and set the clock"
-      #expect(Chinese.translation(ofFinished: text) == "节点时钟为 9：请重新签署查询，并校准时钟")
-    }
+  @Test("A node's text with values is translated")
+  func finishedWithValues() {
+    let text = "the node's clock says 9: sign the query again, and set the clock"
+    #expect(Chinese.translation(ofFinished: text) == "节点时钟为 9：请重新签署查询，并校准时钟")
   }
 
   @Test("A catalogue may have continued lines, escapes, and entries that are unused or empty")
@@ -84,8 +82,6 @@ import Testing
         msgid ""
         msgstr "Language: zh_CN\n"
 
-        #| msgid "say "
-        #| "it"
         msgctxt "a.b#2"
         msgid ""
         "write \"a\\b\""
@@ -98,7 +94,7 @@ import Testing
         #~ msgstr "旧"
         """#)
     #expect(entries.map(\.scope) == ["a.b"])
-    #expect(entries.flatMap(\.pairs).map(\.english) == [#"write "a\b""#, "say it"])
+    #expect(entries.map(\.english) == [#"write "a\b""#])
     #expect(entries.map(\.chinese) == ["请写"])
   }
 }

@@ -73,7 +73,6 @@ import Testing
     #expect(update.status == 0 && update.output.contains("reworded: \(old)"), "\(update.output)")
     #expect(try entry(new)?.chinese == Self.translations[old])
     #expect(try entry(new)?.key == key)
-    #expect(try entry(new)?.earlierEnglish == (file == Self.contract ? old : ""))
     #expect(try TranslationsRun(in: root, "--check").status == 0)
   }
 
