@@ -3,9 +3,6 @@ public import LedgerModel
 // CL1, CL3. What a claim and its assessment must say, whatever the ledger has.
 
 extension ClaimFacts.Business {
-  /// Whether it pays what a person spent, and so names the invoices.
-  public var needsInvoices: Bool { [.remote, .scattered, .maternity].contains(self) }
-
   /// Whether only an institution claims it.
   fileprivate var needsInstitution: Bool {
     [.month, .clearing, .prepayment, .between].contains(self)

@@ -24,13 +24,6 @@ public struct Identity: Sendable {
     keys = KeyRing(KeyRing.Pair(signing: signing, sealing: sealing))
   }
 
-  /// Adds the sealing key of a key file that the member used before.
-  public mutating func addFormer(
-    keyFile text: String, passphrase: SecretBytes
-  ) throws(CryptographyFault) {
-    keys = keys.adding(KeyRing.Pair(try KeyFile.decode(text, passphrase: passphrase)))
-  }
-
   /// The key that opens what was sealed under this key id; the present one if no other does.
   package func sealing(named keyID: [UInt8], suite: any CryptoSuite) -> PrivateKey {
     sealingKeys.first { Member.keyID(of: $0.publicKey.encoded, suite: suite) == keyID }

@@ -41,12 +41,6 @@ final class KeyRing: Sendable {
     ring.withLock { [$0.first.sealing] + $0.others.map(\.sealing) + $0.absent }
   }
 
-  func adding(_ pair: Pair) -> KeyRing {
-    ring.withLock {
-      KeyRing($0.first, others: $0.others + [pair], absent: $0.absent, findNew: findNew)
-    }
-  }
-
   /// Opens the files whose device was away.
   func complete() async throws(ClientFault) {
     guard ring.withLock({ !$0.absent.isEmpty }), let found = await findNew() else { return }

@@ -27,9 +27,4 @@ public struct Submission: Hashable, Sendable {
   public static func leafDigest(of transaction: Digest, _ suite: any CryptoSuite) -> Digest {
     suite.hash(.submission, transaction.bytes)
   }
-
-  /// The same for many transactions.
-  public static func leafDigests(of transactions: [Digest], _ suite: any CryptoSuite) -> [Digest] {
-    suite.hashes(.submission, transactions.map(\.bytes))
-  }
 }

@@ -49,11 +49,11 @@ class Header:
         return self.next_validator_set != self.validator_set
 
     @classmethod
-    def read(cls, r, suite, own_id=None):
+    def read(cls, r, suite, own_id):
         Fault.MALFORMED.unless(r.integer(1) == 1, "a header's format is not 1")
         chain_id = r.digest(2)
         # Before the suite, as another chain may have another one.
-        Fault.OTHER_CHAIN.unless(own_id in (None, chain_id), f"a header is of chain {chain_id.hex()}")
+        Fault.OTHER_CHAIN.unless(own_id == chain_id, f"a header is of chain {chain_id.hex()}")
         Fault.MALFORMED.unless(r.integer(3) == suite.number, "a header is of another suite")
         return cls(
             chain_id, r.integer(4), r.integer(5), r.integer(6), r.digest(7), r.integer(8),
