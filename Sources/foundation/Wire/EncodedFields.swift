@@ -43,11 +43,26 @@ public struct EncodedFields {
       number: tag >> 3, start: start, content: content..<position, isDelimited: tag & 7 == 2)
   }
 
-  private mutating func varint() -> UInt64? {
+  private mutating func varint() -> UInt64? { bytes.varint(at: &position, before: end) }
+}
+
+extension ArraySlice<UInt8> {
+  /// Removes a varint from the front.
+  /// - Returns: `nil` if the varint is cut off or has more than ten bytes.
+  package mutating func popVarint() -> UInt64? {
+    var position = startIndex
+    defer { self = self[position...] }
+    return varint(at: &position, before: endIndex)
+  }
+}
+
+extension RandomAccessCollection<UInt8> where Index == Int {
+  /// Reads a varint, also one that has more bytes than it needs, and moves the position past it.
+  fileprivate func varint(at position: inout Int, before end: Int) -> UInt64? {
     var value: UInt64 = 0
     for shift in stride(from: UInt64(0), through: 63, by: 7) {
       guard position < end else { return nil }
-      let byte = bytes[position]
+      let byte = self[position]
       position += 1
       value |= UInt64(byte & 0x7f) << shift
       if byte < 0x80 { return value }

@@ -20,7 +20,7 @@ extension FabricBlock {
 
   private init?(stored bytes: inout ArraySlice<UInt8>) {
     self.init()
-    guard let number = bytes.takeNumber(), let data = bytes.takeBytes(),
+    guard let number = bytes.popVarint(), let data = bytes.takeBytes(),
       let previous = bytes.takeBytes(), let transactions = bytes.takeList(),
       let further = bytes.takeList()
     else { return nil }
@@ -52,24 +52,14 @@ extension FabricBlock {
 }
 
 extension ArraySlice<UInt8> {
-  fileprivate mutating func takeNumber() -> UInt64? {
-    var number: UInt64 = 0
-    for shift in stride(from: 0, to: 64, by: 7) {
-      guard let byte = popFirst() else { return nil }
-      number |= UInt64(byte & 0x7f) << shift
-      if byte < 0x80 { return number }
-    }
-    return nil
-  }
-
   fileprivate mutating func takeBytes() -> ArraySlice<UInt8>? {
-    guard let length = takeNumber(), length <= count else { return nil }
+    guard let length = popVarint(), length <= count else { return nil }
     defer { removeFirst(Int(length)) }
     return prefix(Int(length))
   }
 
   fileprivate mutating func takeList() -> [Data]? {
-    guard let length = takeNumber(), length <= count else { return nil }
+    guard let length = popVarint(), length <= count else { return nil }
     let list = (0..<length).compactMap { _ in takeBytes().map { Data($0) } }
     return list.count == length ? list : nil
   }

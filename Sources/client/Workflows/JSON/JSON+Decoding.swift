@@ -1,5 +1,6 @@
 package import BuiltinContracts
 internal import Cryptography
+internal import Wire
 
 // The contracts' messages as the desk spells them. The JSON of Protocol Buffers has amounts as
 // texts, digests in Base64, and leaves out what is zero: integrators stumbled over all three.
@@ -9,15 +10,14 @@ extension JSON {
     let schema = Schema.fields(of: message)
     var found = [[JSON]](repeating: [], count: schema.count)
     var rest = bytes
-    while !rest.isEmpty {
-      let (tag, number) = (rest.popVarint(), rest.popVarint())
+    while let tag = rest.popVarint(), let number = rest.popVarint() {
       let hasLength = tag & 7 == 2
       var content = rest.prefix(hasLength ? Int(clamping: number) : 0)
       rest = rest.dropFirst(content.count)
       guard let place = schema.firstIndex(where: { $0.number == tag >> 3 }) else { continue }
       let field = schema[place]
       if hasLength, field.isVarint {
-        while !content.isEmpty { found[place].append(JSON(field, content.popVarint(), [])) }
+        while let value = content.popVarint() { found[place].append(JSON(field, value, [])) }
       } else {
         found[place].append(JSON(field, number, content))
       }
@@ -51,16 +51,4 @@ extension Schema.Field {
   /// The fields of its message, or the values of its enumeration.
   package var parts: [Schema.Field] { Schema.fields(of: type) }
   fileprivate var isVarint: Bool { isInteger || type == "bool" || Schema.isEnumeration(type) }
-}
-
-extension ArraySlice<UInt8> {
-  fileprivate mutating func popVarint() -> UInt64 {
-    var (value, shift): (UInt64, UInt64) = (0, 0)
-    while let byte = popFirst() {
-      value |= UInt64(byte & 0x7f) << shift
-      guard byte >= 0x80 else { break }
-      shift += 7
-    }
-    return value
-  }
 }
