@@ -30,8 +30,6 @@ package struct ProofCertificate: Sendable {
 
   /// The proof has all events; the pages need not.
   private static let eventsMax = 200
-  /// The ledger's days are Beijing's.
-  private static let zoneMs: Int64 = 8 * 3_600_000
 
   private let record: (kind: String, key: String)
   private let money: Money
@@ -107,7 +105,7 @@ package struct ProofCertificate: Sendable {
 
   /// A time as the pages have it.
   package static func beijingTime(_ ms: UInt64) -> String {
-    minute(min(Int64(clamping: ms), .max - zoneMs) + zoneMs)
+    minute(min(Int64(clamping: ms), .max - CalendarDate.zoneMs) + CalendarDate.zoneMs)
   }
 
   private static func minute(_ ms: Int64) -> String {

@@ -7,9 +7,6 @@ internal import LedgerModel
 internal import Wording
 
 extension CalendarDate {
-  /// The day's last millisecond for the chain's people, in UTC+8.
-  package var endMs: UInt64 { UInt64(max(0, daysSince1970)) * 86_400_000 + 16 * 3_600_000 - 1 }
-
   /// A day as `yyyymmdd` or `yyyy-mm-dd`.
   package init?(written text: String) {
     guard text.wholeMatch(of: #/[0-9]{8}|[0-9]{4}-[0-9]{2}-[0-9]{2}/#) != nil,

@@ -40,9 +40,6 @@ private struct ExportedColumn {
   /// A value's unit. Schemas have plain integers, and a field's name says what they count.
   private enum Unit { case name, count, fen, day, ms }
 
-  /// The ledger's days are Beijing's.
-  private static let zoneMs: Int64 = 8 * 3_600_000
-
   let name: String
   private let label: String
   private let form: ExportForm
@@ -114,7 +111,9 @@ private struct ExportedColumn {
     case .day:
       return UInt32(exactly: number).flatMap(CalendarDate.init(number:)).map { .date($0) }
         ?? written
-    case .ms: return 1...(.max - Self.zoneMs) ~= number ? .time(ms: number + Self.zoneMs) : written
+    case .ms:
+      let zoneMs = CalendarDate.zoneMs
+      return 1...(.max - zoneMs) ~= number ? .time(ms: number + zoneMs) : written
     }
   }
 

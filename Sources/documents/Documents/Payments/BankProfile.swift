@@ -80,7 +80,8 @@ package struct BankProfile: Hashable, Sendable {
   /// The profile of an order that is written now: 工商银行 wants the time, in that of Beijing.
   package func stamped(atMs nowMs: UInt64) -> BankProfile {
     guard format == .icbc, values["SignTime"] == nil else { return self }
-    let (days, ms) = (nowMs + 8 * 3_600_000).quotientAndRemainder(dividingBy: 86_400_000)
+    let localMs = nowMs + UInt64(CalendarDate.zoneMs)
+    let (days, ms) = localMs.quotientAndRemainder(dividingBy: 86_400_000)
     let time = ms / 3_600_000 * 10_000_000 + ms / 60_000 % 60 * 100_000 + ms % 60_000
     let day = UInt64(CalendarDate(daysSince1970: Int(days)).number)
     var profile = self

@@ -90,3 +90,24 @@ public struct CalendarDate: Hashable, Comparable, Sendable, CustomStringConverti
     return String(repeating: "0", count: max(0, width - digits.count)) + digits
   }
 }
+
+// The days of a chain's people are Beijing's.
+extension CalendarDate {
+  /// How far Beijing's time is ahead of UTC.
+  package static let zoneMs: Int64 = 8 * 3_600_000
+
+  /// The day of a time, in UTC+8.
+  package init(atMs milliseconds: UInt64) {
+    let seconds = Int64(milliseconds / 1_000) + Self.zoneMs / 1_000
+    self.init(daysSince1970: Int(seconds / 86_400))
+  }
+
+  /// The day's first millisecond, in UTC+8.
+  package var startMs: Int64 { Int64(daysSince1970) * 86_400_000 - Self.zoneMs }
+
+  /// The day's last millisecond, in UTC+8. A day before 1970 counts as the first of 1970.
+  package var endMs: UInt64 {
+    let nextDay = UInt64(max(0, daysSince1970) + 1)
+    return nextDay * 86_400_000 - UInt64(Self.zoneMs) - 1
+  }
+}

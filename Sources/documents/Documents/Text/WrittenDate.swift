@@ -108,7 +108,7 @@ public struct WrittenDate: Hashable, Sendable {
 private struct Clock {
   static let day = 86_400
   /// Seconds by which China is ahead of UTC.
-  static let china = 8 * 3_600
+  static let china = Int(CalendarDate.zoneMs / 1_000)
 
   /// Since midnight.
   let second: Int

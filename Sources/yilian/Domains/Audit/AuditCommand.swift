@@ -223,7 +223,7 @@ struct Moment: ExpressibleByArgument {
   init?(argument: String) {
     let seconds: ClosedRange<Int>
     if let day = UInt32(argument.replacing("-", with: "")).flatMap(CalendarDate.init(number:)) {
-      let start = day.daysSince1970 * 86_400 - 8 * 3_600
+      let start = Int(day.startMs / 1_000)
       seconds = start...start + 86_400
     } else if let time = try? Date(argument, strategy: .iso8601) {
       seconds = Int(time.timeIntervalSince1970)...Int(time.timeIntervalSince1970)

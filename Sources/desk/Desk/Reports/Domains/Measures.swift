@@ -39,11 +39,6 @@ enum Measure {
   static func day(atMs time: UInt64) -> Int64 { Int64(CalendarDate(atMs: time).number) }
 }
 
-extension CalendarDate {
-  /// When the day begins in Beijing.
-  var startMs: Int64 { (Int64(daysSince1970) * 24 - 8) * 3_600_000 }
-}
-
 /// The ledger's values from which one page of the log is tallied.
 struct TalliedValues: Sendable {
   /// The stage into which an operation takes a claim; `nil` if it waits no longer.
