@@ -432,6 +432,9 @@ static const unsigned char file_static_api_js[] = {
 static const unsigned char file_static_contents_js[] = {
 #embed "files/contents.js"
 };
+static const unsigned char file_static_csv_js[] = {
+#embed "files/csv.js"
+};
 static const unsigned char file_static_desk_css[] = {
 #embed "files/desk.css"
 };
@@ -667,6 +670,7 @@ static const struct {
     {"/static/Styles/reports.css", file_static_Styles_reports_css, sizeof file_static_Styles_reports_css},
     {"/static/api.js", file_static_api_js, sizeof file_static_api_js},
     {"/static/contents.js", file_static_contents_js, sizeof file_static_contents_js},
+    {"/static/csv.js", file_static_csv_js, sizeof file_static_csv_js},
     {"/static/desk.css", file_static_desk_css, sizeof file_static_desk_css},
     {"/static/dom.js", file_static_dom_js, sizeof file_static_dom_js},
     {"/static/eyes.js", file_static_eyes_js, sizeof file_static_eyes_js},

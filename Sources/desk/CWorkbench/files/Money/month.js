@@ -1,6 +1,7 @@
 // A month of all institutions and funds on one page, from its claims to its batches.
 
 import { call } from '../api.js';
+import { csvCell } from '../csv.js';
 import { download, fill, h } from '../dom.js';
 import { control, form } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, shown } from '../kinds.js';
@@ -82,9 +83,7 @@ function payeeButton(period, rows, isMain) {
     { controls: [tableControl('monthPayees', file, undefined), ...worksAs('reviewer') ? [] : [replace]] });
   }
   function saveTemplate() {
-    // A name that begins like a formula must stay text in a spreadsheet.
-    const cell = (/** @type {string} */ text) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
-    const lines = new Set(rows.map((row) => `${cell(row.institution)},,,,,${cell(row.institutionName)}`));
+    const lines = new Set(rows.map((row) => `${csvCell(row.institution)},,,,,${csvCell(row.institutionName)}`));
     download(`payees-${period}.csv`, ['\ufeff医疗机构,收款人,收款账号,开户行,开户地,备注', ...lines, ''].join('\r\n'));
   }
   return [button(t('收款账户表模板', "Template of the payees' table"), saveTemplate),

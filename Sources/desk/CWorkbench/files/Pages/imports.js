@@ -1,6 +1,7 @@
 // Imports of files: the question before, the list of what became of each, and earlier lists.
 
 import { call, Problem, randomName, request } from '../api.js';
+import { csvCell } from '../csv.js';
 import { download, fill, h, joined } from '../dom.js';
 import { form } from '../forms.js';
 import { kindNamed, linkTo, pluralOf } from '../kinds.js';
@@ -170,15 +171,12 @@ function reasonOf({ outcome, fault }) {
 
 /** @param {Row[]} rows */
 function saveRefusals(rows) {
-  // A spreadsheet would run a name that begins like a formula.
-  const cell = (text = '') =>
-    `"${text.replace(/^(?=\s*[=+\-@])/, "'").replaceAll('"', '""')}"`;
   const lines = rows.map((row) => {
     const { reason, code, place } = reasonOf(row);
     return [row.file, row.key, reason, code, place];
   });
   const head = t(['文件', '记录', '原因', '代码', '位置'], ['File', 'Record', 'Reason', 'Code', 'Location']);
-  const text = [head, ...lines].map((line) => `${line.map(cell).join(',')}\r\n`).join('');
+  const text = [head, ...lines].map((line) => `${line.map(csvCell).join(',')}\r\n`).join('');
   download(t('未上链清单.csv', 'not-recorded.csv'), `\ufeff${text}`);
 }
 
