@@ -25,7 +25,7 @@ LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
     Sources/foundation/Cryptography Sources/runtime/NetworkLayout Sources/foundation/Listening
     Sources/runtime/Buckets Sources/runtime/BackupStore Sources/node/BucketArchives
     Sources/node/Backup Sources/node/Succession Sources/desk Sources/documents/Layout
-    Sources/runtime/HTTPServer""".split()
+    Sources/runtime/HTTPServer Sources/runtime/OutboundHTTP/WebClient+Words.swift""".split()
 # Sources that also name parts of files and values in phrases.
 DOMAINS = ["contracts", "Sources/documents/Documents"]
 # Benchmark reports stay English, so that they can be compared.

@@ -79,7 +79,7 @@ struct SystemConnection: Sendable {
   private func fault(_ error: any Error) -> GatewayFault {
     if let fault = error as? GatewayFault { return fault }
     if WebClient.isTimeout(error) { return .timedOut }
-    return .unreachable(reason: GatewayFault.words(error))
+    return .unreachable(reason: WebClient.words(error))
   }
 }
 

@@ -1,12 +1,11 @@
 internal import AsyncHTTPClient
-internal import GatewayKit
 internal import Glibc
 internal import NIOCore
 internal import NIOPosix
 
-extension GatewayFault {
+extension WebClient {
   /// Why there is no connection, or why it broke, in words for people.
-  static func words(_ error: any Error) -> String {
+  package static func words(_ error: any Error) -> String {
     switch error {
     case let error as NIOConnectionError:
       // One per address of the host, the older kind of address last.
