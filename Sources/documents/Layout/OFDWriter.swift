@@ -1,3 +1,5 @@
+internal import Documents
+
 /// Writes OFD (GB/T 33190-2016) without dates or random identifiers.
 struct OFDWriter {
   private static let fontID = 1
@@ -130,7 +132,7 @@ struct OFDWriter {
         let deltas = steps.isEmpty ? "" : " DeltaX=\"\(steps.written)\""
         codes += """
           <ofd:TextCode X="\([x].written)" Y="\([size * Typeface.ascent].written)"\(deltas)>\
-          \(run.map(Self.escaped).joined())</ofd:TextCode>
+          \(run.map(\.escapedForXML).joined())</ofd:TextCode>
           """
       }
       x += taken.reduce(0) { $0 + font.advance($1) * size }
@@ -146,14 +148,5 @@ struct OFDWriter {
       return "M \(corners.map(\.written).joined(separator: " L ")) C"
     }
     return "<ofd:AbbreviatedData>\(outlines.joined(separator: " "))</ofd:AbbreviatedData>"
-  }
-
-  private static func escaped(_ scalar: Unicode.Scalar) -> String {
-    switch scalar {
-    case "<": "&lt;"
-    case ">": "&gt;"
-    case "&": "&amp;"
-    default: String(scalar)
-    }
   }
 }

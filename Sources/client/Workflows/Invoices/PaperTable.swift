@@ -240,8 +240,7 @@ package struct PaperInvoice: Sendable {
   var file: [UInt8] {
     func elements(_ pairs: KeyValuePairs<String, String?>) -> String {
       pairs.compactMap { name, text in
-        let escaped = text?.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(
-          ">", with: "&gt;")
+        let escaped = text?.unicodeScalars.map(\.escapedForXML).joined()
         return escaped.map { "<\(name)>\($0)</\(name)>" }
       }.joined()
     }

@@ -102,13 +102,10 @@ private struct StandardForm {
     text += "<\(element)>"
     for scalar in value.unicodeScalars {
       switch scalar {
-      case "&": text += "&amp;"
-      case "<": text += "&lt;"
-      case ">": text += "&gt;"
       case "\t", "\n": text.unicodeScalars.append(scalar)
       // A file of JSON can have characters that XML forbids.
       case "\u{0}"..."\u{1F}", "\u{FFFE}", "\u{FFFF}": text += " "
-      default: text.unicodeScalars.append(scalar)
+      default: text += scalar.escapedForXML
       }
     }
     text += "</\(element)>\n"

@@ -161,10 +161,7 @@ public struct BankOrder: Sendable {
     var text = ""
     for case (let name, let value?) in values {
       text += "<\(name)>"
-      // By scalars: a mark with an accent is another character, and the same to a parser.
-      for scalar in value.unicodeScalars {
-        text += ["&": "&amp;", "<": "&lt;", ">": "&gt;"][scalar] ?? String(scalar)
-      }
+      for scalar in value.unicodeScalars { text += scalar.escapedForXML }
       text += "</\(name)>"
     }
     return text
