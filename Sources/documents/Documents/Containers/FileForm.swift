@@ -61,8 +61,7 @@ public enum FileForm: Sendable {
   }
 
   private static func isText(_ start: [UInt8]) -> Bool {
-    let marks: [[UInt8]] = [[0xEF, 0xBB, 0xBF], [0xFF, 0xFE], [0xFE, 0xFF]]
-    let body = marks.first(where: start.starts).map { start.dropFirst($0.count) } ?? start[...]
+    let body = start.dropFirst(ByteOrderMark.of(start)?.bytes.count ?? 0)
     return body.first { !$0.isXMLSpace && $0 != 0 }.map { "<{[".utf8.contains($0) } ?? false
   }
 }

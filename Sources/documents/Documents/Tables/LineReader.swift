@@ -55,12 +55,12 @@ struct LineReader: ~Copyable {
     var bytes = rest + piece
     if !isStarted {
       // A mark may come in two pieces.
-      guard bytes.count >= 3 || isAtEnd else {
+      guard bytes.count >= ByteOrderMark.bytesMax || isAtEnd else {
         rest = bytes
         return
       }
       isStarted = true
-      if let mark = TextSource.marks.first(where: { bytes.starts(with: $0.bytes) }) {
+      if let mark = ByteOrderMark.of(bytes) {
         bytes.removeFirst(mark.bytes.count)
       }
     }

@@ -4,15 +4,10 @@
 /// characters in GB18030 can pass for UTF-8.
 public struct TextSource: Sendable {
   let bytes: ByteSource
-  /// `UTF-8`, `GB18030`, `UTF-16LE` or `UTF-16BE`.
+  /// `UTF-8`, `GB18030`, `UTF-16LE`, `UTF-16BE`, `UTF-32LE` or `UTF-32BE`.
   public let encodingName: String
   /// A line feed; a carriage return in texts that have no other sign, as old programs write them.
   let lineEnd: UInt8
-
-  /// What some programs write before the text.
-  static let marks: [(bytes: [UInt8], encodingName: String)] = [
-    ([0xEF, 0xBB, 0xBF], "UTF-8"), ([0xFF, 0xFE], "UTF-16LE"), ([0xFE, 0xFF], "UTF-16BE"),
-  ]
 
   /// Reads all bytes once.
   /// - Throws: `DocumentFault` for bytes that are no text, and for a line beyond
@@ -40,9 +35,9 @@ public struct TextSource: Sendable {
     while true {
       let piece = try next()
       lines += piece
-      if let wide = marks.first(where: { $0.bytes.count == 2 && lines.starts(with: $0.bytes) }) {
-        return wide.encodingName
-      }
+      // A mark may come in two pieces.
+      guard lines.count >= ByteOrderMark.bytesMax || piece.isEmpty else { continue }
+      if let mark = ByteOrderMark.of(lines), mark.isWide { return mark.encodingName }
       // Whole lines, so that no character is cut.
       guard
         let end = piece.isEmpty

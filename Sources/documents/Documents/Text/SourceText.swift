@@ -60,17 +60,18 @@ struct SourceText {
   private static func decode(
     _ file: [UInt8], declared: String?
   ) throws(DocumentFault) -> (bytes: [UInt8], encodingName: String) {
-    if let (name, markLength) = wideEncoding(of: file) {
-      return (try decode(file.dropFirst(markLength), from: name, declared: declared), name)
+    let mark = ByteOrderMark.of(file)
+    let unmarked = file.dropFirst(mark?.bytes.count ?? 0)
+    if let name = mark?.isWide == true ? mark?.encodingName : wideEncoding(of: file) {
+      return (try decode(unmarked, from: name, declared: declared), name)
     }
-    let hasMark = file.starts(with: [0xEF, 0xBB, 0xBF])
     // Programs in C write the zero bytes that end their strings, old ones the sign of a file's end.
-    let marked = file.dropFirst(hasMark ? 3 : 0).droppingLast { $0 == 0x1A }
-    let body = marked.contains(0) ? marked.filter { $0 != 0 }[...] : marked
+    let ended = unmarked.droppingLast { $0 == 0x1A }
+    let body = ended.contains(0) ? ended.filter { $0 != 0 }[...] : ended
     let family = declared.map { Family($0) }
     do {
       let span = try UTF8Span(validating: body.span)
-      if hasMark || span.isKnownASCII || family != .chinese || hasLongCharacters(body) {
+      if mark != nil || span.isKnownASCII || family != .chinese || hasLongCharacters(body) {
         return (body.count == file.count ? file : Array(body), "UTF-8")
       }
     } catch {
@@ -102,22 +103,13 @@ struct SourceText {
     }
   }
 
-  /// UTF-16 and UTF-32, told by their mark or by the zero bytes around `<`.
-  private static func wideEncoding(of file: [UInt8]) -> (name: String, markLength: Int)? {
-    switch Array(file.prefix(4)) {
-    case [0xFF, 0xFE, 0, 0]: return ("UTF-32LE", 4)
-    case [0, 0, 0xFE, 0xFF]: return ("UTF-32BE", 4)
-    case [0x3C, 0, 0, 0]: return ("UTF-32LE", 0)
-    case [0, 0, 0, 0x3C]: return ("UTF-32BE", 0)
-    default: break
-    }
-    switch Array(file.prefix(2)) {
-    case [0xFF, 0xFE]: return ("UTF-16LE", 2)
-    case [0xFE, 0xFF]: return ("UTF-16BE", 2)
-    case [0x3C, 0]: return ("UTF-16LE", 0)
-    case [0, 0x3C]: return ("UTF-16BE", 0)
-    default: return nil
-    }
+  /// UTF-16 and UTF-32 without a mark, told by the zero bytes around `<`.
+  private static func wideEncoding(of file: [UInt8]) -> String? {
+    if file.starts(with: [0x3C, 0, 0, 0]) { return "UTF-32LE" }
+    if file.starts(with: [0, 0, 0, 0x3C]) { return "UTF-32BE" }
+    if file.starts(with: [0x3C, 0]) { return "UTF-16LE" }
+    if file.starts(with: [0, 0x3C]) { return "UTF-16BE" }
+    return nil
   }
 
   /// The encoding in `<?xml … encoding="…"?>`, or `nil` where there is none.
