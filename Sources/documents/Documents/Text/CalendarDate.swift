@@ -45,17 +45,10 @@ public struct CalendarDate: Hashable, Comparable, Sendable, CustomStringConverti
     return year * 365 + year / 4 - year / 100 + year / 400 + dayOfYear - 719_468
   }
 
-  /// The next day for 1, the one before for -1; no more than a month either way.
+  /// The next day for 1, the one before for -1; the day itself beyond the years 1 to 9999.
   func adding(days: Int) -> CalendarDate {
-    var (year, month, day) = (year, month, day + days)
-    if day < 1 {
-      (year, month) = month == 1 ? (year - 1, 12) : (year, month - 1)
-      day += Self.days(of: month, in: year)
-    } else if day > Self.days(of: month, in: year) {
-      day -= Self.days(of: month, in: year)
-      (year, month) = month == 12 ? (year + 1, 1) : (year, month + 1)
-    }
-    return CalendarDate(year: year, month: month, day: day) ?? self
+    let moved = CalendarDate(daysSince1970: daysSince1970 + days)
+    return 1...9999 ~= moved.year ? moved : self
   }
 
   /// Whether the day has not come anywhere, if it is read on `today`.

@@ -97,7 +97,11 @@ struct WrittenValueTests {
     for count in 0..<60_000 {
       #expect(CalendarDate(daysSince1970: count) == day)
       #expect(day.daysSince1970 == count)
-      day = day.adding(days: 1)
+      let inMonth = CalendarDate(year: day.year, month: day.month, day: day.day + 1)
+      let inYear = inMonth ?? CalendarDate(year: day.year, month: day.month + 1, day: 1)
+      let next = try #require(inYear ?? CalendarDate(year: day.year + 1, month: 1, day: 1))
+      #expect(day.adding(days: 1) == next)
+      day = next
     }
   }
 }
