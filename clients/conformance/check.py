@@ -19,9 +19,6 @@ import vectors
 
 JUDGES = {
     "Python": [sys.executable, "-B", "conformance/judge.py"],
-    "Python without Botan": [
-        sys.executable, "-B", "-c",
-        "import runpy, sys; sys.modules['botan2'] = None; runpy.run_path('conformance/judge.py')"],
     "JavaScript": ["node", "conformance/judge.mjs"],
     "Java": ["java", "-XX:TieredStopAtLevel=1", "Judge"],
 }

@@ -1,4 +1,4 @@
-"""SM2 and ECDSA where Botan is missing. The arithmetic of points is that of the package `ecdsa`."""
+"""SM2 and ECDSA. The arithmetic of points is that of the package `ecdsa`."""
 
 import hashlib
 

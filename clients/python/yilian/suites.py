@@ -1,7 +1,4 @@
-"""The three suites: hashes from OpenSSL, Ed25519 from libsodium, SM2 and ECDSA from Botan.
-
-PyPI has no Botan, so the package `ecdsa` stands in where it is missing.
-"""
+"""The three suites: hashes from OpenSSL, Ed25519 from libsodium, SM2 and ECDSA from `ecdsa`."""
 
 import hashlib
 from enum import IntEnum
@@ -9,11 +6,7 @@ from enum import IntEnum
 import nacl.bindings
 import nacl.exceptions
 
-try:
-    import botan2 as botan
-except ImportError:
-    from . import curves
-    botan = None
+from . import curves
 
 
 class Domain(IntEnum):
@@ -61,37 +54,19 @@ class Edwards(Suite):
 
 
 class Weierstrass(Suite):
-    def __init__(self, number, hash_name, load, curve, scheme):
+    def __init__(self, number, hash_name, curve):
         super().__init__(number, hash_name)
-        self._load, self._curve, self._scheme = load, curve, scheme
+        self._curve = curve
 
     def is_key(self, key):
-        if len(key) != 65 or key[0] != 4:
-            return False
-        if not botan:
-            return curves.is_on_curve(self._curve, key)
-        try:
-            # Botan checks that a point is on its curve only when it reads an encoded key.
-            botan.PublicKey.load(self._key(key).to_der())
-        except botan.BotanException:
-            return False
-        return True
+        return len(key) == 65 and key[0] == 4 and curves.is_on_curve(self._curve, key)
 
     def is_signed(self, key, message, signature):
-        if not botan:
-            return curves.is_signed(self._curve, key, message, signature)
-        public = self._key(key)  # It must outlive the operation, which points into it.
-        operation = botan.PKVerify(public, self._scheme)
-        operation.update(message)
-        return operation.check_signature(signature)
-
-    def _key(self, key):
-        load = getattr(botan.PublicKey, self._load)
-        return load(self._curve, "0x" + key[1:33].hex(), "0x" + key[33:].hex())
+        return curves.is_signed(self._curve, key, message, signature)
 
 
 SUITES = {
-    "sm": Weierstrass(1, "sm3", "load_sm2", "sm2p256v1", "1234567812345678,SM3"),
+    "sm": Weierstrass(1, "sm3", "sm2p256v1"),
     "intl": Edwards(2, "sha256"),
-    "nist": Weierstrass(3, "sha256", "load_ecdsa", "secp256r1", "EMSA1(SHA-256)"),
+    "nist": Weierstrass(3, "sha256", "secp256r1"),
 }
