@@ -2,7 +2,7 @@
 
 import { ask, checkAddress, lines, Refused, send, Unanswered } from './desk/connection.js';
 import { agrees, readValue } from './desk/description.js';
-import { Routes } from './desk/Generated/routes.js';
+import { Routes, WORKFLOWS } from './desk/Generated/routes.js';
 import { completed, filed } from './desk/keys.js';
 import { hex } from './src/bytes.js';
 import { check, NotProven } from './src/errors.js';
@@ -11,13 +11,6 @@ import { decode } from './src/wire.js';
 export { Refused, Unanswered };
 
 const DONE_ALREADY = ['invoice.already_posted', 'record.already_reader', 'record.duplicate'];
-// They write, but have no receipt of their own name by which `step` could prove it.
-const WORKFLOWS = [
-  'account/name', 'claim/correct', 'claim/grant', 'claim/make', 'claim/pass', 'claim/post',
-  'fund/answer', 'fund/forward', 'fund/orderFile', 'fund/pick', 'fund/table', 'publication/items',
-  'publication/publish', 'settlement/upload', 'statement/gap', 'archive/transfer',
-  'publication/value',
-];
 const AS_JSON = { 'Content-Type': 'application/json' };
 
 // Not asked of the desk: in another namespace it could prove any record absent.

@@ -71,12 +71,6 @@ public final class Desk {
 
   private static final Set<String> DONE_ALREADY =
       Set.of("invoice.already_posted", "record.already_reader", "record.duplicate");
-  /** They write, but have no receipt of their own name by which a step could be proven. */
-  private static final Set<String> WORKFLOWS = Set.of(
-      "account/name", "claim/correct", "claim/grant", "claim/make", "claim/pass", "claim/post",
-      "fund/answer", "fund/forward", "fund/orderFile", "fund/pick", "fund/table",
-      "publication/items", "publication/publish", "settlement/upload", "statement/gap",
-      "archive/transfer", "publication/value");
 
   private final Connection connection;
   private final Verifier verifier;
@@ -179,7 +173,7 @@ public final class Desk {
   public Step step(
       String kind, String key, String name, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
-    if (WORKFLOWS.contains(kind + "/" + name)) {
+    if (Routes.WORKFLOWS.contains(kind + "/" + name)) {
       throw new IllegalArgumentException(
           kind + "/" + name + " is a workflow, not a step: call it through routes()");
     }

@@ -3,10 +3,18 @@ package yilian;
 
 import com.google.gson.JsonObject;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A method for each route of the desk. Answers are the desk's word: nothing is proven here. */
 public final class Routes {
+  /** Routes that write, but have no receipt of their own name to prove a step by. */
+  static final Set<String> WORKFLOWS = Set.of(
+      "account/name", "archive/transfer", "claim/correct", "claim/grant", "claim/make",
+      "claim/pass", "claim/post", "fund/answer", "fund/forward", "fund/orderFile", "fund/pick",
+      "fund/table", "publication/items", "publication/publish", "publication/value",
+      "settlement/upload", "statement/gap");
+
   private final Caller caller;
 
   Routes(Caller caller) {

@@ -14,7 +14,7 @@ from .connection import Connection, Refused
 from .description import Description, agrees
 from .errors import Fault, NotProven
 from .facts import Absence, LoggedEvent, LoggedReceipt, Trail, Value
-from .Generated.routes import Routes
+from .Generated.routes import WORKFLOWS, Routes
 from .keys import completed, filed
 from .messages import Event, Header, Receipt
 from .verifier import Verifier
@@ -23,12 +23,6 @@ from .wire import decode
 # Not asked of the desk: in another namespace it could prove any record absent.
 NAMESPACES = {"publication": "public.publication"}
 DONE_ALREADY = {"invoice.already_posted", "record.already_reader", "record.duplicate"}
-# They write, but have no receipt of their own name by which `step` could prove it.
-WORKFLOWS = {
-    "account/name", "claim/correct", "claim/grant", "claim/make", "claim/pass", "claim/post",
-    "fund/answer", "fund/forward", "fund/orderFile", "fund/pick", "fund/table", "publication/items",
-    "publication/publish", "settlement/upload", "statement/gap", "archive/transfer",
-    "publication/value"}
 expect = Fault.OTHER_ANSWER.unless
 
 

@@ -1,5 +1,8 @@
 // DO NOT EDIT. Written by scripts/generate-clients.
 
+/** Routes that write, but have no receipt of their own name to prove a step by. */
+export const WORKFLOWS: string[];
+
 /** A method for each route of the desk. Answers are the desk's word: nothing is proven here. */
 export class Routes {
   /**

@@ -1,6 +1,12 @@
 // DO NOT EDIT. Written by scripts/generate-clients.
 // routes.d.ts documents the interface.
 
+export const WORKFLOWS = [
+  "account/name", "archive/transfer", "claim/correct", "claim/grant", "claim/make",
+  "claim/pass", "claim/post", "fund/answer", "fund/forward", "fund/orderFile", "fund/pick",
+  "fund/table", "publication/items", "publication/publish", "publication/value",
+  "settlement/upload", "statement/gap"];
+
 export class Routes {
   #caller;
 

@@ -5,6 +5,13 @@ from collections.abc import Iterator
 
 from . import fields as typed
 
+# Routes that write, but have no receipt of their own name to prove a step by.
+WORKFLOWS = {
+    "account/name", "archive/transfer", "claim/correct", "claim/grant", "claim/make",
+    "claim/pass", "claim/post", "fund/answer", "fund/forward", "fund/orderFile", "fund/pick",
+    "fund/table", "publication/items", "publication/publish", "publication/value",
+    "settlement/upload", "statement/gap"}
+
 
 class Routes:
     def __init__(self, caller):
