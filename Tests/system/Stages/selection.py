@@ -63,7 +63,7 @@ SWIFT = {
         *suites("Storage", "RocksDamage/lostEnd"),
     ],
     "mutations": [
-        *suites("Documents", "Mutation WorkbookMutation Variation Recognition PlainXML"),
+        *suites("Documents", "Mutation WorkbookMutation Variation Recognition"),
         *suites("LightVerifier", "AlteredByte"),
         *suites("Foreign", "AlteredByte"),
         *suites("NodeCore", "Mutilation/altered"),

@@ -54,8 +54,6 @@ struct Document {
     case UInt8(ascii: "{"), UInt8(ascii: "["):
       try JSONReader.read(text, into: &builder)
     case UInt8(ascii: "<"):
-      if PlainXMLReader.read(text, into: &builder) { break }
-      builder = DocumentBuilder(limits: limits)
       try XMLReader.read(text, limits: limits, into: &builder)
     case nil:
       throw .truncated(bytes: text.count)
@@ -192,12 +190,8 @@ struct DocumentBuilder {
 
   /// Makes a name ready to be used for many elements.
   mutating func name(_ text: String) throws(DocumentFault) -> Document.Name {
-    try name(text.utf8Span.span)
-  }
-
-  mutating func name(_ text: Span<UInt8>) throws(DocumentFault) -> Document.Name {
-    let name = document.name(text)
-    guard text.count <= limits.nameBytes else {
+    let name = document.name(text.utf8Span.span)
+    guard text.utf8.count <= limits.nameBytes else {
       throw .nameTooLong(document.names.text(name.spelling), limit: limits.nameBytes)
     }
     return name

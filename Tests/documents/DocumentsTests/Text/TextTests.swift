@@ -123,6 +123,13 @@ struct TextTests {
     #expect(fault(of: Array("<\(name)/>".utf8)) == .nameTooLong(name, limit: 128))
   }
 
+  @Test("Many names keep their keys, in any case of their letters")
+  func manyNames() throws {
+    let text = "<r>" + (0..<700).map { "<LongerName\($0)/>" }.joined() + "</r>"
+    let document = try Document(Array(text.utf8), limits: InvoiceParser.limits)
+    #expect((0...700).map { document.first("longerNAME\($0)") } == Array(1...700) + [nil])
+  }
+
   private func fault(of bytes: [UInt8]) -> DocumentFault? {
     do throws(DocumentFault) {
       _ = try Document(SourceText(bytes).bytes, limits: Self.limits)
