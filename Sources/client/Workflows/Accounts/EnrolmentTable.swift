@@ -59,10 +59,9 @@ enum EnrolmentTable {
     record.persons = [
       NewRecord.Person(part: open.facts.type == .unitCode ? .unit : .person, identifier: identifier)
     ]
-    record.persons[0].name = try row.text(name)
-    record.contents = [
-      AccountProfile(of: record.persons[0].owner, name: try row.text(name)).content
-    ]
+    let holder = try row.personName(name)
+    record.persons[0].name = holder
+    record.contents = [AccountProfile(of: record.persons[0].owner, name: holder).content]
     record.notes = row.note(onInsurance: insurance).map { [Words(note: $0)] } ?? []
     record.entry = NewRecord.Entry(
       name: "\(standing.kind) \(standing.number)",

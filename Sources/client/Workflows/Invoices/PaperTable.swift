@@ -179,7 +179,8 @@ package struct PaperInvoice: Sendable {
     guard facts.region.wholeMatch(of: /[0-9]{6}/) != nil else {
       throw row.unknown(facts.region, in: Self.region, accepted: "the region code of six digits")
     }
-    (person, holder) = (try code(Self.person), try text(Self.holder))
+    person = try code(Self.person)
+    holder = try row.need(Self.holder, row.personName(Self.holder))
     guard !BlindIndex.hasWrongCheckDigit(person) else {
       throw row.unknown(person, in: Self.person, accepted: "the number with its right check digit")
     }

@@ -204,7 +204,9 @@ public struct PayeeTable: Sendable {
   }
 
   private func holder(in row: HeadedRow) throws(DocumentFault) -> (name: String, account: String) {
-    let name = try row.need(Column.name, row.text(Column.name))
+    // A table that a batch has sealed must open with the names that were reviewed.
+    let typed = try use == .sealed ? row.text(Column.name) : row.personName(Column.name)
+    let name = try row.need(Column.name, typed)
     let written = try row.need(Column.account, row.name(Column.account))
     let isPlain = name.unicodeScalars.allSatisfy { $0 >= " " && $0 != "|" }
     guard isPlain, name.utf8.count <= Self.nameBytes else {
