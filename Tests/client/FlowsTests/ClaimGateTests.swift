@@ -19,7 +19,26 @@ import Testing
     #expect(rows == ClaimGate.table.map { "\($0.cause) \($0.rule)" })
   }
 
-  @Test("Every way gives the table's verdict", arguments: ClaimGate.table.map(\.cause))
+  @Test("The specification states the steps and the effect that each row declares")
+  func effects() throws {
+    let steps: [[ClaimStep]: String] = [
+      [.review]: "`review`", ClaimStep.lastReviews: "last review", ClaimStep.reviews: "reviews",
+      ClaimStep.allCases: "all",
+    ]
+    let effects: [ClaimGate.Effect: String] = [
+      .refuses: "refuses", .refusesLastReview: "refuses the last review",
+      .refusesApproval: "refuses `approve` and `complete`",
+      .refusesWholeMonth: "refuses in a whole month", .overridable: "overridable", .warns: "warns",
+    ]
+    let file = Checkout.root.appending(path: "docs/spec/35-claims.md")
+    let stated = try String(contentsOf: file, encoding: .utf8)
+      .matches(of: /\n\| `[a-z]+\.[a-z_]+` \| [A-Z]+[0-9]+ \| ([^|]+) \| ([^|]+) \|/)
+      .map { [String($0.1), String($0.2)] }
+    #expect(stated == ClaimGate.table.map { [steps[$0.steps] ?? "", effects[$0.effect] ?? ""] })
+  }
+
+  @Test(
+    "Every way gives the table's verdict", arguments: Set(ClaimGate.table.map(\.cause)).sorted())
   func verdict(cause: String) async throws {
     try await GateStory(cause).play()
   }
@@ -308,7 +327,8 @@ private struct GateStory {
   }
 
   private func trial(_ name: String, says words: String? = nil) -> GateTrial {
-    GateTrial(nation: nation, bureau: bureau, name: name, cause: cause, words: words ?? cause)
+    GateTrial(
+      nation: nation, bureau: bureau, name: name, row: cause, cause: cause, words: words ?? cause)
   }
 
   private func publish(percent: Int = 60) async throws {

@@ -12,7 +12,8 @@ import Wording
 /// Takes an assessed claim to the gate by every way, real and rehearsed.
 struct GateTrial {
   enum Effect { case silent, warns, overridable, refuses }
-  private enum Way: CaseIterable { case step, command, file, counter, month }
+  /// `rowAlone` is a gate without the other rows, so the row must ask for its own facts.
+  private enum Way: CaseIterable { case step, command, file, counter, month, rowAlone }
 
   /// Stands in for the ledger's answer, so that every way finds the claim unchanged.
   private static let passed = LedgerClientFault.node(.protocolViolation(reason: "passed"))
@@ -20,6 +21,8 @@ struct GateTrial {
   let nation: Nation
   let bureau: Bureau
   let name: String
+  /// The cause of the table's row. Its refusal may have a more exact one.
+  let row: String
   var cause: String
   /// A part of the refusal or warning.
   let words: String
@@ -47,7 +50,7 @@ struct GateTrial {
     for way in Way.allCases {
       let effect = way == .month ? inMonth ?? alone : alone
       for (insists, rehearses) in [(false, true), (true, true), (false, false), (true, false)]
-      where !rehearses || [.step, .command].contains(way) {
+      where !rehearses || [.step, .command, .rowAlone].contains(way) {
         var decision = Decision.of(member)
         decision.despiteDifferences = insists
         let notes = Mutex("")
@@ -114,6 +117,12 @@ struct GateTrial {
       let row = try #require(report.rows.first { $0.claimName == name })
       if let refusal = row.refusal { throw Objection(refusal) }
       throw Self.passed
+    case (.rowAlone, _):
+      var gate = try await ClaimGate(step, decision, claims: [(name, claim)], in: session)
+      gate.rows.removeAll { $0.cause != row }
+      let verdict = try await gate.verdict(on: claim, named: name)
+      for warning in verdict.warnings { session.notify(warning.text) }
+      return try verdict.plan.get()
     default: return nil
     }
   }

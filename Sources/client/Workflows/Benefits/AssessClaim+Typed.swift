@@ -47,8 +47,11 @@ extension AssessClaim {
       result.assessment.items =
         try await funds.moved()?.items(of: facts.business, covering: result.calculation.granted)
         ?? []
-    } else if result.assessment.items.fen == claim.grantedFen, let note = try await funds.check() {
-      result.notes.append(note)
+    } else if result.assessment.items.fen == claim.grantedFen,
+      let mismatch = try await funds.mismatch()
+    {
+      guard mismatch.isTolerated else { throw mismatch.fault }
+      result.notes.append(mismatch.fault)
     }
   }
 

@@ -18,6 +18,13 @@ struct ClaimFunds {
     "the stay's typed yuan all count as 统筹: if they include 大病 or 救助, assess it with --policy or "
       + "--item")
 
+  /// Budget items that name other amounts of the funds, or no fund although several are involved.
+  struct Mismatch {
+    let fault: LedgerClientFault
+    /// Whether the claim may pass: money only comes back, and its items name no fund.
+    let isTolerated: Bool
+  }
+
   /// With its assessment and set-offs.
   let claim: ClaimState
   let calculation: ClaimCalculation
@@ -53,19 +60,17 @@ struct ClaimFunds {
     return year.takeBack(fen, from: facts.corrects, preferring: wanted).making(fen).negated
   }
 
-  /// A note if money comes back to several funds, and the items name none.
-  /// - Throws: If they name other amounts of the funds, or none although several pay.
-  func check() async throws -> LedgerClientFault? {
+  /// Compares the claim's budget items with the money that each fund pays or gets back.
+  /// - Returns: `nil` if they agree.
+  func mismatch() async throws -> Mismatch? {
     guard let moved = try await moved() else { return nil }
+    let stated = claim.facts.assessment.items.funds
+    let agrees = stated.map { $0 == moved } ?? moved.isPooled
+    guard !agrees else { return nil }
     let yuan = moved.parts.map { "\(Fen(rawValue: $0))" }.joined(separator: " + ")
-    let fault = LedgerClientFault(Self.otherFunds, "funds", yuan)
-    guard let stated = claim.facts.assessment.items.funds else {
-      guard !moved.isPooled else { return nil }
-      guard claim.grantedFen <= 0 else { throw fault }
-      return fault
-    }
-    guard stated == moved else { throw fault }
-    return nil
+    return Mismatch(
+      fault: LedgerClientFault(Self.otherFunds, "funds", yuan),
+      isTolerated: stated == nil && claim.grantedFen <= 0)
   }
 
   /// The patient's year with some claims; `nil` if they have no invoices or hide their patient.

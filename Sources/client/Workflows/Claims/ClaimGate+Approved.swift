@@ -22,6 +22,7 @@ extension ClaimGate {
     }
     var gate = try await ClaimGate(.approve, Decision(by: person), claims: reviewed, in: session)
     gate.rows.removeAll { rowsBeforeApproval.contains($0.cause) }
+    gate.calculatesDues = false
     var refusals: [String: any Error] = [:]
     for (name, claim) in reviewed {
       guard case .failure(let refusal) = try await gate.verdict(on: claim, named: name).plan

@@ -6,20 +6,19 @@ internal import LightVerifier
 // The gate's checks that concern other chains, and claims from before the chain's upgrade.
 
 extension ClaimGate.Candidate {
-  /// I45. Before the decision no posting is expected, so only an older chain is a finding.
-  func waitingPapers() async throws -> [LedgerClientFault] {
+  /// The paper invoices whose postings another chain has not compared yet. Before the decision no
+  /// posting is expected, so only an older chain is a finding then (I45).
+  mutating func waitingPapers() async throws -> [LedgerClientFault] {
     let assets = claim.postedInvoices.map(InvoiceRelease.asset)
-    let unread = assets.filter { asset in !compared.linked.contains { $0.asset == asset } }
-    let values = try await compared.linked + session.visible(unread).values
-    let invoices = values.filter { assets.contains($0.asset) }
+    let invoices = try await values(including: assets).filter { assets.contains($0.asset) }
       .compactMap { InvoiceState(stored: $0.value) }
-    let approves = ClaimStep.approvals.contains(step.rawValue)
+    let approves = step.isApproval
     return try await session.paperWaits(of: name, among: invoices)
       .filter { approves || $0.cause != .unreported }.map(\.refusal)
   }
 
-  /// CL10. A claim that version 1 of the rules returned has forgotten its makers, but its trail
-  /// has them.
+  /// The refusal of a reviewer who made the claim. A claim that version 1 of the rules returned has
+  /// forgotten its makers, but its trail has them (CL10).
   func earlierMaker() async throws -> LedgerClientFault? {
     let member = session.identity.member
     // Submitting, accepting and assessing give a claim that was never returned this version.

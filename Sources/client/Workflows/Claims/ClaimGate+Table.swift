@@ -14,7 +14,7 @@ extension ClaimGate {
     // A claim that only brings money back passes on any chain.
     Row("chain.upgrade_needed", "CL28", at: ClaimStep.lastReviews, .refuses) {
       guard $0.claim.coveredFen > 0 else { return [] }
-      return [try await $0.terms().settings.upgradeRefusal]
+      return [try await $0.settings().upgradeRefusal]
     },
     Row("record.same_member", "CL10", at: ClaimStep.reviews, .refuses) {
       [try await $0.earlierMaker()]
@@ -22,20 +22,12 @@ extension ClaimGate {
 
     // Patients' claims.
     Row("claim.exceeds_unfunded", "Z12", at: [.review], .refuses, files: .needed) {
-      try await $0.session.checkFunds(of: $0.claim, named: $0.name, by: $0.person)
-      return []
+      [try await $0.excessOverUnfunded()]
     },
     Row("claim.same_visit", "CL18", at: ClaimStep.reviews, .refuses, files: .used) {
-      guard !$0.claim.facts.invoices.isEmpty else { return [] }
-      guard $0.session.dryRun == nil else {
-        $0.reasons = try await $0.session.statedReason(in: $0.name)
-        return []
-      }
-      ($0.reasons, $0.compared) = try await $0.session.checkTreatments(
-        of: $0.claim, named: $0.name, by: $0.person)
-      return []
+      [try await $0.refusal { try await $0.treatments() }]
     },
-    // The contract compares these persons too, but a link can change after the row above.
+    // The contract compares these persons too, but a link can change after the comparison above.
     Row("claim.other_person", "CL4", at: ClaimStep.reviews, .refuses) {
       try await $0.unlinkedInvoices()
     },
@@ -43,35 +35,35 @@ extension ClaimGate {
       [try await $0.bankWord()]
     },
     Row("claim.year_changed", "CL21", at: ClaimStep.allCases, .refuses, files: .used) {
-      let opens = $0.step != .complete && $0.session.dryRun == nil
-      $0.recalculation = try await $0.session.recalculate(
-        $0.claim, named: $0.name, opens: opens, by: $0.person)
-      return []
+      [try await $0.refusal { try await $0.recalculation() }]
     },
     Row("claim.part_of_stay", "CL25", at: ClaimStep.allCases, .refuses) {
-      $0.recalculation.openFacts.map(\.fault)
+      try await $0.recalculation().openFacts.map(\.fault)
+    },
+    Row("claim.other_funds", "CL26", at: ClaimStep.reviews, .refuses) {
+      guard let mismatch = try await $0.fundMismatch(), !mismatch.isTolerated else { return [] }
+      return [mismatch.fault]
     },
     Row("claim.other_funds", "CL26", at: ClaimStep.reviews, .warns) {
-      let stored = $0.recalculation.stored
-      return [
-        try await ClaimFunds(claim: $0.claim, calculation: stored, session: $0.session).check()
-      ]
+      guard let mismatch = try await $0.fundMismatch(), mismatch.isTolerated else { return [] }
+      return [mismatch.fault]
     },
     Row("claim.unconfirmed_entry", "CL24", at: ClaimStep.allCases, .refuses) {
-      $0.recalculation.notes.filter(\.isUnconfirmedEntry)
+      try await $0.recalculation().notes.filter(\.isUnconfirmedEntry)
     },
     Row("claim.other_payer", "CL24", at: ClaimStep.reviews, .overridable, files: .needed) {
-      $0.recalculation.notes.filter(\.isOtherPayer)
+      try await $0.recalculation().notes.filter(\.isOtherPayer)
     },
     // The calculation's other notes keep their own codes.
     Row("claim.undivided", "CL20", at: ClaimStep.reviews, .warns) {
-      $0.reasons + $0.recalculation.notes.filter { !$0.isUnconfirmedEntry && !$0.isOtherPayer }
+      let reasons = try await $0.treatments().reasons
+      let notes = try await $0.recalculation().notes
+      return reasons + notes.filter { !$0.isUnconfirmedEntry && !$0.isOtherPayer }
     },
     // A decided claim waits by itself, so only its approval is refused.
-    Row(
-      "invoice.paper_waits", "I45", at: ClaimStep.allCases, .refuses,
-      when: { ClaimStep.approvals.contains($0.step.rawValue) },
-      check: { try await $0.waitingPapers() }),
+    Row("invoice.paper_waits", "I45", at: ClaimStep.allCases, .refusesApproval) {
+      try await $0.waitingPapers()
+    },
 
     // Institutions' corrections and clearings.
     Row("claim.cleared", "CL9", at: ClaimStep.reviews, .refuses) {
@@ -84,19 +76,15 @@ extension ClaimGate {
       guard $0.ownMonth?.hasOtherRegions ?? true else { return [] }
       return [try await $0.session.objection(toRegionsOf: $0.claim, named: $0.name)]
     },
-    Row("claim.due_changed", "CL27", at: ClaimStep.allCases, .refuses, files: .tables) {
-      if $0.due == nil {
-        $0.due = try await DueCheck.all(
-          of: [($0.name, $0.claim)], isLast: $0.step != .review, by: $0.person, in: $0.session
-        )[$0.name]
-      }
-      return [$0.due?.refusal]
+    Row("claim.due_changed", "CL27", at: ClaimStep.allCases, .refuses, files: .caseTables) {
+      [try await $0.dueCheck()?.refusal]
     },
-    Row("claim.typed_clearing", "CL27", at: ClaimStep.reviews, .overridable, files: .tables) {
-      [$0.due?.difference]
+    Row("claim.typed_clearing", "CL27", at: ClaimStep.reviews, .overridable, files: .caseTables) {
+      [try await $0.dueCheck()?.difference]
     },
-    Row("claim.due_noted", "CL27", at: ClaimStep.reviews, .warns, files: .tables) {
-      ($0.due?.notes ?? []) + [$0.claim.facts.likenessToCalculated(named: $0.name)]
+    Row("claim.due_noted", "CL27", at: ClaimStep.reviews, .warns, files: .caseTables) {
+      let notes: [Words?] = try await $0.dueCheck()?.notes ?? []
+      return notes + [$0.claim.facts.likenessToCalculated(named: $0.name)]
     },
     Row("claim.recovery_undone", "CL9", at: ClaimStep.reviews, .overridable) {
       try await $0.undoneRecoveries()
@@ -107,9 +95,10 @@ extension ClaimGate {
       [$0.unreadMonth]
     },
     // The contract refuses the approval of a single stale claim, with a code of its own.
-    Row(
-      "claim.month_changed", "CL8", at: ClaimStep.reviews, .refuses, when: { $0.isWholeMonth },
-      check: { [$0.ownMonth.flatMap { $0.isStale ? $0.staleness.reason : nil }] }),
+    Row("claim.month_changed", "CL8", at: ClaimStep.reviews, .refusesWholeMonth) {
+      guard let month = $0.ownMonth, month.isStale else { return [] }
+      return [month.staleness.reason]
+    },
     // A whole month's rows show these findings themselves.
     Row("claim.settlement_noted", "Z5", at: ClaimStep.reviews, .warns) {
       guard let month = $0.month, !$0.isWholeMonth else { return [] }
@@ -119,16 +108,19 @@ extension ClaimGate {
       let isRefund = $0.claim.coveredFen <= 0 && !$0.claim.clearsShares
       return [isRefund ? nil : $0.month?.unknownShares]
     },
-    Row(
-      "claim.care_waits", "CL30", at: ClaimStep.reviews, .refuses, when: { $0.step != .review },
-      check: { [$0.claim.clearsShares ? $0.month?.careWait?.words : nil] }),
-    Row(
-      "claim.debt_unclaimed", "CL19", at: ClaimStep.reviews, .refuses, when: { $0.step != .review },
-      check: { [$0.month?.unclaimedDebt] }),
+    Row("claim.care_waits", "CL30", at: ClaimStep.reviews, .refusesLastReview) {
+      [$0.claim.clearsShares ? $0.month?.careWait?.words : nil]
+    },
+    Row("claim.debt_unclaimed", "CL19", at: ClaimStep.reviews, .refusesLastReview) {
+      [$0.month?.unclaimedDebt]
+    },
+    Row("claim.never_paid", "CL9", at: ClaimStep.reviews, .refuses) {
+      guard let neverPaid = $0.month?.neverPaid, !neverPaid.isOverridable else { return [] }
+      return [neverPaid.reason]
+    },
     Row("claim.never_paid", "CL9", at: ClaimStep.reviews, .overridable) {
-      guard let (reason, isOverridable) = $0.month?.neverPaid else { return [] }
-      guard isOverridable else { throw Objection(reason, cause: "claim.never_paid") }
-      return [reason]
+      guard let neverPaid = $0.month?.neverPaid, neverPaid.isOverridable else { return [] }
+      return [neverPaid.reason]
     },
     Row("claim.recovery_repeated", "CL19", at: ClaimStep.reviews, .overridable) {
       [$0.month?.repeatedRecovery]
@@ -151,14 +143,27 @@ extension ClaimGate.Candidate {
   /// The claim's month, unless another open claim has that month's figures.
   fileprivate var ownMonth: MonthRow? { month?.open?.name == name ? month : nil }
 
-  /// The invoices that were compared with another person's records than the patient's.
-  fileprivate func unlinkedInvoices() async throws -> [LedgerClientFault] {
-    let (own, invoices) = (Claims.asset(name), claim.facts.invoices.map(InvoiceRelease.asset))
-    guard !invoices.isEmpty else { return [] }
-    let unread = ([own] + invoices).filter { asset in
-      !compared.linked.contains { $0.asset == asset }
+  /// The refusal of a grant above the part of the invoices that no fund has paid.
+  fileprivate mutating func excessOverUnfunded() async throws -> (any GateFinding)? {
+    try await refusal {
+      try await $0.session.checkFunds(of: $0.claim, named: $0.name, by: $0.person)
     }
-    let values = try await compared.linked + session.visible(unread).values
+  }
+
+  /// The proven values of some assets, among others. Those that the comparison of treatments has
+  /// read are not read again.
+  mutating func values(including assets: [AssetID]) async throws -> [ProvenValue] {
+    let linked = try await treatments().compared.linked
+    let unread = assets.filter { asset in !linked.contains { $0.asset == asset } }
+    return try await linked + session.visible(unread).values
+  }
+
+  /// The invoices that were compared with another person's records than the patient's.
+  fileprivate mutating func unlinkedInvoices() async throws -> [LedgerClientFault] {
+    let own = Claims.asset(name)
+    let invoices = claim.facts.invoices.map(InvoiceRelease.asset)
+    guard !invoices.isEmpty else { return [] }
+    let values = try await values(including: [own] + invoices)
     guard let patient = values.first(where: { $0.asset == own })?.patient else { return [] }
     return values.filter { invoices.contains($0.asset) && $0.patient != patient }.map {
       .refused(
@@ -168,11 +173,13 @@ extension ClaimGate.Candidate {
     }
   }
 
-  fileprivate func bankWord() async throws -> LedgerClientFault? {
+  /// The refusal of a claim whose treatment, month or basis has a word of the bank without effect.
+  fileprivate mutating func bankWord() async throws -> LedgerClientFault? {
     guard !claim.facts.invoices.isEmpty else { return bankStop }
     let check = BankWordCheck(in: session, by: person)
-    guard compared.claims.isEmpty else {
-      return try await check.stop(of: claim, named: name, among: compared.claims)?.refusal
+    let patientsClaims = try await treatments().compared.claims
+    guard patientsClaims.isEmpty else {
+      return try await check.stop(of: claim, named: name, among: patientsClaims)?.refusal
     }
     return try await check.stops(among: [name])[name]?.refusal
   }
@@ -193,9 +200,10 @@ extension ClaimGate.Candidate {
 
   /// A clearing grants the year's sum less all other claims, and so gives recovered money back.
   fileprivate mutating func undoneRecoveries() async throws -> [Words] {
-    let (facts, province) = (claim.facts, name.placeOfRecord.province)
-    guard facts.business == .clearing, due?.isCalculated != true,
-      try await terms().settings.has(.benefits)
+    let facts = claim.facts
+    let province = name.placeOfRecord.province
+    guard facts.business == .clearing, try await dueCheck()?.isCalculated != true,
+      try await settings().has(.benefits)
     else { return [] }
     try await session.keeper()
     let year = try await session.ledger.grantedClaims(

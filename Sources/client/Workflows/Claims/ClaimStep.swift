@@ -11,6 +11,9 @@ package enum ClaimStep: String, CaseIterable, Sendable {
   /// The two forms of the last review.
   package static let lastReviews: [ClaimStep] = [.decide, .approve]
 
+  /// Whether the step leaves the claim approved.
+  var isApproval: Bool { self == .approve || self == .complete }
+
   /// Whether the claim waits for this step. The contract refuses any other step, or has it already.
   func isDue(for claim: ClaimState) -> Bool {
     switch self {
