@@ -32,23 +32,3 @@ extension Method {
       })
   }
 }
-
-extension RelayPacket {
-  /// The consent that the policy names as `authorisation/NUMBER`, and the record that it must
-  /// cover; `nil` for another policy, and for a packet that is about no record.
-  var consent: (name: String, record: AssetID)? {
-    guard let named = AssetID(named: policy), named.namespace == AuthorisationContract.name,
-      let record = RelayContract.messageType(messageType)?.delivery(self),
-      BuiltinContracts.assets(in: record.namespace)?.value is any Recorded.Type
-    else { return nil }
-    return (named.key, record)
-  }
-}
-
-extension CallScope {
-  /// Refuses an owner's packet that has no ground and names no consent.
-  func checkOwnersGround(of packet: RelayPacket, kind: String, region: String) throws(Refusal) {
-    guard has(.grounds), packet.consent == nil else { return }
-    try checkGround(of: packet, kind: kind, region: region)
-  }
-}

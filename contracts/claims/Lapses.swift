@@ -42,16 +42,6 @@ extension ClaimContract {
   }
 }
 
-extension WireMessage {
-  /// `nil` for an asset that does not exist.
-  package init?(stored bytes: [UInt8]?) {
-    guard let bytes, let value = try? Self(strict: bytes, limit: Limits.valueBytes) else {
-      return nil
-    }
-    self = value
-  }
-}
-
 extension ClaimState {
   /// `nil` also for the copy of another chain's claim.
   package init?(own bytes: [UInt8]?) {

@@ -244,3 +244,13 @@ public struct CallScope: Sendable {
     pending = scope.pending
   }
 }
+
+extension WireMessage {
+  /// `nil` for an asset that does not exist.
+  package init?(stored bytes: [UInt8]?) {
+    guard let bytes, let value = try? Self(strict: bytes, limit: Limits.valueBytes) else {
+      return nil
+    }
+    self = value
+  }
+}

@@ -316,3 +316,14 @@ extension CallScope {
     }
   }
 }
+
+extension CallScope {
+  /// Refuses a chain whose members have all the readers' places that they may have in a record.
+  /// - Parameter chain: Empty for this one.
+  func checkRoom(forReaderOf chain: [UInt8], in head: RecordHead) throws(Refusal) {
+    let count = head.readers.count { rules == 1 || $0.chain.octets == chain }
+    guard count < Records.Limit.readers else {
+      throw Refusal(.tooLarge, field: "readers", value: "\(count)")
+    }
+  }
+}

@@ -81,6 +81,13 @@ extension String {
   func isRelayWord(within limit: Int) -> Bool {
     1...limit ~= utf8.count && utf8.allSatisfy { 0x21...0x7e ~= $0 }
   }
+
+  /// R8. The name of a member or organisation of the source.
+  func checkRelayed(_ field: String) throws(Refusal) {
+    guard isRelayWord(within: Limits.nameBytes) else {
+      throw Refusal(RelayContract.malformed, field: "packet.body.\(field)", value: self)
+    }
+  }
 }
 
 extension CallScope {

@@ -285,7 +285,7 @@ enum StatusMessage: PlainMessage {
     if scope.has(.groundConditions),
       try scope.terms(packet.channel).needsApplication(for: packet.recipient, region: region)
     {
-      throw Refusal(OnApplication.noRequest, field: "invoice", value: asset(packet).key)
+      throw Refusal(RelayContract.noRequest, field: "invoice", value: asset(packet).key)
     }
   }
 

@@ -55,7 +55,7 @@ enum RequestMessage: PlainMessage {
     if scope.has(.groundConditions),
       !terms.standingGrounds.contains(where: { $0.recipient == packet.sender })
     {
-      throw Refusal(OnApplication.noRequest, field: "packet.sender", value: packet.sender)
+      throw Refusal(RelayContract.noRequest, field: "packet.sender", value: packet.sender)
     }
     var requested = InvoiceRequested()
     requested.origin = packet.sourceChain

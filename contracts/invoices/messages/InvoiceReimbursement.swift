@@ -235,12 +235,3 @@ enum UnpostMessage: InvoiceAct {
     invoice = invoice.keeping(packet)
   }
 }
-
-extension String {
-  /// R8. The name of a member or organisation of the source.
-  func checkRelayed(_ field: String) throws(Refusal) {
-    guard isRelayWord(within: Limits.nameBytes) else {
-      throw Refusal(RelayContract.malformed, field: "packet.body.\(field)", value: self)
-    }
-  }
-}

@@ -12,11 +12,6 @@ package enum OnApplication {
   /// Begins the key of a notice that requests an invoice. The answer has that key as its policy.
   package static let request: String = "application.invoice"
 
-  package static let noRequest: Refusal.Code = Refusal.Code(
-    "message.no_application",
-    "the sharing rule releases an invoice only on its payer's application: send one, and the flow "
-      + "'releases' brings the invoice")
-
   /// The matter of a request for an invoice.
   package static func matter(for invoice: String) -> String {
     let name = Array(invoice.utf8)
@@ -132,7 +127,7 @@ extension CallScope {
     let isCorrection =
       isThere && (share.again > 0 || invoice.isRed) && corrected?.isNew(to: packet.channel) == false
     if !isCorrection, try !takeRequest(of: packet, for: asset.key), !isOwnersWill(packet, invoice) {
-      throw Refusal(OnApplication.noRequest, field: "invoice", value: asset.key)
+      throw Refusal(RelayContract.noRequest, field: "invoice", value: asset.key)
     }
     guard invoice.isNew(to: packet.channel) else { return }
     invoice.releasedOver.append(packet.channel)

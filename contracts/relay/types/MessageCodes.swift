@@ -6,7 +6,7 @@ extension RelayContract {
   public static let messageCodes: [Refusal.Code] = [
     noContent, otherFacts, olderVersion, otherOrigin, unknownDocument, otherUnit, notShared,
     notCallable, senderUnknown, outOfScope, versionTooFar, noGround, noDecision, noHub,
-    OnApplication.noRequest,
+    noRequest,
   ]
 
   static let noContent = Refusal.Code(
@@ -32,6 +32,10 @@ extension RelayContract {
   static let noHub: Refusal.Code = Refusal.Code(
     "message.no_hub",
     "only its recipient at a hub passes a document on, to a chain whose registers name that hub")
+  package static let noRequest: Refusal.Code = Refusal.Code(
+    "message.no_application",
+    "the sharing rule releases an invoice only on its payer's application: send one, and the flow "
+      + "'releases' brings the invoice")
   static let notShared = Refusal.Code(
     "message.not_shared", "ask the chain that recorded the invoice to share it first")
   static let notCallable = Refusal.Code(

@@ -44,7 +44,7 @@ extension RemoteLedger {
       let came = try await message(RelayReceivedPacket.self, of: arrival).message,
       OnApplication.namesRequest(came.packet.policy)
     else { return }
-    let code = OnApplication.noRequest
+    let code = RelayContract.noRequest
     throw .refused(code: code.name, field: "invoice", value: invoice.key, remedy: code.remedy)
   }
 }

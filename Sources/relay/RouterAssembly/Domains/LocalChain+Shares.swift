@@ -69,7 +69,7 @@ extension LocalChain {
     let free = invoices.filter { held[$0] == nil }
     var sent = try await send(free, over: way, view, policy: policy, timeMs: timeMs)[...]
     return invoices.compactMap {
-      held[$0] == nil ? sent.popFirst() : .skipped(reason: OnApplication.noRequest.name)
+      held[$0] == nil ? sent.popFirst() : .skipped(reason: RelayContract.noRequest.name)
     }
   }
 
