@@ -73,7 +73,7 @@ enum DocumentMessage<Kind: DocumentKind>: PlainMessage {
     _ before: RelayReceivedDocument?, _ scope: inout CallScope
   ) throws(Refusal) -> RelayReceivedDocument {
     if Kind.act == .put { try packet.checkContent() }
-    let firstChain = try scope.firstChain(of: packet)
+    let firstChain = try scope.firstChain(of: packet, kind: Kind.self)
     // Many chains ask the same, and a query replaces nothing.
     let before = Kind.act == .ask && scope.rules > 1 ? nil : before
     // A document belongs to the organisation that sent it first. Legacy packets name none.
@@ -110,7 +110,7 @@ enum DocumentMessage<Kind: DocumentKind>: PlainMessage {
     received.answers = document.answers
     received.revoked = Kind.act == .revoke
     received.firstChain = firstChain.data
-    received.regions = try scope.regions(of: packet, after: before?.regions ?? [])
+    received.regions = try scope.regions(of: packet, kind: Kind.self, after: before?.regions ?? [])
     return received
   }
 

@@ -2,27 +2,24 @@ package import LedgerModel
 internal import SwiftProtobuf
 package import Wire
 
-/// The documents that a hub passes on, by what its grounds call them.
-///
-/// - Source: docs/spec/21-routers.md, "Passing on".
-package enum PassedDocument: String, CaseIterable, Sendable {
-  case voucher, filing, feedback, result
+// Which documents of the business contracts a hub passes on, and on which grounds.
 
-  /// The policy of the hub's packet.
-  package static let policy: String = "hub/pass"
-  /// Begins the policy of a packet that is addressed to a region code.
-  package static let regionPolicy: String = "region/"
-  /// Most regions that the versions of one document are addressed to.
-  fileprivate static let regionsMax: Int = 8
+extension VoucherReport: PassedKind {}
+extension StandingShare: PassedKind {}
+extension PostingFeedback: PassedKind {}
+extension PaymentResult: PassedKind {}
 
-  package var messageType: String {
+extension PassedDocument {
+  private var documentKind: any PassedKind.Type {
     switch self {
-    case .voucher: VoucherReport.name
-    case .filing: StandingShare.name
-    case .feedback: PostingFeedback.name
-    case .result: PaymentResult.name
+    case .voucher: return VoucherReport.self
+    case .filing: return StandingShare.self
+    case .feedback: return PostingFeedback.self
+    case .result: return PaymentResult.self
     }
   }
+
+  package var messageType: String { documentKind.name }
 
   package init?(messageType: String) {
     guard let kind = Self.allCases.first(where: { $0.messageType == messageType }) else {
@@ -81,12 +78,11 @@ package enum PassedDocument: String, CaseIterable, Sendable {
 }
 
 extension RelayPacket {
-  /// The document that a hub passes on in it; `nil` for any other packet.
+  /// The document that a hub passes on in it, with its kind; `nil` for any other packet.
   var passed: (kind: PassedDocument, document: RelayDocument)? {
-    guard policy == PassedDocument.policy, let kind = PassedDocument(messageType: messageType),
-      let document = try? RelayDocument(strict: body.octets, limit: RelayContract.Limit.bodyBytes),
-      document.key.isRelayWord(within: RelayContract.Limit.documentKeyBytes)
-    else { return nil }
+    guard let document = passedDocument, let kind = PassedDocument(messageType: messageType) else {
+      return nil
+    }
     return (kind, document)
   }
 }
@@ -137,27 +133,5 @@ extension CallScope {
       throw Refusal(RelayContract.noGround, field: "packet.recipient", value: packet.recipient)
     }
     return held
-  }
-
-  /// The chain whose document a hub passes on in an arriving packet; empty for the source's own.
-  /// Only the hub that the registers name for that chain is believed.
-  func firstChain(of packet: RelayPacket) throws(Refusal) -> [UInt8] {
-    guard rules > 1, packet.passed != nil else { return [] }
-    let told = try? RelayPassed(strict: packet.told.octets, limit: RelayContract.Limit.toldBytes)
-    guard let chain = told?.firstChain,
-      standing.registers.path(to: chain.octets)?.hub == packet.sourceChain
-    else { throw Refusal(RelayContract.noHub, field: "packet.channel", value: packet.channel) }
-    return chain.octets
-  }
-
-  /// The regions of a document with that of an arriving version. Those of earlier versions stay:
-  /// they learn what became of it.
-  func regions(of packet: RelayPacket, after earlier: [String]) throws(Refusal) -> [String] {
-    guard rules > 1, PassedDocument(messageType: packet.messageType) != nil,
-      packet.policy.hasPrefix(PassedDocument.regionPolicy)
-    else { return earlier }
-    let region = String(packet.policy.dropFirst(PassedDocument.regionPolicy.count))
-    try region.checkPlace("packet.policy")
-    return (earlier.filter { $0 != region } + [region]).suffix(PassedDocument.regionsMax)
   }
 }
