@@ -7,71 +7,74 @@ internal import Wire
 
 extension RelayContract {
   /// R42. A document of the place becomes the channel's next packet, once for each id.
-  static let deposit = Method(
-    "deposit", arguments: RelayDeposit.self,
-    touches: { call in
-      let packet = call.packet
-      return [
-        Channel.asset(packet.channel), channel(packet.channel),
-        deposited(call.document.octets), receivedKey(packet),
-        Member.asset(packet.recipient),
-      ]
-    },
-    derives: { call, state in
-      // A type may name what it keeps by the packet's sequence.
-      var packet = call.packet
-      packet.sequence = nextReceived(packet.channel, state)
-      return [received(packet.channel, packet.sequence)]
-        + (messageType(packet.messageType).map { [$0.delivery(packet)] } ?? [])
-        + besides(arriving: packet, state)
-    },
-    perform: { (call, scope) throws(Refusal) in
-      var packet = call.packet
-      let terms = try scope.openTerms(packet.channel)
-      try terms.checkGateway(scope.caller)
-      try packet.checkRoute(terms, .received)
-      guard packet.sequence == 0 else {
-        throw Refusal(malformed, field: "packet.sequence", value: "\(packet.sequence)")
-      }
-      guard packet.sentMs == 0 else {
-        throw Refusal(malformed, field: "packet.sent_ms", value: "\(packet.sentMs)")
-      }
-      guard packet.organisation.isEmpty, packet.told.isEmpty || terms.vouches(for: packet) else {
-        throw Refusal(malformed, field: "packet.organisation", value: packet.organisation)
-      }
-      var document = try call.checkedDocument(scope.suite)
-      document.digest = scope.suite.hash(.deposit, packet.encoded).bytes.data
-      try scope.checkNew(document, deposited(call.document.octets))
-      guard scope.timeMs < packet.timeoutMs else {
-        throw Refusal(late, field: "packet.timeout_ms", value: "\(packet.timeoutMs)")
-      }
+  static func deposit(checking checkArrival: @escaping ArrivalCheck) -> Method {
+    Method(
+      "deposit", arguments: RelayDeposit.self,
+      touches: { call in
+        let packet = call.packet
+        return [
+          Channel.asset(packet.channel), channel(packet.channel),
+          deposited(call.document.octets), receivedKey(packet),
+          Member.asset(packet.recipient),
+        ]
+      },
+      derives: { call, state in
+        // A type may name what it keeps by the packet's sequence.
+        var packet = call.packet
+        packet.sequence = nextReceived(packet.channel, state)
+        return [received(packet.channel, packet.sequence)]
+          + (messageType(packet.messageType).map { [$0.delivery(packet)] } ?? [])
+          + besides(arriving: packet, state)
+      },
+      perform: { (call, scope) throws(Refusal) in
+        var packet = call.packet
+        let terms = try scope.openTerms(packet.channel)
+        try terms.checkGateway(scope.caller)
+        try packet.checkRoute(terms, .received)
+        guard packet.sequence == 0 else {
+          throw Refusal(malformed, field: "packet.sequence", value: "\(packet.sequence)")
+        }
+        guard packet.sentMs == 0 else {
+          throw Refusal(malformed, field: "packet.sent_ms", value: "\(packet.sentMs)")
+        }
+        guard packet.organisation.isEmpty, packet.told.isEmpty || terms.vouches(for: packet) else {
+          throw Refusal(malformed, field: "packet.organisation", value: packet.organisation)
+        }
+        var document = try call.checkedDocument(scope.suite)
+        document.digest = scope.suite.hash(.deposit, packet.encoded).bytes.data
+        try scope.checkNew(document, deposited(call.document.octets))
+        guard scope.timeMs < packet.timeoutMs else {
+          throw Refusal(late, field: "packet.timeout_ms", value: "\(packet.timeoutMs)")
+        }
 
-      packet.sequence = scope.channelState(packet.channel).received + 1
-      packet.sentMs = scope.timeMs
-      packet.organisation = terms.place
-      document.sequence = packet.sequence
-      var record = RelayReceivedPacket()
-      record.packet = packet
-      record.outcome.height = scope.height
-      // A timeout beyond the terms would keep an open packet undecided for as long (R6).
-      let isInTerms = packet.timeoutMs - scope.timeMs <= terms.maxTimeoutMs
-      let isWhole = isInTerms && (terms.trustRoot.isEmpty || packet.hasContent)
-      if !terms.trustRoot.isEmpty { record.depositor = terms.depositor(scope.suite) }
-      let (failure, result) = try scope.deliver(packet, call.sealed, terms, isWhole: isWhole)
-      record.outcome.failure = failure
-      record.outcome.result = result.data
-      if failure == .none {
-        record.outcome.open = messageType(packet.messageType) is any OpenMessage.Type
-        if packet.hasContent { record.sealed = call.sealed }
-      }
-      try scope.append(
-        to: received(packet.channel, packet.sequence), "deposit", value: record,
-        details: document)
-      try scope.append(
-        to: deposited(call.document.octets), "deposit", value: document,
-        details: document)
-      try scope.pass(packet, "deposit", isOpen: record.outcome.open)
-    })
+        packet.sequence = scope.channelState(packet.channel).received + 1
+        packet.sentMs = scope.timeMs
+        packet.organisation = terms.place
+        document.sequence = packet.sequence
+        var record = RelayReceivedPacket()
+        record.packet = packet
+        record.outcome.height = scope.height
+        // A timeout beyond the terms would keep an open packet undecided for as long (R6).
+        let isInTerms = packet.timeoutMs - scope.timeMs <= terms.maxTimeoutMs
+        let isWhole = isInTerms && (terms.trustRoot.isEmpty || packet.hasContent)
+        if !terms.trustRoot.isEmpty { record.depositor = terms.depositor(scope.suite) }
+        let (failure, result) = try scope.deliver(
+          packet, call.sealed, terms, isWhole: isWhole, checking: checkArrival)
+        record.outcome.failure = failure
+        record.outcome.result = result.data
+        if failure == .none {
+          record.outcome.open = messageType(packet.messageType) is any OpenMessage.Type
+          if packet.hasContent { record.sealed = call.sealed }
+        }
+        try scope.append(
+          to: received(packet.channel, packet.sequence), "deposit", value: record,
+          details: document)
+        try scope.append(
+          to: deposited(call.document.octets), "deposit", value: document,
+          details: document)
+        try scope.pass(packet, "deposit", isOpen: record.outcome.open)
+      })
+  }
 
   /// R43. The gateway member says what became of a packet at the place.
   static let settle = Method(

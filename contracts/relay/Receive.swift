@@ -12,54 +12,61 @@ struct PacketArrival: Sendable {
   }
 }
 
+/// A further check of an arriving packet, before its message type sees it. A refusal fails the
+/// packet, and not the call.
+typealias ArrivalCheck = @Sendable (RelayPacket, CallScope) throws(Refusal) -> Void
+
 extension RelayContract {
   /// R11. A packet that is proven to be sent is received once, in order and in time; whether it has
   /// effect or not is what its source is told.
-  static let receive = Method(
-    "receive", roles: [router], reading: { PacketArrival($0) },
-    touches: { arrival in
-      passing(arrival.call.channel, arrival.call.header)
-        + arrival.packets.flatMap { packet in
-          [
-            received(packet.channel, packet.sequence), receivedKey(packet),
-            Member.asset(packet.recipient),
-          ] + (messageType(packet.messageType).map { [$0.delivery(packet)] } ?? [])
+  static func receive(checking checkArrival: @escaping ArrivalCheck) -> Method {
+    Method(
+      "receive", roles: [router], reading: { PacketArrival($0) },
+      touches: { arrival in
+        passing(arrival.call.channel, arrival.call.header)
+          + arrival.packets.flatMap { packet in
+            [
+              received(packet.channel, packet.sequence), receivedKey(packet),
+              Member.asset(packet.recipient),
+            ] + (messageType(packet.messageType).map { [$0.delivery(packet)] } ?? [])
+          }
+      },
+      derives: { arrival, state in
+        arrival.packets.flatMap { besides(arriving: $0, state) }
+      },
+      // The signature of the router that brought the content, and its key.
+      signatureChecks: { arrival in arrival.call.records.isEmpty ? 0 : 2 },
+      perform: { (arrival, scope) throws(Refusal) in
+        let call = arrival.call
+        let (terms, sent) = try scope.next(call.channel, call.header, call.proof.octets)
+        let packet = sent.packet
+        guard terms.carriers.contains(where: { $0.utf8.elementsEqual(scope.caller.id.utf8) }) else {
+          throw Refusal(.notPermitted, field: "carriers", value: scope.caller.id)
         }
-    },
-    derives: { arrival, state in
-      arrival.packets.flatMap { besides(arriving: $0, state) }
-    },
-    // The signature of the router that brought the content, and its key.
-    signatureChecks: { arrival in arrival.call.records.isEmpty ? 0 : 2 },
-    perform: { (arrival, scope) throws(Refusal) in
-      let call = arrival.call
-      let (terms, sent) = try scope.next(call.channel, call.header, call.proof.octets)
-      let packet = sent.packet
-      guard terms.carriers.contains(where: { $0.utf8.elementsEqual(scope.caller.id.utf8) }) else {
-        throw Refusal(.notPermitted, field: "carriers", value: scope.caller.id)
-      }
-      guard scope.timeMs < packet.timeoutMs else {
-        throw Refusal(late, field: "packet.timeout_ms", value: "\(packet.timeoutMs)")
-      }
-      var record = RelayReceivedPacket()
-      record.packet = packet
-      record.outcome.height = scope.height
-      // A source that seals nothing into a packet with content, or something into one without.
-      let isWhole = sent.hasSealed == packet.hasContent
-      let (failure, result) = try scope.deliver(packet, call.sealed, terms, isWhole: isWhole)
-      if failure == .none { try scope.check(call.records, from: sent, to: call.sealed, terms) }
-      record.outcome.failure = failure
-      record.outcome.result = result.data
-      if failure == .none {
-        record.outcome.open = messageType(packet.messageType) is any OpenMessage.Type
-        if packet.hasContent { record.sealed = call.sealed }
-        record.records = call.records
-      }
-      try scope.append(
-        to: received(packet.channel, packet.sequence), "receive", value: record,
-        details: call.header)
-      try scope.pass(packet, "receive", isOpen: record.outcome.open)
-    })
+        guard scope.timeMs < packet.timeoutMs else {
+          throw Refusal(late, field: "packet.timeout_ms", value: "\(packet.timeoutMs)")
+        }
+        var record = RelayReceivedPacket()
+        record.packet = packet
+        record.outcome.height = scope.height
+        // A source that seals nothing into a packet with content, or something into one without.
+        let isWhole = sent.hasSealed == packet.hasContent
+        let (failure, result) = try scope.deliver(
+          packet, call.sealed, terms, isWhole: isWhole, checking: checkArrival)
+        if failure == .none { try scope.check(call.records, from: sent, to: call.sealed, terms) }
+        record.outcome.failure = failure
+        record.outcome.result = result.data
+        if failure == .none {
+          record.outcome.open = messageType(packet.messageType) is any OpenMessage.Type
+          if packet.hasContent { record.sealed = call.sealed }
+          record.records = call.records
+        }
+        try scope.append(
+          to: received(packet.channel, packet.sequence), "receive", value: record,
+          details: call.header)
+        try scope.pass(packet, "receive", isOpen: record.outcome.open)
+      })
+  }
 
   /// R12. A packet whose time has passed makes way for the next; one whose content nobody brings
   /// does so before, and its source is told that it failed.
@@ -141,7 +148,8 @@ extension CallScope {
   /// What only the packet is to blame for is a failure and told to the source: refusing it would
   /// hold up all that follow. What the router is to blame for is refused: another may do better.
   mutating func deliver(
-    _ packet: RelayPacket, _ sealed: RelaySealed, _ terms: WireChannelRecord, isWhole: Bool
+    _ packet: RelayPacket, _ sealed: RelaySealed, _ terms: WireChannelRecord, isWhole: Bool,
+    checking checkArrival: ArrivalCheck
   ) throws(Refusal) -> (failure: RelayFailure, result: [UInt8]) {
     guard let type = RelayContract.messageType(packet.messageType),
       terms.messageTypes.contains(type.name), type.since <= rules
@@ -154,7 +162,7 @@ extension CallScope {
     }
     let use = value(of: RelayContract.receivedKey(packet), as: RelayBusinessKeyUse.self)
     guard use?.released ?? true else { return (.businessKey, []) }
-    do { try checkCompared(packet) } catch { return (.effect, Array(error.code.name.utf8)) }
+    do { try checkArrival(packet, self) } catch { return (.effect, Array(error.code.name.utf8)) }
     let outcome = type.receive(packet, sealed, &self)
     guard outcome.failure == .none else { return outcome }
     try check(sealed, of: packet, to: [packet.recipient])

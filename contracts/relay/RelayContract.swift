@@ -57,33 +57,6 @@ public enum RelayContract {
     public static let clockDriftMs: UInt64 = 600_000
   }
 
-  public static let contract = Contract(
-    name,
-    methods: [
-      update,
-      send.withGrounds.askingDeciders.passingDocuments.uploadingShares.sendingReservations
-        .sendingPapers
-        .keepingOwedShares.keepingConditions.sendingCompared
-        .postingWithKin(RelaySend.self) { $0.packet.posts }.sendingBills,
-      receive.reservingArrivals.passingOn.receivingReservations.clearingCopies
-        .arrivingCompared { (call: PacketArrival) in call.packets }
-        .postingWithKin(PacketArrival.self) { $0.packets.flatMap(\.posts) }
-        .listingReversed.reachingClaims.holdingReversed { (call: PacketArrival) in call.packets }
-        .notingProvinces.receivingBills,
-      skip,
-      acknowledge.holdingRefusedShares.answeringHeld.answeringReservations.countingPostedShares
-        .answeringPapers
-        .reachingClaims.answeringBills,
-      timeOut.failingHeld, decide, lapse, blame, recognise, revoke,
-      deposit.reservingDeposits.postingWithKin(RelayDeposit.self) { $0.packet.posts }
-        .listingReversed.reachingClaims
-        .arrivingCompared { (call: RelayDeposit) in [call.packet] }
-        .holdingReversed { (call: RelayDeposit) in [call.packet] }.joiningBills,
-      settle.answeringUploads.countingPostedShares.reachingClaims, giveUp, open, dispute,
-    ], codes: codes + messageCodes,
-    assets: assets.showingOrders,
-    messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)
-
   /// The types of messages that the contracts of this version declare.
   static let messageTypes: [any MessageType.Type] = BuiltinContracts.all.flatMap(\.messages)
 

@@ -83,8 +83,7 @@ extension Method {
   var sendingBills: Method {
     amended(
       in: RuleChange.billEntries.since, RelaySend.self, derives: { $0.packet.billAssets($1) },
-      perform: { (_, scope, send) throws(Refusal) in try send(&scope) }
-    ).joiningBills
+      perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
   }
 
   /// `relay.receive`. A hub holds a report or a status for another chain.
@@ -97,8 +96,7 @@ extension Method {
         guard let packet = call.packets.first else { return }
         try scope.noteAsker(packet)
         if let chain = packet.billChain { try scope.route(packet, to: chain) }
-      }
-    ).joiningBills
+      })
   }
 
   /// `relay.acknowledge`, which takes the answer to a report or a status.
@@ -113,8 +111,7 @@ extension Method {
         else { return }
         if let report = packet.billReport { try scope.settle(report, by: outcome) }
         if let news = packet.billNews { try scope.settle(news, by: outcome) }
-      }
-    ).joiningBills
+      })
   }
 }
 
