@@ -21,13 +21,12 @@ extension Method {
   var namingLeftOut: Method {
     widened(in: RuleChange.oneMonth.since) { (call: ClaimCheckDebt) in
       !call.homeRegion.isEmpty || !call.leftOut.isEmpty
-    }.amended(
-      in: RuleChange.oneMonth.since, ClaimCheckDebt.self,
+    }.loading(
+      under: .oneMonth, ClaimCheckDebt.self,
       derives: { call, state in
         let known = ClaimYear(stored: state(call.month.year)?.value)?.leftOut(of: call.period) ?? []
         return (known + call.leftOut.prefix(ClaimYear.leftOutMax)).map(\.asset).distinct
-      },
-      perform: { (_, scope, check) throws(Refusal) in try check(&scope) })
+      })
   }
 }
 

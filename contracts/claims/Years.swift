@@ -25,20 +25,17 @@ extension ClaimContract {
 extension Method {
   /// CL8. `submit` and `update` leave out of a month the settlements that are held back.
   var leavingOutHeld: Method {
-    amended(
-      in: 2, ClaimSubmit.self, touches: { call in call.facts.heldBack },
-      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+    loading(in: 2, ClaimSubmit.self, touches: { call in call.facts.heldBack })
   }
 
   /// CL8. So does `approve`.
   var approvingWithoutHeld: Method {
-    amended(
+    loading(
       in: 2, RecordStep.self,
       derives: { call, state in
         let claim = ClaimContract.claims.record(in: state(ClaimContract.asset(call.record)))
         return claim?.facts.heldBack ?? []
-      },
-      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+      })
   }
 }
 

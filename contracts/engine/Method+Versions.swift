@@ -60,6 +60,27 @@ extension Method {
     return method
   }
 
+  /// The method with further assets from a version on, for branches of its own body or of its
+  /// other amendments. The parameters are those of `amended`.
+  func loading<Arguments: Sendable>(
+    in version: UInt64, _ type: Arguments.Type, bulk: BulkForm? = nil,
+    touches: @escaping @Sendable (Arguments) -> [AssetID] = { _ in [] },
+    derives: (@Sendable (Arguments, AssetLookup) -> [AssetID])? = nil
+  ) -> Method {
+    amended(
+      in: version, type, bulk: bulk, touches: touches, derives: derives,
+      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+  }
+
+  /// The method with the further assets that a change needs, from that change's version on.
+  func loading<Arguments: Sendable>(
+    under change: RuleChange, _ type: Arguments.Type, bulk: BulkForm? = nil,
+    touches: @escaping @Sendable (Arguments) -> [AssetID] = { _ in [] },
+    derives: (@Sendable (Arguments, AssetLookup) -> [AssetID])? = nil
+  ) -> Method {
+    loading(in: change.since, type, bulk: bulk, touches: touches, derives: derives)
+  }
+
   /// The method with a further step, which refuses nothing, for the assets that a call changed.
   /// A bulk form stays, so it must leave all calls that need the step to the plain one.
   /// - Parameter derives: Further assets that follow from the call's own.

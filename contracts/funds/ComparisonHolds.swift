@@ -104,14 +104,14 @@ extension Method {
   func arrivingCompared<Call: Sendable>(
     _ packets: @escaping @Sendable (Call) -> [RelayPacket]
   ) -> Method {
-    amended(
+    loading(
       in: 3, Call.self,
       touches: { call in
         packets(call).flatMap {
           FundComparison.postingTypes.contains($0.messageType)
             ? [FundContract.comparison] : $0.laterTouches
         }
-      }, perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+      })
   }
 }
 

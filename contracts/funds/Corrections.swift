@@ -42,15 +42,14 @@ extension FundContract {
 extension Method {
   /// `correct`, which can see the claims that have the payment as their basis.
   var seeingBases: Method {
-    amended(
-      in: RuleChange.latestWord.since, FundCorrect.self,
+    loading(
+      under: .latestWord, FundCorrect.self,
       derives: { call, state in
         let payment = FundContract.payments.record(
           in: state(FundContract.payment(call.result.payment)))
         return payment?.hasUnapplied == true
           ? ClaimContract.repayments(of: call.result.payment) : []
-      },
-      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+      })
   }
 }
 

@@ -48,10 +48,9 @@ extension Method {
   func seeingOrder<Call: WireMessage & Sendable>(of batch: @escaping @Sendable (Call) -> String)
     -> Method
   {
-    amended(
+    loading(
       in: 3, Call.self,
-      derives: { call, state in FundContract.packetAssets(of: batch(call), state) },
-      perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+      derives: { call, state in FundContract.packetAssets(of: batch(call), state) })
   }
 
   /// FU16. `generate`, which adds the batch's region to those of its bank.

@@ -21,10 +21,9 @@ extension FundContract {
   ).since(.lateFacts, replacing: stop)
 
   /// `correct`, whose payment is known at once, so that a rival's batch is within reach.
-  static let correctLate: Method = correctByBank.amended(
-    in: RuleChange.lateFacts.since, FundCorrect.self,
-    touches: { call in [payment(call.result.payment)] },
-    perform: { (_, scope, correct) throws(Refusal) in try correct(&scope) }
+  static let correctLate: Method = correctByBank.loading(
+    under: .lateFacts, FundCorrect.self,
+    touches: { call in [payment(call.result.payment)] }
   ).reachingClaims
 
   static func assets(recalling name: String, _ state: AssetLookup) -> [AssetID] {

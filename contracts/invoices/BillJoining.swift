@@ -30,15 +30,15 @@ extension Method {
 
   /// `putBlue`, with the lists of a printout whose place the e-invoice takes.
   var replacingPrintout: Method {
-    amended(
-      in: RuleChange.billEntries.since, InvoicePutBlue.self, bulk: bulk,
+    loading(
+      under: .billEntries, InvoicePutBlue.self, bulk: bulk,
       derives: { call, state in
         let (kind, asset) = (
           InvoiceContract.invoices, InvoiceContract.invoices.asset(call.facts.name)
         )
         guard InvoiceState(at: asset, state)?.hasTyped == true else { return [] }
         return kind.lists(of: state(asset).subjects, call.facts)
-      }, perform: { (_, scope, put) throws(Refusal) in try put(&scope) })
+      })
   }
 }
 

@@ -81,9 +81,7 @@ extension RelayPacket {
 extension Method {
   /// `relay.send`, with the bill that a packet is about.
   var sendingBills: Method {
-    amended(
-      in: RuleChange.billEntries.since, RelaySend.self, derives: { $0.packet.billAssets($1) },
-      perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
+    loading(under: .billEntries, RelaySend.self, derives: { $0.packet.billAssets($1) })
   }
 
   /// `relay.receive`. A hub holds a report or a status for another chain.

@@ -119,9 +119,7 @@ extension RelayPacket {
 extension Method {
   /// `relay.send`, with the invoice whose number is reserved.
   var sendingPapers: Method {
-    amended(
-      in: PaperMessage.since, RelaySend.self, derives: { $0.packet.paperAssets($1) },
-      perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
+    loading(in: PaperMessage.since, RelaySend.self, derives: { $0.packet.paperAssets($1) })
   }
 
   /// `relay.acknowledge`, after which a typed invoice that got its number can be posted.

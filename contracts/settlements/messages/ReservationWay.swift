@@ -79,15 +79,14 @@ extension RelayPacket {
 extension Method {
   /// `relay.send`, with the settlement that a reservation is about.
   var sendingReservations: Method {
-    amended(
+    loading(
       in: ReserveMessage.since, RelaySend.self,
       touches: { call in call.packet.reservation.map { [$0.settlement] } ?? [] },
       derives: { call, state in
         guard let share = call.packet.reservation, share.ends else { return [] }
         return SettlementState(stored: state(share.settlement)?.value)?.facts.owingAssets(state)
           ?? []
-      },
-      perform: { (_, scope, send) throws(Refusal) in try send(&scope) })
+      })
   }
 
   /// `relay.receive`, with the invoice of a reservation. A hub holds one for another chain.

@@ -188,8 +188,8 @@ extension Method {
   func meetingPapers<Call: Sendable>(
     _ type: Call.Type, subject: @escaping @Sendable (Call) -> (String, SettlementFacts?)
   ) -> Method {
-    amended(
-      in: RuleChange.billEntries.since, type, bulk: bulk,
+    loading(
+      under: .billEntries, type, bulk: bulk,
       derives: { call, state in
         let (name, new) = subject(call)
         let known = SettlementState(
@@ -201,7 +201,7 @@ extension Method {
         let kin = InvoiceKin(list, state)
         return [list] + kin.invoices.map { InvoiceContract.paper($0.record) }
           + kin.nextDropped.map(SettlementContract.settlements.asset)
-      }, perform: { (_, scope, former) throws(Refusal) in try former(&scope) })
+      })
   }
 }
 
