@@ -251,11 +251,6 @@ extension Records {
   }
 }
 
-extension Member {
-  /// Whether the member can tell whom a record concerns: it has the chain's index key.
-  var isKeeper: Bool { !wrappedIndexKey.isEmpty }
-}
-
 // Reading and writing records: the only ways in which contracts touch them.
 extension CallScope {
   /// The record of this name, which must be there.

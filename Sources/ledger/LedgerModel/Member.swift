@@ -46,6 +46,9 @@ public struct Member: Hashable, Sendable {
     self.isSuspended = isSuspended
   }
 
+  /// Whether the member can tell whom a record concerns: it has the chain's index key.
+  public var isKeeper: Bool { !wrappedIndexKey.isEmpty }
+
   /// Whether the member's validity holds at this block time. `checkStanding` says all that a member
   /// needs to act.
   public func isValid(atMs time: UInt64) -> Bool {

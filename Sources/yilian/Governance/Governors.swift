@@ -43,7 +43,7 @@ extension ConnectionOptions {
   func keeper(on ledger: RemoteLedger, sparing changes: [WireChange] = []) async throws -> Identity?
   {
     let identity = try identity()
-    if try await !ledger.member(identity.member).wrappedIndexKey.isEmpty { return identity }
+    if try await ledger.member(identity.member).isKeeper { return identity }
     guard let dir else { return nil }
     return try await NetworkFolder(dir).keeper(
       on: ledger, sparing: changes.map(\.replaceMemberKeys.member))
@@ -56,7 +56,7 @@ extension NetworkFolder {
   func keeper(on ledger: RemoteLedger, sparing spared: [String] = []) async throws -> Identity? {
     let members = try readManifest().members
     for id in members.filter({ !spared.contains($0) }) + members.filter(spared.contains)
-    where try await !ledger.member(id).wrappedIndexKey.isEmpty
+    where try await ledger.member(id).isKeeper
       && FileManager.default.fileExists(atPath: key(of: id).path)
     {
       return try identity(of: id, passphrase: passphrase)

@@ -69,7 +69,7 @@ extension RemoteLedger {
     let isDoubted =
       standing.registers.speaks(registrar, for: grantee)
       || standing.registers.speaks(grantee, for: registrar)
-    guard try await !member(identity.member).wrappedIndexKey.isEmpty else { return isDoubted }
+    guard try await member(identity.member).isKeeper else { return isDoubted }
     let asset = AccountContract.asset(ofCheck: state.check)
     guard let recorded = try await message(AccountRecordCheck.self, of: asset).message else {
       return true

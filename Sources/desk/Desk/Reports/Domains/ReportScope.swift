@@ -21,7 +21,7 @@ extension Desk {
       FundContract.treasurer,
     ]
     let handlesClaims = posts.dropFirst().contains(where: member.roles.contains)
-    let seesAll = member.roles.contains("auditor") || !member.wrappedIndexKey.isEmpty
+    let seesAll = member.roles.contains("auditor") || member.isKeeper
     let roles = Kind.all.first { $0.name == ClaimContract.name }?.roles ?? []
     let countsClaims = (handlesClaims || seesAll) && call.user.has(roles)
     return Tally.Scope(
