@@ -15,9 +15,27 @@ FOLDERS = """
 WORKFLOW = "Sources/client/Workflows/A.swift"
 DESK = "Sources/desk/Desk/A.swift"
 COMMAND = "Sources/yilian/A.swift"
+RELAY = "contracts/relay/A.swift"
+EXTENSIONS = {
+    "contracts/claims/Debts.swift": """
+extension Scope: Checked {}
+
+extension Scope {
+  package var debts: Int { 0 }
+  var owed: Int { 0 }
+  fileprivate var hidden: Int { 0 }
+  init?(stored bytes: [UInt8]) {}
+  mutating func check<Value>(
+    debt: Value
+  ) {
+    let local = 0
+  }
+}
+"""
+}
 
 
-def faults(files=None, uses=None, folders=FOLDERS):
+def faults(files=None, uses=None, folders=FOLDERS, exceptions=()):
     """The faults of a package with these files, and these dependencies of its targets."""
     paths = {Path(folder).name: f"Sources/{folder}" for folder in folders}
     files = {
@@ -38,7 +56,7 @@ def faults(files=None, uses=None, folders=FOLDERS):
         for name, text in files.items():
             Path(name).parent.mkdir(parents=True, exist_ok=True)
             Path(name).write_text(text)
-        return LAYERS["all_faults"](targets)
+        return LAYERS["all_faults"](targets, set(exceptions))
 
 
 class LayersTests(unittest.TestCase):
@@ -143,3 +161,29 @@ class LayersTests(unittest.TestCase):
             self.accepted(files={f"Sources/client/Workflows/{name}/A.swift": "Claim()"})
         for folder in ["client/Workflows", "client/Workflows/Records", "desk/Desk/Money"]:
             self.refused("Claim is of a domain", files={f"Sources/{folder}/A.swift": "Claim()"})
+
+    def test_generic_code_uses_no_extension_member_of_a_domain(self):
+        uses = {"scope.owed": "owed", r"map(\.debts)": "debts", "Scope(stored: x)": "init(stored:)"}
+        uses |= {"scope.check(\n  debt: x)": "check(debt:)", "extension Scope {\n  owed\n}": "owed"}
+        for code, name in uses.items():
+            self.refused(f"{RELAY}: {name} is of a domain", files={**EXTENSIONS, RELAY: code})
+            for file in ["contracts/funds/A.swift", "contracts/A.swift"]:
+                self.accepted(files={**EXTENSIONS, file: code})
+        self.refused("debts is of a domain", files={**EXTENSIONS, DESK: "scope.debts"})
+        self.accepted(files={**EXTENSIONS, "Sources/desk/Desk/Domains/A.swift": "scope.debts"})
+
+    def test_other_things_may_have_the_name_of_such_a_member(self):
+        codes = ["scope.hidden", "scope.local", "scope.check(packet: x)", "f(owed: 1) // .owed"]
+        for code in [*codes, "map { owed in owed }"]:
+            self.accepted(files={**EXTENSIONS, RELAY: code})
+        self.accepted(files={**EXTENSIONS, DESK: "other.owed"})
+        files = {**EXTENSIONS, RELAY: "other.owed"}
+        self.accepted(files={**files, "Sources/ledger/Merkle/A.swift": "var owed = 0"})
+        self.refused("owed is of a domain", files={**files, DESK: "var owed = 0"})
+
+    def test_an_exception_covers_one_file_and_must_be_needed(self):
+        exceptions = [("A.swift", "debts")]
+        self.accepted(files={**EXTENSIONS, DESK: "scope.debts"}, exceptions=exceptions)
+        files = {**EXTENSIONS, "Sources/desk/Desk/B.swift": "scope.debts"}
+        for words in ["B.swift: debts is of a domain", "remove it from MEMBER_EXCEPTIONS"]:
+            self.refused(words, files=files, exceptions=exceptions)
