@@ -40,6 +40,14 @@ struct ExampleTests {
       contentsOf: tests.appending(path: "RemarkContract.swift"), encoding: .utf8)
     let guide = try String(
       contentsOf: Checkout.root.appending(path: "docs/internals/contributing.md"), encoding: .utf8)
-    #expect(guide.contains("```swift\n\(source)```"))
+    // The guide's file belongs to that module, so it must not import it.
+    let inModule = source.replacingOccurrences(
+      of: "\n@testable import BuiltinContracts\n", with: "")
+    #expect(guide.contains("```swift\n\(inModule)```"))
+  }
+
+  @Test("The example's method begins in the newest version, as the older ones are frozen")
+  func version() {
+    #expect(RuleBook([RemarkContract.contract]).newest == BuiltinContracts.rules.newest)
   }
 }

@@ -1,6 +1,8 @@
-import BuiltinContracts
 import LedgerModel
 import SwiftProtobuf
+import Wire
+
+@testable import BuiltinContracts
 
 /// Remarks (备注): what members want everybody to know. Each replaces the one before.
 enum RemarkContract {
@@ -15,7 +17,8 @@ enum RemarkContract {
         throw Refusal(tooLong, field: "value", value: "\(remark.value.utf8.count) bytes")
       }
       try scope.append(to: newest, "put", value: remark, details: remark)
-    })
+    }
+  ).since(5)
 
   static let contract = Contract("remark", methods: [put], codes: [tooLong])
 }
