@@ -10,6 +10,22 @@ package import Wording
 package struct Plan: Sendable {
   /// Stands in `skipped` if the member may not read all that the calls change.
   package static let unreadCause: String = "query.not_permitted"
+  /// Claims under one signature: their derived assets fit an organisation's share of a block.
+  static let claimsAtOnce: Int = 256
+
+  /// The way to make a plan again after the ledger has refused it as out of date.
+  struct Renewal: Sendable {
+    /// The code of that refusal.
+    let code: String
+    let plan: @Sendable () async throws -> Plan
+  }
+
+  /// Records that colleagues must be able to read once the plan takes effect.
+  struct Sharing: Sendable {
+    var records: [AssetID]
+    /// Gives them that right. It runs when the plan is signed.
+    let share: @Sendable ([AssetID], Session) async throws -> Void
+  }
 
   package internal(set) var calls: [Transaction.Call]
   private(set) var attachments: [[UInt8]]
@@ -17,10 +33,8 @@ package struct Plan: Sendable {
   var trail: AssetID?
   /// A refusal that means that the ledger has the same from before, although its code does not.
   var repetition: (code: String, value: String)?
-  /// Makes the plan anew after `claim.year_moved`.
-  var renew: (@Sendable () async throws -> Plan)?
-  /// The member's records that its reviewers may read. Signing the plan gives them that right.
-  var forReviewers: [AssetID] = []
+  var renewal: Renewal?
+  var sharing: Sharing?
   /// The question that a person must answer before the plan is signed.
   var approval: Approval?
   package internal(set) var warnings: [StepWarning] = []
@@ -44,7 +58,8 @@ package struct Plan: Sendable {
     var plan = first
     plan.calls += second.calls
     plan.attachments += second.attachments
-    plan.forReviewers += second.forReviewers
+    plan.sharing?.records += second.sharing?.records ?? []
+    plan.sharing = plan.sharing ?? second.sharing
     plan.approval = first.approval ?? second.approval
     return plan
   }

@@ -71,10 +71,11 @@ package struct Session: Sendable {
   /// - Throws: Its refusal, unless the ledger has the same from before.
   @discardableResult
   package func submit(_ plan: Plan) async throws -> Receipt {
-    var (plan, receipts) = (plan, try await receipts(of: plan))
-    for _ in 0..<Self.renewalsMax where receipts.all.refusal?.code == Plan.staleCode {
-      guard let renew = plan.renew else { break }
-      plan = try await renew()
+    var plan = plan
+    var receipts = try await receipts(of: plan)
+    for _ in 0..<Self.renewalsMax {
+      guard let renewal = plan.renewal, receipts.all.refusal?.code == renewal.code else { break }
+      plan = try await renewal.plan()
       receipts = try await self.receipts(of: plan)
     }
     if let refused = receipts.all.refusal, plan.isJoint || !refused.isDoneAlready {
@@ -129,7 +130,7 @@ package struct Session: Sendable {
   /// - Parameter key: The idempotency key on the ledger; a random one by default.
   package func sign(_ plan: Plan, under key: [UInt8]? = nil) async throws -> Transaction {
     if let approval = plan.approval { try await obtain(approval) }
-    try await ledger.letReviewersRead(plan.forReviewers, by: identity, since: 1)
+    if let sharing = plan.sharing { try await sharing.share(sharing.records, self) }
     let height = min(try await ledger.recentHeight(), .max / 2)
     return try ledger.sign(
       plan.calls, attachments: plan.attachments, allOrNothing: plan.isJoint,

@@ -131,7 +131,7 @@ struct PaperStory {
   }
 
   func postedFen() throws -> Int64? {
-    try nation[origin.chain].value(InvoiceState.self, InvoiceRelease.asset(file.key))?.postedFen
+    try nation[origin.chain].value(InvoiceState.self, Invoices.asset(file.key))?.postedFen
   }
 
   func move(_ chains: [String]) async throws {
@@ -256,7 +256,7 @@ struct PaperStory {
     if !isFirst { try await story.exchange() }
     #expect(try !story.state(claim).isGranted || story.state(claim).stopCause != nil, story.trace)
     let file = try story.nation["finance"].value(
-      InvoiceState.self, InvoiceRelease.asset(story.file.key))
+      InvoiceState.self, Invoices.asset(story.file.key))
     #expect(file?.awaitsReport == true && file?.openFen == 0)
     let named = story.nation.desk("finance/finance").todos.compactMap(\.failure?.value)
     #expect(named == [isFirst ? story.paper.key : "\(story.paper.key) \(claim)"], story.trace)
@@ -343,7 +343,7 @@ struct PaperStory {
     #expect(story.nation.causes(of: waiting) == ["invoice.paper_waits"], story.trace)
     try await story.exchange()
     let file = try story.nation["finance"].value(
-      InvoiceState.self, InvoiceRelease.asset(story.file.key))
+      InvoiceState.self, Invoices.asset(story.file.key))
     #expect(file?.openFen == 0)
     #expect(
       story.nation.causes(of: story.paper.key, at: "finance/finance") == ["invoice.paper_met"])
@@ -467,7 +467,7 @@ struct PaperStory {
     var file = story.paper
     file.hospital = "12460000428200000X"
     try await story.issue(file.file)
-    let invoice = try story.hainan.chain.value(InvoiceState.self, InvoiceRelease.asset(file.key))
+    let invoice = try story.hainan.chain.value(InvoiceState.self, Invoices.asset(file.key))
     let share = try story.hainan.chain.value(SettlementState.self, Settlements.asset("460000:S1"))
     #expect(invoice?.hasTyped == false)
     #expect(invoice?.fundFen == 30_000, story.trace)
@@ -489,7 +489,7 @@ struct PaperStory {
     // The reviewers' keys open only the printout.
     #expect(await code { try await check() } == "claim.not_opened")
     try await owner.ledger.letReviewersRead(
-      [InvoiceRelease.asset(story.file.key)], by: owner.identity)
+      [Invoices.asset(story.file.key)], by: owner.identity)
     try await check()
     try await story.hainan.step("review", Claims.asset(claim), as: "review-1")
     try await story.hainan.decide(claim)

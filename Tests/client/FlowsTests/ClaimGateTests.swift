@@ -172,7 +172,7 @@ private struct GateStory {
       try await nation.enrol(bill.person)
       let handler = bureau.chain["insurance"]
       try await handler.submit(
-        handler.attribute(InvoiceRelease.asset(bill.key), to: .person(bill.person)))
+        handler.attribute(Invoices.asset(bill.key), to: .person(bill.person)))
       nation.absentee = nil
       try await trial(assess(bill)).expect(first: .warns, last: .overridable)
     case "claim.undivided":
@@ -347,7 +347,7 @@ private struct GateStory {
     let (name, handler) = (try await bureau.submit(bill), bureau.chain["insurance"])
     try await bureau.assess(name, change: change)
     try await handler.ledger.letReviewersRead(
-      [InvoiceRelease.asset(bill.key)], by: handler.identity)
+      [Invoices.asset(bill.key)], by: handler.identity)
     return name
   }
 

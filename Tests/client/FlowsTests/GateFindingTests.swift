@@ -19,16 +19,16 @@ import Wording
       _ = try await chain[member].enter(papers, by: Bureau.staff(member)) { _ in nil }
     }
     func mayRead() throws -> Bool {
-      try chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))?.head
+      try chain.value(InvoiceState.self, Invoices.asset(bill.key))?.head
         .contents(readableBy: "review-3").isEmpty == false
     }
     var work = AssessClaim(try await province.bureau.submit(bill))
     (work.policies, work.decision) = (["460000:DY/310"], .of("insurance"))
     work.costs = .figures(overLimitFen: 0, classBFen: 0, uncoveredFen: 0)
-    let invoice = try chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))
+    let invoice = try chain.value(InvoiceState.self, Invoices.asset(bill.key))
     let owner = chain[try #require(invoice).head.owner]
     if try mayRead() {
-      try await owner.submit(owner.removeReader("review-3", from: InvoiceRelease.asset(bill.key)))
+      try await owner.submit(owner.removeReader("review-3", from: Invoices.asset(bill.key)))
     }
     let plan = try await work.prepare(in: owner).plan
     #expect(try !mayRead())
@@ -43,7 +43,7 @@ import Wording
     let name = try await bureau.submit(bill)
     try await bureau.assess(name)
     try await province.handler.ledger.letReviewersRead(
-      [InvoiceRelease.asset(bill.key)], by: province.handler.identity)
+      [Invoices.asset(bill.key)], by: province.handler.identity)
     try await bureau.pass(name)
     let (reviewer, count) = (bureau.chain["review-2"].rehearsing(), bureau.chain.calls.count)
     #expect(try await reviewer.rehearse(reviewer.decide(claim: name, .of("review-2"))) == nil)

@@ -153,7 +153,7 @@ struct OlderStory {
     story.nation.absentee = "hainan/insurance"
     func ask(_ letter: String) async throws -> AssetID {
       try await chain["bank"].ask(
-        for: ["\(InvoiceRelease.asset(bill.key))"], under: consent, purpose: "理赔", by: nil,
+        for: ["\(Invoices.asset(bill.key))"], under: consent, purpose: "理赔", by: nil,
         named: String(repeating: letter, count: 32), waitSeconds: 0
       ).use
     }

@@ -41,7 +41,7 @@ import Testing
     again.person = Visit(2).person
     try await story.nation.enrol(again.person)
     let (owner, second) = (story.hainan.chain["insurance"], story.hainan.chain["review-1"])
-    let asset = InvoiceRelease.asset(again.key)
+    let asset = Invoices.asset(again.key)
     try await owner.submit(owner.addReader("review-1", to: asset))
     try await second.submit(second.attribute(asset, to: .person(again.person)))
     let name = try await story.hainan.submit(again)
@@ -71,7 +71,7 @@ import Testing
     nation.absentee = "hainan/insurance"
     try await nation.record(again)
     again.person = Visit(2).person
-    let link = try await owner.attribute(InvoiceRelease.asset(again.key), to: .person(again.person))
+    let link = try await owner.attribute(Invoices.asset(again.key), to: .person(again.person))
     try await owner.submit(link)
     let name = try await story.hainan.submit(again)
     var work = AssessClaim(name)

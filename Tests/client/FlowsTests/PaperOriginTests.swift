@@ -217,7 +217,7 @@ import Testing
       story.nation.judge.papers.add(invoice: bill.file)
       try await story.type(bill, at: story.beijing)
       papers.append(
-        try await handler.ledger.existing(InvoiceState.self, InvoiceRelease.asset(bill.key)))
+        try await handler.ledger.existing(InvoiceState.self, Invoices.asset(bill.key)))
     }
     let ways = [Crossing(over: "beijing-national", to: "insurance")]
     story.nation.absentee = "beijing/insurance"

@@ -33,7 +33,7 @@ import Testing
   func replaced(atOrigin: Bool) async throws {
     let story = try await atOrigin ? PaperStory.atHainan() : PaperStory()
     let name = try await story.claim(story.file, at: story.hainan)
-    let (reviewer, asset) = (story.hainan.chain["review-2"], InvoiceRelease.asset(story.file.key))
+    let (reviewer, asset) = (story.hainan.chain["review-2"], Invoices.asset(story.file.key))
     let use = try await reviewer.open([asset], for: "复审", by: nil)
     var other = story.file
     other.person = Visit(2).person
@@ -67,7 +67,7 @@ import Testing
     try await story.reverse()
     for (bill, chains) in [(story.file, ["beijing"]), (story.paper, ["finance", "hainan"])] {
       for chain in chains + ["national"] {
-        #expect(try !story.nation.holds(InvoiceRelease.asset(bill.key), on: chain), "\(chain)")
+        #expect(try !story.nation.holds(Invoices.asset(bill.key), on: chain), "\(chain)")
       }
     }
     for (name, outsider) in [("beijing", "bank"), ("national", "trading")] {
@@ -104,7 +104,7 @@ import Testing
 
   /// The members who get the file.
   private func readers(of invoice: String, at bureau: Bureau) async -> [String] {
-    let asset = InvoiceRelease.asset(invoice)
+    let asset = Invoices.asset(invoice)
     var found: [String] = []
     for member in bureau.chain.ledger.genesis.members.map(\.id).sorted() {
       let session = bureau.chain[member]

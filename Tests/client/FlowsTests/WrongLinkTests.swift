@@ -31,7 +31,7 @@ import Testing
       Decision.of("insurance").fill(&$0, name, head)
       ($0.assessment.eligibleFen, $0.assessment.grantedFen) = (100_000, 80_000)
     }
-    plan.forReviewers = [InvoiceRelease.asset(bill.key)]
+    plan.forReviewers = [Invoices.asset(bill.key)]
     try await story.hainan.chain["insurance"].submit(plan)
     return name
   }
@@ -46,7 +46,7 @@ import Testing
 
   private func link(_ bill: Bill, to person: String, in story: PaperStory) async throws {
     let owner = story.hainan.chain["insurance"]
-    try await owner.submit(owner.attribute(InvoiceRelease.asset(bill.key), to: .person(person)))
+    try await owner.submit(owner.attribute(Invoices.asset(bill.key), to: .person(person)))
   }
 
   @Test("A registrar's tag does not make two persons one", arguments: [true, false])
@@ -92,7 +92,7 @@ import Testing
       // The first byte names no index key of this chain, so the contract sees no other person.
       let tag = try #require(Digest([UInt8](repeating: 9, count: Digest.byteCount)))
       try await owner.submit(
-        owner.attribute(InvoiceRelease.asset(story.file.key), RecordSubjects(tag)))
+        owner.attribute(Invoices.asset(story.file.key), RecordSubjects(tag)))
     }
     try await link(story.paper, to: story.paper.person, in: story)
     let name = try await assessed(story.paper, in: story)
@@ -138,7 +138,7 @@ import Testing
   @Test("A changed link neither keeps a red invoice out, nor lets another payer's in")
   func redOfRelinked() async throws {
     let story = try await PaperStory.atHainan()
-    let asset = InvoiceRelease.asset(story.file.key)
+    let asset = Invoices.asset(story.file.key)
     try await story.issue(story.file.file)
     let (owner, reviewer) = (story.hainan.chain["insurance"], story.hainan.chain["review-1"])
     try await owner.submit(owner.addReader("review-1", to: asset))

@@ -24,7 +24,7 @@ struct UnlinkedRecord: Sendable {
   /// The record whose person an approval compares with this record's.
   fileprivate var anchor: AssetID? {
     if let facts = (state as? ClaimState)?.facts {
-      return facts.invoices.first.map(InvoiceRelease.asset)
+      return facts.invoices.first.map(Invoices.asset)
         ?? (facts.corrects.isEmpty ? nil : Claims.asset(facts.corrects))
     }
     if let invoice = state as? InvoiceState {
@@ -132,7 +132,7 @@ extension RemoteLedger {
     var subjects = indexes.first?.subjects(of: invoice) ?? RecordSubjects()
     var record = unlinked(invoice)
     if indexes.count > 1, let name = record?.name,
-      let stored = try await self.record(InvoiceRelease.asset(name)).record
+      let stored = try await self.record(Invoices.asset(name)).record
     {
       record?.state = stored
     }

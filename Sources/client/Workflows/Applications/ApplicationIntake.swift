@@ -68,7 +68,7 @@ package struct ApplicationIntake: Sendable {
     guard try awaits(application, state, named: name) else { return }
     if state.status == .submitted { try await accept(state, named: name, application) }
     let summary = application.summary
-    let use = try await session.open(summary.invoices.map(InvoiceRelease.asset), for: summary)
+    let use = try await session.open(summary.invoices.map(Invoices.asset), for: summary)
     var assessing = try await assessing(name, state.facts, in: summary.region, under: use)
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     guard try awaits(application, claim, named: name) else { return }
@@ -171,7 +171,7 @@ package struct ApplicationIntake: Sendable {
         guard try await self.claim(name).state?.hasPayee == true else { throw fault }
       }
     }
-    let papers = [Claims.asset(name)] + claim.facts.invoices.map(InvoiceRelease.asset)
+    let papers = [Claims.asset(name)] + claim.facts.invoices.map(Invoices.asset)
     try await ledger.letReviewersRead(papers, by: session.identity)
     let now = try await ledger.existing(ClaimState.self, Claims.asset(name))
     guard now.status == .submitted, try awaits(application, now, named: name) else { return }

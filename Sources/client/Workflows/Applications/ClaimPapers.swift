@@ -38,7 +38,7 @@ extension Session {
 
   /// The claims of this chain that name an invoice and have not ended, by its person's lists.
   package func claims(naming invoice: String) async throws -> [String] {
-    guard let value = try await ledger.value(of: InvoiceRelease.asset(invoice)).fact else {
+    guard let value = try await ledger.value(of: Invoices.asset(invoice)).fact else {
       return []
     }
     let tags = (value.subjects?.subjects ?? []).compactMap { Digest($0.tag.octets) }

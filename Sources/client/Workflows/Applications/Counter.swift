@@ -71,7 +71,7 @@ package struct Counter: Sendable {
     name: String?, insurance: String?
   ) {
     let indexes = try await ledger.blindIndexes(for: session.identity)
-    let own = try await session.visible(names.map(InvoiceRelease.asset)).values.filter {
+    let own = try await session.visible(names.map(Invoices.asset)).values.filter {
       $0.subjects?.names(identityNumber, under: indexes) == true
         && Records.head(of: $0.value)?.contents(readableBy: session.identity.member).isEmpty
           == false
@@ -161,7 +161,7 @@ package struct Counter: Sendable {
     let papers = try await inspect(claim)
     let own = try await own(grant, by: papers)
     guard var work = papers.work else { return }
-    let assets = [Claims.asset(name)] + claim.facts.invoices.map(InvoiceRelease.asset)
+    let assets = [Claims.asset(name)] + claim.facts.invoices.map(Invoices.asset)
     try await ledger.letReviewersRead(assets, by: session.identity)
     if claim.status == .submitted {
       let decision = Decision(by: intake.person, basedOn: claim.head.version)
@@ -317,7 +317,7 @@ package struct Counter: Sendable {
     -> Papers
   {
     var papers = Papers(facts: facts)
-    for asset in facts.invoices.map(InvoiceRelease.asset) {
+    for asset in facts.invoices.map(Invoices.asset) {
       let (file, visit) = try await session.visit(asset, under: use, readBy: intake.release.parser)
       papers.insurance = papers.insurance ?? visit.insurance
       papers.payers.append(file.payer.name)

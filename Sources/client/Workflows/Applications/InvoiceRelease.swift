@@ -91,10 +91,6 @@ package struct InvoiceRelease: Sendable {
     throw RecordWait(ApplicationCause.waiting, invoice: first)
   }
 
-  static func asset(_ invoice: String) -> AssetID {
-    AssetID(namespace: InvoiceContract.name, key: invoice)
-  }
-
   private func request(in arrival: Arrival) async throws -> Request {
     let content = try await session.content(of: arrival)
     guard content.count <= Application.bytesMax,

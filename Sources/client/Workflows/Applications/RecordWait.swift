@@ -9,7 +9,7 @@ package struct RecordWait: Error {
 
   init(_ cause: Refusal.Code, invoice name: String) {
     fault = LedgerClientFault(cause, "invoices", name)
-    records = [InvoiceRelease.asset(name)]
+    records = [Invoices.asset(name)]
   }
 
   init(_ cause: Refusal.Code, settlements names: [String]) {

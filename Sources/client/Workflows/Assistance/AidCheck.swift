@@ -281,7 +281,7 @@ extension PersonYear.Visit {
 
   fileprivate var paper: AssetID? {
     settlement.map { Settlements.asset($0.name) }
-      ?? lines.first.map { InvoiceRelease.asset($0.bill.invoice) }
+      ?? lines.first.map { Invoices.asset($0.bill.invoice) }
   }
 
   /// The patient's share before any claim; `nil` if nothing states it.

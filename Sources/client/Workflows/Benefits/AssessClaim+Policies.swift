@@ -23,7 +23,7 @@ extension AssessClaim {
     }
     let hasSchemes = tables.contains { !$0.isSingle }
     if hasSchemes, let invoice = papers.withUnknownFunds {
-      throw LedgerClientFault(BenefitCause.yearOpen, "record", "\(InvoiceRelease.asset(invoice))")
+      throw LedgerClientFault(BenefitCause.yearOpen, "record", "\(Invoices.asset(invoice))")
     }
     let asksSettlements = setting.books.isKnown && tables.contains(where: \.asksSettlements)
     if tables.contains(where: \.isYearly) || asksSettlements || setting.root != nil {

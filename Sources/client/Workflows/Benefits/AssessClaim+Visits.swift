@@ -78,7 +78,7 @@ extension AssessClaim {
       among: opens ? facts.invoices : [], in: papers, than: setting.patient)
     for invoice in others {
       result.notes.append(LedgerClientFault(BenefitCause.otherPayer, "invoice", invoice))
-      result.forReviewers.append(InvoiceRelease.asset(invoice))
+      result.forReviewers.append(Invoices.asset(invoice))
     }
     result.doubts = setting.replacements.doubts(billed: papers.bills.map(\.stored))
     result.setOffs = setting.replacements.debts.within(fen)
@@ -91,7 +91,7 @@ extension AssessClaim {
   private func setting(of facts: ClaimFacts, in session: Session) async throws -> Setting {
     let ledger = session.ledger
     let anchors =
-      [Claims.asset(claim)] + facts.invoices.prefix(1).map(InvoiceRelease.asset)
+      [Claims.asset(claim)] + facts.invoices.prefix(1).map(Invoices.asset)
       + (facts.corrects.isEmpty ? [] : [Claims.asset(facts.corrects)])
     let values = try await session.visible(anchors.filter { AssetID(named: "\($0)") != nil }).values
     var replacements = Replacements()

@@ -99,7 +99,7 @@ extension Session {
         names.append(name)
       })
     var found: [ClaimCorrection.Outcome] = []
-    for (number, part) in names.reversed().chunks(of: WholeMonth.claimsAtOnce).enumerated() {
+    for (number, part) in names.reversed().chunks(of: Plan.claimsAtOnce).enumerated() {
       for case let value? in try await ledger.allValues(of: part.map(Claims.asset)) {
         guard let claim = ClaimState(own: value.value), claim.isGranted,
           claim.facts.corrects.isEmpty,
@@ -113,7 +113,7 @@ extension Session {
         if outcome.differenceFen != 0 { found.append(outcome) }
       }
       progress(
-        "\(min(names.count, (number + 1) * WholeMonth.claimsAtOnce)) of \(names.count) claims")
+        "\(min(names.count, (number + 1) * Plan.claimsAtOnce)) of \(names.count) claims")
     }
     return found
   }

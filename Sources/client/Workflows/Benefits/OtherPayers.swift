@@ -36,7 +36,7 @@ extension Session {
   /// Whether the invoice's issuer, or two members, linked it. The member who confirms a payer
   /// opens no file, so that counts only beside a file that has no identity card.
   private func isVouched(_ invoice: String, isOpen: Bool) async throws -> Bool {
-    let link = try await ledger.events(of: InvoiceRelease.asset(invoice), since: 0).map(\.operation)
+    let link = try await ledger.events(of: Invoices.asset(invoice), since: 0).map(\.operation)
       .last(where: ["putBlue", "putPaper", "confirmPayer", "attribute"].contains)
     return link == "putBlue" || link == "putPaper" || link == "confirmPayer" && isOpen
   }
@@ -47,6 +47,6 @@ extension ClaimState {
   func forReviewers(beside compared: [AssetID]) -> [AssetID] {
     // In any other status the assessment is refused, and no reviewer needs a file.
     guard [.accepted, .assessed].contains(status) else { return [] }
-    return compared + facts.invoices.map(InvoiceRelease.asset)
+    return compared + facts.invoices.map(Invoices.asset)
   }
 }

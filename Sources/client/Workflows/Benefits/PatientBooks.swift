@@ -79,7 +79,7 @@ struct PatientBooks: Sendable {
     }
     invoices = Dictionary(
       uniqueKeysWithValues: try await session.ledger.read(
-        InvoiceState.self, named.map(InvoiceRelease.asset)))
+        InvoiceState.self, named.map(Invoices.asset)))
     take(try await session.ledger.applyingMeanings(to: settlements.map(\.settlement)), claims)
   }
 

@@ -127,7 +127,7 @@ extension Session {
   /// calculated again whose lists have got more than their own grant since the assessment.
   func dueLess(among values: [ProvenValue]) async throws -> Set<String> {
     var names: Set<String> = []
-    for part in values.chunks(of: WholeMonth.claimsAtOnce) {
+    for part in values.chunks(of: Plan.claimsAtOnce) {
       let claims = part.compactMap { value -> (ProvenValue, ClaimState, [ClaimCheckYear.List])? in
         guard let claim = ClaimState(own: value.value), claim.yearly, claim.grantedFen > 0,
           !value.calculation.typed, let day = value.calculation.bills.map(\.careDate).min()
@@ -174,7 +174,7 @@ extension Session {
     _ work: inout AssessClaim, _ claim: ClaimState, _ stored: ClaimCalculation, by person: String?
   ) async throws {
     let names = claim.facts.invoices + stored.bills.map(\.invoice)
-    let invoices = try await ledger.read(InvoiceState.self, names.map(InvoiceRelease.asset))
+    let invoices = try await ledger.read(InvoiceState.self, names.map(Invoices.asset))
     work.opens = true
     guard invoices.count < AuthorisationContract.Limit.records,
       invoices.allSatisfy({ !$1.head.contents(readableBy: identity.member).isEmpty })

@@ -120,7 +120,7 @@ extension Session {
     let standings = try await ledger.standings(of: values.first?.patientTags ?? []).standings
     guard standings.knowsEnrolment else { return nil }
     let invoices = try await ledger.read(
-      InvoiceState.self, facts.invoices.map(InvoiceRelease.asset))
+      InvoiceState.self, facts.invoices.map(Invoices.asset))
     let bills = invoices.map { ($1.facts.issueDate, $1.facts.amountFen) }
     var sums = RegionSums()
     for (day, fen) in bills.isEmpty ? [(facts.date, Int64(1))] : bills {

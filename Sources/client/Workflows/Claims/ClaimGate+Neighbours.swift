@@ -9,7 +9,7 @@ extension ClaimGate.Candidate {
   /// The paper invoices whose postings another chain has not compared yet. Before the decision no
   /// posting is expected, so only an older chain is a finding then (I45).
   mutating func waitingPapers() async throws -> [LedgerClientFault] {
-    let assets = claim.postedInvoices.map(InvoiceRelease.asset)
+    let assets = claim.postedInvoices.map(Invoices.asset)
     let invoices = try await values(including: assets).filter { assets.contains($0.asset) }
       .compactMap { InvoiceState(stored: $0.value) }
     let approves = step.isApproval

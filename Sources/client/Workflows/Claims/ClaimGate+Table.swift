@@ -161,7 +161,7 @@ extension ClaimGate.Candidate {
   /// The invoices that were compared with another person's records than the patient's.
   fileprivate mutating func unlinkedInvoices() async throws -> [LedgerClientFault] {
     let own = Claims.asset(name)
-    let invoices = claim.facts.invoices.map(InvoiceRelease.asset)
+    let invoices = claim.facts.invoices.map(Invoices.asset)
     guard !invoices.isEmpty else { return [] }
     let values = try await values(including: [own] + invoices)
     guard let patient = values.first(where: { $0.asset == own })?.patient else { return [] }

@@ -127,7 +127,7 @@ struct ClaimGate {
       }
       if step.isApproval, let yearCheck = try await candidate.recalculation().year {
         plan = yearCheck + plan
-        plan.renew = { [step, decision, session] in
+        plan.renewal = Plan.Renewal(code: Plan.staleCode) { [step, decision, session] in
           try await Self.plan(step, with: claim, named: name, decision, in: session)
         }
       }

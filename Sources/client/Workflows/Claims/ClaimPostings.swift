@@ -97,7 +97,7 @@ extension Session {
       let posting = try await post(share, of: name, over: nil)
       plan.calls.insert(contentsOf: posting.calls, at: plan.calls.count - 1)
     }
-    plan.renew = { try await approve(claim: name, decision) }
+    plan.renewal = Plan.Renewal(code: Plan.staleCode) { try await approve(claim: name, decision) }
     return plan
   }
 
@@ -155,7 +155,7 @@ extension RemoteLedger {
 
 extension Session {
   /// Divides what is granted and not posted among the invoices that have no posting of the claim.
-  fileprivate func unposted(_ claim: ClaimState, named name: String) async throws -> [ClaimShare] {
+  func unposted(_ claim: ClaimState, named name: String) async throws -> [ClaimShare] {
     try await shares(of: claim, named: name, among: ledger.invoices(of: claim))
   }
 }

@@ -8,7 +8,6 @@ internal import Wording
 
 extension Session {
   /// Calls under one signature: those of monthly claims fit an organisation's share of a block.
-  private static let claimsAtOnce = WholeMonth.claimsAtOnce
 
   /// Claims what an institution has settled in a month and not claimed yet (月结).
   /// - Parameters:
@@ -68,7 +67,7 @@ extension Session {
     if Approval.steps.contains("\(Claims.name).\(step)") {
       decision = try await checkTotal(of: all.amounts, for: step, decision)
     }
-    for claims in all.chunks(of: Self.claimsAtOnce) {
+    for claims in all.chunks(of: Plan.claimsAtOnce) {
       guard let gated = ClaimStep(rawValue: step) else {
         try await submit(plans(step, with: claims, decision))
         continue

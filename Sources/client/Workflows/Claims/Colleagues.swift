@@ -109,3 +109,15 @@ extension RemoteLedger {
     }
   }
 }
+
+extension Plan {
+  /// The member's records that its reviewers may read. Signing the plan gives them that right.
+  var forReviewers: [AssetID] {
+    get { sharing?.records ?? [] }
+    set {
+      sharing = Sharing(records: newValue) { records, session in
+        try await session.ledger.letReviewersRead(records, by: session.identity, since: 1)
+      }
+    }
+  }
+}

@@ -143,7 +143,7 @@ package struct DecidedClaim: Sendable {
       let name = RelayContract.origin(named: packet)?.key
     else { return [] }
     let listed = try await session.claims(naming: name).map(Claims.asset)
-    let invoice = try await session.visible([InvoiceRelease.asset(name)]).values.first
+    let invoice = try await session.visible([Invoices.asset(name)]).values.first
     guard InvoiceState(stored: invoice?.value)?.head.hasOrigin == true else { return listed }
     let others = try await session.visible(reviewed().map(Claims.asset)).values
       .filter { ClaimState(own: $0.value)?.facts.invoices.contains(name) == true }

@@ -38,7 +38,7 @@ struct PersonRecords {
     (self.session, self.purpose, self.person) = (session, purpose, person)
     let ledger = session.ledger
     guard !names.isEmpty, try await !session.member().wrappedIndexKey.isEmpty else { return }
-    let values = try await ledger.allValues(of: names.map(InvoiceRelease.asset)).compactMap(\.self)
+    let values = try await ledger.allValues(of: names.map(Invoices.asset)).compactMap(\.self)
     (own, linked) = (values.compactMap { InvoiceState(stored: $0.value) }, values)
     tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
     underOtherKey =
@@ -73,7 +73,7 @@ struct PersonRecords {
     let unlisted = Set(claims.filter(\.value.isGranted).flatMap(\.value.facts.invoices))
       .subtracting(names + others.map(\.asset.key))
     guard !unlisted.isEmpty else { return }
-    for value in try await session.visible(unlisted.sorted().map(InvoiceRelease.asset)).values {
+    for value in try await session.visible(unlisted.sorted().map(Invoices.asset)).values {
       guard let invoice = InvoiceState(stored: value.value) else { continue }
       let isOwed = invoice.postings.contains { $0.owed || $0.transfer == .overpaid }
       if let patient = value.patient, isOwed || tags.contains(patient) { continue }
@@ -137,7 +137,7 @@ struct PersonRecords {
 
   /// Whether this chain has an invoice that is not linked to the person.
   private func isHidden(_ invoice: String) async throws -> Bool {
-    let assets = [invoice, InvoiceContract.tenDigitSpelling(of: invoice)].map(InvoiceRelease.asset)
+    let assets = [invoice, InvoiceContract.tenDigitSpelling(of: invoice)].map(Invoices.asset)
     guard !invoice.isEmpty, !(own + others).contains(where: { assets.contains($0.asset) }) else {
       return false
     }

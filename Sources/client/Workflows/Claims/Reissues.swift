@@ -87,7 +87,7 @@ extension Session {
       ClaimState.self, listed.filter { $0.namespace == Claims.name }
     )
     .filter { $1.owedFen > 0 || hasOlderWords && $1.status == .recovered }
-    let claimed = owing.flatMap(\.value.facts.invoices).map(InvoiceRelease.asset)
+    let claimed = owing.flatMap(\.value.facts.invoices).map(Invoices.asset)
     let ended = try await ledger.read(
       InvoiceState.self, claimed + listed.filter { $0.namespace == InvoiceContract.name }
     ).filter { !$1.counts }

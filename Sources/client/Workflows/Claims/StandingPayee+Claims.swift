@@ -196,5 +196,5 @@ extension Beneficiary {
 }
 
 extension RecordSubjects {
-  fileprivate var tags: [Digest] { subjects.compactMap { Digest($0.tag.octets) } }
+  var tags: [Digest] { subjects.compactMap { Digest($0.tag.octets) } }
 }

@@ -58,7 +58,7 @@ extension Session {
   {
     let (asset, reviews) = (value.asset, member.roles.contains(AccountContract.reviewer))
     if asset.namespace == InvoiceContract.paperEntries {
-      let invoice = InvoiceRelease.asset(asset.key)
+      let invoice = Invoices.asset(asset.key)
       guard member.roles.contains(AccountContract.handler),
         let entry = InvoicePaperState(stored: value.value), entry.givenFor.isEmpty,
         let last = try await ledger.trail(of: asset, most: 1).fact?.events.last,

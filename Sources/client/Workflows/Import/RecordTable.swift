@@ -82,7 +82,7 @@ package struct RecordTable: Sendable {
       while let row = try rows.next() {
         let new = try record(row, defaults)
         try new.check(named: new.persons.first?.identifier.uppercased() ?? "", after: &entries)
-        if shown.count < ImportTable.rowsMax {
+        if shown.count < TableReading.shownRowsMax {
           shown.append(try shownColumns.map { try row.shown($0) ?? "" })
         }
       }

@@ -3,6 +3,9 @@ package import Wording
 
 /// The outcome of reading a table for its import, before anything is written.
 package struct TableReading: Sendable {
+  /// Most rows that are kept to be shown.
+  static let shownRowsMax: Int = 10_000
+
   /// The import's options on which a table's verdict depends.
   package struct Options: Sendable {
     let today: CalendarDate

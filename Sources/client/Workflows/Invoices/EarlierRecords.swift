@@ -130,7 +130,7 @@ private struct EarlierRecords {
       let events = found.events.map(\.event)
       let typed = events.filter { $0.operation == "enterPaper" }
         .compactMap { InvoiceEnterPaper(stored: $0.details)?.name }
-      let papers = try await ledger.read(InvoiceState.self, typed.map(InvoiceRelease.asset))
+      let papers = try await ledger.read(InvoiceState.self, typed.map(Invoices.asset))
       let settlements = try await ledger.read(
         SettlementState.self, events.filter { $0.operation == "put" }.map(\.asset))
       let page = Page(

@@ -68,7 +68,7 @@ struct EarlierApprovals {
     // Version 1 did not tie a batch's table to its claims' payees, and later ones needed no table.
     guard batch.state.custody.tied, !batch.state.head.contents.isEmpty else { throw olderBatch }
     var stopped: [String] = []
-    for part in claims.chunks(of: WholeMonth.claimsAtOnce) where stopped.count < Self.namedMax {
+    for part in claims.chunks(of: Plan.claimsAtOnce) where stopped.count < Self.namedMax {
       let refusals = try await ClaimGate.refusals(ofApproved: part, by: person, in: session)
       for (name, claim) in part {
         let selfReview = try await session.ledger.selfReview(of: name)

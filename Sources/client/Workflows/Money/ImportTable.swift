@@ -3,9 +3,6 @@ package import Wording
 
 /// A table that people fill in for a command, as `yilian read` shows it.
 package struct ImportTable {
-  /// The rows that are kept to be shown.
-  static let rowsMax: Int = 10_000
-
   /// The name of the kind: for programs, for people, and on forms.
   package let kind: (key: String, words: String, label: String)
   package let outline: Outline
@@ -54,7 +51,9 @@ extension ImportTable {
   {
     if kind == .payees, let table = try PayeeTable.recognised(in: source) { return table.outline }
     let sought = kind.sought
-    let shown = reading.rows == nil ? try TablePreview(source, sought, rowsMax: rowsMax) : nil
+    let shown =
+      reading.rows == nil
+      ? try TablePreview(source, sought, rowsMax: TableReading.shownRowsMax) : nil
     let rows = (reading.rows ?? shown?.rows ?? []).map { cells in
       Outline(
         zip(sought.columns.map(\.column), cells).filter { !$1.isEmpty }.map { column, text in

@@ -91,7 +91,7 @@ extension Session {
       causes[name] = claim.stopCause ?? owing.first { $0.forbids(claim.facts) }?.record
       // Older rules restore no posting, and only an invoice's turns show that it had others.
       let hadOthers = claim.facts.invoices.contains { name in
-        let invoice = InvoiceState(stored: records[InvoiceRelease.asset(name)]) ?? InvoiceState()
+        let invoice = InvoiceState(stored: records[Invoices.asset(name)]) ?? InvoiceState()
         return invoice.turns.reduce(0) { $0 + $1.count } > 1
       }
       guard since > 0, hadOthers else { continue }
@@ -99,7 +99,7 @@ extension Session {
         .checkNotPaid(except: name)
     }
     let all = Set(batch.ordered.flatMap(\.state.facts.claims))
-    for part in all.sorted().chunks(of: WholeMonth.claimsAtOnce) where isOpen {
+    for part in all.sorted().chunks(of: Plan.claimsAtOnce) where isOpen {
       for (name, stop) in try await BankWordCheck(in: self, by: nil).stops(among: part) {
         causes[name] = causes[name] ?? "\(stop.record)"
       }
@@ -137,7 +137,7 @@ extension Session {
       !$0.institution.isEmpty && $0.amountFen > 0
     }.flatMap(\.claims)
     var months: [InstitutionMonth] = []
-    for part in names.chunks(of: WholeMonth.claimsAtOnce) {
+    for part in names.chunks(of: Plan.claimsAtOnce) {
       let facts = try await ledger.read(ClaimState.self, part.map(Claims.asset)).map(\.value.facts)
       months += try await ledger.months(facts.filter(\.isMonthly))
     }

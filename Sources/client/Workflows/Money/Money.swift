@@ -3,11 +3,8 @@ package import LedgerClient
 package import LedgerModel
 internal import Wording
 
-package enum Statements: RecordDomain {
-  package static let contract = StatementContract.contract
+extension Statements: RecordDomain {
   package static let recorder = "insurance"
-  /// Schema 40: the complete table.
-  package static let contentSchema: UInt32? = 40
   package static let partyLists = [
     PartyLists(party: "recipient", isByInsurance: false, period: .day)
   ]
@@ -33,11 +30,8 @@ package enum Statements: RecordDomain {
   }
 }
 
-package enum Claims: RecordDomain {
-  package static let contract = ClaimContract.contract
+extension Claims: RecordDomain {
   package static let recorder = "insurance"
-  /// Schema 60: the application and its evidence.
-  package static let contentSchema: UInt32? = 60
   package static let partyLists = [
     PartyLists(party: "agency", isByInsurance: true, period: .day),
     PartyLists(party: "institution", isByInsurance: true, period: .year),
@@ -71,13 +65,8 @@ package enum Claims: RecordDomain {
   }
 }
 
-/// Batches of payments.
-package enum Funds: RecordDomain {
-  package static let contract = FundContract.contract
+extension Funds: RecordDomain {
   package static let recorder = "treasurer"
-  /// Schema 50: the payee table, with names and accounts.
-  package static let payeeTable: UInt32 = FundContract.tableSchema
-  package static let contentSchema: UInt32? = payeeTable
   package static let partyLists = [PartyLists(party: "bank", isByInsurance: true, period: .day)]
 
   package static func plan(
@@ -121,9 +110,7 @@ package enum Funds: RecordDomain {
   }
 }
 
-/// Only the methods of batches change payments, so this kind is for reading.
-package enum Payments: RecordDomain {
-  package static let contract = Funds.contract.reading("payment")
+extension Payments: RecordDomain {
   package static let recorder = Funds.recorder
   package static let partyLists = [
     PartyLists(party: "batch", isByInsurance: false, period: .record),
@@ -139,16 +126,6 @@ package enum Payments: RecordDomain {
   }
 }
 
-/// For reading, as payments are.
-package enum Budgets: RecordDomain {
-  package static let contract = Funds.contract.reading("budget")
+extension Budgets: RecordDomain {
   package static let recorder = Funds.recorder
-}
-
-extension Contract {
-  /// Declares a further kind that this contract keeps: its records and lists, without methods.
-  fileprivate func reading(_ kind: String) -> Contract {
-    Contract(
-      kind, methods: [], assets: assets.filter { $0.namespace.split(separator: ".")[0] == kind })
-  }
 }

@@ -85,7 +85,7 @@ extension RemoteLedger {
 }
 
 extension SettlementPairing {
-  fileprivate var isLinked: Bool { !settlement.invoice.isEmpty }
+  var isLinked: Bool { !settlement.invoice.isEmpty }
 
   /// Whether a reservation may change how it stands.
   var isComparedAgain: Bool {

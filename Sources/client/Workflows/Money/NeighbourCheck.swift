@@ -70,7 +70,7 @@ extension Session {
   private func chainsOfWaitingPapers(among claims: Named<ClaimState>) async throws
     -> [String: String]
   {
-    let invoices = claims.flatMap(\.value.postedInvoices).map(InvoiceRelease.asset)
+    let invoices = claims.flatMap(\.value.postedInvoices).map(Invoices.asset)
     let papers = try await Dictionary(
       uniqueKeysWithValues: ledger.read(InvoiceState.self, invoices).filter(\.value.needsComparison)
     )

@@ -8,7 +8,7 @@ extension Session {
   /// no room for it. That settlement has another invoice, so no contract compares the two.
   func lateSettlements(besidePapersOf names: [String]) async throws -> [String: String] {
     let claims = try await ledger.read(ClaimState.self, names.map(Claims.asset))
-    let invoices = claims.flatMap(\.value.facts.invoices).map(InvoiceRelease.asset)
+    let invoices = claims.flatMap(\.value.facts.invoices).map(Invoices.asset)
     let papers = try await visible(invoices).values.compactMap { InvoiceState(stored: $0.value) }
       .filter { $0.hasTyped && $0.lacksSettlement }
     var found: [String: String] = [:]

@@ -78,7 +78,7 @@ extension RemoteLedger {
         .map(debtor.month)
     }
     var all: [InstitutionMonth] = []
-    for part in wanted.chunks(of: WholeMonth.claimsAtOnce) { all += try await months(part) }
+    for part in wanted.chunks(of: Plan.claimsAtOnce) { all += try await months(part) }
     return all.map { month in
       (month, entries[month.debtor]?.months.first { $0.period == month.period }?.fen ?? 0)
     }
@@ -190,7 +190,7 @@ extension Session {
   /// A refused call leaves the debt as it was noted.
   func checkDebts(in months: [InstitutionMonth], leavingOut late: [ClaimLeftOut] = []) async throws
   {
-    for part in months.chunks(of: WholeMonth.claimsAtOnce) {
+    for part in months.chunks(of: Plan.claimsAtOnce) {
       let calls = part.flatMap { month in
         ClaimMethods.checkDebt {
           ($0.institution, $0.insurance) = (month.institution, month.insurance)

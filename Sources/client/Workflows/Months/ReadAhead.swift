@@ -41,7 +41,7 @@ extension RemoteLedger {
     let monthly = claims.filter { $1.facts.isMonthly && $1.grantedFen > 0 }
     var names: Set<String> = []
     do {
-      for part in Array(monthly).chunks(of: WholeMonth.claimsAtOnce) {
+      for part in Array(monthly).chunks(of: Plan.claimsAtOnce) {
         let months = try await months(part.map(\.value.facts))
         names.formUnion(zip(part, months).filter { $1.unclaimedFen < 0 }.map(\.0.key))
       }

@@ -74,7 +74,7 @@ extension WholeMonth {
     }
     guard !steps.isEmpty else { return }
     var outcomes: [ReceiptOutcome] = []
-    for part in steps.chunks(of: Self.claimsAtOnce) {
+    for part in steps.chunks(of: Plan.claimsAtOnce) {
       let receipts = try await ledger.submit(part.flatMap(\.plan.calls), by: session.identity)
       outcomes += receipts.map(ReceiptOutcome.init)
     }

@@ -41,7 +41,7 @@ extension WholeMonth {
     let last = rows.indices.filter { rows[$0].calculated != nil }
     let first = rows.indices.filter { !later.contains($0) && rows[$0].calculated == nil }
     for turn in [first, later, last] {
-      for indices in turn.chunks(of: Self.claimsAtOnce) {
+      for indices in turn.chunks(of: Plan.claimsAtOnce) {
         var batch = indices.map { rows[$0] }
         if turn == later { try await readDebts(into: &batch) }
         try await take(step, decision, with: &batch)

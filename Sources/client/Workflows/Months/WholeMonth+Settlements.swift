@@ -92,7 +92,7 @@ extension WholeMonth {
     }
     let invoices = try await Dictionary(
       uniqueKeysWithValues: ledger.read(
-        InvoiceState.self, (claimed + named).joined().map(InvoiceRelease.asset)))
+        InvoiceState.self, (claimed + named).joined().map(Invoices.asset)))
     return copies.indices.compactMap { index in
       var copy = SettlementPairing(name: copies[index].name, settlement: copies[index].state)
       let paid = claimed[index].compactMap { invoices[$0] }.first {

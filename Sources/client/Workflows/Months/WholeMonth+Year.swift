@@ -93,7 +93,7 @@ extension WholeMonth {
     let claimed = try await claimsOfYear().filter {
       $0.key.month.debtor.isOf(agency, registers) == true
     }
-    for part in Array(claimed).chunks(of: Self.claimsAtOnce) {
+    for part in Array(claimed).chunks(of: Plan.claimsAtOnce) {
       let claims = try await ledger.read(ClaimState.self, part.flatMap(\.value).map(Claims.asset))
       let uneven = claims.map(\.value).filter(\.callsForClearing)
       parties.formUnion(uneven.map(\.facts.party).filter { claimed[$0] != nil })

@@ -19,8 +19,6 @@ package struct WholeMonth: Sendable {
     var claims: [String] = []
   }
 
-  /// Claims under one signature: their derived assets fit an organisation's share of a block.
-  static let claimsAtOnce: Int = 256
   /// Settlements that are held in memory with their invoices.
   static let settlementsAtOnce: Int = 4_096
   /// Settlements are looked for in the log from so many days before their month on.
@@ -72,7 +70,7 @@ package struct WholeMonth: Sendable {
     let (parties, claims) =
       try await isYear ? ([], claimsOfYear().values.flatMap(\.self)) : parties()
     var (all, done) = ([MonthRow](), 0)
-    for batch in parties.chunks(of: Self.claimsAtOnce) {
+    for batch in parties.chunks(of: Plan.claimsAtOnce) {
       var rows = try await rows(of: batch, comparingAgain: comparingAgain)
       try await markAgreements(in: &rows)
       try await work(&rows)
@@ -81,7 +79,7 @@ package struct WholeMonth: Sendable {
     }
     // Making claims calculates these rows anew.
     let calculated = try await comparingAgain ? [] : calculatedRows(among: claims)
-    for var rows in calculated.chunks(of: Self.claimsAtOnce) {
+    for var rows in calculated.chunks(of: Plan.claimsAtOnce) {
       try await work(&rows)
       all += rows
     }

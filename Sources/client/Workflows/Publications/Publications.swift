@@ -3,16 +3,8 @@ package import LedgerClient
 internal import LedgerModel
 package import Wording
 
-package enum Publications: RecordDomain {
-  package static let contract = PublicationContract.contract
+extension Publications: RecordDomain {
   package static let recorder = "insurance"
-
-  /// `NAME/CODE` stands for one code of a publication.
-  package static func key(printedAs text: String) -> String {
-    let key = text.trimmingPrefix("\(asset("").namespace)/")
-    let name = key.prefix { $0 != "/" }
-    return RecordNumber.name(writtenAs: String(name)) + key.dropFirst(name.count)
-  }
 
   /// Shows the cells that an approval takes, and checks a plan for points.
   package static func plan(

@@ -7,13 +7,9 @@ package import Wording
 
 /// A kind of record as the command line and the desk know it: its declaration, and how files become
 /// its records.
-package protocol RecordDomain: Sendable {
-  static var contract: Contract { get }
+package protocol RecordDomain: NamedKind {
   /// The member of a network's folder that records this kind, if no other one is named.
   static var recorder: String { get }
-
-  /// The schema of the contents that are files of the field; `nil` if there are none.
-  static var contentSchema: UInt32? { get }
 
   /// Reads files of the field as records of this kind.
   associatedtype Reading: RecordReading = LinesOnly
@@ -49,9 +45,6 @@ package protocol RecordDomain: Sendable {
 
   /// Fits a record to the one of its name on the ledger, which it repeats, contradicts or updates.
   static func meets(_ record: inout NewRecord, _ known: any Recorded)
-
-  /// A record's key, also from its printed name `KIND/KEY` and from its number as people write it.
-  static func key(printedAs text: String) -> String
 
   /// Whether a record is named by the tag of its person or unit.
   static var isNamedByTag: Bool { get }
@@ -98,8 +91,6 @@ package struct PartyLists: Sendable {
 }
 
 extension RecordDomain {
-  package static var contentSchema: UInt32? { nil }
-
   package static var table: RecordTable? { nil }
 
   package static func findings(of records: [NewRecord], on ledger: RemoteLedger) async throws
@@ -128,10 +119,6 @@ extension RecordDomain {
 
   package static func meets(_ record: inout NewRecord, _ known: any Recorded) {}
 
-  package static func key(printedAs text: String) -> String {
-    RecordNumber.name(writtenAs: String(text.trimmingPrefix("\(asset("").namespace)/")))
-  }
-
   package static var partyLists: [PartyLists] { [] }
 
   package static func list(ofRecord name: String, on ledger: RemoteLedger) async throws -> AssetID?
@@ -155,32 +142,6 @@ extension RecordDomain {
   package static func share(
     _ names: [String], on ledger: RemoteLedger, by identity: Identity
   ) async throws {}
-
-  /// One list of a party.
-  /// - Parameter key: The party, the insurance if there are lists for each, and the period.
-  package static func list(of party: String, _ key: String...) -> AssetID {
-    AssetID(namespace: "\(name).\(party)", key: key.filter { !$0.isEmpty }.joined(separator: ":"))
-  }
-
-  /// The lists of a party, one for each day.
-  package static func dailyLists(
-    of party: String, _ code: String, insurance: String, from: CalendarDate, to: CalendarDate,
-    atMost days: Int = 366
-  ) -> [AssetID] {
-    (from.daysSince1970...max(from, to).daysSince1970).prefix(days).map { day in
-      list(of: party, code, insurance, "\(CalendarDate(daysSince1970: day).number)")
-    }
-  }
-
-  package static var name: String { contract.name }
-
-  package static func asset(_ record: String) -> AssetID {
-    let records = contract.assets.first { $0.value is any Recorded.Type }
-    return AssetID(namespace: records?.namespace ?? name, key: record)
-  }
-
-  /// Whether everybody may ask for its records, which then have no sealed contents.
-  package static var isPublic: Bool { asset("").isPublic }
 
   /// How a record of this kind begins.
   package static var beginning: Method? {

@@ -15,7 +15,7 @@ extension Settlements {
     guard ["void", "revoke", "refund"].contains(step), decision.basedOn == nil,
       let settlement = record as? SettlementState, settlement.isInForce,
       !settlement.invoice.isEmpty, try await session.ledger.standing().settings.has(.lateFacts),
-      let value = try await session.visible([InvoiceRelease.asset(settlement.invoice)]).values
+      let value = try await session.visible([Invoices.asset(settlement.invoice)]).values
         .first,
       let invoice = InvoiceState(stored: value.value), invoice.counts,
       // A claim's posting has its name, with the region code.

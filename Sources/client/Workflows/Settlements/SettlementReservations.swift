@@ -115,7 +115,7 @@ extension Session {
     if revokes, let upload = try await uploaded(settlement: name, over: crossing) {
       return try await packet("settlement.revoke", upload, over: crossing)
     }
-    let copies = settlement.partner.isEmpty ? [] : [InvoiceRelease.asset(settlement.partner)]
+    let copies = settlement.partner.isEmpty ? [] : [Invoices.asset(settlement.partner)]
     if let step = try await postingSteps(forSharesOf: copies, over: crossing).first?.step {
       guard let plan = step.plan else { throw LedgerClientFault.owed(name) }
       return plan

@@ -105,7 +105,7 @@ extension Session {
         && settlement.possibleCare.contains { $0 == .inpatient || $0 == .maternity }
     }
     let own = try await Set(suppliable(among: stays).map(\.name))
-    let readable = try await visible(stays.map { InvoiceRelease.asset($0.state.paidInvoice) })
+    let readable = try await visible(stays.map { Invoices.asset($0.state.paidInvoice) })
       .values.filter {
         Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
       }

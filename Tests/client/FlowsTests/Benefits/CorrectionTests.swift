@@ -36,7 +36,7 @@ import Testing
     for percent: Int64 in [70, 95] {
       try await province.nation.publish(rows: ["统筹,310,,,,,每次,0,,,\(percent)%"])
       try await province.settleDifference(of: name)
-      let invoice = try chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))
+      let invoice = try chain.value(InvoiceState.self, Invoices.asset(bill.key))
       #expect(invoice?.postedFen == percent * 10_000)
     }
   }

@@ -178,7 +178,7 @@ import Testing
     let name = try await bureau.submit(paper(90, fen: 100_000))
     try await assess(name, because: Self.reason, typing: 80_000)
     try await bureau.namePayee(of: name)
-    let later = InvoiceRelease.asset(try await province.bill(100_000).key)
+    let later = Invoices.asset(try await province.bill(100_000).key)
     try #require(await code { try await take("review", name) } == "claim.not_compared")
     try await province.handler.submit(province.handler.addReader("review-1", to: later))
     try #require(await code { try await take("review", name) } == "claim.like_paper")
@@ -236,7 +236,7 @@ import Testing
     try await province.grant(bills[0])
     for bill in bills {
       try await province.handler.submit(
-        province.handler.addReader("review-1", to: InvoiceRelease.asset(bill.key)))
+        province.handler.addReader("review-1", to: Invoices.asset(bill.key)))
     }
     let (name, chain) = (try await province.bureau.submit(bills[1]), province.bureau.chain)
     var work = AssessClaim(name)
@@ -327,7 +327,7 @@ import Testing
   }
 
   private func readers(of bill: Bill) throws -> Set<String> {
-    let invoice = try bureau.chain.value(InvoiceState.self, InvoiceRelease.asset(bill.key))
+    let invoice = try bureau.chain.value(InvoiceState.self, Invoices.asset(bill.key))
     return Set(invoice?.head.readers.map(\.member) ?? [])
   }
 }

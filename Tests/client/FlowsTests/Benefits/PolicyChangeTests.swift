@@ -66,7 +66,7 @@ struct PolicyStory {
     try await nation.settle()
   }
 
-  var invoice: AssetID { InvoiceRelease.asset(Bill(1, of: Visit(1).person, fen: 100_000).key) }
+  var invoice: AssetID { Invoices.asset(Bill(1, of: Visit(1).person, fen: 100_000).key) }
 
   func closeToLastReviewer() async throws {
     try await clerk.submit(clerk.removeReader("review-3", from: invoice))

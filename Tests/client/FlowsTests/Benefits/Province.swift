@@ -91,6 +91,6 @@ struct Province {
   var paidFen: Int64 { bureau.lines.filter(\.isPaid).map(\.fen).sum }
 
   func postedFen(_ bill: Bill) throws -> Int64? {
-    try nation["finance"].value(InvoiceState.self, InvoiceRelease.asset(bill.key))?.postedFen
+    try nation["finance"].value(InvoiceState.self, Invoices.asset(bill.key))?.postedFen
   }
 }

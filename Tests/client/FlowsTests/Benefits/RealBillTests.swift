@@ -70,7 +70,7 @@ import Testing
     try await province.bureau.assess(name) { $0.costs = .whole }
     try await province.approve(name)
     #expect(try province.state(name).grantedFen == 800_000)
-    let head = try nation["hainan"].value(InvoiceState.self, InvoiceRelease.asset(bill.key))?.head
+    let head = try nation["hainan"].value(InvoiceState.self, Invoices.asset(bill.key))?.head
     let readers = ["review-2", "treasurer"].filter {
       head?.contents(readableBy: $0).isEmpty == false
     }

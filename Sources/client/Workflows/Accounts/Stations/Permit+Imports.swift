@@ -57,7 +57,7 @@ extension Permit {
     for tags in persons { try await check(accounts: tags, scope) }
     if try await visible(Claims.asset(name)) != nil { try await check(claim: name) }
     let named =
-      facts.invoices.map(InvoiceRelease.asset) + facts.settlements.map(Settlements.asset)
+      facts.invoices.map(Invoices.asset) + facts.settlements.map(Settlements.asset)
       + [facts.corrects].filter { !$0.isEmpty }.map(Claims.asset)
     try await check(records: named, mayBeNew: true, scope)
   }

@@ -49,7 +49,7 @@ package struct Permit: Sendable {
     try await check(accounts: tags.map(\.hex), scope())
   }
 
-  private func ownTags(of owner: AccountOwner) async throws -> [Digest] {
+  func ownTags(of owner: AccountOwner) async throws -> [Digest] {
     try await owner.ownTags(session.ledger.blindIndexes(for: session.identity))
   }
 
@@ -92,21 +92,8 @@ package struct Permit: Sendable {
     guard let facts = claim?.facts, let scope = try? scope(facts.business.rawValue) else {
       return try need(false)
     }
-    let assets = [Claims.asset(name)] + facts.invoices.map(InvoiceRelease.asset)
+    let assets = [Claims.asset(name)] + facts.invoices.map(Invoices.asset)
     try await check(records: assets, mayBeNew: false, scope)
-  }
-
-  /// The counter makes a new claim as 零星报销, and takes only the applicant's own invoices.
-  package func check(_ application: Application, asClaim name: String) async throws {
-    var business = ClaimFacts.Business.scattered
-    if let claim = try await visible(Claims.asset(name)).flatMap({ ClaimState(stored: $0.value) }) {
-      try await check(claim: name)
-      business = claim.facts.business
-    }
-    let scope = try scope(business.rawValue)
-    let tags = try await ownTags(of: .person(application.applicant.identityNumber))
-    try await check(accounts: tags.map(\.hex), scope)
-    try await check(records: application.settlements.map(Settlements.asset), mayBeNew: true, scope)
   }
 
   func check(_ step: EntryStep, in account: AccountState) throws(FileFault) {
