@@ -1,6 +1,6 @@
 internal import BuiltinContracts
 package import LedgerClient
-internal import LedgerModel
+package import LedgerModel
 package import Wording
 
 /// Why a program does not do what it was asked to, although no node has refused it.
@@ -48,5 +48,14 @@ extension LedgerClientFault {
   {
     .refused(
       code: code, field: field, value: found, remedy: BuiltinContracts.code(code)?.remedy ?? "")
+  }
+
+  package init(_ cause: Refusal.Code, _ field: String, _ value: String) {
+    self = .refused(code: cause.name, field: field, value: value, remedy: cause.remedy)
+  }
+
+  /// The code of a refusal.
+  package var refusalCode: String? {
+    if case .refused(let code, _, _, _) = self { code } else { nil }
   }
 }

@@ -29,6 +29,8 @@ package struct Session: Sendable {
   }
 
   package var today: CalendarDate { CalendarDate(atMs: clock.nowMs()) }
+  package var thisMonth: LedgerMonth { LedgerMonth(today) }
+  package var thisYear: UInt32 { thisMonth.year }
 
   /// The member who acts, as the chain has it now.
   package func member() async throws -> Member { try await ledger.member(identity.member) }

@@ -1,8 +1,12 @@
 package import BuiltinContracts
 internal import Cryptography
+internal import Documents
+internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
 internal import SwiftProtobuf
+internal import Wire
 internal import Wording
 
 /// A change of an account.
@@ -132,6 +136,14 @@ extension Session {
     }
     return (key, release + plan)
   }
+
+  /// Refuses to set or confirm a standing payee's entry in another way than by typing it.
+  package static func checkNoPayee(_ entry: AccountChange.Entry) throws {
+    guard entry.kind == .benefit, PayeeNumber.matches(entry.number) else { return }
+    throw Objection(
+      "account.payee_not_typed: \(entry.number) is a standing payee: type its name and account "
+        + "from the originals, with 'account payee'")
+  }
 }
 
 extension AccountStandingStep {
@@ -151,4 +163,9 @@ extension BlindIndex {
     case .unit(let code): unit(code).hex
     }
   }
+}
+
+extension AccountStanding {
+  /// Whether it is the entry of a standing payee, which is no benefit.
+  package var isOfPayee: Bool { kind == .benefit && PayeeNumber.matches(number) }
 }

@@ -221,6 +221,11 @@ extension ProvenValue {
   func index(among indexes: [BlindIndex]) -> BlindIndex? {
     indexes.first { $0.generation == patient?.bytes.first }
   }
+
+  /// The tag of the person whose treatment it was; `nil` also if the member may not see it.
+  var patient: Digest? {
+    subjects?.subjects.first { $0.part == .person }.flatMap { Digest($0.tag.octets) }
+  }
 }
 
 extension InvoiceState {

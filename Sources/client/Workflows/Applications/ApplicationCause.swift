@@ -1,4 +1,4 @@
-package import LedgerClient
+internal import LedgerClient
 package import LedgerModel
 
 /// The reasons why an application does not go on, each with its next step.
@@ -81,15 +81,4 @@ package enum ApplicationCause {
   ]
   /// The causes after which the recipient does nothing more for a packet.
   static let final: [Refusal.Code] = [tooMany, declined]
-}
-
-extension LedgerClientFault {
-  package init(_ cause: Refusal.Code, _ field: String, _ value: String) {
-    self = .refused(code: cause.name, field: field, value: value, remedy: cause.remedy)
-  }
-
-  /// The code of a refusal.
-  package var refusalCode: String? {
-    if case .refused(let code, _, _, _) = self { code } else { nil }
-  }
 }

@@ -35,22 +35,4 @@ extension Session {
       }
     }.get()
   }
-
-  /// The claims of this chain that name an invoice and have not ended, by its person's lists.
-  package func claims(naming invoice: String) async throws -> [String] {
-    guard let value = try await ledger.value(of: Invoices.asset(invoice)).fact else {
-      return []
-    }
-    let tags = (value.subjects?.subjects ?? []).compactMap { Digest($0.tag.octets) }
-    let last = today.number / 10_000
-    let first = min(
-      last, max(last - 29, try ledger.invoiceState(value.value).facts.issueDate / 10_000))
-    let listed = try await ledger.records(of: [Claims.name], in: first...last, concerning: tags)
-    return listed.filter { value in
-      guard let claim = BuiltinContracts.record(value.value, in: Claims.name) as? ClaimState
-      else { return false }
-      return claim.facts.invoices.contains(invoice)
-        && ![.refused, .withdrawn, .annulled, .recovered].contains(claim.status)
-    }.map(\.asset.key)
-  }
 }

@@ -69,7 +69,7 @@ package struct InvoiceRelease: Sendable {
   ) async throws -> [InvoiceState] {
     var invoices: [InvoiceState] = []
     var missing: [String] = []
-    let values = try await ledger.allValues(of: names.map(Self.asset))
+    let values = try await ledger.allValues(of: names.map(Invoices.asset))
     for (name, value) in zip(names, values) {
       guard let value, case let invoice = try ledger.invoiceState(value.value), !invoice.isAnnulled,
         try await !isPrintout(invoice) || summary.check == nil
@@ -178,7 +178,7 @@ package struct InvoiceRelease: Sendable {
 
   /// The invoice, if the chain that asks has got it from this one.
   private func delivered(_ name: String, to arrival: Arrival) async throws -> ProvenValue? {
-    guard case let value?? = try await ledger.allValues(of: [Self.asset(name)]).first,
+    guard case let value?? = try await ledger.allValues(of: [Invoices.asset(name)]).first,
       case let invoice = try ledger.invoiceState(value.value), !invoice.isAnnulled, !invoice.isRed,
       try await sentShare(of: invoice, to: arrival)?.status == .delivered
     else { return nil }

@@ -213,13 +213,6 @@ struct BilledInvoices: Sendable {
 }
 
 extension ClaimBill {
-  var isStay: Bool { care == .inpatient || care == .unstated && source == .discharge }
-
-  /// For invoices of one person and institution.
-  func isOfOneStay(with other: ClaimBill) -> Bool {
-    isStay && other.isStay && careDate == other.careDate
-  }
-
   mutating func setDay(of file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?) {
     if let day = visit.discharged ?? visit.day {
       (careDate, source) = (day, visit.discharged == nil ? .visit : .discharge)

@@ -176,11 +176,6 @@ extension [ClaimCheckYear.List] {
 }
 
 extension ProvenValue {
-  /// The tag of the person whose treatment it was; `nil` also if the member may not see it.
-  var patient: Digest? {
-    subjects?.subjects.first { $0.part == .person }.flatMap { Digest($0.tag.octets) }
-  }
-
   /// A claim's particulars; empty if it has none, or the member may not see them.
   var calculation: ClaimCalculation {
     closedPart?.particulars(as: ClaimCalculation.self) ?? ClaimCalculation()

@@ -330,16 +330,6 @@ extension PersonYear.Visit {
 }
 
 extension KeptSettlement {
-  var careDate: UInt32 { particulars?.careDate ?? state.facts.date }
-
-  var paid: ClaimAmounts {
-    let funds = particulars?.funds ?? SettlementFunds()
-    return ClaimAmounts([
-      state.facts.pooledFen + fen(ofLines: .pooled), funds.seriousFen, funds.aidFen,
-    ])
-      + ClaimAmounts([assumedFen(.pooled), assumedFen(.serious, .large), assumedFen(.aid)])
-  }
-
   /// The money of the funds that no policy's table has.
   var outsideFen: Int64 {
     let all = particulars.map { $0.funds.civilFen + $0.funds.otherFundsFen } ?? 0

@@ -364,14 +364,3 @@ extension InvoiceState {
   /// The region in its institution's national code, or else its own.
   var careRegion: String { facts.institution.regionInCode ?? facts.region }
 }
-
-extension String {
-  /// The region code in an institution's national code: a letter and eleven digits.
-  var regionInCode: String? {
-    wholeMatch(of: /[A-Za-z]([0-9]{6})[0-9]{5}/).map { String($0.1) }
-  }
-}
-
-extension UInt32 {
-  var dayWords: String { CalendarDate(number: self)?.description ?? "\(self)" }
-}

@@ -216,9 +216,3 @@ extension AssessedClaim {
     return whole.utf8.count <= Records.Limit.reasonBytes ? whole : own
   }
 }
-
-extension Session {
-  func show(_ notes: [LedgerClientFault]) {
-    for note in notes { notify("warning: \("\(note)")") }
-  }
-}

@@ -8,14 +8,6 @@ internal import Wording
 
 // The grant is posted on the invoices under the claim's name, before the claim is approved.
 
-/// The part of a claim that one invoice is still to get.
-package struct ClaimShare: Sendable {
-  let invoice: InvoiceState
-  package let fen: Int64
-
-  package var invoiceName: String { invoice.asset.key }
-}
-
 extension Session {
   /// Postings of one claim on an invoice of another chain, one after the other.
   private static let postingRoundsMax: Int = 32
@@ -83,30 +75,6 @@ extension Session {
       InvoicePaperState.self, waiting.map { InvoiceContract.paper($0.asset.key) })
     guard let (name, entry) = entries.first(where: { !$1.refusal.isEmpty }) else { return nil }
     return try await olderOrigin(of: name, after: entry)
-  }
-
-  /// Approves a reviewed claim (终审). A reviewer who may post also posts this chain's invoices, in
-  /// the same transaction.
-  package func approve(claim name: String, _ decision: Decision) async throws -> Plan {
-    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
-    var plan = try await ClaimGate.plan(
-      .approve, with: claim, named: name, decision, isRepeatable: true, in: self)
-    guard claim.status == .reviewed, try await member().roles.contains(InvoiceContract.reimburser)
-    else { return plan }
-    for share in try await unposted(claim, named: name) where !share.invoice.head.hasOrigin {
-      let posting = try await post(share, of: name, over: nil)
-      plan.calls.insert(contentsOf: posting.calls, at: plan.calls.count - 1)
-    }
-    plan.renewal = Plan.Renewal(code: Plan.staleCode) { try await approve(claim: name, decision) }
-    return plan
-  }
-
-  /// Decides that a reviewed claim is approved once it is posted (终审决定). Repeating it after
-  /// the approval is the same call.
-  package func decide(claim name: String, _ decision: Decision) async throws -> Plan {
-    try await ledger.require(.payeeChecks)
-    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
-    return try await ClaimGate.plan(.decide, with: claim, named: name, decision, in: self)
   }
 
   func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws -> Plan {
@@ -193,8 +161,4 @@ extension ClaimState {
       return ClaimShare(invoice: own.invoice, fen: fen)
     }
   }
-}
-
-extension InvoiceState {
-  var asset: AssetID { facts.asset }
 }

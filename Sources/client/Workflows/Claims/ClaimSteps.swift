@@ -98,12 +98,6 @@ extension Session {
     return refusals
   }
 
-  /// The claims of these names. An unknown one is empty, and the contract refuses its step.
-  func claims(named names: [String]) async throws -> Named<ClaimState> {
-    let states = try await ledger.messages(ClaimState.self, of: names.map(Claims.asset))
-    return zip(names, states).map { ($0, $1 ?? ClaimState()) }
-  }
-
   /// The calls of a step that needs no gate.
   private func plans(_ step: String, with claims: Named<ClaimState>, _ decision: Decision)
     async throws -> Named<Plan>
@@ -147,13 +141,5 @@ extension Session {
         claim: name, postings: postings, payment: claim.payment, status: payment.statusName,
         entry: payment.result.entry, timeMs: payment.result.timeMs))
     return try await document(Array(content), Feedback.messageType, key: name, over: crossing)
-  }
-}
-
-extension Named<ClaimState> {
-  /// Each claim's granted amount, or the requested one before its assessment.
-  var amounts: [(name: String, fen: Int64)] {
-    map { name, claim in (name, claim.facts.hasAssessment ? claim.grantedFen : claim.facts.askedFen)
-    }
   }
 }

@@ -93,19 +93,6 @@ extension RemoteLedger {
     claim.debt.repaidFen = claim.repaidFen(named: name) { known[$0] }
     return claim
   }
-
-  /// Reads the assets that are wanted, and those that their values name in turn.
-  func values(wanted: (_ bytes: (AssetID) -> [UInt8]?) -> [AssetID]) async throws
-    -> [AssetID: [UInt8]]
-  {
-    var (known, asked) = ([AssetID: [UInt8]](), Set<AssetID>())
-    for _ in 0..<Limits.derivations {
-      let missing = wanted { known[$0] }.filter { asked.insert($0).inserted }
-      guard !missing.isEmpty else { break }
-      for (asset, value) in zip(missing, try await bytes(of: missing)) { known[asset] = value }
-    }
-    return known
-  }
 }
 
 extension Session {

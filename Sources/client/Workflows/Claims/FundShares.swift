@@ -156,12 +156,4 @@ extension InvoiceState {
   var uncountedLink: InvoiceLink? {
     !copyLink.ended && copyLink.pooledFen > pooledFen ? copyLink : nil
   }
-
-  /// Whether a link joins them or one names the other, whatever their institutions' codes.
-  func isPaid(by settlement: SettlementState, named name: String) -> Bool {
-    let spellings = [settlement.paidInvoice, asset.key].map(InvoiceContract.tenDigitSpelling)
-    return settlement.isInForce && !settlement.isReleased(from: asset.key)
-      && ([link.settlement, copyLink.settlement].contains(name) || names(name)
-        || spellings[0] == spellings[1])
-  }
 }

@@ -134,14 +134,6 @@ extension Session {
       return FundPaymentState(stored: last?.value)?.facts.claims.first.map(Claims.asset)
     }
   }
-
-  /// Those of some assets that exist, and that the member may see.
-  func values<Value: WireMessage>(_ type: Value.Type, of assets: [AssetID]) async throws
-    -> [AssetID: Value]
-  {
-    let found = try await visible(assets).values.map { ($0.asset, Value(stored: $0.value)) }
-    return Dictionary(found) { $1 }.compactMapValues(\.self)
-  }
 }
 
 extension ClaimFacts {

@@ -139,12 +139,4 @@ extension Session {
       .filter { $1.status == .filed && $1.head.contents.count == 1 && $1.head.version == 1 }
       .mapValues(\.head)
   }
-
-  /// Refuses to set or confirm a standing payee's entry in another way than by typing it.
-  package static func checkNoPayee(_ entry: AccountChange.Entry) throws {
-    guard entry.kind == .benefit, PayeeNumber.matches(entry.number) else { return }
-    throw Objection(
-      "account.payee_not_typed: \(entry.number) is a standing payee: type its name and account "
-        + "from the originals, with 'account payee'")
-  }
 }

@@ -193,11 +193,6 @@ enum Beneficiary: Hashable, Sendable {
   }
 }
 
-extension AccountStanding {
-  /// Whether it is the entry of a standing payee, which is no benefit.
-  package var isOfPayee: Bool { kind == .benefit && PayeeNumber.matches(number) }
-}
-
 extension Session {
   /// The books of those who ever had a standing payee, as the member's organisation keeps them.
   func payeeBooks(of all: [Beneficiary], _ indexes: [BlindIndex]) async throws

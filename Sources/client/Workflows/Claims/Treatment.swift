@@ -1,6 +1,12 @@
 internal import BuiltinContracts
+internal import Clocks
+internal import Cryptography
 internal import Documents
+internal import LedgerClient
 internal import LedgerModel
+internal import LightVerifier
+internal import SwiftProtobuf
+internal import Wire
 
 /// The treatment that an invoice bills, and its comparison with the person's other records. It
 /// reads nothing: its callers bring the files.
@@ -143,4 +149,13 @@ struct TreatmentPair: Sendable {
 
 extension InvoiceState {
   var hasFile: Bool { !isAnnulled && !head.contents.isEmpty }
+}
+
+extension ClaimBill {
+  var isStay: Bool { care == .inpatient || care == .unstated && source == .discharge }
+
+  /// For invoices of one person and institution.
+  func isOfOneStay(with other: ClaimBill) -> Bool {
+    isStay && other.isStay && careDate == other.careDate
+  }
 }

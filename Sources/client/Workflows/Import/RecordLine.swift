@@ -1,6 +1,9 @@
 internal import BuiltinContracts
+internal import Clocks
+internal import Documents
 internal import Foundation
 internal import LedgerClient
+internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wording
 
@@ -69,4 +72,10 @@ struct RecordLine<Kind: RecordDomain> {
     try Kind.complete(&record, content: content)
     return record
   }
+}
+
+/// A kind whose lines of JSON may write some facts in a form for people.
+protocol RewritingFacts {
+  /// Replaces such facts by those of the schema.
+  static func rewrite(_ facts: inout [String: Any]) throws(RecordFault)
 }

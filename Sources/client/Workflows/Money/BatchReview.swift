@@ -207,22 +207,6 @@ extension Session {
     return (others, compared)
   }
 
-  /// Shows what a review of a claim decides on.
-  func show(_ claim: ClaimState, named name: String, _ decision: Decision) {
-    guard decision.basedOn ?? claim.head.version == claim.head.version else { return }
-    notify(
-      "\(name), version \(claim.head.version): \(Fen(rawValue: claim.grantedFen)) yuan are "
-        + "granted of \(Fen(rawValue: claim.facts.askedFen)) requested")
-    show(claim.setOffs)
-  }
-
-  func show(_ setOffs: [ClaimSetOff]) {
-    for debt in setOffs {
-      let name = debt.claim.isEmpty ? "\(debt.period)" : debt.claim
-      notify("\(Fen(rawValue: debt.fen)) yuan are set off against the debt of \(name)")
-    }
-  }
-
   private func show(_ batch: FundState, named name: String) {
     notify(
       "\(name), version \(batch.head.version): \(batch.waiting.count) payments for "
@@ -305,11 +289,6 @@ extension BatchReview.Mark {
 }
 
 extension RecordSubjects {
-  /// Whether a claim has no other subject than its patient, in whatever parts.
-  var namesOnlyPatient: Bool {
-    subjects.contains { $0.part == .person } && Set(subjects.map(\.tag)).count == 1
-  }
-
   /// Whether a claim names another payee, or else applicant, than its patient.
   fileprivate var paysAnother: Bool {
     let tag = { (part: RecordSubject.Part) in subjects.first { $0.part == part }?.tag }
@@ -317,35 +296,6 @@ extension RecordSubjects {
       return false
     }
     return patient != payee
-  }
-}
-
-extension FileContent {
-  /// The patient whom an invoice or a settlement names.
-  var personName: String? {
-    switch self {
-    case .invoice(let invoice): invoice.payer.type == .person ? invoice.payer.name : nil
-    case .settlement(let settlement): settlement.person.name
-    case .settlementList(let list): list.settlement.person.name
-    case .voucher(let voucher): voucher.settlement.person.name
-    default: nil
-    }
-  }
-}
-
-extension Character {
-  var isMask: Bool { "*＊".contains(self) }
-}
-
-extension String {
-  /// Whether two names can be one, whatever their blanks and dots. Of a masked name, the letters
-  /// before and after the mask count.
-  func isSameName(as other: String) -> Bool {
-    let letters = { (name: Substring) in name.lowercased().filter(\.isLetter) }
-    let parts = split(omittingEmptySubsequences: false, whereSeparator: \.isMask).map(letters)
-    let whole = letters(other[...])
-    guard parts.count > 1 else { return parts == [whole] }
-    return whole.hasPrefix(parts.first ?? "") && whole.hasSuffix(parts.last ?? "")
   }
 }
 

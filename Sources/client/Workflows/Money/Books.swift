@@ -1,4 +1,4 @@
-package import BuiltinContracts
+internal import BuiltinContracts
 internal import Foundation
 package import LedgerClient
 package import LedgerModel
@@ -100,20 +100,5 @@ extension Books {
     }
     var seen: Set<String> = []
     return names.joined().filter { seen.insert($0).inserted }
-  }
-}
-
-extension InvoiceState {
-  /// What units of this chain have posted under a claim's name.
-  package func postedFen(for claim: String) -> Int64 {
-    postings(for: claim).reduce(0) { $0 + $1.amountFen }
-  }
-
-  /// The postings of this chain's units for a claim.
-  package func postings(for claim: String) -> [InvoicePosting] {
-    postings.filter {
-      $0.chain.isEmpty
-        && [$0.postingID, ClaimContract.claim(ofPosting: $0.postingID)].contains(claim)
-    }
   }
 }

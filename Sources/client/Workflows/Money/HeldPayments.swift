@@ -1,6 +1,6 @@
 internal import BuiltinContracts
 internal import LedgerClient
-package import LedgerModel
+internal import LedgerModel
 internal import LightVerifier
 
 // The batches and postings that wait while the chain needs its upgrade. A step that records money
@@ -15,18 +15,5 @@ extension Session {
     // The bank has such an order already, and the batch only puts it on record.
     guard try await comparison().missingOrder(like: batch.state, named: name) == nil else { return }
     throw refusal
-  }
-
-  /// Refuses a new posting for a claim that no reviewer has decided.
-  package func requireUpgraded(toPost posting: String, on invoice: AssetID) async throws {
-    guard posting.contains(":"), let refusal = try await ledger.standing().settings.upgradeRefusal
-    else { return }
-    let name = Claims.asset(ClaimContract.claim(ofPosting: posting))
-    let values = try await visible([name, invoice]).values
-    guard let claim = ClaimState(own: values.first { $0.asset == name }?.value),
-      !claim.isDecided, !claim.isGranted
-    else { return }
-    let postings = InvoiceState(stored: values.first { $0.asset == invoice }?.value)?.postings ?? []
-    guard postings.contains(where: { $0.postingID == posting }) else { throw refusal }
   }
 }

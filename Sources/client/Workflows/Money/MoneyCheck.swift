@@ -267,9 +267,6 @@ extension MoneyCheck {
   }
 }
 
-/// Records with their names.
-typealias Named<State> = [(name: String, value: State)]
-
 extension Array {
   /// How many records these are, and what one of their amounts makes.
   func tally<State>(_ fen: (State) -> Int64) -> FundTally

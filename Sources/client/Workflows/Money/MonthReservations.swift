@@ -43,12 +43,6 @@ extension Session {
     }
     try await compareAgain(ledger.pairs(of: settlements).filter(\.isComparedAgain))
   }
-
-  func compareAgain(_ pairs: [SettlementPairing]) async throws {
-    // Pairs that agreed come first, so that they keep their numbers.
-    let sorted = pairs.filter(\.isLinked) + pairs.filter { !$0.isLinked }
-    try await reserve(sorted.map { ($0.name, $0.invoice?.facts.asset.key ?? "") })
-  }
 }
 
 extension RemoteLedger {
@@ -85,8 +79,6 @@ extension RemoteLedger {
 }
 
 extension SettlementPairing {
-  var isLinked: Bool { !settlement.invoice.isEmpty }
-
   /// Whether a reservation may change how it stands.
   var isComparedAgain: Bool {
     // A waiver of its channel may cover it.

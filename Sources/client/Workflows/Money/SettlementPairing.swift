@@ -58,10 +58,6 @@ extension InvoiceState {
   }
 }
 
-extension InvoiceFacts {
-  var asset: AssetID { InvoiceContract.asset(code: code, number: number) }
-}
-
 extension Books {
   /// Finds each settlement's invoice: the one that it names, or one of its person's that names it.
   func pairs(of settlements: Named<SettlementState>) async throws -> [SettlementPairing] {

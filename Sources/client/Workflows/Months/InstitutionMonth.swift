@@ -1,7 +1,9 @@
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import Wire
+internal import Wording
 
 /// One fund's settled and claimed sums of a month, of an institution or between two provinces.
 package struct InstitutionMonth: Sendable {
@@ -102,8 +104,30 @@ extension ClaimFacts {
   func months(under settings: ChainSettings) -> [ClaimFacts] {
     (settings.has(.benefits) ? RecordFund.allCases : [.pooled]).map { month(of: $0) }
   }
+
+  /// The pooled months of the two provinces: at home, and in the province of care.
+  static func sides(care: String, home: String, _ insurance: String, in period: UInt32)
+    -> [ClaimFacts]
+  {
+    let month = ClaimFacts(month: period, of: care.province, insurance, .pooled)
+      .between(care: care.province, home: home.province)
+    return [month, month.otherSide]
+  }
+
+  var otherSide: ClaimFacts {
+    var other = self
+    other.institution = ownRegion
+    return other
+  }
 }
 
 extension SettlementFacts {
   var month: ClaimFacts { ClaimFacts(month: date / 100, of: institution, insurance, .pooled) }
+
+  /// The pooled months that may count it.
+  var months: [ClaimFacts] {
+    guard isOfVisitor else { return [month] }
+    return [month]
+      + ClaimFacts.sides(care: carePlace, home: enrolmentPlace, insurance, in: date / 100)
+  }
 }

@@ -1,5 +1,8 @@
 internal import BuiltinContracts
 internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import Wire
 package import Wording
 
 /// One institution's month in one insurance and fund: its sums, its claims, and its pairs (票实核对).
@@ -355,5 +358,25 @@ package struct MonthReport: Encodable, Sendable {
       let own = rows.filter { $0.claim?.value.status == status }
       return own.first?.status.map { ($0, own.count, own.reduce(0) { $0 &+ $1.fen }) }
     }
+  }
+}
+
+extension RemoteLedger {
+  /// An approved RECOVERY of a month whose debt a row's claim takes back. The ledger cannot tell
+  /// whether it was for the same settlements, unless it has a basis of its own.
+  func recovery(repeatedBy row: MonthRow) async throws -> String? {
+    let (own, due) = (row.month.period, row.unclaimedFen)
+    let owed = due < 0 ? [own] : row.debts?.setOffs(in: own, due: due).map(\.period) ?? []
+    for (name, month) in try await grantedClaims(of: row.month.debtor, in: owed)
+    where month.recovery.approvedFen > 0 {
+      let names = try await events(of: Claims.asset(name), since: 0)
+        .filter { $0.operation == "recovery" }
+        .map { try RecordListed(strict: $0.details, limit: Limits.valueBytes).record }
+      let claims = try await read(ClaimState.self, names.map(Claims.asset))
+      if let open = claims.first(where: { $1.isGranted && $1.facts.basis.isEmpty }) {
+        return open.name
+      }
+    }
+    return nil
   }
 }

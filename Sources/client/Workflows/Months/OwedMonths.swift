@@ -84,24 +84,6 @@ extension RemoteLedger {
     }
   }
 
-  /// An approved RECOVERY of a month whose debt a row's claim takes back. The ledger cannot tell
-  /// whether it was for the same settlements, unless it has a basis of its own.
-  func recovery(repeatedBy row: MonthRow) async throws -> String? {
-    let (own, due) = (row.month.period, row.unclaimedFen)
-    let owed = due < 0 ? [own] : row.debts?.setOffs(in: own, due: due).map(\.period) ?? []
-    for (name, month) in try await grantedClaims(of: row.month.debtor, in: owed)
-    where month.recovery.approvedFen > 0 {
-      let names = try await events(of: Claims.asset(name), since: 0)
-        .filter { $0.operation == "recovery" }
-        .map { try RecordListed(strict: $0.details, limit: Limits.valueBytes).record }
-      let claims = try await read(ClaimState.self, names.map(Claims.asset))
-      if let open = claims.first(where: { $1.isGranted && $1.facts.basis.isEmpty }) {
-        return open.name
-      }
-    }
-    return nil
-  }
-
   /// Whether settlements ended after a month's approval, also if their money is back already.
   func wasOverclaimed(_ facts: ClaimFacts) async throws -> Bool {
     let month = try await InstitutionMonth(facts, in: self)

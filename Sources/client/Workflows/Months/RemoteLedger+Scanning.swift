@@ -25,22 +25,6 @@ extension RemoteLedger {
     }
   }
 
-  /// The position from which the nodes have a stretch of the log. History that all of them have
-  /// lost must not stop the chain's payments for ever.
-  func firstHeldPosition(in positions: Range<UInt64>) async throws -> UInt64 {
-    var low = positions.lowerBound
-    var high = positions.upperBound
-    var tried = low
-    while low < high {
-      let page = try await unlessLost {
-        try await events(in: tried..<tried + 1, matching: [Funds.name], most: 1)
-      }
-      if page == nil { low = tried + 1 } else { high = tried }
-      tried = low + (high - low) / 2
-    }
-    return low
-  }
-
   /// A position of the log before which all events are older than a time.
   private func position(beforeMs timeMs: UInt64) async throws -> UInt64 {
     guard timeMs > genesis.timeMs else { return 0 }
@@ -58,19 +42,5 @@ extension RemoteLedger {
       }
     }
     return position
-  }
-}
-
-extension Session {
-  /// The acting member, who must see all lists: a scan leaves out what a member may not see.
-  @discardableResult
-  func keeper() async throws -> Member {
-    let member = try await member()
-    guard !member.wrappedIndexKey.isEmpty else {
-      throw Objection(
-        "\(member.id) lacks the chain's index key, and sees only some lists: act as a member who "
-          + "has it")
-    }
-    return member
   }
 }

@@ -174,15 +174,3 @@ extension MonthRow {
         + "make \(Fen(rawValue: unclaimedFen)): a reviewer returns it, then claim the month again")
   }
 }
-
-extension Session {
-  /// The acting member, who must have a role: one refusal says more than one for each claim.
-  @discardableResult
-  func member(as role: String) async throws -> Member {
-    let member = try await member()
-    guard member.roles.contains(role) else {
-      throw Objection("\(member.id) lacks the role \(role): act as a member who has it")
-    }
-    return member
-  }
-}

@@ -69,23 +69,6 @@ extension WholeMonth {
   }
 }
 
-extension ClaimFacts {
-  /// The pooled months of the two provinces: at home, and in the province of care.
-  static func sides(care: String, home: String, _ insurance: String, in period: UInt32)
-    -> [ClaimFacts]
-  {
-    let month = ClaimFacts(month: period, of: care.province, insurance, .pooled)
-      .between(care: care.province, home: home.province)
-    return [month, month.otherSide]
-  }
-
-  var otherSide: ClaimFacts {
-    var other = self
-    other.institution = ownRegion
-    return other
-  }
-}
-
 extension ClaimState {
   /// Whether it waits for a decision or for the bank.
   var isUnderWay: Bool {

@@ -106,15 +106,6 @@ extension WholeMonth {
   }
 }
 
-extension SettlementFacts {
-  /// The pooled months that may count it.
-  var months: [ClaimFacts] {
-    guard isOfVisitor else { return [month] }
-    return [month]
-      + ClaimFacts.sides(care: carePlace, home: enrolmentPlace, insurance, in: date / 100)
-  }
-}
-
 extension MonthRow {
   fileprivate mutating func count(_ settlement: KeptSettlement, dividing: Bool) {
     let counts = settlement.counts(in: month.facts)

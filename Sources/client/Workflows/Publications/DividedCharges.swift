@@ -107,13 +107,3 @@ extension PublicationCharge {
     (grade, firstSelfPaidBp, limit) == (other.grade, other.firstSelfPaidBp, other.limit)
   }
 }
-
-extension String {
-  /// The level of the region code at the start: 1 for a province, 3 for a county.
-  var regionDepth: Int {
-    (0..<3).last { dropFirst(2 * $0).prefix(2) != "00" }.map { $0 + 1 } ?? 0
-  }
-
-  /// Whether the region with whose code it begins contains another.
-  func regionContains(_ other: String) -> Bool { other.hasPrefix(prefix(2 * regionDepth)) }
-}

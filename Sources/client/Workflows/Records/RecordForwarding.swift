@@ -1,4 +1,4 @@
-package import BuiltinContracts
+internal import BuiltinContracts
 internal import Clocks
 internal import LedgerClient
 package import LedgerModel
@@ -33,28 +33,6 @@ extension Session {
     let content = try await ledger.pack(
       asset, into: &packet, under: use, by: identity, timeMs: clock.nowMs())
     return try await plan(packet, content: content)
-  }
-
-  /// Seals the contents of a record from another chain under this chain's keys. records.J16
-  /// - Parameters:
-  ///   - owner: Its owner here; `nil` for the member who acts.
-  ///   - person: The identity number of its person.
-  package func adopt(
-    _ asset: AssetID, _ head: RecordHead, owner: String? = nil, person: String? = nil,
-    for purpose: String, at desk: String
-  ) async throws -> Plan {
-    guard head.packet != nil else {
-      throw Objection("no contents of \(asset.key) came from another chain")
-    }
-    var draft = RecordDraft.with { $0.owner = owner ?? "" }
-    if let person {
-      try AccountOwner.person(person).checkNumber()
-      draft.subjects = try await ledger.subjects(of: asset, person: person, by: identity)
-    }
-    let use = try await ledger.openUnlessPublic([asset], for: purpose, at: desk, by: identity)
-    return Plan(
-      try await ledger.prepareAdoption(
-        of: asset, head, as: draft, under: use, by: identity, timeMs: clock.nowMs()))
   }
 
   /// The record that a packet brought, if the name is a packet's; otherwise the name itself.

@@ -139,24 +139,6 @@ extension Session {
     Plan(record.contract, Annulment.method, RecordAnnul.with { $0.record = record.key })
   }
 
-  /// Links a record to its person or unit (归户).
-  package func attribute(_ record: AssetID, to owner: AccountOwner) async throws -> Plan {
-    try owner.checkNumber()
-    let tags = try await tags(of: owner)
-    if tags.count > 1, case .person(let person) = owner {
-      return attribute(record, try await ledger.subjects(of: record, person: person, by: identity))
-    }
-    return attribute(
-      record, RecordSubjects(tags.first ?? .zero, part: owner.isUnit ? .unit : .person))
-  }
-
-  func attribute(_ record: AssetID, _ subjects: RecordSubjects) -> Plan {
-    var call = RecordAttribute()
-    call.record = record.key
-    call.subjects = subjects
-    return Plan(record.contract, "attribute", call)
-  }
-
   /// The main file of a record that was opened.
   func content(of record: AssetID, under use: AssetID) async throws -> [UInt8] {
     try await ledger.content(of: record, under: use, by: identity, timeMs: clock.nowMs()).content

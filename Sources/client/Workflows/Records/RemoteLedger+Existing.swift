@@ -1,7 +1,10 @@
 package import BuiltinContracts
+internal import Clocks
+internal import Documents
 package import LedgerClient
 package import LedgerModel
 internal import LightVerifier
+internal import Wire
 internal import Wording
 
 extension RemoteLedger {
@@ -36,5 +39,31 @@ extension RemoteLedger {
         "there is no \(asset): its absence is proven at \(answer.header.stateInWords)")
     }
     return (value, answer.header)
+  }
+
+  /// Reads the assets that are wanted, and those that their values name in turn.
+  func values(wanted: (_ bytes: (AssetID) -> [UInt8]?) -> [AssetID]) async throws
+    -> [AssetID: [UInt8]]
+  {
+    var (known, asked) = ([AssetID: [UInt8]](), Set<AssetID>())
+    for _ in 0..<Limits.derivations {
+      let missing = wanted { known[$0] }.filter { asked.insert($0).inserted }
+      guard !missing.isEmpty else { break }
+      for (asset, value) in zip(missing, try await bytes(of: missing)) { known[asset] = value }
+    }
+    return known
+  }
+}
+
+/// Records with their names.
+typealias Named<State> = [(name: String, value: State)]
+
+extension Session {
+  /// Those of some assets that exist, and that the member may see.
+  func values<Value: WireMessage>(_ type: Value.Type, of assets: [AssetID]) async throws
+    -> [AssetID: Value]
+  {
+    let found = try await visible(assets).values.map { ($0.asset, Value(stored: $0.value)) }
+    return Dictionary(found) { $1 }.compactMapValues(\.self)
   }
 }

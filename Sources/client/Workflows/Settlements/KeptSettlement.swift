@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
@@ -126,5 +127,17 @@ extension RemoteLedger {
     try await allValues(of: names.map(Settlements.asset)).compactMap {
       $0.flatMap(KeptSettlement.init)
     }
+  }
+}
+
+extension KeptSettlement {
+  var careDate: UInt32 { particulars?.careDate ?? state.facts.date }
+
+  var paid: ClaimAmounts {
+    let funds = particulars?.funds ?? SettlementFunds()
+    return ClaimAmounts([
+      state.facts.pooledFen + fen(ofLines: .pooled), funds.seriousFen, funds.aidFen,
+    ])
+      + ClaimAmounts([assumedFen(.pooled), assumedFen(.serious, .large), assumedFen(.aid)])
   }
 }

@@ -156,14 +156,6 @@ extension LedgerClientFault {
   }
 }
 
-extension RemoteLedger {
-  /// Whether the chain's rules and a channel's terms have reservations.
-  func reserves(over channel: String) async throws -> Bool {
-    guard try await standing().settings.has(.originReservations) else { return false }
-    return try await terms(channel).terms?.carriesReservations == true
-  }
-}
-
 extension SettlementState {
   /// The cause and the next step, while it awaits its reservation.
   package func wait(named name: String) -> Words? {

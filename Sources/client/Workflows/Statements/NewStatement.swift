@@ -30,12 +30,6 @@ extension Statements: RewritingFacts {
   }
 }
 
-/// A kind whose lines of JSON may write some facts in a form for people.
-protocol RewritingFacts {
-  /// Replaces such facts by those of the schema.
-  static func rewrite(_ facts: inout [String: Any]) throws(RecordFault)
-}
-
 extension Session {
   /// Issues statements together (下发). Those that the ledger has with the same facts are left out.
   /// - Parameters:
