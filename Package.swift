@@ -241,7 +241,7 @@ let documents = area(
     .target(name: "Layout", dependencies: ["Documents", "CLibZip", "CHarfBuzz", "CQREncode"]),
   ])
 
-// The client library, every business operation in `Workflows`, and automatic work in `Flows`.
+// The client library, and the operations that govern and link chains.
 let client = area(
   "Sources/client",
   [
@@ -271,57 +271,11 @@ let client = area(
         "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ], exclude: ["audit.proto"]),
     .target(
-      name: "Workflows",
+      name: "ChainWorkflows",
       dependencies: [
         "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents",
-        "NetworkLayout", "Wording", "OutboundHTTP", "ForeignChains", "Wire", "Cryptography",
+        "NetworkLayout", "Wording", "ForeignChains", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-        .product(name: "AsyncHTTPClient", package: "async-http-client"),
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-      ]),
-    .target(
-      name: "Flows",
-      dependencies: [
-        "Workflows", "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts",
-        "Documents", "NetworkLayout", "Wording", "Wire", "Cryptography",
-        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-        .product(name: "Logging", package: "swift-log"),
-      ]),
-  ])
-
-// A member's API server and its workbench.
-let desk = area(
-  "Sources/desk",
-  [
-    .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
-    .systemLibrary(name: "CPostgreSQL", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
-    .target(
-      name: "Projection", dependencies: ["CSQLite", "CPostgreSQL", "NetworkLayout", "Waiting"]),
-    .target(name: "CWorkbench", exclude: ["files"]),
-    .target(
-      name: "Desk",
-      dependencies: [
-        "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
-        "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
-        "OutboundHTTP", "ForeignChains", "Wire", "Cryptography", "Telemetry", "Flows",
-        "BackupStore", "CFileIdentity", "CMalloc",
-        .product(name: "AsyncHTTPClient", package: "async-http-client"),
-        .product(name: "Logging", package: "swift-log"),
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-      ]),
-    .executableTarget(
-      name: "yilian-desk",
-      dependencies: [
-        "Clocks", "Desk", "Console", "Workflows", "BuiltinContracts", "LedgerModel",
-        "NetworkLayout", "Wording", "Cryptography",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
-        .product(name: "Logging", package: "swift-log"),
-        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-        .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ]),
   ])
 
@@ -423,6 +377,83 @@ let relay = area(
       dependencies: [
         "RouterAssembly", "Connector", "RESTGateway", "GatewayKit", "NetworkLayout", "Clocks",
         "Cryptography", "Console",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "Logging", package: "swift-log"),
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+        .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+      ]),
+  ])
+
+// An insurance bureau's application on the ledger: its operations, and its automatic work.
+let bureau = area(
+  "Sources/bureau",
+  [
+    .target(
+      name: "RecordWorkflows",
+      dependencies: [
+        "ChainWorkflows", "Clocks", "LedgerClient", "LightVerifier", "LedgerModel",
+        "BuiltinContracts", "Documents", "NetworkLayout", "Wording", "OutboundHTTP", "Wire",
+        "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+      ]),
+    .target(
+      name: "ClaimWorkflows",
+      dependencies: [
+        "RecordWorkflows", "ChainWorkflows", "Clocks", "LedgerClient", "LightVerifier",
+        "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording", "Wire",
+        "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .target(
+      name: "PaymentWorkflows",
+      dependencies: [
+        "ClaimWorkflows", "RecordWorkflows", "ChainWorkflows", "Clocks", "LedgerClient",
+        "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wording", "Wire",
+        "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .target(
+      name: "Workflows",
+      dependencies: ["PaymentWorkflows", "ClaimWorkflows", "RecordWorkflows", "ChainWorkflows"]),
+    .target(
+      name: "Flows",
+      dependencies: [
+        "Workflows", "Clocks", "LedgerClient", "LightVerifier", "LedgerModel", "BuiltinContracts",
+        "Documents", "NetworkLayout", "Wording", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        .product(name: "Logging", package: "swift-log"),
+      ]),
+  ])
+
+// A member's API server and its workbench.
+let desk = area(
+  "Sources/desk",
+  [
+    .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
+    .systemLibrary(name: "CPostgreSQL", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
+    .target(
+      name: "Projection", dependencies: ["CSQLite", "CPostgreSQL", "NetworkLayout", "Waiting"]),
+    .target(name: "CWorkbench", exclude: ["files"]),
+    .target(
+      name: "Desk",
+      dependencies: [
+        "Clocks", "CWorkbench", "Projection", "Layout", "Workflows", "LedgerClient", "HTTPServer",
+        "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
+        "OutboundHTTP", "ForeignChains", "Wire", "Cryptography", "Telemetry", "Flows",
+        "BackupStore", "CFileIdentity", "CMalloc",
+        .product(name: "AsyncHTTPClient", package: "async-http-client"),
+        .product(name: "Logging", package: "swift-log"),
+        .product(name: "NIOCore", package: "swift-nio"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .executableTarget(
+      name: "yilian-desk",
+      dependencies: [
+        "Clocks", "Desk", "Console", "Workflows", "BuiltinContracts", "LedgerModel",
+        "NetworkLayout", "Wording", "Cryptography",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Logging", package: "swift-log"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
@@ -837,7 +868,7 @@ let package = Package(
   ],
   targets: Array(
     [
-      foundation, ledger, contracts, runtime, node, documents, client, desk, relay, yilian,
+      foundation, ledger, contracts, runtime, node, documents, client, relay, bureau, desk, yilian,
       examples, testSupport, foundationTests, ledgerTests, contractTests, runtimeTests, nodeTests,
       documentTests, clientTests, deskTests, relayTests, systemTests,
     ].joined()),

@@ -1,0 +1,132 @@
+internal import BuiltinContracts
+package import ChainWorkflows
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+package import LightVerifier
+internal import RecordWorkflows
+internal import Wire
+
+/// The claims whose policies, catalogues or codes have changed for their days of care,
+/// after their assessment (P9). A batch's last review calculates them again.
+package struct BackdatedClaims {
+  private struct Claim {
+    let name: String
+    let state: ClaimState
+    let stored: ClaimCalculation
+    let assessedMs: UInt64
+    /// The approvals and arrivals that concern it.
+    var changes: [AssetEvent] = []
+
+    /// Only the invoices' lines tell whether a change of this publication matters.
+    var changedCatalogue: String? {
+      changes.map(\.asset.key).first(where: (stored.catalogues + stored.codes).contains)
+    }
+  }
+
+  private static let namedMax: Int = 20
+
+  private let session: Session
+  private var claims: [Claim] = []
+
+  package init(among values: [ProvenValue], in session: Session) async throws {
+    self.session = session
+    let granted = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
+      .filter { $1.hasVisits && $1.grantedFen > 0 }
+    if granted.contains(where: { $0.0.closed == nil }) {
+      try await session.keeper()
+    }
+    let names = Set(granted.flatMap(\.0.calculation.publications)).sorted()
+    let backdated = try await session.ledger
+      .read(PublicationState.self, names.map(Publications.asset)).filter { $1.backdatedMs > 0 }
+    var height = UInt64.max
+    for (value, claim) in granted where !backdated.isEmpty {
+      // A handler may state a later day, but no claim is assessed before its own year (CL20).
+      let stored = value.calculation
+      guard
+        let newestMs = backdated.filter({ stored.publications.contains($0.name) })
+          .map(\.value.backdatedMs).max(),
+        claim.facts.date / 10_000 <= CalendarDate(atMs: newestMs).year,
+        let assessed = try await session.ledger.events(of: value.asset, since: 0)
+          .last(where: { $0.operation == "assess" }), assessed.timeMs <= newestMs
+      else { continue }
+      // An event of an earlier chain may have that chain's height.
+      height = min(height, assessed.origin == nil ? assessed.height : 0)
+      claims.append(
+        Claim(name: value.asset.key, state: claim, stored: stored, assessedMs: assessed.timeMs))
+    }
+    for (name, _) in backdated where !claims.isEmpty {
+      try await addChanges(of: name, since: height)
+    }
+    claims.removeAll(where: \.changes.isEmpty)
+  }
+
+  private mutating func addChanges(of name: String, since height: UInt64) async throws {
+    for event in try await session.ledger.events(of: Publications.asset(name), since: height) {
+      let day = try await session.ledger.firstDay(changedBy: event)
+      for (index, claim) in claims.enumerated()
+      where day != 0 && claim.assessedMs <= event.timeMs && claim.stored.publications.contains(name)
+        && claim.stored.bills.contains(where: { day <= $0.careDate })
+      {
+        claims[index].changes.append(event)
+      }
+    }
+  }
+
+  /// Refuses a changed catalogue, for a claim's reviewer who cannot open the invoices.
+  func checkCatalogues() throws {
+    guard let name = claims.compactMap(\.changedCatalogue).first else { return }
+    throw LedgerClientFault(BenefitCause.yearChanged, "catalogue", name)
+  }
+
+  /// Refuses claims that are due less, or have no amount any more. One that is due more is paid,
+  /// and then corrected.
+  package func checkAmounts(by person: String?) async throws {
+    var stopped: [String] = []
+    for claim in claims where stopped.count < Self.namedMax {
+      var work = AssessClaim(repeating: claim.stored, of: claim.name)
+      if claim.changedCatalogue != nil {
+        try await session.letOpen(&work, claim.state, claim.stored, by: person)
+      }
+      let result: AssessedClaim
+      do { result = try await work.calculate(claim.state.facts, in: session) } catch {
+        guard error.stopsCalculation else { throw error }
+        stopped.append("\(claim.name) (\(error))")
+        continue
+      }
+      guard !result.isUnopened else {
+        let invoices = claim.stored.bills.map(\.invoice).joined(separator: " ")
+        throw LedgerClientFault(BenefitCause.notOpened, claim.name, invoices)
+      }
+      let (old, new) = (claim.state.coveredFen, result.coveredFen)
+      if new < old {
+        stopped.append("\(claim.name) (\(Fen(rawValue: old)) → \(Fen(rawValue: new)))")
+      }
+    }
+    guard !stopped.isEmpty else { return }
+    throw LedgerClientFault(BenefitCause.dueLess, "claims", stopped.joined(separator: " "))
+  }
+
+  /// Refuses a batch whose last review could not know of a change. A treasurer opens no invoices.
+  package func checkReview(of batch: String) async throws {
+    guard let newest = claims.flatMap(\.changes).max(by: { $0.timeMs < $1.timeMs }) else {
+      return
+    }
+    let review = try await session.ledger.events(of: Funds.asset(batch), since: 0)
+      .last { $0.operation == "approve" }
+    guard review?.timeMs ?? 0 <= newest.timeMs else { return }
+    throw LedgerClientFault(BenefitCause.olderReview, "publication", newest.asset.key)
+  }
+}
+
+extension AssessedClaim {
+  /// Whether the member tried to open the invoices, and could not.
+  var isUnopened: Bool { notes.contains { $0.refusalCode == BenefitCause.notOpened.name } }
+}
+
+extension ClaimCalculation {
+  /// The publications from which the amount follows; none for a typed one.
+  fileprivate var publications: [String] {
+    typed ? [] : policies.map { String($0.name.prefix { $0 != "/" }) } + catalogues + codes
+  }
+}

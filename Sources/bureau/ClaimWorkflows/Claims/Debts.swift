@@ -1,0 +1,183 @@
+package import BuiltinContracts
+package import ChainWorkflows
+internal import Documents
+package import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import RecordWorkflows
+internal import Wire
+internal import Wording
+
+extension ClaimWriteOff: Explained {}
+
+/// Money that the fund paid too much, and has not got back (欠款).
+package struct Debt: Encodable, Sendable {
+  /// Empty for an institution's or a province's month.
+  package let claim: String
+  /// Empty for a person's claim.
+  package let institution: String
+  package let insurance: String
+  /// `nil` for the pooled fund.
+  package let fund: String?
+  package let period: UInt32
+  package let fen: Int64
+  /// A write-off that waits for a reviewer; 0 if there is none.
+  package let proposedFen: Int64
+  /// The part that approved RECOVERY claims of the claim are collecting.
+  package var recoveringFen: Int64 = 0
+  /// The records that made it, as `KIND/NAME`.
+  package let causes: [String]
+}
+
+extension RemoteLedger {
+  /// Each claim and debtor that ever was stopped or in debt. Older rules keep no such list.
+  package func debtList() async throws -> [AssetID] {
+    guard try await standing().settings.has(.debts) else { return [] }
+    return try await listed(in: [ClaimContract.debtList]).compactMap(AssetID.init(named:))
+  }
+
+  /// The open debts, proven to be complete: those of claims, then those of months.
+  /// - Parameters:
+  ///   - agency: Selects the debts to the agencies that this organisation speaks for.
+  ///   - period: The present month, to look also for provinces' debts that older rules left.
+  package func debts(of agency: String, in period: UInt32 = 0) async throws -> [Debt] {
+    let registers = try await standing().registers
+    let unlisted = try await unlistedClaims(of: registers.otherProvinces, upTo: period / 100)
+    var seen: Set<AssetID> = []
+    let listed = try await
+      (debtList() + unlisted.flatMap { [Claims.asset($0), $1.facts.debtEntry] })
+      .filter { seen.insert($0).inserted }
+    let claims = try await read(ClaimState.self, listed.filter { $0.namespace == Claims.name })
+      .filter { $1.owedFen > 0 && registers.speaks(agency, for: $1.facts.agency) }
+    let debtors = listed.compactMap(Debtor.init).filter { $0.isOf(agency, registers) ?? true }
+    let months = try await
+      (months(owedBy: debtors.filter { !$0.isProvince })
+      + months(owedBy: debtors.filter(\.isProvince), before: period)).filter {
+        $0.month.excessFen > 0
+      }
+    var recovering: [String: Int64] = [:]
+    for (name, claim) in claims { recovering[name] = try await recoveringFen(of: claim) }
+    return claims.map { name, claim in
+      Debt(
+        claim: name, institution: claim.facts.institution, insurance: claim.facts.insurance,
+        fund: claim.facts.fund.furtherName, period: claim.facts.period, fen: claim.owedFen,
+        proposedFen: claim.waitingWriteOffFen,
+        recoveringFen: recovering[name] ?? 0,
+        causes: claim.debt.causes + claim.overpaid.map { "\(Payments.asset($0))" })
+    }
+      + months.map { month, _ in
+        Debt(
+          claim: "", institution: month.institution, insurance: month.insurance,
+          fund: month.facts.fund.furtherName, period: month.period, fen: month.excessFen,
+          proposedFen: 0, causes: [])
+      }
+  }
+
+  /// The part of a claim's debt that approved RECOVERY claims are collecting.
+  func recoveringFen(of claim: ClaimState) async throws -> Int64 {
+    var fen = max(0, claim.recovery.approvedFen - claim.recovery.paidFen)
+    for payment in claim.overpaid {
+      let waiting = try await claims(basedOn: payment).filter { $1.status != .paid }
+      fen -= waiting.map { min(0, $1.grantedFen) }.sum
+    }
+    return fen
+  }
+
+  /// This chain's claim with its debt as `checkDebt` would leave it, under any rules.
+  package func checked(claim name: String) async throws -> ClaimState? {
+    let asset = Claims.asset(name)
+    let known = try await values { bytes in
+      [asset] + (ClaimState(own: bytes(asset))?.facts.records ?? [])
+        + ClaimContract.repaymentAssets(of: name, bytes)
+    }
+    guard var claim = ClaimState(own: known[asset]) else { return nil }
+    claim.debt = claim.debt(named: name) { known[$0] }
+    claim.debt.repaidFen = claim.repaidFen(named: name) { known[$0] }
+    return claim
+  }
+}
+
+extension Session {
+  /// The open debts to the member's organisation.
+  package func debts() async throws -> [Debt] {
+    try await ledger.require(.debts)
+    return try await ledger.debts(of: keeper().organisation, in: today.number / 100)
+  }
+
+  /// Has the ledger bring a claim's debt up to date.
+  package func checkDebt(of claim: String) async throws {
+    try await ledger.require(.debts)
+    try await submit(ClaimMethods.checkDebt { $0.record = claim })
+  }
+
+  /// CL22. Has the ledger fit a claim's postings to the money that came back for it, or bounced.
+  package func fitPostings(of claim: ClaimState, named name: String) async throws {
+    let (returned, freed) = (claim.recovery.returned, claim.recovery.freed)
+    guard claim.status == .paid, returned.sum != freed.sum,
+      try await member().roles.contains(AccountContract.handler),
+      try await ledger.invoices(of: claim).contains(where: {
+        $0.counts && (!$0.head.hasOrigin || $0.hasBill)
+      })
+    else { return }
+    try await checkDebt(of: name)
+  }
+
+  /// Proposes, or as a reviewer confirms, that the fund gives up a claim's debt (核销).
+  package func writeOff(_ fen: Int64, of claim: String, _ decision: Decision) async throws -> Plan {
+    try await ledger.require(.debts)
+    let state = try await ledger.existing(ClaimState.self, Claims.asset(claim))
+    if state.facts.business == .between, state.grantedFen < 0 {
+      try await ledger.require(.oneMonth)
+    }
+    guard try await ledger.recoveringFen(of: state) == 0 else {
+      throw Objection(
+        "an approved RECOVERY still collects this debt: end that claim with 'claim annulReview'")
+    }
+    return ClaimMethods.writeOff {
+      decision.explain(&$0)
+      ($0.record, $0.amountFen) = (claim, fen)
+    }
+  }
+
+  /// Whether the member's write-off ends the debt, and is no mere proposal.
+  /// - Throws: If the debt has another amount.
+  package func confirmsWriteOff(_ fen: Int64, of name: String) async throws -> Bool {
+    try await ledger.require(.debts)
+    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    if claim.owedFen == 0, claim.debt.writtenOffFen == fen { return true }
+    guard claim.owedFen > 0 || !claim.facts.paysMonth else {
+      throw Objection(
+        "claim.other_debt: claim the month again, and write off that negative claim once it is "
+          + "approved")
+    }
+    guard fen == claim.owedFen else {
+      throw Objection(
+        "claim.other_debt: the debt is \(Fen(rawValue: claim.owedFen)) yuan: write off all of it")
+    }
+    let reviews = try await member().roles.contains(AccountContract.reviewer)
+    return reviews && claim.waitingWriteOffFen > 0 && claim.debt.proposer.member != identity.member
+  }
+}
+
+extension Registers {
+  /// The provinces whose settlements come from other chains, in each national insurance.
+  fileprivate var otherProvinces: [Debtor] {
+    let codes = records.filter { $0.kind == Settlements.name && !$0.chain.isEmpty }
+    return Set(codes.map(\.prefix.province)).sorted().flatMap { code in
+      Settlement.insurances.map { ClaimFacts(month: 0, of: code, $0, .pooled).debtor }
+    }
+  }
+}
+
+extension ClaimState {
+  /// A proposal counts only while the debt has its amount.
+  var waitingWriteOffFen: Int64 { debt.proposedFen == owedFen ? owedFen : 0 }
+
+  /// Whether a RECOVERY of it is approved, and its money has not come.
+  var awaitsRecovery: Bool { recovery.approvedFen > recovery.paidFen }
+
+  /// Whether it has ended, and the bank paid it nevertheless.
+  package var isPaidWithoutGrant: Bool {
+    [.withdrawn, .recovered].contains(status) && paidTwiceFen > 0
+  }
+}

@@ -1,0 +1,117 @@
+internal import BuiltinContracts
+internal import ChainWorkflows
+internal import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import RecordWorkflows
+internal import Wire
+
+/// A step for two people of which one has done their half, and which no record's status shows.
+package struct WaitingStep: Encodable, Equatable, Sendable {
+  /// The operations that may leave one, by the namespace of their asset.
+  package static let beginnings: [String: [String]] = [
+    InvoiceContract.paperEntries: ["enterPaper"], InvoiceContract.name: ["matchPayer"],
+    Accounts.name: ["setStanding"], Settlements.name: ["decide"], Claims.name: ["writeOff"],
+    Payments.name: ["propose", "override"],
+  ]
+
+  /// The method that the second person calls, or `payee` for the second typing of a standing one.
+  package let step: String
+  /// The kind and key of the record on which it is taken.
+  package let kind: String
+  package let key: String
+  /// The member who has acted.
+  package let by: String
+}
+
+extension Session {
+  /// Accounts whose trails one answer reads.
+  private static let trailsOfEntriesMax: Int = 50
+
+  /// The steps with these assets for which the member can be the second person.
+  package func waitingSteps(with assets: [AssetID]) async throws -> [WaitingStep] {
+    let (member, standing) = (try await member(), try await ledger.standing())
+    let colleagues = Set(
+      try await ledger.members().filter { $0.organisation == member.organisation }.map(\.id))
+    var (found, trails) = ([WaitingStep](), 0)
+    for value in try await visible(assets).values {
+      var steps = try await steps(waitingIn: value, for: member, standing)
+      if steps.isEmpty, member.roles.contains(AccountContract.reviewer),
+        trails < Self.trailsOfEntriesMax,
+        value.asset.namespace == Accounts.name,
+        let entry = AccountState(stored: value.value)?.standings.last(where: \.kind.choosesRow)
+      {
+        trails += 1
+        let events = try await ledger.trail(of: value.asset).fact?.events ?? []
+        if Standings(trails: [events]).hasEntryOfOneAuthor {
+          steps = [WaitingStep("confirmStanding", value.asset, by: entry.by)]
+        }
+      }
+      // Only the bank completes another organisation's step.
+      found += steps.filter {
+        $0.by != member.id && ($0.step == "correct" || colleagues.contains($0.by))
+      }
+    }
+    return found
+  }
+
+  private func steps(waitingIn value: ProvenValue, for member: Member, _ standing: Standing)
+    async throws -> [WaitingStep]
+  {
+    let (asset, reviews) = (value.asset, member.roles.contains(AccountContract.reviewer))
+    if asset.namespace == InvoiceContract.paperEntries {
+      let invoice = Invoices.asset(asset.key)
+      guard member.roles.contains(AccountContract.handler),
+        let entry = InvoicePaperState(stored: value.value), entry.givenFor.isEmpty,
+        let last = try await ledger.trail(of: asset, most: 1).fact?.events.last,
+        last.operation == "enterPaper", try await visible([invoice]).values.isEmpty
+      else { return [] }
+      return [WaitingStep("putPaper", invoice, by: entry.member)]
+    }
+    switch BuiltinContracts.record(value.value, in: asset.namespace) {
+    case let account as AccountState where reviews && account.status == .open:
+      let entries = account.standings.filter { $0.status == .proposed } + account.changes
+      let other = entries.first { $0.by != member.id }
+      return other.map {
+        [WaitingStep($0.isOfPayee ? "payee" : "confirmStanding", asset, by: $0.by)]
+      } ?? []
+    case let settlement as SettlementState where reviews && settlement.pair.hasProposal:
+      guard !settlement.head.hands.contains(member.id) else { return [] }
+      return [WaitingStep("confirmDecision", asset, by: settlement.pair.proposer)]
+    case let claim as ClaimState where reviews && claim.waitingWriteOffFen > 0:
+      return [WaitingStep("writeOff", asset, by: claim.debt.proposer.member)]
+    case let payment as FundPaymentState:
+      return try await steps(waitingIn: payment, for: member, standing)
+    case is InvoiceState where reviews || member.roles.contains(AccountContract.registrar):
+      let own = InvoiceContract.match(asset.key)
+      guard let match = try await values(InvoicePhoneMatch.self, of: [own])[own],
+        match.confirmer.isEmpty, value.subjects?.encoded == match.former.encoded
+      else { return [] }
+      return [WaitingStep("confirmPayer", asset, by: match.payer.by)]
+    default: return []
+    }
+  }
+
+  private func steps(waitingIn payment: FundPaymentState, for member: Member, _ standing: Standing)
+    async throws -> [WaitingStep]
+  {
+    let batch = Funds.asset(payment.facts.batch)
+    if payment.hasProposed, member.roles.contains(FundContract.bank),
+      standing.registers.speaks(member.organisation, for: payment.facts.bank)
+    {
+      return [WaitingStep("correct", batch, by: "")]
+    }
+    let role = payment.overrideBy.isEmpty ? FundContract.treasurer : AccountContract.reviewer
+    guard payment.status == .waiting, member.roles.contains(role),
+      payment.overrideBy.isEmpty != payment.overrideReviewer.isEmpty,
+      try await values(FundState.self, of: [batch])[batch]?.makers.isEmpty == true
+    else { return [] }
+    return [WaitingStep("override", batch, by: payment.overrideBy + payment.overrideReviewer)]
+  }
+}
+
+extension WaitingStep {
+  fileprivate init(_ step: String, _ asset: AssetID, by member: String) {
+    self.init(step: step, kind: asset.namespace, key: asset.key, by: member)
+  }
+}

@@ -1,0 +1,38 @@
+internal import BuiltinContracts
+internal import ChainWorkflows
+internal import ClaimWorkflows
+internal import Cryptography
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import Wire
+internal import Wording
+
+extension Session {
+  /// The payments of a batch that go to a standing payee which was changed, ended or returned.
+  func outdatedPayees(among rows: [(payee: Payee, payment: ProvenValue)]) async throws
+    -> [String: BatchReview.Mark]
+  {
+    guard try await !member().wrappedIndexKey.isEmpty else { return [:] }
+    let indexes = try await ledger.blindIndexes(for: identity)
+    let paid = rows.map { row, value -> (row: Payee, to: Beneficiary) in
+      let code = FundPaymentState(stored: value.value)?.facts.institution ?? ""
+      return (row, code.isEmpty ? .tagged(value.subjects?.tags ?? []) : .institution(code))
+    }
+    let books = try await payeeBooks(of: paid.map(\.to), indexes)
+    let known = paid.filter { books[$0.to] != nil }
+    let marks = try await each(of: known) { session, one -> BatchReview.Mark? in
+      let (book, details) = (books[one.to] ?? PayeeBook(), (one.row.name, one.row.account))
+      let isPaid = { (payee: ConfirmedPayee) in payee.typing.names(details.0, details.1, indexes) }
+      let current = PayeeUse.allCases.compactMap(book.current).filter(isPaid)
+      guard let newest = current.max(by: { $0.height < $1.height }) else {
+        return book.confirmed.contains(where: isPaid) ? .formerPayee : nil
+      }
+      return try await session.bounce(after: newest, of: one.to, paying: details) == nil
+        ? nil : .bouncedPayee
+    }
+    return Dictionary(zip(known.map(\.row.payment), marks)) { $1 }.compactMapValues(\.self)
+  }
+}

@@ -1,0 +1,183 @@
+internal import BuiltinContracts
+internal import ChainWorkflows
+internal import ClaimWorkflows
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import RecordWorkflows
+internal import Wire
+internal import Wording
+
+/// Reads institutions' years: plans, case tables, settlements and claims. The agency's staff and
+/// the institution itself read the same, and all of it is proven.
+struct CaseBooks: Sendable {
+  /// An objection stops one institution, and no other.
+  typealias Year = Result<InstitutionYear, Objection>
+
+  /// Institutions whose stays are held in memory together.
+  static let partiesAtOnce: Int = 16
+
+  private(set) var plans: PublishedPlans
+  /// The month whose open claim counts as approved: its adjustment is made beside it.
+  var period: UInt32?
+  private let session: Session
+  private let person: String?
+
+  /// - Parameter names: Plans that count even if the log hides them.
+  init(of year: UInt32, naming names: Set<String> = [], by person: String?, in session: Session)
+    async throws
+  {
+    (self.session, self.person) = (session, person)
+    plans = try await PublishedPlans(of: year, on: session.ledger)
+    try await plans.add(names, on: session.ledger)
+  }
+
+  /// Hands over the years in batches, in the order of the parties.
+  /// - Parameter whole: Reads all settlements, and not only those that case tables name.
+  mutating func read(
+    _ parties: [YearParty], whole: Bool, progress: (Words) -> Void,
+    take: ([Year]) async throws -> Void
+  ) async throws {
+    var done = 0
+    for part in parties.chunks(of: Self.partiesAtOnce) {
+      try await take(years(of: part, whole: whole))
+      done += part.count
+      progress("\(done) of \(parties.count) institutions are calculated")
+    }
+  }
+
+  mutating func years(of parties: [YearParty], whole: Bool) async throws -> [Year] {
+    let today = session.today
+    let statements = try await session.ledger.each(of: parties) { ledger, party in
+      try await ledger.statements(to: party.institution, about: party.year, today: today)
+        .filter { $1.facts.party == party }
+    }
+    let tables = statements.map { $0.filter { $1.isCaseTable && $1.isAgreed } }
+    let opened = try await session.open(tables: Array(tables.joined()), by: person)
+    let rows = tables.map { NewestRows($0, opened) }
+    try await plans.add(Set(rows.flatMap(\.plans)), on: session.ledger)
+    return try await session.each(of: Array(parties.indices)) { [self] session, place in
+      if let closed = tables[place].first(where: { opened[$0.name] == nil }) {
+        return .failure(
+          Objection(
+            "\(session.identity.member) cannot open \(closed.name): its owner "
+              + "\(closed.value.head.owner) lets handlers and reviewers read it by 'month claim', "
+              + "and others by 'statement add-reader'", cause: "claim.table_closed"))
+      }
+      var year = try await year(
+        of: parties[place], statements[place], rows[place], whole: whole, on: session.ledger)
+      for (name, _) in tables[place] where opened[name] == .some(nil) {
+        year.notes.append("\(name) has no sound rows, and is left out: import its table again")
+      }
+      return .success(year)
+    }
+  }
+
+  private func year(
+    of party: YearParty, _ statements: Named<StatementState>, _ rows: NewestRows, whole: Bool,
+    on ledger: RemoteLedger
+  ) async throws -> InstitutionYear {
+    let months = try await ledger.months(party.months(of: .pooled))
+    let named = rows.settlements
+    let names =
+      try await whole ? ledger.listed(in: months.flatMap { $0.days.map(\.list) }) : named.sorted()
+    var (kept, ended) = ([String: KeptSettlement](), [KeptSettlement]())
+    var (sums, institutionName) = (InstitutionYear.Whole(), "")
+    for part in names.chunks(of: WholeMonth.settlementsAtOnce) {
+      for settlement in try await ledger.settlements(named: part) {
+        let (state, isNamed) = (settlement.state, named.contains(settlement.name))
+        guard state.facts.month.party == party, !state.head.hasOrigin, !state.facts.isOfVisitor
+        else { continue }
+        guard state.isInForce else {
+          if isNamed { ended.append(settlement) }
+          continue
+        }
+        if isNamed { kept[settlement.name] = settlement }
+        if whole { sums.add(settlement) }
+        institutionName = state.facts.institutionName
+      }
+    }
+    var year = InstitutionYear(
+      party, plans: plans.listing(party.institution, party.insurance), statements: statements,
+      rows: rows, settlements: kept, whole: whole ? sums : nil)
+    (year.months, year.institutionName) = (months, institutionName)
+    year.claims = try await ledger.claims(of: [party.month.debtor], inYears: [party.year])
+      .filter { $1.facts.party == party }
+    year.grantedFen = try await ledger.grantedFen(before: party)
+    for fund in year.adjustedFunds where fund != .pooled || !year.isCleared {
+      let own = try await fund == .pooled ? months : ledger.months(party.months(of: fund))
+      year.unclaimed[fund] = try await unclaimed(kept, in: own, year.claims, on: ledger)
+    }
+    year.notes += try await replacements(of: ended, rows.findings, on: ledger)
+    return year
+  }
+
+  /// No adjustment counts a settlement whose share no month has paid.
+  private func unclaimed(
+    _ settlements: [String: KeptSettlement], in months: [InstitutionMonth],
+    _ claims: Named<ClaimState>, on ledger: RemoteLedger
+  ) async throws -> Set<String> {
+    var names: Set<String> = []
+    for month in months where month.unclaimedFen > 0 {
+      let own = claims.filter {
+        $1.facts.isMonthly && $1.facts.month(of: $1.facts.fund) == month.facts
+      }
+      let isAsked = own.contains { $1.isOpen && $1.facts.askedFen == month.unclaimedFen }
+      guard month.period != period || !isAsked else { continue }
+      let all = settlements.filter { $1.state.facts.date / 100 == month.period }.keys
+      let granted = own.filter(\.value.isGranted).map(\.name)
+      guard !all.isEmpty, !granted.isEmpty else {
+        names.formUnion(all)
+        continue
+      }
+      names.formUnion(try await ClearedMonth.settlements(of: month, after: granted, on: ledger))
+    }
+    return names
+  }
+
+  /// A finding lapses with its settlement, so settling the stay again would end the deduction.
+  private func replacements(
+    of ended: [KeptSettlement], _ findings: [CaseTable.Finding], on ledger: RemoteLedger
+  ) async throws -> [Words] {
+    let deducted = Set(findings.filter { $0.fen > 0 }.map(\.settlement))
+    let (lapsed, judged) = (
+      ended.filter { deducted.contains($0.name) }, Set(findings.map(\.settlement))
+    )
+    guard !lapsed.isEmpty else { return [] }
+    let others = try await ledger.records(
+      SettlementState.self, of: Settlements.name,
+      near: lapsed.map { old in
+        (old.closed.subjects.first { $0.part == .person }?.tag.octets, old.state.facts.date)
+      })
+    return zip(lapsed, others).compactMap { old, others in
+      let later = others.filter { _, new in
+        new.isInForce && new.facts.institution == old.state.facts.institution
+          && new.facts.date >= old.state.facts.date
+      }.map(\.name)
+      guard !later.isEmpty, judged.isDisjoint(with: later) else { return nil }
+      return "the finding on \(old.name) has lapsed, and \(InstitutionYear.some(of: later)) may "
+        + "have replaced that settlement: import a finding for it, with 0 if none is due"
+    }
+  }
+}
+
+extension YearParty {
+  func months(of fund: RecordFund) -> [ClaimFacts] {
+    (1...12).map { month.month(of: fund, in: year * 100 + $0) }
+  }
+}
+
+extension ClaimState {
+  /// Whether it waits for a decision.
+  var isOpen: Bool { [.submitted, .accepted, .assessed, .reviewed].contains(status) }
+}
+
+extension RemoteLedger {
+  /// The money that the contract takes off a clearing's statement (CL9).
+  fileprivate func grantedFen(before party: YearParty) async throws -> Int64 {
+    let list = ClaimContract.list(party.year, of: party.institution, insurance: party.insurance)
+    let values = try await bytes(of: [list, party.month.year])
+    let year = ClaimYear(stored: values[1]) ?? ClaimYear()
+    return (RecordTotals(stored: values[0])?.fen.last ?? 0) + year.setOffFen - year.outsideFen
+  }
+}

@@ -1,0 +1,238 @@
+internal import BuiltinContracts
+internal import ChainWorkflows
+internal import ClaimWorkflows
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import RecordWorkflows
+internal import Wording
+
+/// A reviewer's own calculation of an adjustment, a clearing, or a recovery on a case table (CL27).
+struct DueCheck: Sendable {
+  static var needsKey: Objection {
+    Objection("the amount is not calculated again: act as a member who has the chain's index key")
+  }
+
+  /// Why the claim cannot pass.
+  private(set) var refusal: Words?
+  /// Whether it needs other figures for that.
+  private(set) var isStale: Bool = false
+  /// The difference of a typed clearing under a plan.
+  private(set) var difference: Words?
+  private(set) var notes: [Words] = []
+  /// Whether the clearing's statement has the calculated lines.
+  private(set) var isCalculated: Bool = false
+
+  /// Checks those claims that need it.
+  /// - Parameter isLast: The step approves them, so their months must be approved.
+  static func all(
+    of claims: Named<ClaimState>, isLast: Bool, by person: String?, in session: Session
+  )
+    async throws -> [String: DueCheck]
+  {
+    let due = claims.filter(\.value.facts.needsDueCheck)
+    guard !due.isEmpty, try await session.ledger.hasFunds() else { return [:] }
+    var checks: [String: DueCheck] = [:]
+    let batches = Dictionary(grouping: due) {
+      [$1.facts.period, $1.facts.business == .clearing ? 1 : 0]
+    }
+    for (key, claims) in batches {
+      var books = try await CaseBooks(of: key[0] / 100, by: person, in: session)
+      books.period = key[0]
+      let byParty = Dictionary(grouping: claims, by: \.value.facts.party)
+      for parties in byParty.keys.sorted().chunks(of: CaseBooks.partiesAtOnce) {
+        let years = try await books.permittedYears(of: parties, whole: key[1] == 1, in: session)
+        for (party, year) in zip(parties, years) {
+          for (name, claim) in byParty[party, default: []] {
+            checks[name] = try await DueCheck(claim, in: year, isLast: isLast, on: session.ledger)
+          }
+        }
+      }
+    }
+    return checks
+  }
+
+  /// - Parameter read: `nil` if the member may not read it, and no plan lists the institution.
+  private init(_ claim: ClaimState, in read: CaseBooks.Year?, isLast: Bool, on ledger: RemoteLedger)
+    async throws
+  {
+    let facts = claim.facts
+    guard case .success(let year) = read else {
+      if case .failure(let objection) = read {
+        refusal = objection.reason
+      } else if facts.isAdjustment || facts.basisRecord != nil {
+        refusal = Self.needsKey.reason
+      }
+      return
+    }
+    if facts.isAdjustment {
+      check(adjustment: claim, in: year, isLast: isLast, on: ledger)
+    } else if facts.business == .clearing {
+      try await check(clearing: claim, in: year, on: ledger)
+    } else {
+      try await check(recovery: claim, in: year, on: ledger)
+      return
+    }
+    guard facts.fund == .pooled else { return }
+    let pending = year.statements.filter { $1.isCaseTable && $1.isPending }.map(\.name)
+    if !pending.isEmpty {
+      notes.append("not final, and left out: \(InstitutionYear.some(of: pending))")
+    }
+    let chosen = year.stays.filter(\.isChosen).map { $0.settlements[0] }
+    if !chosen.isEmpty {
+      notes.append(
+        "people chose the 病例系数 or 核定点数 of \(chosen.count) stays of \(facts.institution): "
+          + "\(InstitutionYear.some(of: chosen)). 'month show --stays' lists them first")
+    }
+  }
+
+  private mutating func check(
+    adjustment claim: ClaimState, in year: InstitutionYear, isLast: Bool, on ledger: RemoteLedger
+  ) {
+    let facts = claim.facts
+    if let stop = year.stop {
+      refusal = stop
+      return
+    }
+    guard let due = DueClaim(adjusting: facts.fund, in: facts.period, year, on: ledger),
+      due.fits(claim)
+    else {
+      let fen = Fen(rawValue: year.adjustment(of: facts.fund).total)
+      isStale = true
+      refusal =
+        "the records give an adjustment of \(fen) yuan now, or other regions: a reviewer runs "
+        + "'month return \(facts.period)', and a handler then claims the month again"
+      return
+    }
+    let month = facts.debtor.month(facts.period)
+    guard isLast,
+      let open = year.claims.first(where: {
+        $1.isOpen && $1.facts.isMonthly && $1.facts.month(of: $1.facts.fund) == month
+      })
+    else { return }
+    refusal = "its month is not approved: approve or refuse \(open.name) first"
+  }
+
+  private mutating func check(
+    clearing claim: ClaimState, in year: InstitutionYear, on ledger: RemoteLedger
+  )
+    async throws
+  {
+    let (facts, lines) = (claim.facts, year.lines)
+    let basis = AssetID(named: facts.basis).map { [$0] } ?? []
+    let stated = try await ledger.read(StatementState.self, basis).first?.value.facts.lines ?? []
+    let stop = year.clearingStop
+    isCalculated = stop == nil && stated == lines
+    let (due, fen) = (Fen(rawValue: lines.fen), Fen(rawValue: year.clearingFen))
+    guard facts.basisRecord == .clearing else {
+      guard stop != nil && year.isUnderPlan || stated.fen != lines.fen else { return }
+      let words: Words =
+        "the statement has \(Fen(rawValue: stated.fen)) yuan, and the records give \(due), which "
+        + "leaves \(fen) to clear"
+      guard year.isUnderPlan else { return notes.append(words) }
+      difference =
+        stop.map { "\(words), but \($0)" } ?? "\(words): run 'month claim \(year.party.year)'"
+      return
+    }
+    isStale = stated != lines || claim.grantedFen != year.clearingFen
+    guard stop == nil, isStale else {
+      refusal = stop
+      return
+    }
+    refusal =
+      "the records give \(due) yuan for the year now, and \(fen) to clear: a reviewer runs 'month "
+      + "return \(year.party.year)', and 'month claim' then issues the next statement"
+  }
+
+  /// An adjustment may have taken the deductions already.
+  private mutating func check(
+    recovery claim: ClaimState, in year: InstitutionYear, on ledger: RemoteLedger
+  )
+    async throws
+  {
+    let facts = claim.facts
+    guard year.isCaseTable(basis: facts.basis) else {
+      let basis = AssetID(named: facts.basis).map { [$0] } ?? []
+      guard let table = try await ledger.read(StatementState.self, basis).first?.value,
+        table.isCaseTable
+      else { return }
+      refusal = "its findings are of \(table.facts.period): give the claim that period"
+      return
+    }
+    let owed = max(0, -year.adjustment(of: facts.fund).total)
+    guard year.stop != nil || -claim.grantedFen > owed else { return }
+    refusal =
+      year.stop
+      ?? "by its case tables the institution owes this fund \(Fen(rawValue: owed)) yuan: recover "
+      + "at most that, or leave it to 'month claim'"
+  }
+}
+
+/// The claim that an institution's year asks for now.
+struct DueClaim: Sendable {
+  let facts: ClaimFacts
+  /// `nil` for a clearing, which has the lines of its year's months (CL20).
+  let regions: [ClaimRegion]?
+
+  /// - Returns: `nil` if nothing is left to adjust.
+  init?(
+    adjusting fund: RecordFund, in period: UInt32, _ year: InstitutionYear, on ledger: RemoteLedger
+  ) {
+    let sums = year.adjustment(of: fund)
+    guard sums.total != 0 else { return nil }
+    var facts = year.party.month.month(of: fund, in: period)
+    (facts.business, facts.askedFen) = (sums.total > 0 ? .prepayment : .recovery, sums.total)
+    facts.basis = year.nextBasis(of: fund, on: ledger)
+    (self.facts, regions) = (facts, sums.dividing(sums.total)?.bounded)
+  }
+
+  init(clearing year: InstitutionYear, by statement: String) {
+    var facts = year.party.month
+    (facts.business, facts.askedFen) = (.clearing, year.clearingFen)
+    facts.basis = "\(Statements.asset(statement))"
+    (self.facts, regions) = (facts, nil)
+  }
+
+  /// Whether a claim has these figures, as far as it has come.
+  func fits(_ claim: ClaimState) -> Bool {
+    let own = claim.facts
+    guard (own.business, own.askedFen, own.basis) == (facts.business, facts.askedFen, facts.basis),
+      own.corrects.isEmpty
+    else { return false }
+    return [.submitted, .accepted].contains(claim.status)
+      || claim.grantedFen == facts.askedFen && claim.regions == regions ?? claim.regions
+  }
+}
+
+extension ClaimFacts {
+  var needsDueCheck: Bool {
+    isAdjustment || business == .clearing || business == .recovery && basisRecord == .findings
+  }
+
+  /// A warning for a typed claim that its name or its basis could pass off as calculated.
+  func likenessToCalculated(named name: String) -> Words? {
+    guard !needsDueCheck, CaseRecord(naming: name) != nil || basisRecord != nil else { return nil }
+    return "\(name) looks calculated, but it is typed: nothing has checked its amount"
+  }
+}
+
+extension CaseBooks {
+  /// - Returns: `nil` for a year that the member may not read, unless a plan lists its institution.
+  fileprivate mutating func permittedYears(
+    of parties: [YearParty], whole: Bool, in session: Session
+  )
+    async throws -> [Year?]
+  {
+    let isKeeper = try await !session.member().wrappedIndexKey.isEmpty
+    let named = parties.filter { !$0.institution.isEmpty && $0.year > 0 }
+    let read = try await isKeeper ? years(of: named, whole: whole) : []
+    return parties.map { party in
+      if let year = zip(named, read).first(where: { $0.0 == party })?.1 { return year }
+      guard party.institution.isEmpty || !plans.listing(party.institution, party.insurance).isEmpty
+      else { return nil }
+      guard party.institution.isEmpty else { return .failure(DueCheck.needsKey) }
+      return .failure(
+        Objection("its basis is that of an institution's adjustment: give it another"))
+    }
+  }
+}

@@ -1,0 +1,103 @@
+internal import BuiltinContracts
+internal import Documents
+internal import RecordWorkflows
+package import Wording
+
+/// A stay with its points and deductions, or a settlement by item that a case table names.
+package struct PaidStay: Encodable, Sendable {
+  package struct Finding: Encodable, Sendable {
+    package let rule: String
+    package let fund: String
+    package let fen: Int64
+  }
+
+  package let settlements: [String]
+  /// The day of its last settlement.
+  package let date: UInt32
+  /// The region code of the patient's insurance.
+  package let region: String
+  package let totalFen: Int64
+  package let pooledFen: Int64
+  package let group: String?
+  package let days: Int?
+  /// 病例系数.
+  package let factor: Figure?
+  /// `nil` for a stay that is paid by item, as are the next three.
+  package internal(set) var plan: String?
+  package internal(set) var weighing: CasePlan.Weighing?
+  package internal(set) var value: Figure?
+  var advanceBp: UInt32?
+  /// From the pooled fund, before deductions.
+  package internal(set) var dueFen: Int64
+  package private(set) var findings: [Finding] = []
+  /// By fund: the findings, as far as the fund owes anything, and the member can tell.
+  package private(set) var deductedFen: [String: Int64] = [:]
+
+  /// - Parameter settlements: At least one.
+  init(_ settlements: [KeptSettlement], row: CaseTable.Stay?) {
+    let facts = settlements.map(\.state.facts)
+    let last = facts.max { $0.date < $1.date }
+    (self.settlements, date) = (settlements.map(\.name), last?.date ?? 0)
+    (region, group, days, factor) = (last?.enrolmentPlace ?? "", row?.group, row?.days, row?.factor)
+    (totalFen, pooledFen) = (facts.map(\.totalFen).sum, facts.map(\.pooledFen).sum)
+    dueFen = pooledFen
+  }
+
+  /// Whether people have chosen a figure of its points.
+  package var isChosen: Bool {
+    weighing != nil && (factor ?? .one != .one || weighing?.formula == .assessed)
+  }
+
+  func deductedFen(of fund: RecordFund) -> Int64 { deductedFen["\(fund)"] ?? 0 }
+
+  /// Takes its settlements' findings, once its due is known.
+  mutating func deduct(_ all: [String: [CaseTable.Finding]], from own: [KeptSettlement]) {
+    findings = settlements.flatMap { all[$0] ?? [] }.map {
+      Finding(rule: $0.rule, fund: $0.fund, fen: $0.fen)
+    }
+    for fund in RecordFund.allCases where findings.contains(where: { $0.fund == "\(fund)" }) {
+      let stated = own.map { (all[$0.name] ?? []).filter { $0.fund == "\(fund)" }.map(\.fen).sum }
+      deductedFen["\(fund)"] =
+        fund == .pooled && plan != nil
+        ? min(stated.sum, max(0, dueFen))
+        : zip(stated, own).map { min($0, max(0, $1.fen(of: fund))) }.sum
+    }
+  }
+
+  /// For a member without the index key, who cannot read the other funds' shares.
+  mutating func forgetOtherFunds() {
+    deductedFen = deductedFen.filter { $0.key == "\(RecordFund.pooled)" }
+  }
+
+  /// One line for each fund with findings.
+  package var deductionWords: [Words] {
+    RecordFund.allCases.compactMap { fund in
+      let own = findings.filter { $0.fund == "\(fund)" }
+      guard !own.isEmpty else { return nil }
+      let (found, rules) = (
+        Fen(rawValue: own.map(\.fen).sum), own.map(\.rule).joined(separator: ", ")
+      )
+      guard let fen = deductedFen["\(fund)"] else {
+        return "findings of \(found) yuan under \(rules) take at most the share of \(fund.label)"
+      }
+      return "\(Fen(rawValue: fen)) yuan of \(fund.label) are deducted, for findings of \(found) "
+        + "under \(rules)"
+    }
+  }
+
+  /// The way from its figures to its due, in one line.
+  package var words: Words {
+    let (total, pooled) = (Fen(rawValue: totalFen), Fen(rawValue: pooledFen))
+    guard let weighing, let value else { return "by item: \(pooled) of \(total) yuan" }
+    let formula: Words =
+      switch weighing.formula {
+      case .normal: "\(weighing.terms)"
+      case .low: "low costs: \(weighing.terms)"
+      case .high: "high costs: \(weighing.terms)"
+      case .days: "\(weighing.terms) days"
+      case .assessed: "\(weighing.terms) assessed points"
+      }
+    let weighed: Words = factor.map { "\(formula), 病例系数 \("\($0)")" } ?? formula
+    return "\("\(weighing.points)") points (\(weighed)) × \("\(value)") − (\(total) − \(pooled))"
+  }
+}

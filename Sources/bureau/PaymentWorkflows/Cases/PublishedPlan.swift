@@ -1,0 +1,184 @@
+internal import BuiltinContracts
+internal import ChainWorkflows
+internal import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import RecordWorkflows
+internal import Wire
+internal import Wording
+
+/// A plan in force, with the newest value of its points (PT1, PT3).
+struct PublishedPlan: Sendable {
+  /// Leaves room for a value's name, and for a statement's line.
+  private static let numberBytes: Int = 40
+
+  let name: String
+  let year: UInt32
+  let plan: CasePlan
+  /// `nil` while the plan's own 点值 holds.
+  private(set) var published: PlanValue?
+  /// The newest value, if it has been withdrawn.
+  private(set) var withdrawnValue: String?
+  /// The publications that have the names of its values.
+  private(set) var values: Named<PublicationState> = []
+
+  var value: Figure { published?.value ?? plan.terms.value }
+
+  /// - Returns: `nil` for a publication of another kind.
+  /// - Throws: If the plan is faulty.
+  init?(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]]) throws {
+    guard facts.sort == .plan, let plan = try CasePlan(documents: documents) else { return nil }
+    (self.name, year, self.plan) = (name, facts.fromDate / 10_000, plan)
+    guard facts.fromDate % 10_000 == 101, [0, year * 10_000 + 1_231].contains(facts.untilDate)
+    else {
+      throw Objection.usage(
+        "the plan holds from \(facts.fromDate) until \(facts.untilDate): a plan for points is of "
+          + "one whole year, so give 1 January as its first day, and 31 December or no last day")
+    }
+    guard name.utf8.count <= 7 + Self.numberBytes, Self.plan(ofValue: name) == name else {
+      throw Objection.usage(
+        "the plan is named \(name): give it at most \(Self.numberBytes) letters, and no ending "
+          + "such as -DZ1, which its values get")
+    }
+  }
+
+  func valueName(_ number: Int) -> String { "\(name)-DZ\(number)" }
+
+  /// The plan whose value has this name; any other name stays.
+  static func plan(ofValue name: String) -> String { name.replacing(/-DZ\d+$/, with: "") }
+
+  /// The numbered names prove that no value is missing.
+  mutating func readValues(on ledger: RemoteLedger) async throws {
+    let atOnce = 16
+    while values.count % atOnce == 0, values.count < PlanValue.countMax {
+      let names = (1...atOnce).map { valueName(values.count + $0) }
+      let states = try await ledger.messages(
+        PublicationState.self, of: names.map(Publications.asset))
+      let found = zip(names, states.prefix { $0 != nil }.compactMap(\.self))
+      values += found.map { ($0, $1) }
+      guard states.last ?? nil != nil else { break }
+    }
+    for (name, state) in values.reversed() where state.status != .proposed {
+      if state.status == .inForce, let value = try await PlanValue(name, state, on: ledger),
+        value.plan == self.name
+      {
+        published = value
+        return
+      }
+      guard try await !ledger.wasApproved(name) else {
+        withdrawnValue = name
+        return
+      }
+    }
+  }
+}
+
+/// The plans of one year. No list names them, so the log and the case tables suggest them.
+struct PublishedPlans: Sendable {
+  let year: UInt32
+  private(set) var all: [PublishedPlan] = []
+  private let registers: Registers
+  private var seen: Set<String> = []
+
+  init(of year: UInt32, on ledger: RemoteLedger) async throws {
+    (self.year, registers) = (year, try await ledger.standing().registers)
+    var names: Set<String> = []
+    try await ledger.scan(
+      [Publications.asset("").namespace], sinceMs: 0, progress: { _, _ in },
+      each: { if $0.operation == "approve" { names.insert($0.asset.key) } })
+    try await add(names, on: ledger)
+  }
+
+  /// Takes those that are plans for points in this year, and in force.
+  mutating func add(_ names: Set<String>, on ledger: RemoteLedger) async throws {
+    let new = names.filter { seen.insert($0).inserted }.sorted()
+    for (name, state) in try await ledger.read(PublicationState.self, new.map(Publications.asset))
+    where state.facts.sort == .plan && state.status == .inForce && !state.head.hasOrigin
+      && state.facts.fromDate / 10_000 == year && PublishedPlan.plan(ofValue: name) == name
+    {
+      let documents = try await ledger.documents(of: Publications.asset(name), state.head)
+      // The approval refuses a faulty plan. One from an earlier release has no effect.
+      guard var plan = try? PublishedPlan(name, state.facts, documents: documents) else { continue }
+      try await plan.readValues(on: ledger)
+      all.append(plan)
+    }
+    all.sort { $0.name < $1.name }
+  }
+
+  /// Only the agency that pays an institution sets its prices.
+  func listing(_ institution: String, _ insurance: String) -> [PublishedPlan] {
+    all.filter { published in
+      published.plan.terms.insurance == insurance && published.plan.institutions[institution] != nil
+        && registers.isPayer(of: institution, for: published.name, of: Publications.name)
+    }
+  }
+}
+
+extension Registers {
+  /// Whether the agency that pays an institution speaks for a record's name.
+  func isPayer(of institution: String, for name: String, of kind: String) -> Bool {
+    guard let payer = register("agency", for: institution), let own = register(kind, for: name)
+    else { return false }
+    return payer.chain.isEmpty && own.chain.isEmpty
+      && speaks(payer.organisation, for: own.organisation)
+  }
+}
+
+extension RemoteLedger {
+  func wasApproved(_ publication: String) async throws -> Bool {
+    try await events(of: Publications.asset(publication), since: 0)
+      .contains { $0.operation == "approve" }
+  }
+}
+
+extension Session {
+  /// Refuses a faulty plan for points, and says how a sound one is read.
+  func checkPlan(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]]) async throws {
+    guard let published = try PublishedPlan(name, facts, documents: documents) else {
+      guard facts.sort == .plan, documents.contains(where: CasePlan.hasGroups) else { return }
+      return notify(
+        "warning: \(name) has groups but no sheet 参数, so it pays no stay: 'yilian publication "
+          + "template plan' has the columns")
+    }
+    let (plan, terms) = (published.plan, published.plan.terms)
+    let limits = [terms.high] + plan.groups.values.joined().compactMap(\.high)
+    if let high = limits.max(), high >= Figure(100) {
+      throw Objection(
+        "table.unknown_value: a 高倍率 is \("\(high)") times the 次均费用: write a multiple below "
+          + "100, or a percentage with its sign")
+    }
+    notify(
+      "\(name) has \(plan.groups.count) groups for \(plan.institutions.count) institutions in "
+        + "insurance \(terms.insurance), at \("\(terms.value)") yuan a point")
+    if let budget = terms.budget { notify("its budget is \(Fen(rawValue: budget.fen)) yuan") }
+    for (code, institution) in plan.institutions.sorted(by: { $0.key < $1.key }) {
+      guard let reason = institution.reason else { continue }
+      notify(
+        "it changes the year of \(code) by \(Fen(rawValue: institution.assessedFen)): \(reason)")
+    }
+    for note in plan.notes { notify("note: \(Words(note: note))") }
+    for other in try await PublishedPlans(of: published.year, on: ledger).all
+    where other.name != name && other.plan.terms.insurance == terms.insurance {
+      let shared = plan.institutions.keys.filter { plan.sharesGroup(with: other.plan, at: $0) }
+      guard !shared.isEmpty else { continue }
+      let names = InstitutionYear.some(of: shared.sorted())
+      notify(
+        "warning: \(other.name) has the same groups for \(names). These institutions get no "
+          + "adjustment or clearing until one plan is withdrawn")
+    }
+  }
+
+  /// The approver reads a plan again, and calculates a value again.
+  func checkProposedPlan(_ name: String, _ state: PublicationState, by person: String?) async throws
+  {
+    guard state.facts.sort == .plan, state.status == .proposed else { return }
+    let documents = try await ledger.documents(of: Publications.asset(name), state.draft.head)
+    guard let value = PlanValue(documents: documents) else {
+      return try await checkPlan(name, state.draft.facts, documents: documents)
+    }
+    guard dryRun == nil else { return notify("a dry run opens no table, and so checks no value") }
+    try await check(value, named: name, by: person)
+  }
+}

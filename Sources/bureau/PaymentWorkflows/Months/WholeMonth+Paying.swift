@@ -1,0 +1,185 @@
+internal import BuiltinContracts
+package import ChainWorkflows
+internal import ClaimWorkflows
+package import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import RecordWorkflows
+internal import Wording
+
+extension WholeMonth {
+  private static let code: TableColumn = TableColumn("医疗机构", "定点医药机构编号", "institution")
+  private static let holder: TableColumn = TableColumn("收款人", "户名", "name")
+  private static let account: TableColumn = TableColumn("收款账号", "账号", "account")
+  private static let bank: TableColumn = TableColumn("开户行", "收款银行", "开户银行", "收款开户行", "bank")
+  private static let city: TableColumn = TableColumn("开户地", "开户城市", "开户行所在地", "city")
+  static let soughtPayees: SoughtTable = SoughtTable(
+    [code, holder, account, bank, city], needing: [code, holder, account])
+
+  /// Enters or confirms the payee of each claim that is in no payment, from a table of
+  /// institutions. The same table serves every month.
+  /// - Parameter file: `nil` for the institutions' standing payees.
+  package func namePayees(
+    from file: [UInt8]?, _ decision: Decision, replaces: Bool,
+    choices: TableChoices = TableChoices()
+  ) async throws
+    -> MonthReport
+  {
+    var notes: [Words] = []
+    let payees = try file.map { file in
+      try Self.payees(in: ByteSource(file, choices: choices)) { notes.append(Words(note: $0)) }
+    }
+    for note in notes { session.notify("note: \(note)") }
+    var named = try await report(comparingAgain: false) { rows in
+      var entries: [(place: Int, entry: PayeeEntry)] = []
+      var checked: [String: PayeeEntry] = [:]
+      var unnamed: [(place: Int, claim: String)] = []
+      for (place, row) in rows.enumerated() {
+        for (name, claim) in row.claims where claim.status == .approved || name == row.open?.name {
+          guard let payees else {
+            if replaces || claim.payee.confirmedBy.isEmpty { unnamed.append((place, name)) }
+            continue
+          }
+          do {
+            guard let payee = payees[row.institution] else {
+              throw Objection("the table has no row for this institution: add it")
+            }
+            var entry =
+              try checked[row.institution]
+              ?? PayeeEntry(
+                claim: name, name: payee.name, account: payee.account, bank: payee.bank,
+                city: payee.city)
+            checked[row.institution] = entry
+            entry.claim = name
+            entries.append((place, entry))
+          } catch {
+            rows[place].refusal = "\(error)"
+          }
+        }
+      }
+      let standing = try await session.standingPayees(
+        ofClaims: unnamed.map(\.claim), by: decision.person, replaces: replaces)
+      for ((place, _), result) in zip(unnamed, standing) {
+        switch result {
+        case .success(let entry): entries.append((place, entry))
+        case .failure(let objection): rows[place].refusal = objection.reason
+        }
+      }
+      let outcomes = try await session.namePayees(
+        entries.map(\.entry), decision, replaces: replaces)
+      try await confirmBases(of: rows.flatMap(\.claims).filter { $1.status == .approved }, decision)
+      let versions = rows.map { $0.claims.map(\.value.payee) }
+      try await read(claims: entries.map(\.entry.claim), into: &rows)
+      for ((place, _), outcome) in zip(entries, outcomes) {
+        if case .refused(let reason) = outcome { rows[place].refusal = reason }
+        rows[place].isChanged = rows[place].claims.map(\.value.payee) != versions[place]
+      }
+    }
+    named.notes = notes
+    return named
+  }
+
+  /// Makes one batch of the month's approved claims, as `generate(batch:paying:_:)` does.
+  /// - Parameter totalFen: The balance that the treasurer saw ready. Another one refuses all.
+  /// - Returns: The rows; those whose claims are left out say why.
+  package func pay(
+    batch name: String, _ terms: BatchTerms, totalFen: Int64? = nil,
+    atMost paymentsMax: Int = Int(FundContract.Limit.payments)
+  ) async throws -> MonthReport {
+    var rows = try await report().rows
+    var (picked, readyFen) = ([String](), Int64(0))
+    for place in rows.indices {
+      let obstacle = rows[place].obstacleToPayment
+      rows[place].refusal = obstacle
+      // A batch that was interrupted has some of its claims already.
+      let isIn = { (claim: ClaimState) in claim.payment.hasPrefix("\(name)-") && claim.isGranted }
+      let own = rows[place].claims.filter { isIn($1) || $1.status == .approved && obstacle == nil }
+      readyFen += own.map(\.value.grantedFen).sum
+      guard own.isEmpty || picked.count + own.count <= paymentsMax else {
+        rows[place].refusal = "the batch is full: run 'month pay' again, with a further batch"
+        continue
+      }
+      picked += own.map(\.name)
+      if own.contains(where: { !isIn($1) }) { rows[place].isChanged = true }
+    }
+    let insurances = Set(rows.filter(\.isChanged).map(\.insurance)).sorted()
+    guard insurances.count <= 1 else {
+      throw LedgerClientFault.refused(
+        code: "fund.other_insurance", field: "insurance", value: insurances.joined(separator: " "),
+        remedy: "a batch has one insurance: make one for each, with --insurance")
+    }
+    guard !picked.isEmpty else {
+      let reason = rows.compactMap(\.refusal).first
+      throw Objection(reason ?? "no approved claim of \(shownPeriod) waits for a payment")
+    }
+    if let totalFen, totalFen != readyFen {
+      throw Objection(
+        "claims for \(Fen(rawValue: readyFen)) yuan are ready for a batch, not for "
+          + "\(Fen(rawValue: totalFen)): look at the month again")
+    }
+    try await session.generate(batch: name, paying: picked, terms)
+    try await read(claims: picked, into: &rows)
+    for place in rows.indices where rows[place].isChanged {
+      let own = rows[place].claims.filter { $1.payment.hasPrefix("\(name)-") && $1.isGranted }
+      rows[place].batchedFen = own.reduce(0) { $0 + $1.value.grantedFen }
+    }
+    return MonthReport(shownPeriod, rows)
+  }
+
+  struct NamedPayee: Equatable {
+    let name: String
+    let account: String
+    let bank: String?
+    let city: String?
+  }
+
+  static func payees(in source: ByteSource, noted: (Note) -> Void) throws -> [String: NamedPayee] {
+    let others = [holder, account, bank, city]
+    guard let table = try HeadedTable.one(in: source, with: code, beside: others) else {
+      if let fault = try soughtPayees.lack(in: source) { throw fault }
+      throw Objection.usage("the file is no table with the columns 医疗机构, 收款人 and 收款账号")
+    }
+    try table.need([holder, account])
+    var payees: [String: NamedPayee] = [:]
+    var rows = try table.rows()
+    while let row = try rows.next() {
+      let institution = try row.need(code, row.code(code))
+      let payee = try NamedPayee(
+        name: row.need(holder, row.personName(holder)),
+        account: row.need(account, row.code(account)),
+        bank: row.text(bank), city: row.text(city))
+      if let other = payees.updateValue(payee, forKey: institution), other != payee {
+        throw row.unknown(institution, in: code, accepted: "one row for each institution")
+      }
+    }
+    (table.notes + rows.notes).forEach(noted)
+    return payees
+  }
+}
+
+extension MonthRow {
+  /// Why the approved claims must wait. They go together, since one may take back another.
+  var obstacleToPayment: Words? {
+    let approved = claims.filter { $1.status == .approved }
+    if !approved.isEmpty, unclaimedFen < 0 {
+      return "\(Fen(rawValue: -unclaimedFen)) yuan were revoked or held back after the approval: "
+        + "claim the month again, and approve that claim"
+    }
+    if isBetween, approved.contains(where: { $1.grantedFen > 0 }), let otherDebt {
+      return otherDebt
+    }
+    if let unnamed = approved.first(where: { payeeNeed(of: $1) != nil }) {
+      return "\(unnamed.name) has no confirmed payee: two members run 'month payees'"
+    }
+    if let bare = approved.first(where: { $1.facts.restsOnName && $1.basisConfirmedBy.isEmpty }) {
+      return "the basis of \(bare.name) is not confirmed: a second handler runs 'month payees'"
+    }
+    return approved.isEmpty ? nil : partnerWait
+  }
+
+  /// The step that the payee of one of its claims still needs for a batch.
+  func payeeNeed(of claim: ClaimState) -> PayeeNeed? {
+    guard claim.payee.confirmedBy.isEmpty else { return nil }
+    return claim.hasPayee ? .confirmation : .entry
+  }
+}

@@ -1,0 +1,196 @@
+internal import BuiltinContracts
+package import ChainWorkflows
+internal import ClaimWorkflows
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import RecordWorkflows
+internal import Wire
+internal import Wording
+
+// PT7. A year takes a month's steps, with one clearing in each row (年度清算).
+
+/// The period of a month's steps.
+package struct MonthOrYear: Sendable {
+  /// The first day of the month, or of the year's December.
+  let first: CalendarDate
+  package let isYear: Bool
+
+  /// - Parameter text: yyyymm or yyyy.
+  package init?(_ text: String) {
+    isYear = text.utf8.count == 4
+    guard isYear || text.utf8.count == 6,
+      let first = CalendarDate(written: text + (isYear ? "1201" : "01"))
+    else { return nil }
+    self.first = first
+  }
+
+  package var number: UInt32 { first.number / (isYear ? 10_000 : 100) }
+}
+
+extension WholeMonth {
+  package init(_ period: MonthOrYear, in session: Session) {
+    self.init(period.first, in: session)
+    isYear = period.isYear
+  }
+
+  /// The year, or the month as yyyymm.
+  var shownPeriod: UInt32 { isYear ? year : period }
+
+  /// The names of the year's claims, by institution and insurance.
+  func claimsOfYear() async throws -> [YearParty: [String]] {
+    try await session.keeper()
+    var names: [YearParty: [String]] = [:]
+    try await scan(["\(Claims.list(of: "institution").namespace)/:\(year)"], fromMonth: 1) {
+      event in
+      let parts = event.asset.key.split(separator: ":").map(String.init)
+      guard parts.count == 3, parts[2] == "\(year)",
+        case let party = YearParty(institution: parts[0], insurance: parts[1], year: year),
+        isWanted(party), let name = RecordListed(stored: event.details)?.record
+      else { return }
+      names[party, default: []].append(name)
+    }
+    return names
+  }
+
+  /// Issues each institution's statement of the year, and makes the clearing of a final one.
+  func clearYear(in place: String, of agency: String, _ decision: Decision) async throws
+    -> MonthReport
+  {
+    try await ledger.require(.benefits)
+    guard fund ?? .pooled == .pooled else {
+      throw Objection.usage("a year clears only the pooled fund: leave the fund out")
+    }
+    if session.today.number / 10_000 <= year {
+      session.notify(
+        "warning: \(year) is not over, and no month pays its own insured once it is cleared")
+    }
+    let dueMs = try session.answerTime(by: due)
+    var books = try await CaseBooks(of: year, by: decision.person, in: session)
+    let parties = try await partiesToClear(of: agency, under: books.plans)
+    _ = try await session.checkDebts(of: parties.map(\.month.debtor))
+    var (all, rest) = ([MonthRow](), parties[...])
+    try await books.read(parties, whole: true, progress: progress) { years in
+      var (rows, calls) = ([MonthRow](), [(place: Int, plan: Plan)]())
+      for (party, year) in zip(rest, years) {
+        guard let (row, plans) = clearing(of: party, year, in: place, dueMs: dueMs, decision) else {
+          continue
+        }
+        calls += plans.map { (rows.count, $0) }
+        rows.append(row)
+      }
+      rest = rest.dropFirst(years.count)
+      try await issue(calls, for: &rows)
+      try await claim(&rows, in: place, of: agency, decision)
+      all += rows
+    }
+    return MonthReport(year, all)
+  }
+
+  /// The named institutions, or else those with a plan, a case table, an advance or a deposit.
+  private func partiesToClear(of agency: String, under plans: PublishedPlans) async throws
+    -> [YearParty]
+  {
+    let registers = try await ledger.standing().registers
+    var parties = Set(try await partiesWithTables(of: agency))
+    let claimed = try await claimsOfYear().filter {
+      $0.key.month.debtor.isOf(agency, registers) == true
+    }
+    for part in Array(claimed).chunks(of: Plan.claimsAtOnce) {
+      let claims = try await ledger.read(ClaimState.self, part.flatMap(\.value).map(Claims.asset))
+      let uneven = claims.map(\.value).filter(\.callsForClearing)
+      parties.formUnion(uneven.map(\.facts.party).filter { claimed[$0] != nil })
+    }
+    parties.formUnion(
+      claimed.keys.filter {
+        !institutions.isEmpty || !plans.listing($0.institution, $0.insurance).isEmpty
+      })
+    if let missing = institutions.subtracting(parties.map(\.institution)).min() {
+      throw Objection("\(agency) has no claim of '\(missing)' in \(year): check the code")
+    }
+    return parties.sorted()
+  }
+
+  /// - Returns: The row, and the calls for its next statement; `nil` if it needs no clearing.
+  private func clearing(
+    of party: YearParty, _ read: CaseBooks.Year, in place: String, dueMs: UInt64,
+    _ decision: Decision
+  ) -> (MonthRow, [Plan])? {
+    guard case .success(let year) = read else {
+      var row = MonthRow(.clearing, of: party.month)
+      if case .failure(let objection) = read { row.refusal = objection.reason }
+      return (row, [])
+    }
+    var row = MonthRow(.clearing, of: party.month, in: year)
+    row.calculated?.notes = year.notes + year.openAdjustments
+    row.refusal = year.clearingStop
+    guard row.refusal == nil else { return (row, []) }
+    let isOwed = year.months.contains { $0.unclaimedFen < 0 }
+    let isFirst = !year.isCleared && (year.isUnderPlan || !institutions.isEmpty)
+    guard isFirst || isOwed || year.clearingFen != 0 else {
+      return row.claims.isEmpty && row.notes.isEmpty ? nil : (row, [])
+    }
+    let issued = year.statements.filter { $1.isOfYear(named: $0) && $1.status != .withdrawn }
+    let lines = year.lines
+    if let (name, newest) = issued.last, newest.facts.lines == lines,
+      newest.isAgreed || newest.isPending
+    {
+      row.calculated?.statement = name
+      if newest.isAgreed {
+        row.calculated?.due = DueClaim(clearing: year, by: name)
+      } else {
+        row.calculated?.notes.append(Self.wait(for: name, lines))
+      }
+      return (row, [])
+    }
+    var call = StatementIssue()
+    call.draft.name = CaseRecord.clearing.name(
+      for: party.month.month(of: .pooled, in: party.year), in: place,
+      beside: Set(year.statements.map(\.name)), on: ledger)
+    call.draft.operator = decision.person ?? ""
+    (call.facts.sort, call.facts.lines, call.facts.dueMs) = (.grouping, lines, dueMs)
+    (call.facts.recipient, call.facts.insurance) = (party.institution, party.insurance)
+    (call.facts.date, call.facts.period) = (session.today.number, period)
+    row.calculated?.statement = call.draft.name
+    row.calculated?.notes.append(Self.wait(for: call.draft.name, lines))
+    let withdrawals = issued.filter(\.value.isPending).map {
+      session.step("withdraw", with: Statements.asset($0), $1.head, decision)
+    }
+    return (row, [Plan(Statements.name, "issue", call)] + withdrawals)
+  }
+
+  private static func wait(for statement: String, _ lines: [StatementLine]) -> Words {
+    "\(statement) states \(Fen(rawValue: lines.fen)) yuan for the year: once it is confirmed or "
+      + "upheld, claim the year again"
+  }
+
+  private func issue(_ calls: [(place: Int, plan: Plan)], for rows: inout [MonthRow]) async throws {
+    guard !calls.isEmpty else { return }
+    let receipts = try await ledger.submit(calls.flatMap(\.plan.calls), by: session.identity)
+    for (call, outcome) in zip(calls, receipts.map(ReceiptOutcome.init)) where !outcome.done {
+      rows[call.place].refusal = outcome.sentence
+      rows[call.place].calculated?.notes.removeAll()
+    }
+  }
+}
+
+extension ClaimState {
+  /// Whether its year's money may differ from its settlements.
+  fileprivate var callsForClearing: Bool {
+    guard isGranted, facts.fund == .pooled else { return false }
+    return switch facts.business {
+    case .prepayment, .clearing: true
+    case .month: coveredFen != facts.askedFen
+    default: false
+    }
+  }
+}
+
+extension InstitutionYear {
+  /// A clearing has only pooled money, so the other funds' deductions stay with the months.
+  fileprivate var openAdjustments: [Words] {
+    adjustedFunds.filter { $0 != .pooled && adjustment(of: $0).total != 0 }.map {
+      "the fund \($0.label) has deductions to adjust: run 'month claim \(party.month.period)'"
+    }
+  }
+}

@@ -1,0 +1,319 @@
+package import BuiltinContracts
+package import ChainWorkflows
+internal import ClaimWorkflows
+internal import Clocks
+package import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import RecordWorkflows
+internal import SwiftProtobuf
+internal import Wire
+package import Wording
+
+/// A month of all institutions that the member's agency pays, in all insurances (统一审核结算).
+///
+/// Each operation finds its next steps on the ledger, so repeating it resumes it.
+package struct WholeMonth: Sendable {
+  /// An institution or another province and an insurance, with the records that the log names.
+  struct Party: Sendable {
+    /// Its month of the pooled fund.
+    let month: ClaimFacts
+    var settlements: [String] = []
+    var claims: [String] = []
+  }
+
+  /// Settlements that are held in memory with their invoices.
+  static let settlementsAtOnce: Int = 4_096
+  /// Settlements are looked for in the log from so many days before their month on.
+  private static let daysEarly: UInt64 = 32
+  private static let dayMs: UInt64 = 86_400_000
+
+  /// Only these institutions; all if it is empty.
+  package var institutions: Set<String> = []
+  /// Only this insurance.
+  package var insurance: String?
+  /// Only this fund. A month that was claimed for the pooled fund alone needs it for any other.
+  package var fund: RecordFund?
+  /// Told how far the work has come.
+  package var progress: @Sendable (Words) -> Void = { _ in }
+  /// The last day for an answer to a year's statements, as people wrote it.
+  package var due: String?
+  /// Whether the steps take the year's clearings, and not its December.
+  var isYear: Bool = false
+
+  let session: Session
+  let first: CalendarDate
+  /// The province whose claims with other provinces are made, in the place of the institutions'.
+  var clearedProvince: String?
+  /// Gives the log's events of some namespaces, in the place of a node's stream.
+  var log: (@Sendable (Set<String>) throws -> [AssetEvent])?
+  /// Whether the months between provinces are left out.
+  var isOfInstitutions: Bool = false
+  /// The institutions whose adjustments are made beside their months.
+  var adjusted: Set<String> = []
+
+  /// - Parameter first: The month's first day.
+  package init(_ first: CalendarDate, in session: Session) {
+    self.first = first
+    self.session = session
+  }
+
+  var period: UInt32 { first.number / 100 }
+  var ledger: RemoteLedger { session.ledger }
+
+  /// How the month stands. It changes nothing.
+  package func report() async throws -> MonthReport {
+    try await report(comparingAgain: false) { _ in }
+  }
+
+  /// Reads the month's rows in batches, and lets `work` take steps with each batch.
+  func report(comparingAgain: Bool, _ work: (inout [MonthRow]) async throws -> Void) async throws
+    -> MonthReport
+  {
+    let (parties, claims) =
+      try await isYear ? ([], claimsOfYear().values.flatMap(\.self)) : parties()
+    var (all, done) = ([MonthRow](), 0)
+    for batch in parties.chunks(of: Plan.claimsAtOnce) {
+      var rows = try await rows(of: batch, comparingAgain: comparingAgain)
+      try await markAgreements(in: &rows)
+      try await work(&rows)
+      (all, done) = (all + rows, done + batch.count)
+      progress("\(done) of \(parties.count) institutions and insurances")
+    }
+    // Making claims calculates these rows anew.
+    let calculated = try await comparingAgain ? [] : calculatedRows(among: claims)
+    for var rows in calculated.chunks(of: Plan.claimsAtOnce) {
+      try await work(&rows)
+      all += rows
+    }
+    return MonthReport(shownPeriod, all)
+  }
+
+  /// The institutions and insurances that have settlements in the month, in the order of codes,
+  /// and then the provinces, each after its earlier months that have changed.
+  /// - Returns: Also the names of all institutions' claims that the log has since.
+  private func parties() async throws -> ([Party], claims: [String]) {
+    let agency = try await session.keeper().organisation
+    let standing = try await ledger.standing()
+    if let fund, fund != .pooled { try await ledger.require(.benefits) }
+    let settled = Settlements.list(of: "institution").namespace
+    let claimed = Claims.list(of: "institution").namespace
+    let between =
+      standing.settings.has(.benefits) && !isOfInstitutions ? [SettlementContract.betweenLists] : []
+    var (found, claims) = ([ClaimFacts: Party](), [[String]: [String]]())
+    try await scan(
+      Set(([settled] + between).map { "\($0)/:\(period)" } + ["\(claimed)/:\(period / 100)"]),
+      each: { event in
+        let parts = event.asset.key.split(separator: ":").map(String.init)
+        let isClaim = event.asset.namespace == claimed
+        guard parts.count > 2, parts.last?.hasPrefix("\(isClaim ? period / 100 : period)") == true,
+          insurance ?? parts[parts.count - 2] == parts[parts.count - 2],
+          let name = try? RecordListed(strict: event.details, limit: Limits.valueBytes).record
+        else { return }
+        guard !isClaim else { return claims[[parts[0], parts[1]], default: []].append(name) }
+        let months =
+          event.asset.namespace == settled
+          ? [ClaimFacts(month: period, of: parts[0], parts[1], .pooled)]
+          : ClaimFacts.sides(care: parts[0], home: parts[1], parts[2], in: period)
+        for month in months where institutions.isEmpty || institutions.contains(month.institution) {
+          found[month, default: Party(month: month)].settlements.append(name)
+        }
+      })
+    let parties = found.values.filter { isOwn($0.month, of: agency, standing.registers) }.map {
+      party in
+      var party = party
+      party.claims = claims[[party.month.institution, party.month.insurance]] ?? []
+      return party
+    }
+    let adjusted = adjusted.union(
+      claims.filter { $1.contains { CaseRecord(naming: $0) == .adjustment } }.map(\.key[0]))
+    if let missing = institutions.subtracting(adjusted.union(parties.map(\.month.institution)))
+      .min()
+    {
+      throw Objection("\(agency) pays no settlement of '\(missing)' in \(period): check the code")
+    }
+    let all = try await parties + changedMonths(beside: parties)
+    return (all.sorted { $0.month.order < $1.month.order }, claims.values.flatMap(\.self))
+  }
+
+  /// - Parameter fromMonth: An earlier month of the year, from 1.
+  func scan(_ terms: Set<String>, fromMonth: UInt32? = nil, each: (AssetEvent) -> Void) async throws
+  {
+    if let log { return try log(EventFilter(terms).namespaces).forEach(each) }
+    let first = fromMonth.flatMap { CalendarDate(number: year * 10_000 + $0 * 100 + 1) } ?? first
+    let beginMs = min(UInt64(max(0, first.daysSince1970)) * Self.dayMs, session.clock.nowMs())
+    try await ledger.scan(
+      terms, sinceMs: beginMs - min(beginMs, Self.daysEarly * Self.dayMs),
+      progress: { progress("\($0) of \($1) entries of the log") }, each: each)
+  }
+
+  private func isOwn(_ month: ClaimFacts, of agency: String, _ registers: Registers) -> Bool {
+    let isBetween = month.business == .between
+    if let clearedProvince { return isBetween && month.ownRegion == clearedProvince }
+    // An institution that nobody pays stays in, so that its refusal is seen.
+    return month.debtor.isOf(agency, registers) ?? !isBetween
+  }
+
+  /// One row for each party and fund that has money or claims.
+  /// - Parameter comparingAgain: First does for all what `claim month` does for one institution.
+  func rows(of parties: [Party], comparingAgain: Bool) async throws -> [MonthRow] {
+    let standing = try await ledger.standing()
+    let settings = standing.settings
+    var (months, pooled, moved) = try await paired(
+      parties, settings, comparingAgain: comparingAgain)
+    if !moved.isEmpty {
+      let again = try await paired(moved.map { parties[$0] }, settings, comparingAgain: false)
+      for (new, place) in moved.enumerated() {
+        (months[place], pooled[place]) = (again.months[new], again.rows[new])
+      }
+    }
+    var all = zip(pooled, months).flatMap { row, months in
+      months.filter { fund ?? $0.facts.fund == $0.facts.fund }.map { row.of($0, isFurther: true) }
+    }
+    try await read(claims: parties.flatMap(\.claims), into: &all)
+    try await readOtherSides(into: &all, standing)
+    let closed = Set(
+      pooled.filter { $0.month.isClaimedWithoutFunds && fund == nil }.map(\.month.facts))
+    var (rows, seen) = ([MonthRow](), Set<ClaimFacts>())
+    for row in all {
+      let party = row.month.facts.month(of: .pooled)
+      guard isShown(row, isClosed: closed.contains(party)) else { continue }
+      rows.append(row.of(row.month, isFurther: !seen.insert(party).inserted))
+    }
+    try await readDebts(into: &rows)
+    try await readRegions(into: &rows)
+    return rows
+  }
+
+  /// - Parameter isClosed: Its other funds may have been paid outside the ledger.
+  private func isShown(_ row: MonthRow, isClosed: Bool) -> Bool {
+    let isClaimed = row.open != nil || row.claims.contains(where: \.value.isGranted)
+    guard !row.isBetween else {
+      let isDue = row.unclaimedFen != 0
+      guard row.period == period else {
+        return isDue || row.claims.contains(where: \.value.isUnderWay)
+      }
+      return isClaimed || row.otherSideFen != nil || clearedProvince != nil && isDue
+        || row.fund == nil && row.leftOutCount > 0
+    }
+    return row.fund == nil || isClaimed || row.unclaimedFen != 0 && !isClosed
+  }
+
+  /// - Returns: Each party's months, its pooled row, and the parties whose sums may have changed.
+  private func paired(_ parties: [Party], _ settings: ChainSettings, comparingAgain: Bool)
+    async throws -> (months: [[InstitutionMonth]], rows: [MonthRow], moved: [Int])
+  {
+    let reserves = settings.rulesVersion > 1
+    let wanted = parties.map { $0.month.months(under: settings) }
+    let months = try await ledger.months(wanted.flatMap(\.self)).chunks(
+      of: wanted.first?.count ?? 1
+    ).map(Array.init)
+    var rows = months.compactMap(\.first).map(MonthRow.init)
+    let moved = try await readSettlements(
+      of: parties, into: &rows, settings, supplies: comparingAgain
+    ) {
+      (pairs, places, likely) in
+      guard comparingAgain, reserves else { return [] }
+      let due = zip(pairs, places).filter { $0.0.isComparedAgain }
+      let unnamed = Set(likely.map(\.name))
+      do {
+        try await session.linkCertain(likely)
+        try await session.compareAgain(due.map(\.0))
+      } catch let fault as LedgerClientFault {
+        // The pairs then stand as they did, and the rows name them.
+        guard case .refused = fault else { throw fault }
+        session.notify("\(fault)")
+      }
+      return (due + zip(pairs, places).filter { unnamed.contains($0.0.name) }).map(\.1)
+    }
+    return (months, rows, moved.sorted())
+  }
+
+  /// Gives each row the lines that its open claim is due, as it is or will be assessed.
+  func readRegions(into rows: inout [MonthRow]) async throws {
+    guard try await ledger.standing().settings.has(.benefits) else { return }
+    rows = try await session.each(of: rows) { session, row in
+      var row = row
+      guard case (let name, var claim)? = row.open, claim.status != .submitted else { return row }
+      if claim.status == .accepted {
+        claim = claim.assessed(
+          by: .with { $0.grant(row.dueFen(of: claim), of: claim.facts, owing: row.debts) })
+      }
+      // The usual month has one claim, and needs no further request.
+      let isFirst = row.month.claimedFen == 0 && !row.claims.contains(where: \.value.isGranted)
+      let isPlain =
+        isFirst && claim.setOffs.isEmpty && claim.facts.paysMonth && row.month.clearing == nil
+      let settled = row.settled[claim.facts.fund]?.seen(from: name.placeOfRecord.province)
+      if isPlain, let lines = settled?.dividing(claim.grantedFen) {
+        row.regions = lines.bounded
+      } else {
+        row.regions = try await session.regions(of: claim, named: name)
+      }
+      return row
+    }
+  }
+
+  /// Gives each row the debts that its claim sets off, or else must wait for.
+  func readDebts(into rows: inout [MonthRow]) async throws {
+    let debtors = Set(rows.map(\.month.debtor)).filter(\.facts.paysMonth)
+    let settingOff = debtors.filter { !$0.isProvince }
+    let entries = try await ledger.entries(of: Array(settingOff))
+    let others = try await ledger.months(
+      owedBy: Array(debtors.subtracting(settingOff)), before: period)
+    let owed = Dictionary(grouping: others.map(\.month).filter { $0.excessFen > 0 }, by: \.debtor)
+    rows = try await ledger.each(of: rows) { ledger, row in
+      guard case let month = row.month, month.facts.paysMonth else { return row }
+      var row = row
+      row.debts = entries[month.debtor]
+      row.owedMonth = owed[month.debtor]?.first { $0.period != month.period }
+      row.recovery = try await ledger.recovery(repeatedBy: row)
+      return row
+    }
+    try await readClearings(into: &rows)
+  }
+
+  /// Finds the late settlements of each row's month, and of the months whose debts it sets off.
+  private func readClearings(into rows: inout [MonthRow]) async throws {
+    let setOff = rows.flatMap { row in
+      (row.open?.value.setOffs ?? []).map { row.month.debtor.month($0.period) }
+    }
+    let owed = try await setOff.isEmpty ? [] : ledger.months(setOff).filter { $0.clearing != nil }
+    rows = try await ledger.each(of: rows) { ledger, row in
+      var row = row
+      let keptBack = row.claims.contains { $1.facts.askedFen > $1.coveredFen }
+      if keptBack || row.unclaimedFen != 0 || row.open != nil || !row.month.leftOut.isEmpty {
+        row.take(try await ClearedMonth(row.month, on: ledger))
+      }
+      for month in owed where month.debtor == row.month.debtor {
+        let objection = try await ClearedMonth(month, on: ledger)?.objection(isSetOff: true)
+        if let objection { row.neverPaid = objection }
+      }
+      return row
+    }
+  }
+
+  /// Gives each row the present state of its monthly claims among these.
+  func read(claims names: [String], into rows: inout [MonthRow]) async throws {
+    let places = Self.places(of: rows)
+    for (name, claim) in try await ledger.read(ClaimState.self, names.map(Claims.asset)) {
+      guard !claim.head.hasOrigin, let key = claim.facts.rowKey, let place = places[key] else {
+        continue
+      }
+      if let known = rows[place].claims.firstIndex(where: { $0.name == name }) {
+        rows[place].claims[known].value = claim
+      } else {
+        rows[place].claims.append((name, claim))
+      }
+    }
+  }
+
+  static func places(of rows: [MonthRow]) -> [ClaimFacts: Int] {
+    Dictionary(zip(rows.map(\.key), 0...)) { first, _ in first }
+  }
+}
+
+extension ClaimFacts {
+  fileprivate var order: (Int, String, String, String, UInt32) {
+    (business == .between ? 1 : 0, institution, insurance, careRegion, period)
+  }
+}

@@ -1,0 +1,81 @@
+package import BuiltinContracts
+package import ChainWorkflows
+internal import Clocks
+package import Documents
+internal import Foundation
+internal import LedgerClient
+internal import LedgerModel
+internal import RecordWorkflows
+internal import Wording
+
+extension CalendarDate {
+  /// A day as `yyyymmdd` or `yyyy-mm-dd`.
+  package init?(written text: String) {
+    guard text.wholeMatch(of: #/[0-9]{8}|[0-9]{4}-[0-9]{2}-[0-9]{2}/#) != nil,
+      let number = UInt32(text.filter { $0 != "-" })
+    else { return nil }
+    self.init(number: number)
+  }
+}
+
+extension Statements: RewritingFacts {
+  /// A line of JSON may give the last day for an answer as `dueDate`, in the place of `dueMs`.
+  static func rewrite(_ facts: inout [String: Any]) throws(RecordFault) {
+    guard let given = facts.removeValue(forKey: "dueDate") else { return }
+    guard facts["dueMs"] == nil, facts["due_ms"] == nil else {
+      throw RecordFault(reason: "'dueDate' stands beside 'dueMs': keep one")
+    }
+    guard let day = CalendarDate(written: given as? String ?? shownJSON(given)) else {
+      throw RecordFault(reason: "'dueDate' is \(shownJSON(given)): give the day as yyyymmdd")
+    }
+    facts["dueMs"] = "\(day.endMs)"
+  }
+}
+
+extension Session {
+  /// Issues statements together (下发). Those that the ledger has with the same facts are left out.
+  /// - Parameters:
+  ///   - statements: Their facts; without a date, that of today or of the known statement.
+  ///   - updates: Replaces the figures of those that are disputed.
+  /// - Returns: If the ledger has them all, the call of the first, which it takes for a repetition.
+  package func issue(
+    _ statements: [(name: String, facts: StatementFacts)], updates: Bool, by person: String
+  ) async throws -> Plan {
+    var plans: [(plan: Plan, isKnown: Bool)] = []
+    for (name, facts) in statements {
+      let stored = try await ledger.record(Statements.asset(name)).record as? StatementState
+      let known = stored?.isAnnulled == true ? nil : stored
+      var call = StatementIssue()
+      call.draft.name = name
+      call.draft.operator = person
+      call.facts = facts
+      try await call.nameArchives(on: ledger)
+      if facts.date == 0 { call.facts.date = known?.facts.date ?? today.number }
+      let isSame = known?.facts == call.facts
+      let isUpdate = updates && known != nil && (!isSame || known?.status == .disputed)
+      if isUpdate, known?.isDerived == true {
+        throw Objection("\(name) is derived, so it takes no typed figures: calculate it again")
+      }
+      if isUpdate { call.draft.version = known?.head.version ?? 0 }
+      if !isSame, !isUpdate, known == nil { try check(due: call.facts) }
+      plans.append(
+        (Plan(Statements.name, isUpdate ? "update" : "issue", call), isSame && !isUpdate))
+    }
+    let due = plans.filter { !$0.isKnown }.map(\.plan)
+    guard let first = due.first ?? plans.first?.plan else {
+      throw Objection("there is no statement")
+    }
+    return due.dropFirst().reduce(first, +)
+  }
+
+  /// The contract names milliseconds; people gave a day.
+  func check(due facts: StatementFacts) throws {
+    guard facts.sort != .ledger else { return }
+    let (now, limit) = (clock.nowMs(), StatementContract.Limit.answerMs)
+    guard facts.dueMs < now + limit.lowerBound || facts.dueMs > now + limit.upperBound else {
+      return
+    }
+    let day = facts.dueMs == 0 ? "none" : "\(CalendarDate(atMs: facts.dueMs))"
+    throw LedgerClientFault.foreseen("statement.due", "due", day)
+  }
+}

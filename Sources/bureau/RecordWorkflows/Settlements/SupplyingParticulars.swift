@@ -1,0 +1,166 @@
+package import BuiltinContracts
+internal import ChainWorkflows
+internal import Clocks
+package import Documents
+internal import LedgerClient
+internal import LedgerModel
+package import LightVerifier
+
+// Z12. Stored settlements are completed from their messages, invoices and codes' meanings.
+
+extension Session {
+  /// The messages of those settlements that the member can open, each with all its files.
+  package func messages(of settlements: [KeptSettlement], for purpose: String) async throws
+    -> [String: [Settlement]]
+  {
+    var found: [String: [Settlement]] = [:]
+    let readable = settlements.filter {
+      !$0.state.head.contents(readableBy: identity.member).isEmpty
+    }
+    for part in readable.chunks(of: AuthorisationContract.Limit.records) {
+      let use = try await open(part.map { Settlements.asset($0.name) }, for: purpose, by: nil)
+      for settlement in part {
+        let files = try await ledger.files(
+          of: Settlements.asset(settlement.name), under: use, by: identity, timeMs: clock.nowMs())
+        found[settlement.name] = await onThread { files.compactMap(Settlement.init(file:)) }
+      }
+    }
+    return found
+  }
+
+  /// The particulars that the sealed messages give, as far as the member can open them.
+  package func particulars(of settlements: [KeptSettlement], for purpose: String) async throws
+    -> [String: SettlementParticulars]
+  {
+    let messages = try await messages(of: settlements, for: purpose)
+    var found: [String: SettlementParticulars] = [:]
+    for settlement in settlements {
+      let facts = settlement.state.facts
+      let all = (messages[settlement.name] ?? [])
+        .filter { $0.shares.total?.rawValue == facts.totalFen }
+        .map { SettlementParticulars($0, facts) }
+      found[settlement.name] = all.first(where: \.hasFunds) ?? all.first
+    }
+    return found
+  }
+
+  /// Adds those of adopted copies: a packet brings only a settlement's facts and its message.
+  package func supply(copiesAmong values: [ProvenValue]) async throws {
+    try await supply(
+      values.compactMap(KeptSettlement.init).filter {
+        $0.state.head.hasOrigin && $0.state.head.packet == nil
+      })
+  }
+
+  /// Adds the particulars and meanings that settlements lack, as far as the member may.
+  /// - Returns: The names of those that have changed.
+  @discardableResult
+  package func supply(_ settlements: [KeptSettlement]) async throws -> Set<String> {
+    let open = settlements.filter { $0.state.isInForce && (!$0.hasDetails || !$0.ownCodes.isEmpty) }
+    guard !open.isEmpty else { return [] }
+    let keepsDetails = try await ledger.standing().settings.has(.cityPolicies)
+    var own = try await suppliable(
+      among: open.filter { keepsDetails || $0.statedCare == nil })
+    let read = try await particulars(of: own.filter { !$0.hasDetails }, for: "settlement supply")
+    for place in own.indices {
+      own[place].particulars = read[own[place].name] ?? own[place].particulars
+    }
+    var found: [String: SettlementParticulars] = [:]
+    for settlement in try await ledger.applyingMeanings(to: own) {
+      let stored = settlement.closed.particulars(as: SettlementParticulars.self)
+      var new = settlement.particulars
+      if !keepsDetails { new?.clearDetails() }
+      if keepsDetails ? new != stored : new?.care != stored?.care { found[settlement.name] = new }
+    }
+    return try await supply(found)
+  }
+
+  /// Compares settlements that have no details with their messages. Reviewers open no messages, so
+  /// the result may stop an amount, and never changes one.
+  /// - Parameter named: Opened also if their funds and kind of care are beyond doubt.
+  package func inspect(_ settlements: [KeptSettlement], named: [String] = [], for purpose: String)
+    async throws -> [KeptSettlement]
+  {
+    let bare = settlements.filter {
+      $0.state.isInForce && $0.particulars?.hasDetails == false
+        && ($0.mayChangeFunds || $0.statedCare == nil || named.contains($0.name))
+    }
+    let read = try await particulars(of: bare, for: purpose)
+    let meanings = try await ledger.meanings(of: read.flatMap { $1.ownCodes(of: $0) })
+    return settlements.map { settlement in
+      guard bare.contains(where: { $0.name == settlement.name }) else { return settlement }
+      return settlement.compared(
+        with: read[settlement.name]?.applying(meanings, of: settlement.name))
+    }
+  }
+
+  /// Gives stays their invoices' days of discharge, which may lie in an earlier year.
+  /// - Returns: The names of those that have changed.
+  /// - Throws: If such a stay is another member's to supply.
+  package func supplyDays(of settlements: [KeptSettlement], for purpose: String) async throws
+    -> Set<String>
+  {
+    let stays = settlements.filter { settlement in
+      let (state, known) = (settlement.state, settlement.particulars)
+      return state.isInForce && !state.paidInvoice.isEmpty && known?.details.dayKnown == false
+        && known?.careDate == state.facts.date
+        && settlement.possibleCare.contains { $0 == .inpatient || $0 == .maternity }
+    }
+    let own = try await Set(suppliable(among: stays).map(\.name))
+    let readable = try await visible(stays.map { Invoices.asset($0.state.paidInvoice) })
+      .values.filter {
+        Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
+      }
+    var found: [String: SettlementParticulars] = [:]
+    for part in readable.map(\.asset).chunks(of: AuthorisationContract.Limit.records) {
+      let use = try await open(part, for: purpose, by: nil)
+      for invoice in part {
+        let files = try await ledger.invoiceFiles(
+          of: invoice, under: use, by: identity, timeMs: clock.nowMs())
+        let visit = await onThread { InvoiceVisit(of: files.original) }
+        for stay in stays where stay.state.paidInvoice == invoice.key {
+          if visit.unreadDay != nil, (visit.admitted ?? 0) / 10_000 < stay.careDate / 10_000 {
+            throw LedgerClientFault(BenefitCause.otherDayUnread, "invoice", invoice.key)
+          }
+          guard own.contains(stay.name) else {
+            guard (visit.discharged ?? .max) / 10_000 < stay.careDate / 10_000 else { continue }
+            throw LedgerClientFault(
+              BenefitCause.yearOpen, "record", "\(Settlements.asset(stay.name))")
+          }
+          var new = stay.particulars
+          new?.careDate = min(visit.discharged ?? .max, stay.careDate)
+          if stay.hasDetails { new?.details.dayKnown = true }
+          if new != stay.particulars { found[stay.name] = new }
+        }
+      }
+    }
+    return try await supply(found)
+  }
+
+  private func suppliable(among settlements: [KeptSettlement]) async throws -> [KeptSettlement] {
+    guard !settlements.isEmpty, try await ledger.standing().settings.has(.benefits) else {
+      return []
+    }
+    let settles = try await member().roles.contains(SettlementContract.settler)
+    var seen: Set<String> = []
+    return settlements.filter { settlement in
+      let head = settlement.state.head
+      guard seen.insert(settlement.name).inserted else { return false }
+      return head.hasOrigin
+        ? head.owner == identity.member
+        : settles && (head.hands + [head.owner]).contains(identity.member)
+    }
+  }
+
+  private func supply(_ found: [String: SettlementParticulars]) async throws -> Set<String> {
+    var changed: Set<String> = []
+    for part in found.sorted(by: { $0.key < $1.key }).chunks(of: Self.reservationsAtOnce) {
+      let calls = part.flatMap { name, particulars in
+        SettlementMethods.supply { ($0.record, $0.particulars) = (name, particulars) }.calls
+      }
+      let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
+      changed.formUnion(zip(part, outcomes).filter(\.1.done).map(\.0.key))
+    }
+    return changed
+  }
+}

@@ -1,0 +1,21 @@
+internal import BuiltinContracts
+internal import Cryptography
+internal import Foundation
+internal import LedgerClient
+
+extension Digest {
+  /// SM3 of lines that each end with a line feed. It is the same on chains of every suite.
+  package init(ofLines lines: [String]) {
+    let bytes = Array(lines.map { $0 + "\n" }.joined().utf8)
+    self = SuiteID.sm.suite.hash(bytes.span)
+  }
+}
+
+extension Encodable {
+  /// The same bytes for equal values.
+  package func sortedJSON() throws -> [UInt8] {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    return Array(try encoder.encode(self))
+  }
+}

@@ -1,0 +1,24 @@
+package import BuiltinContracts
+internal import LedgerClient
+package import LedgerModel
+
+extension RemoteLedger {
+  /// Refuses a step that the chain's protocol version lacks.
+  /// - Returns: The settings and registers in force.
+  @discardableResult
+  package func require(_ change: RuleChange) async throws -> Standing {
+    try await require(rules: change.since)
+  }
+
+  /// The same for a method that is new in a version, and so has no named change.
+  @discardableResult
+  package func require(rules version: UInt64) async throws -> Standing {
+    let standing = try await standing()
+    guard standing.settings.rulesVersion < version else { return standing }
+    throw LedgerClientFault.refused(
+      code: LedgerClientFault.upgradeCode, field: "rules_version",
+      value: "\(standing.settings.rulesVersion)",
+      remedy: "this step needs a later protocol version: the chain's governors run "
+        + "'yilian chain upgrade'")
+  }
+}
