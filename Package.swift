@@ -538,11 +538,21 @@ let testSupport = area(
     .testTarget(
       name: "MemoryNation",
       dependencies: [
-        "Flows", "Workflows", "LedgerClient", "RouterAssembly", "RouterCore", "NodeAssembly",
+        "Flows", "Workflows", "PaymentWorkflows", "ClaimWorkflows", "RecordWorkflows",
+        "ChainWorkflows", "LedgerClient", "RouterAssembly", "RouterCore", "NodeAssembly",
         "HTTPServer", "Execution", "BuiltinContracts", "Documents", "Clocks", "NetworkLayout",
         "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
         "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
         .product(name: "Logging", package: "swift-log"),
+      ]),
+    // Starting states and steps that the tests of several modules share.
+    .testTarget(
+      name: "BureauStories",
+      dependencies: [
+        "MemoryNation", "TestSupport", "Flows", "PaymentWorkflows", "ClaimWorkflows",
+        "RecordWorkflows", "ChainWorkflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout",
+        "Wording", "BuiltinContracts", "LedgerStore", "LedgerModel", "Wire",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .target(
       name: "GatewayConformance", dependencies: ["GatewayKit"], path: "Tests/GatewayConformance"),
@@ -731,19 +741,11 @@ let clientTests = area(
         .product(name: "NIOPosix", package: "swift-nio"),
       ]),
     .testTarget(
-      name: "WorkflowsTests",
+      name: "ChainWorkflowsTests",
       dependencies: [
-        "Workflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "BuiltinContracts",
-        "LedgerStore", "LightVerifier", "LedgerModel", "Storage", "Wording", "Wire", "Cryptography",
-        "MemoryNation", "NodeAssembly", "Execution", "Connector", "GatewayKit", "YilianGateway",
-        "TestLedger", "TestSupport", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-      ]),
-    .testTarget(
-      name: "FlowsTests",
-      dependencies: [
-        "MemoryNation", "Flows", "Workflows", "LedgerClient", "BuiltinContracts", "Documents",
-        "Clocks", "NetworkLayout", "LedgerStore", "LightVerifier", "LedgerModel", "Wording", "Wire",
-        "Cryptography", "RouterCore", "TestSupport",
+        "BureauStories", "MemoryNation", "TestLedger", "TestSupport", "Flows", "RecordWorkflows",
+        "ChainWorkflows", "LedgerClient", "NodeAssembly", "Clocks", "NetworkLayout", "Wording",
+        "BuiltinContracts", "LightVerifier", "LedgerStore", "LedgerModel", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .testTarget(
@@ -752,20 +754,6 @@ let clientTests = area(
         "Audit", "TestLedger", "LedgerStore", "Execution", "BuiltinContracts", "LedgerModel",
         "LedgerClient", "LightVerifier", "Storage", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-      ]),
-  ])
-
-let deskTests = area(
-  "Tests/desk",
-  [
-    .testTarget(name: "ProjectionTests", dependencies: ["Projection"]),
-    .testTarget(
-      name: "DeskTests",
-      dependencies: [
-        "Projection",
-        "Desk", "BuiltinContracts", "NetworkLayout", "HTTPServer", "Wire", "Cryptography",
-        "Flows", "Workflows", "LedgerClient", "Clocks", "TestSupport",
-        "LedgerModel", "TestLedger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
   ])
 
@@ -804,6 +792,61 @@ let relayTests = area(
       ]),
   ])
 
+let bureauTests = area(
+  "Tests/bureau",
+  [
+    .testTarget(
+      name: "RecordWorkflowsTests",
+      dependencies: [
+        "BureauStories", "MemoryNation", "TestSupport", "PaymentWorkflows", "ClaimWorkflows",
+        "RecordWorkflows", "ChainWorkflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout",
+        "Wording", "BuiltinContracts", "LightVerifier", "LedgerModel", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .testTarget(
+      name: "ClaimWorkflowsTests",
+      dependencies: [
+        "BureauStories", "MemoryNation", "TestSupport", "Flows", "PaymentWorkflows",
+        "ClaimWorkflows", "RecordWorkflows", "ChainWorkflows", "LedgerClient", "Documents",
+        "Clocks", "NetworkLayout", "Wording", "BuiltinContracts", "LightVerifier", "LedgerModel",
+        "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    .testTarget(
+      name: "PaymentWorkflowsTests",
+      dependencies: [
+        "BureauStories", "MemoryNation", "TestLedger", "TestSupport", "Flows", "PaymentWorkflows",
+        "ClaimWorkflows", "RecordWorkflows", "YilianGateway", "Connector", "GatewayKit",
+        "ChainWorkflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "Wording",
+        "BuiltinContracts", "LightVerifier", "LedgerStore", "LedgerModel", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+    // The judge's coverage plays stories of the two targets above again.
+    .testTarget(
+      name: "FlowsTests",
+      dependencies: [
+        "PaymentWorkflowsTests", "ClaimWorkflowsTests", "BureauStories", "MemoryNation",
+        "TestSupport", "Flows", "Workflows", "PaymentWorkflows", "ClaimWorkflows",
+        "RecordWorkflows", "RouterCore", "ChainWorkflows", "LedgerClient", "Documents", "Clocks",
+        "NetworkLayout", "Wording", "BuiltinContracts", "LedgerModel", "Wire", "Cryptography",
+        .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+  ])
+
+let deskTests = area(
+  "Tests/desk",
+  [
+    .testTarget(name: "ProjectionTests", dependencies: ["Projection"]),
+    .testTarget(
+      name: "DeskTests",
+      dependencies: [
+        "Projection",
+        "Desk", "BuiltinContracts", "NetworkLayout", "HTTPServer", "Wire", "Cryptography",
+        "Flows", "Workflows", "LedgerClient", "Clocks", "TestSupport",
+        "LedgerModel", "TestLedger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+      ]),
+  ])
+
 let systemTests = area(
   "Tests/system",
   [
@@ -812,8 +855,8 @@ let systemTests = area(
       name: "EndToEndTests",
       dependencies: [
         "Clocks", "HTTPServer", "TestSupport",
-        "yilian", "yilian-node", "yilian-router", "yilian-desk", "Workflows", "LedgerClient",
-        "LightVerifier", "LedgerModel",
+        "yilian", "yilian-node", "yilian-router", "yilian-desk", "Workflows", "ChainWorkflows",
+        "LedgerClient", "LightVerifier", "LedgerModel",
         "NetworkLayout", "NodeAPI", "NodeCore", "Transport", "BuiltinContracts", "Documents",
         "Wire",
         "Cryptography", "YilianGateway", "GatewayKit", "GatewayConformance", "BureauServer",
@@ -870,7 +913,7 @@ let package = Package(
     [
       foundation, ledger, contracts, runtime, node, documents, client, relay, bureau, desk, yilian,
       examples, testSupport, foundationTests, ledgerTests, contractTests, runtimeTests, nodeTests,
-      documentTests, clientTests, deskTests, relayTests, systemTests,
+      documentTests, clientTests, relayTests, bureauTests, deskTests, systemTests,
     ].joined()),
   swiftLanguageModes: [.v6]
 )

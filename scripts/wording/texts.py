@@ -10,12 +10,14 @@ from .spoken import Spoken, has_words
 
 # Sources that make their texts as `Words`, or give them to the command-line parser.
 PROGRAMS = """Sources/yilian Sources/node/yilian-node Sources/relay/yilian-router
-    Sources/desk/yilian-desk Sources/client/Workflows Sources/runtime/Console/TraceExport.swift
+    Sources/desk/yilian-desk Sources/client/ChainWorkflows Sources/bureau/RecordWorkflows
+    Sources/bureau/ClaimWorkflows Sources/bureau/PaymentWorkflows
+    Sources/runtime/Console/TraceExport.swift
     Sources/runtime/Console/HomeOwner.swift Sources/runtime/Console/LogOptions.swift
-    Sources/runtime/Wording/Language.swift Sources/client/Flows/Conditions.swift""".split()
+    Sources/runtime/Wording/Language.swift Sources/bureau/Flows/Conditions.swift""".split()
 # Sources of libraries and nodes that describe errors and remedies as strings.
 LIBRARIES = """Sources/ledger/LedgerModel Sources/ledger/LightVerifier
-    Sources/ledger/LedgerStore/LedgerFault.swift Sources/client Sources/relay
+    Sources/ledger/LedgerStore/LedgerFault.swift Sources/client Sources/relay Sources/bureau
     Sources/node/NodeAssembly Sources/node/NodeAPI Sources/node/NodeCore/NodeCoreFault+Words.swift
     Sources/node/NodeCore/Overview.swift Sources/node/NodeCore/Joining.swift
     Sources/node/NodeCore/Abstention.swift Sources/node/NodeCore/NodeCore+Inspection.swift

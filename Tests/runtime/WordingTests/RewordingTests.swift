@@ -80,7 +80,7 @@ import Testing
   func moved() throws {
     try edit(Self.command, #""locked \(name)""#, to: "done")
     try write(
-      "Sources/client/Workflows/Locking.swift",
+      "Sources/client/ChainWorkflows/Locking.swift",
       "struct Locking {\n  var done: Words { \"locked \\(name)\" }\n}\n")
     #expect(try TranslationsRun(in: root).status == 0)
     #expect(try entry("locked {1}")?.key == "Locking.done")

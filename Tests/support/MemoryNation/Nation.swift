@@ -9,7 +9,7 @@ import SwiftProtobuf
 import TestSupport
 import Wire
 
-@testable import Workflows
+@testable import ChainWorkflows
 
 /// The chains, desks and routers of `network/nation.json` in one process. A seed chooses whose turn
 /// is next, so the same seed gives the same history.

@@ -5,7 +5,8 @@ import LedgerClient
 import LedgerModel
 import LedgerStore
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
 
 extension Play {
   /// Once all is at rest.

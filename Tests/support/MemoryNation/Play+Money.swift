@@ -3,8 +3,6 @@ import LedgerClient
 import LedgerModel
 import LedgerStore
 
-@testable import Workflows
-
 // The nation's judge finds what is too much. A play also knows who must be paid in the end.
 extension Play {
   /// Whether a chain began before version 4.

@@ -5,7 +5,7 @@ import LedgerModel
 import Testing
 import Wire
 
-@testable import Workflows
+@testable import ChainWorkflows
 @testable import yilian
 
 /// Why a channel waits, in words.

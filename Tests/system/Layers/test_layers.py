@@ -9,10 +9,10 @@ from pathlib import Path
 LAYERS = runpy.run_path(str(Path(__file__).resolve().parents[3] / ".ci/layers"))
 FOLDERS = """
     foundation/Wire ledger/Merkle contracts/BuiltinContracts runtime/Console runtime/HTTPServer
-    node/NodeAPI node/NodeCore documents/Documents client/LedgerClient client/Workflows client/Flows
-    desk/Desk relay/RouterAssembly yilian
+    node/NodeAPI node/NodeCore documents/Documents client/LedgerClient client/ChainWorkflows
+    relay/RouterAssembly bureau/Workflows bureau/Flows desk/Desk yilian
 """.split()
-WORKFLOW = "Sources/client/Workflows/A.swift"
+WORKFLOW = "Sources/bureau/Workflows/A.swift"
 DESK = "Sources/desk/Desk/A.swift"
 COMMAND = "Sources/yilian/A.swift"
 RELAY = "contracts/relay/A.swift"
@@ -69,8 +69,8 @@ class LayersTests(unittest.TestCase):
             self.assertEqual(faults(**package), [])
 
     def test_areas_use_only_earlier_areas(self):
-        names = "Wire Merkle BuiltinContracts Console NodeAPI Documents Workflows Desk".split()
-        names += ["RouterAssembly", "yilian"]
+        names = "Wire Merkle BuiltinContracts Console NodeAPI Documents ChainWorkflows".split()
+        names += ["Workflows", "Desk", "yilian"]
         for lower, upper in zip(names, names[1:]):
             self.accepted(uses={upper: [lower]})
             self.refused("which is above it", uses={lower: [upper]})
@@ -80,7 +80,7 @@ class LayersTests(unittest.TestCase):
     def test_only_the_gate_reviews_a_claim(self):
         for code in ['step("review", with: Claims.asset(name))', 'Plan("claim", "complete", call)']:
             self.refused("pass the gate", files={WORKFLOW: code})
-            self.accepted(files={"Sources/client/Workflows/Claims/ClaimGate.swift": code})
+            self.accepted(files={"Sources/bureau/PaymentWorkflows/Gate/ClaimGate.swift": code})
         self.accepted(files={WORKFLOW: 'step("return", with: Claims.asset(name))'})
 
     def test_every_target_is_in_an_area(self):
@@ -89,6 +89,12 @@ class LayersTests(unittest.TestCase):
     def test_foundation_imports_nothing_above_it(self):
         files = {"Sources/foundation/Wire/A.swift": "internal import Merkle"}
         self.refused("Wire may not import Merkle", files=files)
+
+    def test_the_router_and_the_bureau_use_nothing_of_each_other(self):
+        self.accepted(uses={"RouterAssembly": ["ChainWorkflows"], "yilian": ["RouterAssembly"]})
+        for name in ["Workflows", "Desk"]:
+            self.refused("which is above it", uses={"RouterAssembly": [name]})
+            self.refused("RouterAssembly of the relay", uses={name: ["RouterAssembly"]})
 
     def test_node_does_not_use_documents(self):
         self.refused("NodeCore depends on Documents", uses={"NodeCore": ["Documents"]})
@@ -107,7 +113,7 @@ class LayersTests(unittest.TestCase):
             self.refused("may not import ArgumentParser", files={file: code})
 
     def test_flows_get_their_clock_files_and_database_handed_in(self):
-        flow = "Sources/client/Flows/A.swift"
+        flow = "Sources/bureau/Flows/A.swift"
         self.accepted(files={flow: "try await clock.sleep(pause)"})
         for code in ["Task.sleep(for: pause)", "ContinuousClock.now", "FileManager.default"]:
             self.accepted(files={DESK: code})
@@ -120,13 +126,14 @@ class LayersTests(unittest.TestCase):
         code = "import Foundation\nprivate extension RemoteLedger {}"
         self.accepted(files={WORKFLOW: code})
         for file in [COMMAND, DESK, "Sources/relay/RouterAssembly/A.swift"]:
-            self.refused(f"{file}:2: only Sources/client extends", files={file: code})
+            self.refused(f"{file}:2: only Sources/client and the bureau", files={file: code})
 
     def test_workflows_read_no_clock(self):
         self.accepted(files={WORKFLOW: "Date(timeIntervalSince1970: 0) // not Date()"})
         self.accepted(files={COMMAND: "Date()"})
         for code in ["Date()", "Date.now", "ContinuousClock.now", "SystemClock()", r'"\(Date())"']:
             self.refused("reads no clock", files={WORKFLOW: code})
+            self.refused("reads no clock", files={"Sources/client/ChainWorkflows/A.swift": code})
 
     def test_workflows_import_no_server_or_console(self):
         uses = {"Workflows": ["Console", "HTTPServer"]}
@@ -156,10 +163,9 @@ class LayersTests(unittest.TestCase):
         self.accepted(files={DESK: "HTTPClientRequest(url: url)"})
 
     def test_only_domain_folders_name_a_domain(self):
-        names = "Domains Invoices Consent Money Publications Accounts Archives Settlements"
-        for name in names.split():
-            self.accepted(files={f"Sources/client/Workflows/{name}/A.swift": "Claim()"})
-        for folder in ["client/Workflows", "client/Workflows/Records", "desk/Desk/Money"]:
+        for folder in ["bureau/Workflows", "bureau/Flows", "desk/Desk/Domains"]:
+            self.accepted(files={f"Sources/{folder}/A.swift": "Claim()"})
+        for folder in ["client/ChainWorkflows", "client/ChainWorkflows/Records", "desk/Desk/Money"]:
             self.refused("Claim is of a domain", files={f"Sources/{folder}/A.swift": "Claim()"})
 
     def test_generic_code_uses_no_extension_member_of_a_domain(self):

@@ -12,6 +12,8 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[1] / "Manual"))
 import pages  # noqa: E402
 
+TESTS = Path(__file__).resolve().parents[2]
+
 
 def suites(module, names):
     """Each name is `Suite` or `Suite/test`, without the ending `Tests`."""
@@ -23,6 +25,15 @@ def modules(names):
     return [f"{name}Tests." for name in names.split()]
 
 
+def nation_suites():
+    """The workflows' suites that stand in a folder `Nation`."""
+    return [
+        f"{file.relative_to(TESTS).parts[1]}.{name}/"
+        for file in sorted(TESTS.glob("*/*WorkflowsTests/Nation/**/*.swift"))
+        for name in re.findall(r"\bstruct (\w+Tests)\b", file.read_text("utf-8"))
+    ]
+
+
 def end_to_end(names):
     return [f"EndToEndTests.EndToEnd/{name}{'(' if '/' in name else '/'}" for name in names.split()]
 
@@ -30,7 +41,7 @@ def end_to_end(names):
 SWIFT = {
     "seeds": [
         *suites("Flows", "FaultyNation/faults"),
-        *suites("Workflows", "History/guarded"),
+        *suites("PaymentWorkflows", "History/guarded"),
         *suites("Simulator", "Seed/run"),
     ],
     "end-to-end": end_to_end("Commands Validators Backups/oneNode ForeignChainStories/story"),
@@ -53,7 +64,7 @@ SWIFT = {
     "connections": [
         *modules("Gateway LedgerClient NodeAPI Projection Transport EndToEnd"),
         *suites("Documents", "Print SeveralInvoices HostileFile"),
-        *suites("Workflows", "ThreadLane"),
+        *suites("ChainWorkflows", "ThreadLane"),
         *suites("Foreign", "PeerConnection"),
     ],
     "simulations": [
@@ -69,38 +80,51 @@ SWIFT = {
         *suites("NodeCore", "Mutilation/altered"),
     ],
     "histories": [
-        *suites("Workflows", "History"),
+        *suites("PaymentWorkflows", "History"),
         *suites("Execution", "ArrivalOrder MoneyHistory Twin GovernanceTwin FrozenRules/planted"),
         *suites("Relay", "HubHistory IdentityTwin RelayTwin Country RouterWorld"),
     ],
     "nation-faults": suites("Flows", "FaultyNation GuardedNation JudgedCoverage HubCost RarePlot"),
     # The dearest stories, most of which repeat under several versions or orders of events.
-    "nation-variants": suites(
-        "Flows",
-        "Correction/reissue Correction/typedDeductions Correction/reversedFamily Correction/order"
-        " LateFact/reissuedAndPaidAfterAll LateFact/reissuedWithSettlement LateFact/sameVisit"
-        " LateFact/equalInvoices LateFact/paidAfterAll LateFact/replacement LateFact/refund"
-        " LateFact/recoveredMonth LateFact/newNumber MonthFund/clearedDebt MonthFund/deposit"
-        " MonthFund/movedMoney PersonYear/cap Application/citysPair",
-    ),
+    "nation-variants": [
+        *suites(
+            "ClaimWorkflows",
+            "Correction/reissue Correction/typedDeductions Correction/reversedFamily"
+            " Correction/order PersonYear/cap",
+        ),
+        *suites(
+            "Flows",
+            "LateFact/reissuedAndPaidAfterAll LateFact/reissuedWithSettlement LateFact/sameVisit"
+            " LateFact/equalInvoices LateFact/paidAfterAll LateFact/replacement LateFact/refund"
+            " LateFact/recoveredMonth LateFact/newNumber Application/citysPair",
+        ),
+        *suites("PaymentWorkflows", "MonthFund/clearedDebt MonthFund/deposit MonthFund/movedMoney"),
+    ],
     # The neighbours of the stories in PromiseTests.
-    "nation-bills": suites(
-        "Flows",
-        "BillEntry PaperOrigin LikeBill CrossedFeature PaperMonth PaperReading OlderNeighbour",
-    ),
-    "nation-debts": suites(
-        "Flows",
-        "BankWord BouncedCorrection ClearedYear FreedRoom OwedTreatment ProvinceMonth CaseTable"
-        " PointChange PointBatch",
-    ),
+    "nation-bills": [
+        *suites("ClaimWorkflows", "BillEntry PaperOrigin LikeBill CrossedFeature PaperReading"),
+        *suites("PaymentWorkflows", "PaperMonth"),
+        *suites("Flows", "OlderNeighbour"),
+    ],
+    "nation-debts": [
+        *suites("Flows", "BankWord FreedRoom"),
+        *suites("ClaimWorkflows", "BouncedCorrection"),
+        *suites(
+            "PaymentWorkflows",
+            "ClearedYear OwedTreatment ProvinceMonth CaseTable PointChange PointBatch",
+        ),
+    ],
     "nation-authors": suites(
-        "Flows", "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange"
+        "ClaimWorkflows", "PayeeAuthor OneHandler WrongLink CopiedPublication PolicyChange"
     ),
     "nation-policies": suites(
-        "Flows", "CityYear ClaimFund NewerPolicy OwnCode StayFact UnclearPaper"
+        "ClaimWorkflows", "CityYear ClaimFund NewerPolicy OwnCode StayFact UnclearPaper"
     ),
-    "memory-nation": modules("Flows"),
-    "contracts": modules("Execution Relay Workflows"),
+    "memory-nation": [*modules("Flows"), *nation_suites()],
+    "contracts": [
+        *modules("Execution Relay"),
+        *modules("ChainWorkflows RecordWorkflows ClaimWorkflows PaymentWorkflows"),
+    ],
     "unit": [""],
 }
 
@@ -109,7 +133,9 @@ OF_RULES = SWIFT["contracts"]
 # These choose their versions themselves, or have no chain.
 OF_ALL_RULES = [
     *suites("Execution", "FrozenRules BulkForm Coding Decoding"),
-    *suites("Workflows", "ThreadLane"),
+    *suites("ChainWorkflows", "ThreadLane PageCache"),
+    *suites("ClaimWorkflows", "CityTable PolicyTable"),
+    *nation_suites(),
 ]
 OF_SAFEGUARDS = [
     *suites("Execution", "Consent RivalMoney RivalSettlement Pair Refusal Privacy Provider"),

@@ -25,7 +25,7 @@ SECONDS_PER_STAGE = 7200
 IN_MEMORY = ("memory-nation", "contracts", "unit")
 
 NODE = ("Sources/foundation/", "Sources/ledger/", "Sources/node/")
-RULES = ("contracts/", "Sources/client/")
+RULES = ("contracts/", "Sources/client/", "Sources/bureau/")
 RELAY = ("Sources/relay/",)
 DOCUMENTS = ("Sources/documents/",)
 DESK = ("Sources/desk/", "clients/")
@@ -188,14 +188,14 @@ class Tiers:
         money = self.swift_tests(suites("Execution", "MoneyHistory"))
         seeds = f"YILIAN_SEEDS={self.seeds(20)}"
         yield from watching(
-            (*RULES, *RELAY, "Tests/client/", "Tests/contracts/", "Tests/relay/"),
+            (*RULES, *RELAY, "Tests/client/", "Tests/bureau/", "Tests/contracts/", "Tests/relay/"),
             *(
                 self.in_memory(f"rules-{rules}", f"YILIAN_TEST_RULES={rules}", seeds, tests=older)
                 for rules in range(1, newest_rules())
             ),
             self.in_memory("histories"),
             self.in_memory("guarded-money", "YILIAN_TEST_SAFEGUARDS=all", tests=money),
-            self.search("history-seeds", suites("Workflows", "History/guarded"), 20),
+            self.search("history-seeds", suites("PaymentWorkflows", "History/guarded"), 20),
             *(
                 self.in_memory(f"nation-{part}")
                 for part in ("variants", "bills", "debts", "authors", "policies", "faults")

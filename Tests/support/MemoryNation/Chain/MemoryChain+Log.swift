@@ -5,8 +5,8 @@ import LedgerStore
 import Synchronization
 import TestLedger
 
+@testable import ChainWorkflows
 @testable import NodeAssembly
-@testable import Workflows
 
 extension MemoryChain: Books {
   func bytes(of assets: [AssetID]) throws -> [[UInt8]?] {

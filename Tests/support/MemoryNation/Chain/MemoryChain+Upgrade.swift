@@ -6,7 +6,8 @@ import SwiftProtobuf
 import TestSupport
 import Wire
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import RecordWorkflows
 
 // Work from before a chain's upgrade, and the upgrade itself.
 extension MemoryChain {

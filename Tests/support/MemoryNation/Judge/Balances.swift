@@ -1,6 +1,7 @@
 import BuiltinContracts
 
-@testable import Workflows
+@testable import ClaimWorkflows
+@testable import RecordWorkflows
 
 /// The money that each payee has got, beside what the papers give it.
 struct Balances {

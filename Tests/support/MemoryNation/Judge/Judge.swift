@@ -3,7 +3,8 @@ import LedgerClient
 import LedgerModel
 import LedgerStore
 
-@testable import Workflows
+@testable import ClaimWorkflows
+@testable import RecordWorkflows
 
 /// Compares the money that a nation's banks move with the papers of its story.
 ///

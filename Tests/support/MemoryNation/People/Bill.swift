@@ -3,7 +3,7 @@ import Documents
 import Foundation
 import LedgerModel
 
-@testable import Workflows
+@testable import ChainWorkflows
 
 /// One invoice with any amounts, and its settlement if funds or an account paid at the hospital.
 struct Bill {

@@ -5,7 +5,10 @@ import LedgerModel
 import LedgerStore
 import Wording
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 extension Nation {
   static let policyHeadings = "基金,险种,医疗类别,医院等级,人员类别,就医地,累计方式,起付线,再次起付线,年度限额,支付比例,起点2,比例2,起点3,比例3"

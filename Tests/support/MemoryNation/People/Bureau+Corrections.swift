@@ -6,7 +6,10 @@ import LedgerModel
 import SwiftProtobuf
 import Wire
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 // Money that moves after the first payment: corrections, bounces and clearings.
 extension Bureau {

@@ -5,7 +5,10 @@ import LedgerClient
 import LedgerModel
 import Wording
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 /// The decisions of a province's staff, and its bank.
 final class Bureau {

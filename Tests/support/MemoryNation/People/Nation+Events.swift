@@ -5,7 +5,10 @@ import LedgerClient
 import LedgerModel
 import Wording
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 // Papers, and the changes that a treatment may meet on its way.
 extension Nation {

@@ -9,8 +9,11 @@ import NetworkLayout
 import TestSupport
 import Wording
 
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
 @testable import Flows
-@testable import Workflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 // Hospitals, bureaus and patients hand in their papers, by the workflows of commands and routes.
 extension Nation {

@@ -5,7 +5,10 @@ import LedgerModel
 import LedgerStore
 import SwiftProtobuf
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 // One person is dishonest. All others believe their screens.
 extension Play {

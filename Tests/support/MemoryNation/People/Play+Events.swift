@@ -4,7 +4,7 @@ import LedgerModel
 import LedgerStore
 import TestSupport
 
-@testable import Workflows
+@testable import RecordWorkflows
 
 // Papers, corrections of paid claims, clearings, keys and policies.
 extension Play {

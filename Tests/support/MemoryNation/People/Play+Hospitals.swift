@@ -4,7 +4,8 @@ import LedgerClient
 import LedgerModel
 import LedgerStore
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import RecordWorkflows
 
 // Invoices, settlements and months, and the corrections that come from outside.
 extension Play {

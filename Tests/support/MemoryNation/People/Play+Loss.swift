@@ -4,7 +4,8 @@ import LedgerClient
 import LedgerModel
 import Synchronization
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import PaymentWorkflows
 
 // A province goes back to a state before a payment that its bank has made.
 extension Play {

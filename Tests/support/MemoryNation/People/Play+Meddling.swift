@@ -3,7 +3,10 @@ import LedgerClient
 import LedgerModel
 import TestSupport
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 // One member takes random steps that its roles permit, with a client that checks nothing.
 extension Play {

@@ -7,7 +7,10 @@ import LedgerModel
 import LedgerStore
 import TestSupport
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import ClaimWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 // Each person acts on what the ledger shows, and so does again what a restore has lost.
 extension Play {

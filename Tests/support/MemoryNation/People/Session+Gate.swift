@@ -1,6 +1,8 @@
 import BuiltinContracts
 
-@testable import Workflows
+@testable import ChainWorkflows
+@testable import PaymentWorkflows
+@testable import RecordWorkflows
 
 extension Session {
   /// Takes a claim through the gate, and submits no step.

@@ -8,7 +8,8 @@ import TestLedger
 import TestSupport
 import Wire
 
-@testable import Workflows
+@testable import ClaimWorkflows
+@testable import RecordWorkflows
 
 /// A visit to a hospital in Hainan, and its papers. Each has a patient and an account of its own,
 /// so a line of a bank's file says which invoice it pays.
