@@ -22,8 +22,9 @@ package struct CardLinks {
       throw Objection.usage("\(card.name) is no hub: ask the hub for its connection profile")
     }
     let region = ChainCard(own, routers: []).chain.region
-    let rival = (behind + [card.chain]).first {
-      $0.id != own.lineageID.hex && ($0.name == own.name || region != nil && $0.region == region)
+    let rival = (behind + [card.chain]).first { chain in
+      let hasSameRegion = region != nil && chain.region == region
+      return chain.id != own.lineageID.hex && (chain.name == own.name || hasSameRegion)
     }
     if let rival {
       throw Objection("the network has \(rival.name) with this name or region code already")
@@ -31,7 +32,7 @@ package struct CardLinks {
     return "\(own.name)-\(card.name)"
   }
 
-  /// For the new province, from the hub's card.
+  /// The links that the new province makes from the hub's card.
   package init(joining hub: ChainCard, on ledger: RemoteLedger, nowMs: UInt64) async throws {
     let own = ledger.genesis
     channel = try Self.channel(of: own, toHubOf: hub)
@@ -48,15 +49,17 @@ package struct CardLinks {
       providers: hub.providers.map { try WireProvider(serializedBytes: [UInt8](hex: $0) ?? []) })
   }
 
-  /// For the hub or another chain, from the new province's card.
+  /// The links that the hub or another chain makes from the new province's card.
   /// - Parameter named: The channel to the hub, if no register names it yet.
   package init(
     admitting card: ChainCard, on ledger: RemoteLedger, through named: String?, nowMs: UInt64
   ) async throws {
-    let (own, registers) = (ledger.genesis.name, try await ledger.registers().registers)
+    let ownName = ledger.genesis.name
+    let registers = try await ledger.registers().registers
     let region = try Self.region(of: card.chain)
-    guard card.name != own, card.chain.id != ledger.genesis.lineageID.hex else {
-      throw Objection.usage("this is a profile of \(own) itself: its governors use 'network join'")
+    guard card.name != ownName, card.chain.id != ledger.genesis.lineageID.hex else {
+      throw Objection.usage(
+        "this is a profile of \(ownName) itself: its governors use 'network join'")
     }
     if let range = card.chain.ranges.first(where: { !$0.prefix.hasPrefix(region.prefix(2)) }) {
       throw Objection(
@@ -64,27 +67,30 @@ package struct CardLinks {
           + "link it by hand, with 'yilian chain link'")
     }
     if registers.isHub {
-      let terms = Profile.channel(from: card.name, region: region, to: own, others: [])
-      (channel, chains) = (terms.id, [card.name: try card.trusted(atMs: nowMs)])
-      links = try await ManifestLinks(hub: own, around: [card.name], terms, to: card, on: ledger)
+      let terms = Profile.channel(from: card.name, region: region, to: ownName, others: [])
+      channel = terms.id
+      chains = [card.name: try card.trusted(atMs: nowMs)]
+      links = try await ManifestLinks(
+        hub: ownName, around: [card.name], terms, to: card, on: ledger)
       return
     }
     try ledger.checkMayAdmit(card.genesis())
-    let ways = Set(registers.records.filter(\.namesHub).map(\.through))
-    guard let way = named ?? (ways.count == 1 ? ways.first : nil),
-      let id = Digest(try await ledger.existingTerms(way).remoteChain.octets),
+    let hubChannels = Set(registers.records.filter(\.namesHub).map(\.through))
+    guard let hubChannel = named ?? (hubChannels.count == 1 ? hubChannels.first : nil),
+      let id = Digest(try await ledger.existingTerms(hubChannel).remoteChain.octets),
       let hub = try await ledger.trustedChain(id).record?.name
     else { throw Objection.usage("name this chain's channel to the hub with --through") }
     let isProvince = try await ChainCard.of(ledger, routers: []).chain.region != nil
-    let rules = Profile.settlementRules(of: own, for: isProvince ? [region] : [])
+    let rules = Profile.settlementRules(of: ownName, for: isProvince ? [region] : [])
     channel = nil
     chains = [card.name: card.chain.linked, hub: LinkedChain(id: id, ranges: Registers())]
     links = try await ManifestLinks(
-      hub: hub, around: [own, card.name],
-      ChainsManifest.Channel(id: way, chains: [own, hub], adding: rules), to: nil, on: ledger)
+      hub: hub, around: [ownName, card.name],
+      ChainsManifest.Channel(id: hubChannel, chains: [ownName, hub], adding: rules), to: nil,
+      on: ledger)
   }
 
-  /// For a province or its government's chain (政务链), from the other one's card.
+  /// The links that a province or its government's chain (政务链) makes from the other one's card.
   /// - Parameter recipient: The member of the government's chain who gets the archives.
   package init(
     sharingArchivesWith card: ChainCard, to recipient: String, on ledger: RemoteLedger,
@@ -95,22 +101,23 @@ package struct CardLinks {
     let isBehindHub = try await ledger.registers().registers.records.contains {
       $0.namesHub && $0.chain.octets.hex == card.chain.id
     }
-    guard (own.chain.region == nil) != (card.chain.region == nil), own.name != card.name,
+    let isGovernment = own.chain.region == nil
+    guard isGovernment != (card.chain.region == nil), own.name != card.name,
       own.behind == nil, card.behind == nil, !isBehindHub
     else {
       throw Objection.usage(
         "--archives links a province with a chain outside its national network, and "
           + "\(own.name) and \(card.name) are no such pair: check the connection profile")
     }
-    let (province, government) = own.chain.region == nil ? (card, own) : (own, card)
-    if own.chain.region == nil { _ = try await ledger.member(recipient) }
+    let (province, government) = isGovernment ? (card, own) : (own, card)
+    if isGovernment { _ = try await ledger.member(recipient) }
     let terms = Profile.archiveChannel(
       from: province.name, to: government.name, recipient: recipient)
     var other = try card.trusted(atMs: nowMs)
     // Nothing but archives crosses, and only in one direction.
-    other.ranges =
-      own.chain.region == nil ? card.chain.keeping("archive").linked.ranges : Registers()
-    (channel, chains) = (terms.id, [card.name: other])
+    other.ranges = isGovernment ? card.chain.keeping("archive").linked.ranges : Registers()
+    channel = terms.id
+    chains = [card.name: other]
     links = try await ManifestLinks(hub: nil, around: terms.chains, terms, to: card, on: ledger)
   }
 
@@ -152,7 +159,7 @@ extension ChainCard {
 }
 
 extension ManifestLinks {
-  /// - Parameter card: Of the chain at the channel's other end, if the channel is to be opened.
+  /// - Parameter card: The card of the channel's other end, if the channel is to be opened.
   fileprivate init(
     hub: String?, around others: [String], _ channel: ChainsManifest.Channel, to card: ChainCard?,
     on ledger: RemoteLedger, providers: [WireProvider] = []
@@ -173,7 +180,7 @@ extension ManifestLinks {
       let lacking = providers.filter { known[$0.name] == nil }
       return lacking.isEmpty ? [] : [WireChange(.setSettings(.with { $0.providers = lacking }))]
     }
-    isOfCard = true
+    isRequestedNow = true
     carriers = try await ledger.members()
       .filter { $0.roles.contains(ChainsManifest.routerRole) && !$0.isSuspended }
       .prefix(Channel.carriersMax).map(\.id)

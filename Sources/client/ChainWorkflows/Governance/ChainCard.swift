@@ -12,6 +12,7 @@ internal import Wording
 /// The signature shows only that the file is whole. Governors believe a card because they have
 /// compared its fingerprint with its maker by another way.
 package struct ChainCard: Codable {
+  /// A router of the chain, with its public keys in hexadecimal digits.
   package struct Router: Codable, Hashable {
     package var name: String
     var signing: String
@@ -21,11 +22,15 @@ package struct ChainCard: Codable {
     package var port: Int
 
     package init(_ keys: PublicIdentity, host: String, port: Int) {
-      (name, signing, sealing) = (keys.name, keys.signing.encoded.hex, keys.sealing.encoded.hex)
-      (self.host, self.port) = (host, port)
+      name = keys.name
+      signing = keys.signing.encoded.hex
+      sealing = keys.sealing.encoded.hex
+      self.host = host
+      self.port = port
     }
   }
 
+  /// The names of one kind that begin with a prefix, as a register has them.
   struct Range: Codable {
     var kind: String
     var prefix: String
@@ -69,15 +74,15 @@ package struct ChainCard: Codable {
     card.anchor = try await ledger.anchor().encoded.hex
     card.providers = try await ledger.settings().providers.records.map(\.encoded.hex)
     guard registers.isHub else { return card }
-    var known: [Chain] = []
+    var behindHub: [Chain] = []
     let byChain = Dictionary(
       grouping: registers.records.filter { !$0.namesHub }, by: \.chain.octets.hex)
     for (id, ranges) in byChain.sorted(by: { $0.key < $1.key }) {
       guard let digest = Digest(hex: id), let trust = try await ledger.trustedChain(digest).record
       else { continue }
-      known.append(Chain(name: trust.name, id: id, ranges: ranges.map(Range.init)))
+      behindHub.append(Chain(name: trust.name, id: id, ranges: ranges.map(Range.init)))
     }
-    card.behind = known
+    card.behind = behindHub
     return card
   }
 
@@ -92,7 +97,7 @@ package struct ChainCard: Codable {
     guard isSigned(try statement()) else {
       throw Objection("\(path) differs from what its maker signed: ask for the file again")
     }
-    // The right one is not shown: it must come from the card's maker.
+    // The right fingerprint is not shown: it must come from the card's maker.
     guard Self.digits(of: try fingerprint()) == Self.digits(of: wanted)
     else {
       throw Objection(
@@ -107,7 +112,7 @@ package struct ChainCard: Codable {
 
   package var name: String { chain.name }
 
-  /// 128 bits, in groups that can be read out.
+  /// The first 128 bits of the card's digest, in groups that can be read out.
   package func fingerprint() throws -> String {
     try Array(digest().bytes.prefix(16)).chunks(of: 2).map(\.hex).joined(separator: "-")
   }
@@ -140,7 +145,7 @@ package struct ChainCard: Codable {
     fingerprint.lowercased().replacing("-", with: "").replacing(" ", with: "")
   }
 
-  /// Text, and so no statement of a chain.
+  /// The bytes that are signed. They are text, and so cannot pass for a statement of a chain.
   private func statement() throws -> [UInt8] { Array("yilian card \(try digest().hex)".utf8) }
 
   private func digest() throws -> Digest {
@@ -175,7 +180,9 @@ extension ChainCard.Chain {
     for range in ranges {
       registers.set(
         WireRegister.with {
-          ($0.kind, $0.prefix, $0.place) = (range.kind, range.prefix, range.place)
+          $0.kind = range.kind
+          $0.prefix = range.prefix
+          $0.place = range.place
           $0.organisation = name
         })
     }

@@ -27,7 +27,7 @@ extension RemoteLedger {
     return now - min(now, client?.timeMs ?? trust.timeMs) > trust.trustingMs
   }
 
-  /// Refuses a trial on a chain that is none: its records and identity checks are made up.
+  /// Refuses to link a real chain to a trial, whose records and identity checks are made up.
   func checkMayAdmit(_ other: Genesis) throws {
     guard other.settings.providers.isTrial, !genesis.settings.providers.isTrial else { return }
     throw Objection(
@@ -90,11 +90,11 @@ extension JointDecision {
     var changes = registers.map { WireChange(.setRegister($0)) }
     if terms != before {
       // A foreign chain is known by its channel alone, so its ranges follow the terms.
-      let place = terms.trustRoot.isEmpty ? changes.count : 0
-      changes.insert(WireChange(.setChannel(terms)), at: place)
+      let index = terms.trustRoot.isEmpty ? changes.count : 0
+      changes.insert(WireChange(.setChannel(terms)), at: index)
     }
     guard !changes.isEmpty else { return nil }
-    // How often it was decided on, so that each decision has a name of its own.
+    // The decisions on a channel are numbered, so that each has a name of its own.
     let number = (answer.fact?.leaf.sequence).map { $0 + 2 } ?? 1
     return try await settle(
       "channel-\(terms.id.prefix(40))-\(number)", changes, because: "as both chains agreed",

@@ -9,6 +9,10 @@ internal import Wording
 
 /// A change of a channel's terms. What is not set stays as it is.
 package struct ChannelChange {
+  private static let hourMs: UInt64 = 3_600_000
+  /// The longest timeout that a new channel allows: a week.
+  private static let standardTimeoutHours: UInt64 = 168
+
   /// The other chain, for a new channel.
   package var chain: Genesis?
   /// An external system, and the member of this chain who speaks for it.
@@ -31,7 +35,8 @@ package struct ChannelChange {
 
   package init() {}
 
-  /// Terms that are open, from those that hold.
+  /// The terms of the open channel after this change.
+  /// - Parameter before: The terms in force; `nil` for a new channel.
   package func terms(
     _ id: String, _ before: WireChannelRecord?, of genesis: Genesis
   ) throws -> WireChannelRecord {
@@ -59,10 +64,10 @@ package struct ChannelChange {
         throw Objection.usage(
           "--max-timeout-hours is \(maxTimeoutHours): use 1 to 8784 hours (366 days)")
       }
-      terms.maxTimeoutMs = maxTimeoutHours * 3_600_000
+      terms.maxTimeoutMs = maxTimeoutHours * Self.hourMs
     }
     if terms.leadsToPlace {
-      try set(&terms)
+      try setGateway(&terms)
       return terms
     }
     if let mechanism { terms.mechanism = mechanism }
@@ -100,15 +105,15 @@ package struct ChannelChange {
     }
   }
 
-  /// Terms of a channel to a place without a chain.
-  private func set(_ terms: inout WireChannelRecord) throws {
-    let ofRouters = [
+  /// Sets the gateway of a channel to an external system, and refuses the options for chains.
+  private func setGateway(_ terms: inout WireChannelRecord) throws {
+    let chainOptions: [(name: String, isGiven: Bool)] = [
       ("chain", chain != nil), ("mechanism", mechanism != nil), ("carriers", !carriers.isEmpty),
       ("remote-routers", !remoteRouters.isEmpty),
     ]
-    if let named = ofRouters.first(where: \.1) {
+    if let option = chainOptions.first(where: \.isGiven) {
       throw Objection.usage(
-        "--\(named.0) is for channels to chains: with --place, give only --gateway")
+        "--\(option.name) is for channels to chains: with --place, give only --gateway")
     }
     if let place, place != terms.place {
       throw Objection.usage(
@@ -126,7 +131,7 @@ package struct ChannelChange {
     terms.localChain = genesis.lineageID.bytes.data
     terms.messageTypes = Array(RelayContract.messageTypeNames.prefix(Channel.messageTypesMax))
     terms.window = 1_024
-    terms.maxTimeoutMs = 168 * 3_600_000
+    terms.maxTimeoutMs = Self.standardTimeoutHours * Self.hourMs
     if let place {
       guard let gateway else {
         throw Objection.usage(

@@ -4,7 +4,7 @@ package import LedgerModel
 package import Wire
 internal import Wording
 
-// G13. The decisions that a manifest's hub stands for, on chains that run.
+// The decisions that make a running chain a hub, or link it to other chains through one (G13).
 extension JointDecision {
   /// Makes this chain a hub.
   /// - Returns: `nil` if it is one already.
@@ -30,19 +30,20 @@ extension JointDecision {
     try await checkRulesHaveHubs()
     try ledger.checkMayAdmit(origin)
     let terms = try await ledger.existingTerms(channel)
-    let (own, id) = (try await ledger.registers().registers, origin.lineageID)
+    let ownRegisters = try await ledger.registers().registers
+    let id = origin.lineageID
     guard !terms.leadsToPlace, terms.remoteChain.octets != id.bytes, id != ledger.genesis.lineageID
     else {
       throw Objection.usage(
         "channel \(channel) leads to no hub between this chain and \(origin.name): name a channel "
           + "to a third chain")
     }
-    guard !own.followsDirectly(id.bytes) else {
+    guard !ownRegisters.followsDirectly(id.bytes) else {
       throw Objection(
         "this chain takes the records of \(origin.name) directly, and a direct link wins: go on "
           + "using its channel ('yilian register list')")
     }
-    let missing = try own.following(ranges, of: origin, on: ledger.genesis, through: terms)
+    let missing = try ownRegisters.following(ranges, of: origin, on: ledger.genesis, through: terms)
     var decision: DecisionView?
     for registers in missing.chunks(of: Governance.changesPerProposal)
     where decision?.inForce ?? true {

@@ -4,10 +4,11 @@ package import LedgerClient
 internal import LedgerModel
 internal import Wire
 
+// The decision that replaces a member's keys, and with them perhaps the index key.
 extension JointDecision {
   /// Proposes a member's new key unless somebody did, and votes for it.
   /// - Parameters:
-  ///   - file: Has the new public keys.
+  ///   - file: The file with the new public keys.
   ///   - keeper: Gives a member who has the index key.
   package func replaceKey(
     of member: String, by file: URL, withIndexKey: Bool, by governors: [Governor],
@@ -15,16 +16,17 @@ extension JointDecision {
   ) async throws -> DecisionView {
     let key = try PublicIdentity(file: file).signing.encoded
     var members = MemberChanges()
-    (members.newKeys, members.replaceIndexKey) = ([(member, file)], withIndexKey)
+    members.newKeys = [(member, file)]
+    members.replaceIndexKey = withIndexKey
     let changes = try await members.changes(on: ledger, keeper: keeper)
     return try await settle(
       Self.name(of: key, member), changes, because: "a new key", hours: 168, by: governors,
       agrees: { proposed in
-        // The index key is wrapped anew each time.
+        // The index key is wrapped differently each time, so its bytes cannot be compared.
         guard proposed.count == changes.count, let keys = proposed.first?.replaceMemberKeys,
-          let own = changes.first?.replaceMemberKeys,
+          let wanted = changes.first?.replaceMemberKeys,
           (keys.member, keys.signingKey, keys.sealingKey)
-            == (own.member, own.signingKey, own.sealingKey),
+            == (wanted.member, wanted.signingKey, wanted.sealingKey),
           proposed.dropFirst().allSatisfy({ $0.replaceIndexKey.generation > 0 })
         else { return false }
         if withIndexKey { try await ledger.checkIndexKey(of: proposed, for: keeper()) }
@@ -37,7 +39,7 @@ extension JointDecision {
     let name = Self.name(of: key, member)
     for number in 1...Self.namesMax {
       let id = number == 1 ? name : "\(name)-\(number)"
-      guard let proposal = try await ledger.proposal(id).0 else { break }
+      guard let proposal = try await ledger.proposal(id).state else { break }
       let hasIndexKey = proposal.changes.contains { $0.replaceIndexKey.generation > 0 }
       if hasIndexKey, [.approved, .applied].contains(proposal.status) { return true }
     }

@@ -5,6 +5,7 @@ package import LedgerModel
 internal import Wire
 internal import Wording
 
+// Checks that a successor chain has all that this chain has seen of its predecessor.
 extension RemoteLedger {
   /// Refuses a successor that lacks records which this chain has seen of its predecessor.
   package func checkNothingLost(by successor: Genesis) async throws {

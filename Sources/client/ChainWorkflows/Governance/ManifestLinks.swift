@@ -13,7 +13,8 @@ internal import Wording
 struct LinkedChain {
   let id: Digest
   var ranges: Registers
-  /// Its document, and from where on it can be believed; `nil` for a chain behind the hub.
+  /// The genesis document, and the header from which on the chain is trusted; `nil` for a chain
+  /// behind the hub.
   var trust: (genesis: Genesis, anchor: () async throws -> WireChainRecord)?
 }
 
@@ -36,7 +37,7 @@ package struct ManifestLinks {
   var carriers: [String]?
   /// Whether governors ask for the links now. A folder's manifest neither adds a sharing rule to an
   /// open channel nor readmits a retired chain, because governors may have decided otherwise since.
-  var isOfCard: Bool = false
+  var isRequestedNow: Bool = false
 
   /// Has all governors of one chain decide what is missing there.
   /// - Parameters:
@@ -84,8 +85,8 @@ package struct ManifestLinks {
     return "join-\(SuiteID.sm.suite.hash(bytes.span).hex.prefix(8))"
   }
 
-  /// Chains that this one does not trust and should, their ranges, channels that it does not
-  /// have yet, and then the ranges that come through the hub.
+  /// The changes that a chain lacks, in this order: trust in its neighbours, its role as the hub,
+  /// the neighbours' ranges, its channels, and the ranges that come through the hub.
   private func missing(
     _ chain: String, _ ledger: RemoteLedger, _ chains: [String: LinkedChain], _ clock: ProgramClock
   ) async throws -> [WireChange] {
@@ -95,7 +96,7 @@ package struct ManifestLinks {
       guard let (remote, anchor) = chains[other]?.trust else { continue }
       let known = try await ledger.trustedChain(remote.lineageID).record
       if chains[chain]?.ranges.isRetired(remote.lineageID.bytes) == true {
-        guard isOfCard else { continue }
+        guard isRequestedNow else { continue }
       } else if let known, try await !ledger.isDue(known, for: remote, atMs: clock.nowMs()) {
         continue
       }
@@ -118,21 +119,22 @@ package struct ManifestLinks {
     }
     let registers = try registers(of: chain, ledger.genesis, over: channels, among: chains)
     let direct = registers.filter { !$0.namesHub }.map { WireChange(.setRegister($0)) }
-    let passed = registers.filter(\.namesHub).map { WireChange(.setRegister($0)) }
+    let throughHub = registers.filter(\.namesHub).map { WireChange(.setRegister($0)) }
     if chain == manifest.hub, chains[chain]?.ranges.isHub == false,
       let organisation = ledger.genesis.organisations.first?.id
     {
       links.append(WireChange(.give(Registers.hub, "", to: organisation)))
     }
-    return links + direct + openings + passed
+    return links + direct + openings + throughHub
   }
 
+  /// The terms to decide: those of a new channel, or an open channel's with more sharing rules.
   /// - Returns: `nil` if the open channel stays as it is.
   private func changed(_ open: WireChannelRecord?, toward terms: WireChannelRecord) throws
     -> WireChannelRecord?
   {
     guard var open else { return terms }
-    guard isOfCard else { return nil }
+    guard isRequestedNow else { return nil }
     guard open.remoteChain == terms.remoteChain else {
       throw Objection(
         "channel \(terms.id) leads to another chain of that name: found the chain under a new name")
@@ -189,12 +191,12 @@ package struct ManifestLinks {
       let hub = manifest.hubChannel(from: chain, to: other).flatMap { channel in
         channels.first { $0.id == channel.id }
       }
-      guard let theirs = chains[other], isOfCard || !before.isRetired(theirs.id.bytes) else {
+      guard let theirs = chains[other], isRequestedNow || !before.isRetired(theirs.id.bytes) else {
         continue
       }
       // Governors may have linked the two chains since the folder was made.
-      let isPassed = hub != nil && !before.followsDirectly(theirs.id.bytes)
-      guard isPassed || !manifest.channels(between: chain, and: other).isEmpty else { continue }
+      let isThroughHub = hub != nil && !before.followsDirectly(theirs.id.bytes)
+      guard isThroughHub || !manifest.channels(between: chain, and: other).isEmpty else { continue }
       let new = try before.following(theirs.ranges, of: (theirs.id, other), on: own, through: hub)
       for register in new {
         if let rival = after.rival(of: register) {

@@ -30,7 +30,7 @@ package struct MemberChanges {
   ) async throws -> [WireChange] {
     let suite = ledger.suite
     var keys: [WireMemberKeys] = []
-    // Those of these members who get the index key.
+    // The members in `keys` who get the index key.
     var keepers: Set<String> = []
     for (id, file) in newKeys {
       let member = try await ledger.member(id)
@@ -38,7 +38,7 @@ package struct MemberChanges {
       guard new.suite == suite.id else {
         throw Objection.usage("\(file.path) is of suite \(new.suite.name), not \(suite.id.name)")
       }
-      if !member.wrappedIndexKey.isEmpty { keepers.insert(member.id) }
+      if member.isKeeper { keepers.insert(member.id) }
       keys.append(
         WireMemberKeys.with {
           $0.member = member.id
@@ -50,21 +50,24 @@ package struct MemberChanges {
       let member = try await ledger.member(id)
       if giveIndexKey.contains(id) { keepers.insert(id) }
       keys.append(
-        WireMemberKeys.with { ($0.member, $0.sealingKey) = (id, member.sealingKey.data) })
+        WireMemberKeys.with {
+          $0.member = id
+          $0.sealingKey = member.sealingKey.data
+        })
     }
-    let needed =
+    let needsIndexKey =
       !keepers.isEmpty || added.contains(where: \.hasIndexKey)
       || parts.flatMap(\.participants.members).contains(where: \.indexKey)
-    let index = needed ? try await index(ledger, keeper) : nil
-    for place in keys.indices where keepers.contains(keys[place].member) {
+    let index = needsIndexKey ? try await index(ledger, keeper) : nil
+    for position in keys.indices where keepers.contains(keys[position].member) {
       guard let index else { continue }
-      keys[place].wrappedIndexKey = try index.wrapped(to: keys[place].sealingKey.octets).data
-      keys[place].indexGeneration = UInt32(index.generation)
+      keys[position].wrappedIndexKey = try index.wrapped(to: keys[position].sealingKey.octets).data
+      keys[position].indexGeneration = UInt32(index.generation)
     }
     var changes: [WireChange] = []
     for part in parts {
       let registers =
-        try await ledger.registers().0.records.filter {
+        try await ledger.registers().registers.records.filter {
           !admitted.contains($0.organisation)
         } + changes.map(\.setRegister)
       changes += try part.admission(beside: registers, index: index)

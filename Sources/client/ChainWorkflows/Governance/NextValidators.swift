@@ -19,7 +19,7 @@ private struct NextValidators {
   var votingCount: Int { nodes.count - absent.count }
   /// 0 for a number of validators that the chain refuses anyway.
   var quorum: Int { Committee(count: nodes.count)?.quorum ?? 0 }
-  /// How many more may fail; below 0 if the chain stops.
+  /// How many more validators may fail; below 0 if the chain stops.
   var spareCount: Int { votingCount - quorum }
 
   func after(_ changes: [WireChange]) -> NextValidators {
@@ -105,7 +105,7 @@ extension RemoteLedger {
 }
 
 extension NextValidators {
-  /// The absent ones that are validators today, or those that are not.
+  /// The names of absent validators: those with a new key, or else those that are validators today.
   private func absentNames(from today: NextValidators, areNew: Bool) -> String {
     let known = Set(today.nodes.map(\.key))
     return absent.filter { known.contains($0.key) != areNew }.map(\.name).joined(separator: ", ")

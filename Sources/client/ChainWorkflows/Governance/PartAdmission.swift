@@ -8,34 +8,43 @@ internal import Wording
 package struct PartAdmission {
   /// The id of the next proposal.
   package let id: String
-  /// The changes of the earlier ones.
-  private let done: [WireChange]
+  /// The changes of the earlier proposals.
+  private let applied: [WireChange]
 
   package init(_ first: String, on ledger: RemoteLedger) async throws {
-    var (id, done, number): (String, [WireChange], Int) = (first, [], 1)
-    while let proposal = try await ledger.proposal(id).0, proposal.status == .applied,
+    var id = first
+    var applied: [WireChange] = []
+    var number = 1
+    while let proposal = try await ledger.proposal(id).state, proposal.status == .applied,
       proposal.changes.count == Governance.changesPerProposal
     {
-      (done, number) = (done + proposal.changes, number + 1)
+      applied += proposal.changes
+      number += 1
       id = "\(first)-\(number)"
     }
-    (self.id, self.done) = (id, done)
+    self.id = id
+    self.applied = applied
   }
 
-  package var organisations: Set<String> { Set(done.map(\.addOrganisation.id)).subtracting([""]) }
+  /// The organisations that the earlier proposals have admitted.
+  package var organisations: Set<String> {
+    Set(applied.map(\.addOrganisation.id)).subtracting([""])
+  }
 
   /// The changes of the next proposal, and the number of those that must wait.
   package func next(of all: [WireChange]) throws -> (changes: [WireChange], later: Int) {
-    let rest = all.filter { change in !done.contains { $0.isSame(as: change) } }
-    guard !rest.isEmpty else { throw Objection("these parts are admitted already") }
-    let most = Governance.changesPerProposal
-    guard rest.count > most else { return (rest, 0) }
+    let pending = all.filter { change in !applied.contains { $0.isSame(as: change) } }
+    guard !pending.isEmpty else { throw Objection("these parts are admitted already") }
+    let limit = Governance.changesPerProposal
+    guard pending.count > limit else { return (pending, 0) }
     // An organisation counts in later votes, so it comes with its governors.
-    let voters = rest.filter(\.bringsVoter)
-    guard voters.count <= most else {
+    let voters = pending.filter(\.bringsVoter)
+    guard voters.count <= limit else {
       throw Objection.usage("these parts have too many governors for one decision: admit fewer")
     }
-    return (Array((voters + rest.filter { !$0.bringsVoter }).prefix(most)), rest.count - most)
+    return (
+      Array((voters + pending.filter { !$0.bringsVoter }).prefix(limit)), pending.count - limit
+    )
   }
 }
 
@@ -44,7 +53,7 @@ extension WireChange {
     !addOrganisation.id.isEmpty || addMember.roles.contains(Governance.governor)
   }
 
-  /// The index key is wrapped anew each time.
+  /// Compares new members by id and signing key: the index key is wrapped differently each time.
   fileprivate func isSame(as other: WireChange) -> Bool {
     guard !addMember.id.isEmpty else { return self == other }
     return (addMember.id, addMember.signingKey) == (other.addMember.id, other.addMember.signingKey)

@@ -7,6 +7,7 @@ internal import SwiftProtobuf
 package import Wire
 package import Wording
 
+// Providers of identity checks, as proposals register and withdraw them.
 extension WireProvider {
   /// A provider with its key.
   /// - Parameter key: A key file, the output of `yilian key show --json`, or `SUITE:HEX`.
@@ -52,7 +53,7 @@ extension WireProvider {
 }
 
 extension ChainSettings {
-  /// Explains what the chain would only call malformed.
+  /// Refuses changes of providers with a reason, where the chain would only call them malformed.
   func check(_ changes: [WireProvider]) throws {
     guard changes.isEmpty || rulesVersion > 1 else {
       throw Objection(

@@ -4,6 +4,7 @@ internal import SwiftProtobuf
 package import Wire
 internal import Wording
 
+// The changes of a chain's registry that a proposal carries, made from what people type.
 extension WireChange {
   package init(_ kind: OneOf_Kind) {
     self.init()
@@ -58,26 +59,29 @@ extension WireValidatorRecord {
 }
 
 extension Registers {
-  /// A range keeps its place when it gets another holder, and its holder when it gets a place.
+  /// The changes, with external systems named for ranges of invoices. A range keeps its system when
+  /// it gets another holder, and its holder when it gets a system.
   package func naming(
     _ systems: [(prefix: String, name: String)], in kinds: [WireChange.OneOf_Kind]
   ) throws -> [WireChange.OneOf_Kind] {
-    var places = systems
+    var unassigned = systems
     let given = kinds.map { kind -> WireChange.OneOf_Kind in
       guard case .setRegister(var range) = kind, range.kind == RecordKinds.invoice else {
         return kind
       }
-      let named = places.firstIndex { $0.prefix == range.prefix }.map { places.remove(at: $0).name }
-      range.place = named ?? register(range.kind, for: range.prefix)?.place ?? ""
+      let index = unassigned.firstIndex { $0.prefix == range.prefix }
+      let system = index.map { unassigned.remove(at: $0).name }
+      range.place = system ?? register(range.kind, for: range.prefix)?.place ?? ""
       return .setRegister(range)
     }
     return try given
-      + places.map { prefix, name in
+      + unassigned.map { prefix, name in
         guard var range = register(RecordKinds.invoice, for: prefix) else {
           throw Objection.usage(
             "no organisation records invoices \(prefix)…: see 'yilian register list'")
         }
-        (range.prefix, range.place) = (prefix, name)
+        range.prefix = prefix
+        range.place = name
         return .setRegister(range)
       }
   }
@@ -115,7 +119,7 @@ extension WireSettings {
       }
     }
     if !custodian.isEmpty { settings.custodians = [try WireCustodian(words: custodian)] }
-    // The chain's refusal of a value does not name its bounds; this one does.
+    // The chain's refusal of a value does not name its bounds; this check does.
     var all = ChainSettings.standard.wire
     try all.merge(serializedBytes: settings.serializedBytes() as [UInt8])
     all.rulesVersion = max(all.rulesVersion, BuiltinContracts.rules.newest)

@@ -7,7 +7,8 @@ internal import SwiftProtobuf
 package import Wire
 internal import Wording
 
-// G14. The contract can neither list a chain's channels nor read their past, so each governor does.
+// The retirement of another chain. The contract can neither list that chain's channels nor read
+// their past, so each governor does (G14).
 
 extension JointDecision {
   /// Retires another chain.
@@ -43,10 +44,9 @@ extension RemoteLedger {
   /// Refuses a retirement that leaves out a channel, or frees ranges that may have been in use.
   func checkRetirements(among changes: [WireChange]) async throws {
     for case .retireChain(let proposed) in changes.compactMap(\.kind) {
-      let own = try await retirement(of: proposed.chain.octets, hub: nil)
-      guard proposed.channels != own.channels || proposed.freesRanges && !own.freesRanges else {
-        continue
-      }
+      let expected = try await retirement(of: proposed.chain.octets, hub: nil)
+      let freesTooMuch = proposed.freesRanges && !expected.freesRanges
+      guard proposed.channels != expected.channels || freesTooMuch else { continue }
       throw Objection(
         "this retirement leaves out a channel, or frees ranges that may have been in use: vote "
           + "with 'yilian chain retire', which checks both")
@@ -82,8 +82,8 @@ extension RemoteLedger {
       \.hub.octets)
     guard !hubs.isEmpty else { return true }
     guard let hub, Set(hubs) == [hub.genesis.lineageID.bytes] else { return false }
-    let there = try await hub.registers().registers
-    return there.isRetired(chain) && !there.haveRanges(of: chain)
+    let hubRegisters = try await hub.registers().registers
+    return hubRegisters.isRetired(chain) && !hubRegisters.haveRanges(of: chain)
   }
 
   private func hasCarriedRecord(_ channel: String) async throws -> Bool {
@@ -106,7 +106,7 @@ extension RemoteLedger {
 
 extension RelayPacket {
   /// Notices and queries leave nothing that could be paid.
-  fileprivate var isOnlyTalk: Bool {
+  fileprivate var isNoticeOrQuery: Bool {
     messageType.hasPrefix("notice") || messageType.hasSuffix(".query")
   }
 
@@ -116,12 +116,12 @@ extension RelayPacket {
 }
 
 extension RelayReceivedPacket {
-  fileprivate var mayHaveBroughtRecord: Bool { outcome.failure == .none && !packet.isOnlyTalk }
+  fileprivate var mayHaveBroughtRecord: Bool { outcome.failure == .none && !packet.isNoticeOrQuery }
 }
 
 extension RelaySentPacket {
   /// A hub sends its publications to every chain that joins.
   fileprivate var mayHaveTakenRecord: Bool {
-    outcome.failure == .none && !packet.isOnlyTalk && !packet.isOfPublication
+    outcome.failure == .none && !packet.isNoticeOrQuery && !packet.isOfPublication
   }
 }

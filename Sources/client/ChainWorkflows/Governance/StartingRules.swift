@@ -10,12 +10,12 @@ package import Wording
 package struct StartingRules {
   package let version: UInt64
   private let custodians: [WireCustodian]
-  /// No founder makes the chain a trial for the others.
+  /// Whether all founders asked for a trial: none makes the chain a trial for the others.
   private let isTrial: Bool
 
   /// - Parameters:
-  ///   - version: The newest without this.
-  ///   - participants: Of each founder.
+  ///   - version: The protocol version; `nil` for the newest.
+  ///   - participants: The participants of each founder.
   package init(version: UInt64?, participants: [Participants]) throws {
     let newest = BuiltinContracts.rules.newest
     self.version = version ?? newest

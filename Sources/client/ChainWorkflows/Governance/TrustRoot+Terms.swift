@@ -9,6 +9,7 @@ internal import SwiftProtobuf
 package import Wire
 package import Wording
 
+// A foreign chain's trust root: its file, the registers that it needs, and its words for voters.
 extension TrustRoot {
   /// Reads the file that governors agree on. Its certificates may be paths beside it.
   package init(file: URL) throws {
@@ -42,17 +43,20 @@ extension RemoteLedger {
     guard try await value(of: Member.asset(root.recipient)).fact != nil else {
       throw Objection.usage("recipient is '\(root.recipient)': name a member of this chain")
     }
-    let own = try await registers().registers
+    let ownRegisters = try await registers().registers
     return try (root.ranges ?? []).compactMap { range in
-      let known = own.register(range.kind, for: range.prefix)
+      let known = ownRegisters.register(range.kind, for: range.prefix)
       guard known?.chain != terms.remoteChain else { return nil }
-      guard known.map({ $0.prefix.isEmpty && $0.chain.isEmpty }) ?? true else {
+      let isFree = known.map { $0.prefix.isEmpty && $0.chain.isEmpty } ?? true
+      guard isFree else {
         throw Objection(
           "ranges has \(range.kind) \(range.prefix)…, which a register gives to another chain "
             + "or to this one: see 'yilian register list'")
       }
       return WireRegister.with {
-        ($0.kind, $0.prefix, $0.chain) = (range.kind, range.prefix, terms.remoteChain)
+        $0.kind = range.kind
+        $0.prefix = range.prefix
+        $0.chain = terms.remoteChain
       }
     }
   }

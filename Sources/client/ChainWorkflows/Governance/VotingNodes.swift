@@ -30,12 +30,14 @@ struct VotingNodes {
     }
     // A node lists all validators but itself.
     let others = Set(status.peers.map(\.key.octets))
-    let own =
+    let thisNode =
       status.isValidator
       ? record.validators.validators.first { !others.contains($0.publicKey.encoded) }
       : record.observers.nodes.first { $0.name == status.node }
     let takesPart = status.isValidator ? status.view > 0 : status.reachable > 0
-    if let own, takesPart, isCaughtUp(status.height) { keys.insert(own.publicKey.encoded) }
+    if let thisNode, takesPart, isCaughtUp(status.height) {
+      keys.insert(thisNode.publicKey.encoded)
+    }
   }
 
   func contains(_ key: [UInt8]) -> Bool { keys.contains(key) }
