@@ -6,6 +6,7 @@ internal import LedgerModel
 package import Wire
 package import Wording
 
+// Checks that a channel works, and for how long its other chain is still trusted.
 extension Session {
   /// Sends a notice and waits for its acknowledgement. That passes only if both chains' terms,
   /// trust and routers agree.
@@ -14,7 +15,8 @@ extension Session {
     -> Words?
   {
     var crossing = Crossing(over: channel, to: recipient)
-    (crossing.purpose, crossing.timeoutSeconds) = ("network check", 600)
+    crossing.purpose = "network check"
+    crossing.timeoutSeconds = 600
     let (name, _) = try await send(
       notice(
         Array("network check".utf8), matter: "notice", key: "check-\(randomBytes(8).hex)",

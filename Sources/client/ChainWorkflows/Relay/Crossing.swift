@@ -6,7 +6,7 @@ package import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-/// The way of a packet to another chain.
+/// How a packet goes to another chain: its channel, recipient, purpose and timeout.
 package struct Crossing: Sendable {
   package let channel: String
   package let recipient: String
@@ -23,13 +23,14 @@ package struct Crossing: Sendable {
   }
 }
 
-/// CHANNEL:SEQUENCE; a channel's id may have colons itself.
+/// A packet's name, CHANNEL:SEQUENCE; a channel's id may have colons itself.
 package struct PacketName: CustomStringConvertible, Sendable {
   package let channel: String
   package let sequence: UInt64
 
   package init(channel: String, sequence: UInt64) {
-    (self.channel, self.sequence) = (channel, sequence)
+    self.channel = channel
+    self.sequence = sequence
   }
 
   package init?(_ argument: String) {
@@ -89,7 +90,7 @@ extension Session {
   ) async throws -> Plan {
     var document = RelayDocument.with { $0.key = key }
     var packet = try await address(RelayPacket(type, document, isDocument: true), crossing)
-    // The end of a document counts on from the version that it ends.
+    // A revocation continues the numbering of the versions that were put.
     var put = packet
     put.messageType = type.replacing(".revoke", with: ".put")
     repeat {

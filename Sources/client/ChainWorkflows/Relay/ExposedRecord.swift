@@ -8,9 +8,9 @@ internal import Wire
 /// A record that is stored with the evidence of other records, and who has had its key.
 package struct ExposedRecord: Encodable, Sendable {
   package let record: String
-  /// The foreign chain's block, and the transaction's place in it.
+  /// The foreign chain's block, and the transaction's index in it.
   package let transaction: String
-  /// The other records of that transaction.
+  /// The number of other records in that transaction.
   package let others: Int
   /// Members besides the owner who have ever been given the key.
   package let couldRead: [String]
@@ -20,6 +20,23 @@ package struct ExposedRecord: Encodable, Sendable {
   package let isCurrent: Bool
 }
 
+/// The position of a transaction on a foreign chain.
+private struct TransactionPosition: Hashable, Comparable {
+  /// The block's number, and then the transaction's index in the block.
+  private let numbers: [UInt64]
+
+  /// - Parameter key: It begins with the round of collecting, the block and the transaction.
+  init(ofDeposit key: String) {
+    numbers = key.split(separator: ":").dropFirst().prefix(2).compactMap { UInt64($0) }
+  }
+
+  var name: String { numbers.map { "\($0)" }.joined(separator: ":") }
+
+  static func < (left: Self, right: Self) -> Bool {
+    left.numbers.lexicographicallyPrecedes(right.numbers)
+  }
+}
+
 extension RemoteLedger {
   private static let depositsAtOnce: UInt64 = 1_024
 
@@ -27,25 +44,21 @@ extension RemoteLedger {
   package func disclosures(on channel: String) async throws -> [ExposedRecord] {
     let state = try await message(RelayChannelState.self, of: RelayContract.channel(channel))
       .message
-    var transactions: [[UInt64]: [RelayPacket]] = [:]
+    var transactions: [TransactionPosition: [RelayPacket]] = [:]
     for part in (1..<(state?.received ?? 0) + 1).parts(of: Self.depositsAtOnce) {
       for deposit in try await depositsWithWholeEvidence(on: channel, among: part) {
-        // A key begins with the round of collecting, the block and the transaction.
-        let place = deposit.key.split(separator: ":").dropFirst().prefix(2).compactMap {
-          UInt64($0)
-        }
-        transactions[place, default: []].append(deposit.packet)
+        transactions[TransactionPosition(ofDeposit: deposit.key), default: []].append(
+          deposit.packet)
       }
     }
-    var found: [ExposedRecord] = []
-    for (place, packets) in transactions.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) })
-    where packets.count > 1 {
-      let name = place.map { "\($0)" }.joined(separator: ":")
-      found += try await each(of: packets) { ledger, packet in
-        try await ledger.disclosure(by: packet, in: name, others: packets.count - 1)
+    var exposed: [ExposedRecord] = []
+    for (position, packets) in transactions.sorted(by: { $0.key < $1.key }) where packets.count > 1
+    {
+      exposed += try await each(of: packets) { ledger, packet in
+        try await ledger.disclosure(by: packet, in: position.name, others: packets.count - 1)
       }.compactMap(\.self)
     }
-    return found
+    return exposed
   }
 
   private func disclosure(by packet: RelayPacket, in transaction: String, others: Int) async throws

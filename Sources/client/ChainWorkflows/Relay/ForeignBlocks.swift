@@ -39,7 +39,7 @@ package struct ForeignBlocks {
       inspection = Inspection(fabric: blocks)
       guard let root else { return }
       for block in blocks {
-        noting(block.head.number) { (all) throws(ForeignFault) in try all.map(block, root) }
+        noting(block.head.number) { (result) throws(ForeignFault) in try result.map(block, root) }
       }
       if mapped.isEmpty, inspection.valid, let last = blocks.last {
         let detail = "it collects no event of these blocks, so no signer was compared with it"
@@ -47,22 +47,26 @@ package struct ForeignBlocks {
       }
       return
     }
-    let read = receipt.map { ForeignValue(json: $0)?.result ?? .null }
-    guard read != .null else {
+    let receiptJSON = receipt.map { ForeignValue(json: $0)?.result ?? .null }
+    guard receiptJSON != .null else {
       throw ForeignFault(.malformed, "the receipt is empty or not whole JSON, or has a name twice")
     }
-    if let error = block["error"] ?? read?["error"] {
+    if let error = block["error"] ?? receiptJSON?["error"] {
       let text = String(decoding: error.json, as: UTF8.self)
       throw ForeignFault(.malformed, "the node answered with the error \(text)")
     }
-    inspection = try Inspection(fisco: block, receipt: read)
+    inspection = try Inspection(fisco: block, receipt: receiptJSON)
     guard let root else { return }
     let header = try ForeignHeader(json: block)
-    noting(header.number) { (all) throws(ForeignFault) in try all.map(header, read, root) }
+    noting(header.number) { (result) throws(ForeignFault) in
+      try result.map(header, receiptJSON, root)
+    }
   }
 
-  private mutating func noting(_ block: UInt64, _ work: (inout Self) throws(ForeignFault) -> Void) {
-    do { try work(&self) } catch { inspection.note(error, in: block) }
+  /// Runs a check of a block, and notes its fault in the inspection.
+  private mutating func noting(_ block: UInt64, _ check: (inout Self) throws(ForeignFault) -> Void)
+  {
+    do { try check(&self) } catch { inspection.note(error, in: block) }
   }
 
   private mutating func map(_ block: FabricBlock, _ root: TrustRoot) throws(ForeignFault) {
@@ -97,10 +101,10 @@ package struct ForeignBlocks {
     let proof = try Inspection.proof(in: receipt)
     let hints = try fisco.hints(in: read, of: header, by: root) { proof }
     guard let first = hints.first else { return }
-    let whole = try WholeEvidence(first.evidence, under: root, atMs: 0)
+    let evidence = try WholeEvidence(first.evidence, under: root, atMs: 0)
     for hint in hints {
       let rule = (root.collect ?? [])[hint.rule]
-      for event in try whole.events(of: rule.type, log: hint.log) where event.rule == rule {
+      for event in try evidence.events(of: rule.type, log: hint.log) where event.rule == rule {
         guard try event.isRecord else { continue }
         var shown = Mapped(block: header.number, type: rule.type)
         (shown.body, shown.fileBytes) = try preview(event, root)
@@ -110,7 +114,7 @@ package struct ForeignBlocks {
   }
 
   private func preview(_ event: ProvenEvent, _ root: TrustRoot) throws(ForeignFault) -> (
-    ForeignValue?, Int?
+    body: ForeignValue?, fileBytes: Int?
   ) {
     let record = try ForeignRecord(event, under: root, along: RelayPacket(), suite: SMSuite())
     let body = StandardDocument.fields(of: record.packet.body.octets, type: event.rule.type)

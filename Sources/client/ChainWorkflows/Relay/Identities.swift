@@ -14,17 +14,18 @@ extension Session {
   package func state(
     being member: String, on other: RemoteLedger, scope: [String], days: UInt64
   ) async throws -> (statement: RelayIdentityStatement, message: RelayRecognise) {
-    let own = try await self.member()
+    let caller = try await self.member()
     let chain = ledger.genesis.lineageID.bytes
-    let known = try await other.identity(of: own.id, from: chain).identity?.version ?? 0
-    guard known < .max else {
-      throw Objection("\(own.id) has revoked all versions there: use another member of this chain")
+    let lastVersion = try await other.identity(of: caller.id, from: chain).identity?.version ?? 0
+    guard lastVersion < .max else {
+      throw Objection(
+        "\(caller.id) has revoked all versions there: use another member of this chain")
     }
     var statement = RelayIdentityStatement()
-    statement.version = known + 1
+    statement.version = lastVersion + 1
     statement.remoteChain = chain.data
-    statement.remoteMember = own.id
-    statement.remoteKey = own.signingKey.data
+    statement.remoteMember = caller.id
+    statement.remoteKey = caller.signingKey.data
     statement.localChain = other.genesis.lineageID.bytes.data
     statement.localMember = member
     statement.localKey = try await other.member(member).signingKey.data

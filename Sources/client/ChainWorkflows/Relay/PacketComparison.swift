@@ -34,20 +34,21 @@ extension RemoteLedger {
   package func compare(_ channel: String, received: Bool, during times: Range<UInt64>) async throws
     -> PacketComparison
   {
-    let way = Direction(ledger: self, channel: channel, isReceived: received)
-    let all = try await way.sequences()
-    let first = try await way.boundary(atMs: times.lowerBound, in: all).lowerBound
-    let end = try await way.boundary(atMs: times.upperBound, in: first..<all.upperBound).upperBound
-    return try await way.compare(first..<min(end + 1, all.upperBound), during: times)
+    let direction = Direction(ledger: self, channel: channel, isReceived: received)
+    let all = try await direction.sequences()
+    let first = try await direction.boundary(atMs: times.lowerBound, in: all).lowerBound
+    let end = try await direction.boundary(atMs: times.upperBound, in: first..<all.upperBound)
+      .upperBound
+    return try await direction.compare(first..<min(end + 1, all.upperBound), during: times)
   }
 
   /// The packets among the newest sent since a time that the other chain has refused.
   package func refusals(on channel: String, sinceMs: UInt64) async throws
     -> [PacketComparison.Difference]
   {
-    let way = Direction(ledger: self, channel: channel, isReceived: false)
-    let newest = try await way.sequences().suffix(Int(Direction.samples))
-    return try await way.compare(newest, during: sinceMs..<UInt64.max).differences
+    let direction = Direction(ledger: self, channel: channel, isReceived: false)
+    let newest = try await direction.sequences().suffix(Int(Direction.samples))
+    return try await direction.compare(newest, during: sinceMs..<UInt64.max).differences
       .filter { ![nil, RelayFailure.timedOut].contains($0.outcome?.failure) }
   }
 }
@@ -71,20 +72,20 @@ private struct Direction {
     return 1..<newest + 1
   }
 
-  /// The few sequences that may lie on either side of a time. Those below were sent before it.
+  /// The few sequences that may lie on either side of a time. Lower ones were sent before it.
   func boundary(atMs timeMs: UInt64, in all: Range<UInt64>) async throws -> Range<UInt64> {
-    var open = all
-    while open.count > Self.samples {
-      let step = open.count / Int(Self.samples)
+    var undecided = all
+    while undecided.count > Self.samples {
+      let step = undecided.count / Int(Self.samples)
       let sampled = try await entries(
-        Array(stride(from: open.lowerBound, to: open.upperBound, by: step)))
+        Array(stride(from: undecided.lowerBound, to: undecided.upperBound, by: step)))
       let before = sampled.last { $0.packet.map { $0.sentMs < timeMs } == true }
       let after = sampled.first { $0.packet.map { $0.sentMs >= timeMs } == true }
       guard before != nil || after != nil else { break }
-      let lower = before.map { $0.sequence + 1 } ?? open.lowerBound
-      open = lower..<max(lower, after?.sequence ?? open.upperBound)
+      let lower = before.map { $0.sequence + 1 } ?? undecided.lowerBound
+      undecided = lower..<max(lower, after?.sequence ?? undecided.upperBound)
     }
-    return open
+    return undecided
   }
 
   func compare(_ sequences: Range<UInt64>, during times: Range<UInt64>) async throws
@@ -119,15 +120,15 @@ private struct Direction {
     for entry in missing {
       if let packet = entry.packet { newest[key(of: packet)] = entry.sequence }
     }
-    let last = missing.filter { entry in
+    let lastAttempts = missing.filter { entry in
       entry.packet.map { newest[key(of: $0)] == entry.sequence } ?? true
     }
-    let replacements = try await keys(replacing: last.map(\.packet))
+    let replacements = try await keys(replacing: lastAttempts.map(\.packet))
     let uses = try await ledger.messages(RelayBusinessKeyUse.self, of: replacements.flatMap(\.self))
-    let standing = uses.compactMap(\.self).filter { !$0.released && $0.channel == channel }
-    let users = try await entries(standing.map(\.sequence)).filter(\.hasArrived)
-    let arrived = Set(users.compactMap(\.packet).map(key))
-    return zip(last, replacements).filter { arrived.isDisjoint(with: $1) }.map(\.0)
+    let heldKeys = uses.compactMap(\.self).filter { !$0.released && $0.channel == channel }
+    let holders = try await entries(heldKeys.map(\.sequence)).filter(\.hasArrived)
+    let arrived = Set(holders.compactMap(\.packet).map(key))
+    return zip(lastAttempts, replacements).filter { arrived.isDisjoint(with: $1) }.map(\.0)
   }
 
   /// For each packet its own business key, and those of its record's present version. Routers leave

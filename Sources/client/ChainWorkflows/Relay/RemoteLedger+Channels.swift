@@ -5,6 +5,7 @@ internal import LedgerModel
 package import Wire
 internal import Wording
 
+// Reading of a channel's terms, and of the packets that went over it.
 extension RemoteLedger {
   /// Opens the notice or document that a packet brought for a member.
   /// - Parameter reason: Recorded on a chain of version 2.
@@ -34,7 +35,7 @@ extension RemoteLedger {
     return (received.messageType, opened.file, opened.foreign)
   }
 
-  /// A place without a chain commits in this chain's suite.
+  /// The suite of a packet's source. An external system without a chain uses this chain's suite.
   package func sourceSuite(of packet: RelayPacket) async throws -> any CryptoSuite {
     let chain = try await trustedChain(Digest(packet.sourceChain.octets) ?? .zero).record
     return chain.flatMap { SuiteID(name: $0.suite) }?.suite ?? suite
@@ -50,24 +51,24 @@ extension RemoteLedger {
     return terms
   }
 
-  /// Most packets that are looked at to find those that are not settled: the widest window.
+  /// The search for unsettled packets looks back this far at most: the widest window.
   private static let lookBack = UInt64(Channel.window.upperBound)
 
   /// Packets that are not settled, the newest first: all, or as many as are among the newest.
   package func unsettled(
     on channel: String, sent: UInt64, count: UInt32
   ) async throws -> [RelaySentPacket] {
-    var found: [RelaySentPacket] = []
+    var unsettled: [RelaySentPacket] = []
     var newest = sent
-    while found.count < Int(count), newest > 0, sent - newest < Self.lookBack {
+    while unsettled.count < Int(count), newest > 0, sent - newest < Self.lookBack {
       let assets = (0..<min(newest, UInt64(count))).map {
         RelayContract.sent(channel, newest - $0)
       }
-      found += try await messages(RelaySentPacket.self, of: assets).compactMap { packet in
+      unsettled += try await messages(RelaySentPacket.self, of: assets).compactMap { packet in
         packet.flatMap { $0.state == .sent ? $0 : nil }
       }
       newest -= UInt64(assets.count)
     }
-    return found
+    return unsettled
   }
 }

@@ -4,6 +4,7 @@ package import LedgerModel
 internal import LightVerifier
 package import Wire
 
+// A chain's channels, and the names of the chains that they lead to.
 extension RemoteLedger {
   /// The ids of all channels. No asset lists them, but a decision opened each of them.
   package func channelIDs() async throws -> [String] {

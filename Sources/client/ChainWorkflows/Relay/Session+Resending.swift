@@ -5,6 +5,7 @@ internal import LedgerModel
 internal import Wire
 package import Wording
 
+// When a flow may send a packet again after the other chain or the hub has refused it.
 extension Crossing {
   /// The way of a packet that a flow sends: it waits as long as its channel allows.
   package init(over channel: String, to recipient: String, for purpose: String) {
@@ -23,7 +24,7 @@ extension Crossing {
 extension Session {
   /// How long a refused packet is not sent again, in milliseconds.
   private static let refusalPauseMs: UInt64 = 600_000
-  /// The same for a packet that the hub could not pass on, which its destination has not seen.
+  /// The pause for a packet that the hub could not pass on, which its destination has not seen.
   private static let hubPauseMs: UInt64 = 30_000
 
   /// Whether a packet failed at the hub, and not at its destination.

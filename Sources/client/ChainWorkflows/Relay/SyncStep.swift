@@ -7,7 +7,7 @@ internal import Wire
 
 /// A packet that another chain still needs, to agree with this one.
 package struct SyncStep: Sendable {
-  /// `nil` if no packet can tell it.
+  /// The plan that sends the packet; `nil` if no packet can carry the change.
   package let plan: Plan?
   /// Why a person must look first: the other chain refused the same packet, or none can be sent.
   package var failure: LedgerClientFault?
@@ -57,6 +57,11 @@ package struct PacketMaker: Sendable {
 }
 
 extension Session {
+  private static let packetsAtOnce: Int = 256
+  /// A batch ends once its contents have this size. Each content may have 2 MiB, and a node takes
+  /// 16 MiB under one signature.
+  private static let fullBatchBytes: Int = 8 << 20
+
   /// Sends packets in their order under few signatures, and waits while the channel is full. An
   /// eighth of the window stays free for the organisation's other packets.
   /// - Returns: The refusal of each; `nil` if it is under way, also as another member's.
@@ -71,18 +76,18 @@ extension Session {
         RelayChannelState.self, of: RelayContract.channel(channel)
       ).message
       let room = (state ?? RelayChannelState()).room(for: organisation, window: window)
+      let keptFree = Int(window) / 8
+      let packetsMax = max(0, min(Self.packetsAtOnce, room - keptFree))
       var bytes = 0
-      let next = plans[refusals.count...].prefix(max(0, min(256, room - Int(window) / 8)))
-        .prefix { plan in
-          defer { bytes += plan.attachments.reduce(0) { $0 + $1.count } }
-          // Each content may have 2 MiB, and a node takes 16 MiB under one signature.
-          return bytes < 8 << 20
-        }
+      let batch = plans[refusals.count...].prefix(packetsMax).prefix { plan in
+        defer { bytes += plan.attachments.reduce(0) { $0 + $1.count } }
+        return bytes < Self.fullBatchBytes
+      }
       let receipts =
-        next.isEmpty
+        batch.isEmpty
         ? []
         : try await ledger.submit(
-          next.flatMap(\.calls), attachments: next.flatMap(\.attachments), by: identity)
+          batch.flatMap(\.calls), attachments: batch.flatMap(\.attachments), by: identity)
       let outcomes = receipts.map { receipt -> Receipt.Refused? in
         if case .refused(let refused) = receipt.outcome { refused } else { nil }
       }.prefix { $0?.code != "relay.window_full" }
