@@ -15,7 +15,8 @@ package struct Approval: Sendable {
   private static let withoutFigures: Set<String> = [
     "claim.annulReview", "archive.revoke", "authorisation.approve",
   ]
-  /// All such steps, as CONTRACT.METHOD. A new step that needs another member is among them.
+  /// The steps that need an approval, as CONTRACT.METHOD. A new step that needs another member is
+  /// among them.
   package static let steps: Set<String> = Set(
     BuiltinContracts.all.flatMap { contract in
       contract.methods.filter { $0.transition?.needsAnother == true }

@@ -17,11 +17,11 @@ extension OpenedRecord {
     package let size: Int?
     package let digest: String?
     package let place: Place
-    /// Its place among the record's files, if the ledger holds it.
+    /// The document's index among the record's files, if the ledger holds it.
     package let file: Int?
   }
 
-  /// `nil` for a record without a list of documents.
+  /// One row for each document; `nil` for a record without a list of documents.
   package var documentRows: [DocumentRow]? {
     documents?.map { document in
       let entry = document.entry
@@ -32,7 +32,7 @@ extension OpenedRecord {
     }
   }
 
-  /// The same for a layout file.
+  /// The rows of the documents as outlines, for a layout file.
   package var documentOutlines: [Outline] {
     let places: [DocumentRow.Place: String] = [
       .ledger: "账本", .elsewhere: "档案系统（账本只有摘要）", .missing: "归档时缺失",
@@ -48,11 +48,11 @@ extension OpenedRecord {
 
   /// Each file with a path below a folder. A document has its own name; other files have numbers.
   package var savedFiles: [(path: String, bytes: [UInt8])] {
-    let numbered = files.indices.filter { files[$0].name == nil }.map { place in
-      let bytes = files[place].bytes
+    let numbered = files.indices.filter { files[$0].name == nil }.map { index in
+      let bytes = files[index].bytes
       let ending =
         documents == nil ? FileForm.numberedEnding(of: bytes) : FileForm.savedEnding(of: bytes)
-      return (path: "\(place + 1).\(ending)", bytes: bytes)
+      return (path: "\(index + 1).\(ending)", bytes: bytes)
     }
     var paths = Set(numbered.map(\.path))
     var folders: Set<String> = []

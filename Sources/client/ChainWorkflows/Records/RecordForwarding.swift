@@ -6,6 +6,7 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
+// Forwarding of a record to another chain, and the name under which it arrives.
 extension Session {
   /// Sends a record to another chain, as it is now.
   /// - Returns: `nil` if no message carries such a record.

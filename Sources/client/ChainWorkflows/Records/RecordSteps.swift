@@ -144,19 +144,20 @@ extension Session {
     try await ledger.content(of: record, under: use, by: identity, timeMs: clock.nowMs()).content
   }
 
-  /// The same for several records, which are fetched in batches.
+  /// Hands over the main file of each of several opened records, which are fetched in batches.
   package func contents(
     of records: [AssetID], under use: AssetID, take: (AssetID, [UInt8]) async throws -> Void
   ) async throws {
-    var (rest, session) = (records[...], self)
-    while !rest.isEmpty {
+    var unread = records[...]
+    var session = self
+    while !unread.isEmpty {
       let count: Int
       (session.ledger, count) = try await ledger.fetching(
-        Array(rest), under: use, by: identity, timeMs: clock.nowMs(), further: { _ in false })
-      for record in rest.prefix(count) {
+        Array(unread), under: use, by: identity, timeMs: clock.nowMs(), further: { _ in false })
+      for record in unread.prefix(count) {
         try await take(record, session.content(of: record, under: use))
       }
-      rest.removeFirst(count)
+      unread.removeFirst(count)
     }
   }
 }

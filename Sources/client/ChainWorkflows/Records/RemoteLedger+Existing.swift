@@ -7,6 +7,7 @@ internal import LightVerifier
 package import Wire
 internal import Wording
 
+// Reading of records and values, with an objection where one that must exist does not.
 extension RemoteLedger {
   /// The record, which must be there.
   package func existingRecord(
@@ -21,7 +22,7 @@ extension RemoteLedger {
     return (record, header)
   }
 
-  /// The same, as the type that it is.
+  /// The record as its own type. It must be there.
   package func existing<State: Recorded>(_ type: State.Type, _ asset: AssetID) async throws -> State
   {
     guard let record = try await existingRecord(asset).record as? State else {
@@ -45,7 +46,8 @@ extension RemoteLedger {
   package func values(wanted: (_ bytes: (AssetID) -> [UInt8]?) -> [AssetID]) async throws
     -> [AssetID: [UInt8]]
   {
-    var (known, asked) = ([AssetID: [UInt8]](), Set<AssetID>())
+    var known: [AssetID: [UInt8]] = [:]
+    var asked: Set<AssetID> = []
     for _ in 0..<Limits.derivations {
       let missing = wanted { known[$0] }.filter { asked.insert($0).inserted }
       guard !missing.isEmpty else { break }
@@ -59,7 +61,7 @@ extension RemoteLedger {
 package typealias Named<State> = [(name: String, value: State)]
 
 extension Session {
-  /// Those of some assets that exist, and that the member may see.
+  /// The decoded values of the assets that exist, and that the member may see.
   package func values<Value: WireMessage>(_ type: Value.Type, of assets: [AssetID]) async throws
     -> [AssetID: Value]
   {

@@ -9,7 +9,7 @@ extension RemoteLedger {
   ///
   /// No list names all institutions or all accounts, so this is the way to find them. The events
   /// are the node's word: callers prove what they find.
-  /// - Parameter terms: Those of an `EventFilter`.
+  /// - Parameter terms: The terms of an `EventFilter`.
   package func scan(
     _ terms: Set<String>, sinceMs: UInt64, progress: (_ read: Int, _ of: Int) -> Void,
     each: (AssetEvent) -> Void

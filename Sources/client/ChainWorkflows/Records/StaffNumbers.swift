@@ -7,7 +7,8 @@ internal import Wire
 // field, so workflows leave it empty, and it is filled in here.
 
 extension RemoteLedger {
-  /// The operator for such arguments: empty unless it is a staff number that the rules take.
+  /// The operator for `LateOperator` arguments: empty unless it is a staff number that the rules
+  /// take.
   package func lateOperator(_ person: String?) async throws -> String {
     guard let person, RecordPerson.staff(person) != nil,
       try await standing().settings.has(.persons)
@@ -17,12 +18,13 @@ extension RemoteLedger {
 }
 
 extension Transaction.Call {
-  /// The type of its arguments, if they are of this kind.
+  /// The type of its arguments, if they are `LateOperator` arguments.
   fileprivate var lateArguments: (any LateOperator.Type)? {
     BuiltinContracts.all.first { $0.name == contract }?.method(method)?.arguments
       as? any LateOperator.Type
   }
 
+  /// The call with a person as its operator, if it has `LateOperator` arguments.
   /// - Parameter person: As `lateOperator` gives it.
   package func naming(_ person: String) -> Transaction.Call {
     guard !person.isEmpty,
