@@ -8,22 +8,25 @@ extension JSON {
   /// Decodes a proven value. Only fields that are messages can be missing.
   package init(_ bytes: ArraySlice<UInt8>, as message: String) {
     let schema = Schema.fields(of: message)
-    var found = [[JSON]](repeating: [], count: schema.count)
-    var rest = bytes
-    while let tag = rest.popVarint(), let number = rest.popVarint() {
+    var valuesByField = [[JSON]](repeating: [], count: schema.count)
+    var unread = bytes
+    while let tag = unread.popVarint(), let number = unread.popVarint() {
+      // A tag has the wire type in its three lowest bits, and the field's number above them.
       let hasLength = tag & 7 == 2
-      var content = rest.prefix(hasLength ? Int(clamping: number) : 0)
-      rest = rest.dropFirst(content.count)
-      guard let place = schema.firstIndex(where: { $0.number == tag >> 3 }) else { continue }
-      let field = schema[place]
+      var content = unread.prefix(hasLength ? Int(clamping: number) : 0)
+      unread = unread.dropFirst(content.count)
+      guard let index = schema.firstIndex(where: { $0.number == tag >> 3 }) else { continue }
+      let field = schema[index]
       if hasLength, field.isVarint {
-        while let value = content.popVarint() { found[place].append(JSON(field, value, [])) }
+        while let value = content.popVarint() {
+          valuesByField[index].append(JSON(field, value, []))
+        }
       } else {
-        found[place].append(JSON(field, number, content))
+        valuesByField[index].append(JSON(field, number, content))
       }
     }
     self.init(
-      zip(schema, found).compactMap { field, values in
+      zip(schema, valuesByField).compactMap { field, values in
         if field.isRepeated { return (field.name, .list(values)) }
         return (values.last ?? (field.isMessage ? nil : JSON(field, 0, []))).map {
           (field.name, $0)

@@ -62,8 +62,8 @@ private struct FieldSearch {
       guard let values = value as? [Any] else {
         return "'\(name)' is \(shownJSON(value)): give a list"
       }
-      guard let place = values.firstIndex(where: { !accepts([$0], under: steps) }) else { continue }
-      return fault(of: values[place], field, at: "\(name)[\(place)]", under: steps + [.element])
+      guard let index = values.firstIndex(where: { !accepts([$0], under: steps) }) else { continue }
+      return fault(of: values[index], field, at: "\(name)[\(index)]", under: steps + [.element])
     }
     return nil
   }
