@@ -3,6 +3,7 @@ internal import Cryptography
 internal import Foundation
 internal import LedgerClient
 
+// Digests and encodings by which two parties compare what they have.
 extension Digest {
   /// SM3 of lines that each end with a line feed. It is the same on chains of every suite.
   package init(ofLines lines: [String]) {
@@ -12,7 +13,7 @@ extension Digest {
 }
 
 extension Encodable {
-  /// The same bytes for equal values.
+  /// The value as JSON with sorted keys, so that equal values give the same bytes.
   package func sortedJSON() throws -> [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

@@ -16,10 +16,10 @@ package struct Objection: Error, CustomStringConvertible {
   package init(_ reason: Words, kind: Kind = .refused, cause: String? = nil) {
     self.reason = reason
     self.kind = kind
-    let start = "\(reason)".prefixMatch(of: /([a-z]+\.[a-z_]+)[:：]/).map { String($0.1) }
+    let prefix = "\(reason)".prefixMatch(of: /([a-z]+\.[a-z_]+)[:：]/).map { String($0.1) }
     // A reason may also begin with a file's name.
-    let isCode = start.map { $0.contains("_") || BuiltinContracts.code($0) != nil } ?? false
-    self.cause = isCode ? start : cause
+    let isCode = prefix.map { $0.contains("_") || BuiltinContracts.code($0) != nil } ?? false
+    self.cause = isCode ? prefix : cause
   }
 
   package static func usage(_ reason: Words) -> Objection { Objection(reason, kind: .usage) }
@@ -32,7 +32,7 @@ package struct Objection: Error, CustomStringConvertible {
 
 /// Finds the value that a word names.
 package func choice<Value>(_ word: String, _ option: String, of values: [Value]) throws -> Value {
-  // JSON prints them in capitals, with underscores.
+  // JSON prints the values in capitals, with underscores.
   let plain = word.lowercased().filter { $0 != "_" }
   guard let value = values.first(where: { "\($0)" == word || "\($0)".lowercased() == plain }) else {
     throw Objection.usage(

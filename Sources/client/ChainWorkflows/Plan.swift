@@ -8,7 +8,7 @@ package import Wording
 /// Calls that take effect together or not at all. A workflow makes the plan; its caller submits or
 /// rehearses it.
 package struct Plan: Sendable {
-  /// Stands in `skipped` if the member may not read all that the calls change.
+  /// The entry of `skipped` for a member who may not read all that the calls change.
   package static let unreadCause: String = "query.not_permitted"
   /// Claims under one signature: their derived assets fit an organisation's share of a block.
   package static let claimsAtOnce: Int = 256
@@ -28,7 +28,7 @@ package struct Plan: Sendable {
   /// Records that colleagues must be able to read once the plan takes effect.
   package struct Sharing: Sendable {
     package var records: [AssetID]
-    /// Gives them that right. It runs when the plan is signed.
+    /// Lets the colleagues read the records. It runs when the plan is signed.
     let share: @Sendable ([AssetID], Session) async throws -> Void
 
     package init(
@@ -41,9 +41,10 @@ package struct Plan: Sendable {
 
   package var calls: [Transaction.Call]
   package private(set) var attachments: [[UInt8]]
-  /// The asset whose trail has the first of such calls, with its arguments as details.
+  /// The asset whose trail records this call, with its arguments as details. A repeated call finds
+  /// its earlier receipt there.
   package var trail: AssetID?
-  /// A refusal that means that the ledger has the same from before, although its code does not.
+  /// A refusal that counts as "done already" for this plan, although its code does not say so.
   package var repetition: (code: String, value: String)?
   package var renewal: Renewal?
   package var sharing: Sharing?

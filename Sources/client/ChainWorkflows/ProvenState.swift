@@ -21,6 +21,6 @@ extension ProvenState {
 }
 
 extension BlockHeader {
-  /// When something was so, for sentences.
+  /// The height and time of the state that the header proves, for sentences.
   package var stateInWords: Words { "height \(executed.height), \(isoTime(timeMs))" }
 }

@@ -2,6 +2,7 @@ package import BuiltinContracts
 internal import LedgerClient
 package import LedgerModel
 
+// Checks of a chain's protocol version, before a step that needs a later one.
 extension RemoteLedger {
   /// Refuses a step that the chain's protocol version lacks.
   /// - Returns: The settings and registers in force.
@@ -10,7 +11,7 @@ extension RemoteLedger {
     try await require(rules: change.since)
   }
 
-  /// The same for a method that is new in a version, and so has no named change.
+  /// Refuses a step below a protocol version, for a new method that has no named change.
   @discardableResult
   package func require(rules version: UInt64) async throws -> Standing {
     let standing = try await standing()

@@ -6,6 +6,7 @@ package import LedgerModel
 internal import Wire
 internal import Wording
 
+// Checks that the acting member may take a step, before a workflow begins it.
 extension Session {
   /// The acting member, who must have a role: one refusal says more than one for each claim.
   @discardableResult
@@ -21,7 +22,7 @@ extension Session {
   @discardableResult
   package func keeper() async throws -> Member {
     let member = try await member()
-    guard !member.wrappedIndexKey.isEmpty else {
+    guard member.isKeeper else {
       throw Objection(
         "\(member.id) lacks the chain's index key, and sees only some lists: act as a member who "
           + "has it")

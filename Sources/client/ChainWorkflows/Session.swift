@@ -50,19 +50,27 @@ package struct Session: Sendable {
   package func visible(
     _ assets: [AssetID]
   ) async throws -> (values: [ProvenValue], bundles: [WireProofBundle]) {
-    let most = 1_024
-    var (values, bundles) = ([ProvenValue](), [WireProofBundle]())
-    var (rest, count) = (assets[...], most)
-    while !rest.isEmpty {
+    let batchSizeMax = 1_024
+    var values: [ProvenValue] = []
+    var bundles: [WireProofBundle] = []
+    var unread = assets[...]
+    var batchSize = batchSizeMax
+    while !unread.isEmpty {
       do {
-        let answer = try await ledger.values(of: Array(rest.prefix(count)))
+        let answer = try await ledger.values(of: Array(unread.prefix(batchSize)))
         values += answer.values.compactMap(\.self)
         bundles.append(answer.bundle)
-        (rest, count) = (rest.dropFirst(answer.values.count), min(2 * count, most))
+        unread = unread.dropFirst(answer.values.count)
+        batchSize = min(2 * batchSize, batchSizeMax)
       } catch {
         guard error.isNotPermitted else { throw error }
-        // One that was closed to the member has the whole question refused.
-        if count == 1 { rest.removeFirst() } else { count = max(1, min(count, rest.count) / 2) }
+        // The node refuses a whole query if one asset is closed to the member. Halve the batch
+        // until that asset is alone, and then skip it.
+        if batchSize == 1 {
+          unread.removeFirst()
+        } else {
+          batchSize = max(1, min(batchSize, unread.count) / 2)
+        }
       }
     }
     return (values, bundles)
@@ -111,8 +119,10 @@ package struct Session: Sendable {
     return try await rehearse(noting: &plan)
   }
 
-  /// The same, and marks a plan whose dry run could not be finished. A member may take a step that
-  /// changes more than it may read, as the bank's word changes a budget. That is no refusal.
+  /// Tries a plan without signing it, and marks the plan if its dry run could not be finished.
+  ///
+  /// A member may take a step that changes more than it may read, as the bank's word changes a
+  /// budget. That is no refusal.
   package func rehearse(noting plan: inout Plan) async throws -> Receipt.Refused? {
     var rehearsal = try await Rehearsal(on: ledger, as: identity.member, timeMs: clock.nowMs())
     var refused: Receipt.Refused?

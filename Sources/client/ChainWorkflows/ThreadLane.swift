@@ -24,7 +24,7 @@ package final class ThreadLane: TaskExecutor {
   /// Held from finding no work until waiting for some, so that no signal is lost.
   private let wakeUp: NSCondition = NSCondition()
 
-  /// - Parameter name: Of its threads; Linux keeps 15 bytes.
+  /// - Parameter name: The name of the lane's threads; Linux keeps 15 bytes.
   package init(_ name: String, threads: Int) {
     self.name = name
     threadsMax = threads
@@ -57,7 +57,8 @@ package final class ThreadLane: TaskExecutor {
     throw CancellationError()
   }
 
-  /// The same for work whose memory the caller has reserved: once it has begun, it is waited for.
+  /// Limits only the wait for a thread, for work whose memory the caller has reserved. Once the
+  /// work has begun, it is waited for.
   package func run<Value: Sendable>(
     beginningWithin time: Duration, _ work: @escaping @Sendable () throws -> Value
   ) async throws -> Value {
