@@ -55,7 +55,10 @@ extension Session {
     do throws(LedgerClientFault) {
       let found = try await ledger.member(identity.member)
       if try await identity.hasSigningKey(found.signingKey) { member = found }
-      if found.isSuspended { (member, reason) = (nil, "the member is suspended") }
+      if found.isSuspended {
+        member = nil
+        reason = "the member is suspended"
+      }
     } catch {
       // A new key may be in a device that this program cannot reach.
       guard !error.isOfOneNode || error.deviceFailure != nil else { throw error }

@@ -18,7 +18,7 @@ extension FlowContext {
         let own = zip(state.use.records, state.owners).filter { $1 == identity.member }
         guard !own.isEmpty else { continue }
         let job = Job(
-          .answerUses, own.compactMap { AssetID(named: $0.0) },
+          .answerUses, own.compactMap { record, _ in AssetID(named: record) },
           details: [
             "use": use.asset.key, Job.asker: state.member, "purpose": state.use.reason.purpose,
             "authorisation": state.use.authorisation, "registrar": state.registrar,

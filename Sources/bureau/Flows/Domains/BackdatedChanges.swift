@@ -52,16 +52,17 @@ extension FlowContext {
         days.append(try await ledger.firstDay(changedBy: event))
         if event.operation == "setItems" { days.append(PublicationChange(event)?.fromDate ?? 0) }
       }
-      try await noteChange(of: asset, from: days.firstStatedDay, by: last.event, at: last.position)
+      let firstDay = LedgerDay(days.firstStatedDay)
+      try await noteChange(of: asset, from: firstDay, by: last.event, at: last.position)
     }
   }
 
   private func noteChange(
-    of asset: AssetID, from day: UInt32, by event: AssetEvent, at position: UInt64
+    of asset: AssetID, from day: LedgerDay, by event: AssetEvent, at position: UInt64
   ) async throws {
-    let today = CalendarDate(atMs: event.timeMs).number
-    guard day != 0, day <= today, try await hasGrantedClaims(at: position) else { return }
-    let years = Set([day / 10_000, today / 10_000]).sorted().map { "\($0)" }.joined(separator: "–")
+    let today = LedgerDay(atMs: event.timeMs)
+    guard day.number != 0, day <= today, try await hasGrantedClaims(at: position) else { return }
+    let years = Set([day.year, today.year]).sorted().map { "\($0)" }.joined(separator: "–")
     try await leave(
       Job(.correctYear, [asset], details: ["years": years]),
       because: Obstacle(fault: LedgerClientFault(BenefitCause.backdated, "years", years)))

@@ -69,7 +69,8 @@ extension FlowContext {
 
   /// Compares the claims that a revoked posting on one of these invoices may have limited.
   func compareLimitedClaims(on values: [ProvenValue]) async throws {
-    var (unposted, names) = ([ProvenValue](), [String]())
+    var unposted: [ProvenValue] = []
+    var names: [String] = []
     for value in values {
       guard let invoice = InvoiceState(stored: value.value), invoice.counts,
         invoice.reimbursedFen + invoice.fundFen < invoice.facts.amountFen

@@ -7,7 +7,7 @@ internal import Wording
 internal import Workflows
 
 extension Rule {
-  /// CL2. Leads a barred person's tags under the other index keys to the account.
+  /// Leads a barred person's tags under the other index keys to the account (CL2).
   static let linkBar: Rule = Rule(
     name: "linkBar", role: .clerk, retries: false, isAutomatic: { _ in true },
     isDue: { context, job in

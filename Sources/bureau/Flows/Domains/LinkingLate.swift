@@ -8,8 +8,9 @@ internal import NetworkLayout
 internal import Workflows
 
 extension FlowContext {
-  /// Z4. Compares the member's invoices with their settlements where only the earlier of the two
-  /// names the other. An import links what it names itself, and version 2 of the rules links all.
+  /// Compares the member's invoices with their settlements where only the earlier of the two
+  /// names the other (Z4). An import links what it names itself, and version 2 of the rules links
+  /// all.
   var linkingLate: Follower {
     follower("links", of: [Settlements.name, InvoiceContract.name]) { events in
       let arrived = events.filter { ["put", "putBlue"].contains($0.event.operation) }

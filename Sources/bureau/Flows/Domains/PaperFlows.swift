@@ -7,7 +7,7 @@ internal import Wire
 internal import Workflows
 
 extension Rule {
-  /// I41. Reports a paper's postings to its origin, or gives its number back.
+  /// Reports a paper's postings to its origin, or gives its number back (I41).
   static let reportPaper: Rule = Rule(
     name: "reportPaper", role: .clerk, retries: true, isAutomatic: { _ in true },
     isDue: { _, _ in true }, perform: { try await $0.report($1, insists: false) },
@@ -53,7 +53,7 @@ extension FlowContext {
     }
   }
 
-  /// I45. The posted copies that may have learnt from these events of their exchange for paper.
+  /// The posted copies that may have learnt from these events of their exchange for paper (I45).
   private func exchangedCopies(in events: LogEvents) async throws -> [AssetID] {
     let told = events.filter {
       $0.event.asset.namespace == InvoiceContract.name && $0.event.operation == "receive"
@@ -66,8 +66,8 @@ extension FlowContext {
     }.map(\.asset)
   }
 
-  /// I43, I44. After the move to version 4, and after each new link or type, brings earlier papers,
-  /// shares and repayments to the chains that compare them.
+  /// After the move to version 4, and after each new link or type, brings earlier papers,
+  /// shares and repayments to the chains that compare them (I43, I44).
   private func enterEarlierRecords(in log: any LogSource) async throws {
     let standing = try await ledger.standing()
     let ranges = standing.registers.records.count { !$0.chain.isEmpty }
@@ -102,7 +102,7 @@ extension FlowContext {
     try await places.store(LogPlace(position: links), of: Self.enteredRanges)
   }
 
-  /// CL22. Tells the origins of a claim's invoices that a part of its money has come back.
+  /// Tells the origins of a claim's invoices that a part of its money has come back (CL22).
   func reportRepayment(of claim: ClaimState) async throws {
     guard claim.status == .paid, !claim.recovery.returned.isEmpty, rules.runs("postings")
     else { return }

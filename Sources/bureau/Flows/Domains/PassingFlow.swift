@@ -9,7 +9,7 @@ extension Flow {
   static let passing: Flow = Flow(name: "passing", rules: [.passDocument]) { context in
     [
       context.follower("passing", of: PacketNamespace.both) { events in
-        let packets = try await context.arrivedPackets(in: events).map(\.1.packet)
+        let packets = try await context.arrivedPackets(in: events).map(\.received.packet)
         let routed = [
           SettlementContract.reservationType, InvoiceContract.paperType, InvoiceContract.reportType,
           InvoiceContract.billStatusType,

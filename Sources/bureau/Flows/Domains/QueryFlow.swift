@@ -10,10 +10,10 @@ extension Flow {
       context.follower("queries", of: PacketNamespace.both) { events in
         let arrived = try await context.arrivedPackets(in: events)
         let failed = try await context.failedPackets(in: events)
-        try await context.noteRefusedCodes(sent: failed, received: arrived.map(\.1))
+        try await context.noteRefusedCodes(sent: failed, received: arrived.map(\.received))
         let asked = arrived.filter { RecordQuery(messageType: $1.packet.messageType) != nil }
         let unanswered = failed.compactMap(RecordQuery.answered)
-        for query in asked.map(\.0) + unanswered {
+        for query in asked.map(\.asset) + unanswered {
           try await context.follow(Job(.answerQuery, [query]))
         }
       }

@@ -5,8 +5,8 @@ internal import NetworkLayout
 internal import Wire
 internal import Workflows
 
-// P6. A chain refuses a packet of codes whole if its version lacks one of their fields. The router
-// tries again by itself, and both chains have a to-do until the codes have arrived.
+// A chain refuses a packet of codes whole if its version lacks one of their fields. The router
+// tries again by itself, and both chains have a to-do until the codes have arrived (P6).
 
 extension Rule {
   /// Its job names a publication, and a packet of its codes. A try only names the obstacle.

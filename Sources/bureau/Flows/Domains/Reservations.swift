@@ -7,8 +7,8 @@ internal import NetworkLayout
 internal import Workflows
 
 extension FlowContext {
-  /// Z7. Makes the reservations of the member's records of version 1, as soon as the chain has
-  /// moved to version 2.
+  /// Makes the reservations of the member's records of version 1, as soon as the chain has
+  /// moved to version 2 (Z7).
   var reserving: Follower {
     follower("reservations", of: [Settlements.name, InvoiceContract.name]) { events in
       let arrived = events.filter { ["put", "putBlue", "receive"].contains($0.event.operation) }
@@ -21,7 +21,7 @@ extension FlowContext {
     }
   }
 
-  /// I32. Follows invoices that their origin's share replaced, and packets that did not arrive.
+  /// Follows invoices that their origin's share replaced, and packets that did not arrive (I32).
   var transferring: Follower {
     follower("transfers", of: [InvoiceContract.name]) { events in
       let changed = events.filter {
@@ -33,7 +33,8 @@ extension FlowContext {
 
   fileprivate func untransferred(_ job: Job) async throws -> InvoiceState? {
     guard let value = try await session.visible(job.assets).values.first else { return nil }
-    let (invoice, member) = (try ledger.invoiceState(value.value), try await session.member())
+    let invoice = try ledger.invoiceState(value.value)
+    let member = try await session.member()
     let isDue = !invoice.untransferred(of: member.organisation).isEmpty
     return isDue && member.roles.contains(InvoiceContract.reimburser) ? invoice : nil
   }

@@ -44,7 +44,7 @@ extension FlowContext {
   /// The packets that the settlements among these assets need.
   func reservations(of assets: [AssetID]) async throws -> [DueReservation] {
     guard rules.runs("sync") else { return [] }
-    var seen = Set<String>()
+    var seen: Set<String> = []
     let names = assets.filter { [Settlements.name, Self.reservationStates].contains($0.namespace) }
       .map(\.key).filter { seen.insert($0).inserted }
     return try await session.dueReservations(of: names, over: waysToPartners)

@@ -17,7 +17,9 @@ enum PacketNamespace {
 
 extension FlowContext {
   /// The packets that arrived with these events.
-  func arrivedPackets(in events: LogEvents) async throws -> [(AssetID, RelayReceivedPacket)] {
+  func arrivedPackets(in events: LogEvents) async throws -> [(
+    asset: AssetID, received: RelayReceivedPacket
+  )] {
     let arrivals = events.filter {
       $0.event.asset.namespace == PacketNamespace.received && $0.event.operation == "receive"
     }

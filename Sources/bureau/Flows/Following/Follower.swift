@@ -54,8 +54,11 @@ package struct Follower: Sendable {
     rewind: @escaping @Sendable (_ kept: LogPlace) async throws -> LogPlace,
     handle: @escaping @Sendable (LogEvents, Stride) async throws -> LogPlace
   ) {
-    (self.name, self.namespaces) = (name, namespaces)
-    (self.resume, self.rewind, self.handle) = (resume, rewind, handle)
+    self.name = name
+    self.namespaces = namespaces
+    self.resume = resume
+    self.rewind = rewind
+    self.handle = handle
   }
 
   /// An idle follower has work again when the log has a record at this position, or at this time.
@@ -86,13 +89,15 @@ package struct Follower: Sendable {
         return page.next > position ? .worked : .idle
       }
       place = try await handle(page.events, Stride(start: start, next: page.next, log: log))
-      (passed, backoff) = (nil, Backoff())
+      passed = nil
+      backoff = Backoff()
       report(.advanced(position: page.next))
       if storesLate, page.events.isEmpty { return .worked }
       let isShort = page.next - position < EventPage.eventsMax
       return isShort ? .notBefore(ms: context.clock.steadyMs() + Self.restMs) : .worked
     } catch {
-      (place, passed) = (nil, nil)
+      place = nil
+      passed = nil
       if Task.isCancelled || error is RunEnded { throw error }
       report(.failed(error))
       if error is LedgerClientFault { context.ledger.leave(node) }

@@ -8,7 +8,9 @@ package struct SharedLog: LogSource {
   private let run: Int
 
   package init(_ watch: LogWatch, member: MemberLog) {
-    (self.watch, self.member, run) = (watch, member, watch.run)
+    self.watch = watch
+    self.member = member
+    run = watch.run
   }
 
   package var hasEnded: Bool { watch.run != run || member.hasEnded }

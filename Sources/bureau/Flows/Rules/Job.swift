@@ -15,7 +15,9 @@ package struct Job: Codable, Hashable, Sendable {
   package let details: [String: String]
 
   package init(_ rule: Rule, _ assets: [AssetID], details: [String: String] = [:]) {
-    (self.rule, records, self.details) = (rule.name, assets.map { "\($0)" }, details)
+    self.rule = rule.name
+    records = assets.map { "\($0)" }
+    self.details = details
   }
 
   package var assets: [AssetID] { records.compactMap { AssetID(named: $0) } }

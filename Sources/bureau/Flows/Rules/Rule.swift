@@ -33,8 +33,14 @@ package struct Rule: Sendable {
     isDue: @escaping @Sendable (FlowContext, Job) async throws -> Bool, perform: @escaping Action,
     decline: Action? = nil, insist: Action? = nil
   ) {
-    (self.name, self.role, self.retries, self.isAutomatic) = (name, role, retries, isAutomatic)
-    (self.isDue, self.perform, self.decline, self.insist) = (isDue, perform, decline, insist)
+    self.name = name
+    self.role = role
+    self.retries = retries
+    self.isAutomatic = isAutomatic
+    self.isDue = isDue
+    self.perform = perform
+    self.decline = decline
+    self.insist = insist
   }
 }
 

@@ -23,7 +23,8 @@ package final class TodoList: Sendable {
 
   /// Reads the store. Blocks.
   package init(_ store: any FlowStore, clock: ProgramClock) {
-    (self.store, self.clock) = (store, clock)
+    self.store = store
+    self.clock = clock
     let stored = store.todos().map { ($0.job.id, Entry(todo: $0, reviewedMs: clock.steadyMs())) }
     entries = Mutex(Dictionary(stored) { first, _ in first })
   }
