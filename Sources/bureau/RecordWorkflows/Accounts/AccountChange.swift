@@ -31,13 +31,14 @@ package enum AccountChange: Sendable {
 }
 
 extension Session {
+  /// Plans a change of a person's or unit's account.
   /// - Parameter version: The account's version that a confirmation or a move is based on.
   package func change(
     accountOf owner: AccountOwner, _ change: AccountChange, basedOn version: UInt32? = nil
   ) async throws -> Plan {
     switch change {
     case .open, .set, .confirm, .checkIdentity, .tag(_, _, ends: false): try owner.checkNumber()
-    // An account that was opened under such a text can still be ended.
+    // An account that was opened under a text that identifies nobody can still be ended.
     case .name, .close, .tag, .end, .move: break
     }
     switch change {
@@ -118,17 +119,20 @@ extension Session {
   ) async throws -> (key: String, plan: Plan) {
     let name = try await account(of: owner)
     let entries = try await ledger.existing(AccountState.self, Accounts.asset(name)).standings
-    guard let found = entries.first(where: { ($0.kind, $0.number) == entry }) else {
+    guard let standing = entries.first(where: { ($0.kind, $0.number) == entry }) else {
       throw Objection("the account has no \(entry.kind) \(entry.number)")
     }
     let key = AccountContract.key(ofEntry: entry.kind, entry.number, of: name, suite: ledger.suite)
-    let isDecided = try await ledger.standing().settings.rulesVersion > 1
+    let needsRelease = try await ledger.standing().settings.has(.decidedPackets)
     var crossing = crossing
-    if isDecided, entry.kind == .filing, crossing.policy == "default", let care = found.careRegion {
+    if needsRelease, entry.kind == .filing, crossing.policy == "default",
+      let care = standing.careRegion
+    {
       crossing.address(toRegion: care)
     }
-    let plan = try await document(owner.document(found), "standing.share", key: key, over: crossing)
-    guard isDecided else { return (key, plan) }
+    let plan = try await document(
+      owner.document(standing), "standing.share", key: key, over: crossing)
+    guard needsRelease else { return (key, plan) }
     let release = AccountMethods.shareStanding {
       $0.account = name
       $0.kind = entry.kind

@@ -31,11 +31,13 @@ package struct AccountList: Sendable {
 
   /// The ledger keeps a list for each region code, and no list of those lists.
   fileprivate var parts: [AssetID] {
-    let (code, first) = (region.code, Int(region.code) ?? 0)
+    let code = region.code
+    let first = Int(code) ?? 0
+    // A province spans the codes with its first two digits, and a city those with its first four.
     let count = code.hasSuffix("0000") ? 10_000 : code.hasSuffix("00") ? 100 : 1
     return (first..<first + count).map { number in
-      AssetID(
-        namespace: AccountContract.listed, key: "\(kind):\("\(1_000_000 + number)".dropFirst())")
+      let sixDigits = "\(1_000_000 + number)".dropFirst()
+      return AssetID(namespace: AccountContract.listed, key: "\(kind):\(sixDigits)")
     }
   }
 }
@@ -51,7 +53,8 @@ extension RemoteLedger {
   package func entries(
     of list: AccountList
   ) async throws -> (entries: [AccountList.Entry], header: BlockHeader?) {
-    var (accounts, header): (Set<String>, BlockHeader?) = ([], nil)
+    var accounts: Set<String> = []
+    var header: BlockHeader?
     for part in try await parts(of: list) {
       let answer = try await trail(of: part)
       var counts: [String: Int] = [:]
@@ -79,7 +82,7 @@ extension RemoteLedger {
 
 extension Session {
   /// The entries with the profiles that the member can open.
-  /// - Parameter name: Only those whose name contains this are kept.
+  /// - Parameter name: If given, keeps only the entries whose owner's name contains it.
   package func named(
     _ entries: [AccountList.Entry], containing name: String?, because reason: AuthorisationReason
   ) async throws -> [AccountList.Entry] {

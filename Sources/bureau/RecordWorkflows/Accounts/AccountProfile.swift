@@ -24,7 +24,7 @@ package struct AccountProfile: Codable, Hashable, Sendable {
     }
   }
 
-  /// For an account that has its owner's number already.
+  /// A profile with only a name, for an account that has its owner's number already.
   package init(name: String) {
     self.name = name
   }
@@ -102,7 +102,7 @@ extension Session {
   ) async throws -> Plan {
     let known = try await ledger.record(Accounts.asset(call.draft.name)).record as? AccountState
     var call = call
-    // A number does not say which other document it is of.
+    // A number does not reveal its kind of document, so an open account keeps the kind it has.
     if let known, known.status == .open, call.facts.type == .other {
       call.facts.type = known.facts.type
     }

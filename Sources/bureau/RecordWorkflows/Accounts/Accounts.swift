@@ -7,6 +7,7 @@ package import LedgerClient
 internal import SwiftProtobuf
 internal import Wording
 
+/// Accounts as a kind of record: how an import reads and completes them.
 package enum Accounts: RecordDomain {
   package static let contract = AccountContract.contract
   package static let recorder = "insurance"
@@ -47,7 +48,7 @@ package enum Accounts: RecordDomain {
 
 /// The owner of an account. Only a member with the chain's index key can find the account.
 package enum AccountOwner: Sendable {
-  /// By an identity number, or by a phone number or code that the account has.
+  /// A person, named by an identity number, or by a phone number or code that the account has.
   case person(String)
   case unit(String)
 
@@ -95,7 +96,8 @@ extension AccountOwner {
 }
 
 extension AccountOwner {
-  /// Its tags under each index key. No further tag is followed: one registrar writes those.
+  /// The owner's main tag under each index key. Further tags (phone numbers and codes) are not
+  /// followed, because one registrar alone writes them.
   package func ownTags(_ indexes: [BlindIndex]) -> [Digest] {
     switch self {
     case .person(let number): indexes.map { $0.person(number) }
@@ -112,17 +114,18 @@ extension Session {
   /// The main tags under each index key; only the account's, if a further tag leads there.
   package func tags(of owner: AccountOwner) async throws -> [Digest] {
     let indexes = try await ledger.blindIndexes(for: identity)
-    let own = owner.ownTags(indexes)
+    let mainTags = owner.ownTags(indexes)
     // An identity number is nobody's further tag, whatever a registrar says.
-    guard case .person(let person) = owner, !(15...18 ~= person.count) else { return own }
-    let further = indexes.flatMap { [$0.phone(person), $0.insuredPerson(person)] }
-    let led = try await ledger.messages(
-      AccountTagged.self, of: further.map { AccountContract.tagged($0.hex) }
+    guard case .person(let person) = owner, !(15...18 ~= person.count) else { return mainTags }
+    let furtherTags = indexes.flatMap { [$0.phone(person), $0.insuredPerson(person)] }
+    let taggedAccounts = try await ledger.messages(
+      AccountTagged.self, of: furtherTags.map { AccountContract.tagged($0.hex) }
     ).compactMap { $0.flatMap { [UInt8](hex: $0.account) }.flatMap { Digest($0) } }
-    guard let account = led.first else { return own }
-    // Nor is the number of another document, once its holder has an account.
-    let held = try await ledger.messages(AccountState.self, of: own.map(AccountContract.asset(of:)))
-    return held.contains { $0?.status == .open } ? own : [account]
+    guard let account = taggedAccounts.first else { return mainTags }
+    // The number of another document is no further tag either, once its holder has an account.
+    let mainAccounts = try await ledger.messages(
+      AccountState.self, of: mainTags.map(AccountContract.asset(of:)))
+    return mainAccounts.contains { $0?.status == .open } ? mainTags : [account]
   }
 
   /// The account's name: under the newest index key, or under a former one if it is there.

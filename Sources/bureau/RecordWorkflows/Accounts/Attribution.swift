@@ -28,7 +28,8 @@ package struct Attribution: Sendable {
     package let obstacle: Obstacle
   }
 
-  private struct Read: Sendable {
+  /// A record with the details that were read from its main file.
+  private struct OpenedFile: Sendable {
     let value: ProvenValue
     /// `nil` for the invoice of a unit.
     var clues: PersonClues?
@@ -68,12 +69,12 @@ package struct Attribution: Sendable {
       .octets
   }
 
-  /// Links those of the records that have no person.
-  /// - Returns: How many it linked, and the others.
+  /// Links each record that has no person yet.
+  /// - Returns: The number of records that it linked, and the records that still wait.
   package func link(_ records: [ProvenValue]) async throws -> (count: Int, left: [Left]) {
     let unlinked = records.filter { unlinkedContent(of: $0) != nil }
     guard !unlinked.isEmpty else { return (0, []) }
-    // Each time: the key may have been replaced, or taken from this member.
+    // The index keys are read each time: one may have been replaced, or taken from this member.
     let indexes = try await session.ledger.blindIndexes(for: session.identity)
     var left: [Left] = []
     for round in unlinked.chunks(of: Self.roundCount) {
@@ -94,22 +95,23 @@ package struct Attribution: Sendable {
     let read = try await read(records.map(\.asset), noting: &obstacles)
     var matches = try await session.persons(
       of: read.compactMap(\.clues), indexes, because: reason)[...]
-    var found: [AssetID: RecordSubjects] = [:]
+    var linked: [AssetID: RecordSubjects] = [:]
     var calls: [(record: AssetID, call: PreparedCall)] = []
-    let formers = try await session.ledger.chooseIndexes(for: read.map(\.unlinked), among: indexes)
-    for (record, former) in zip(read, formers) {
+    let chosenIndexes = try await session.ledger.chooseIndexes(
+      for: read.map(\.unlinked), among: indexes)
+    for (record, chosenIndex) in zip(read, chosenIndexes) {
       let asset = record.value.asset
       let match = record.clues == nil ? nil : matches.popFirst()
       var subjects = record.invoice.flatMap { indexes.first?.subjects(of: $0) } ?? RecordSubjects()
       var method = "attribute"
       switch (match, record.invoice?.related) {
       case (.byNumber(let tag), _):
-        let kept = record.clues?.number.flatMap { former?.person($0) }
-        subjects.subjects = RecordSubjects(kept ?? tag).subjects
+        let chosenTag = record.clues?.number.flatMap { chosenIndex?.person($0) }
+        subjects.subjects = RecordSubjects(chosenTag ?? tag).subjects
       case (.byInsuredCode(let tag), _): subjects.subjects = RecordSubjects(tag).subjects
       case (nil, _) where record.invoice?.payer.identifier != nil: break
       case (_, let blue?):
-        subjects.subjects = try await payer(of: blue, among: found)
+        subjects.subjects = try await payer(of: blue, among: linked)
         if subjects.subjects.isEmpty { obstacles[asset] = .blueUnlinked }
       case (.byPhone(let tag), nil):
         subjects.subjects = RecordSubjects(tag).subjects
@@ -120,7 +122,7 @@ package struct Attribution: Sendable {
       case (nil, nil): obstacles[asset] = .noNumber
       }
       guard obstacles[asset] == nil else { continue }
-      if method == "attribute" { found[asset] = subjects } else { obstacles[asset] = .unconfirmed }
+      if method == "attribute" { linked[asset] = subjects } else { obstacles[asset] = .unconfirmed }
       calls.append((asset, session.prepare(method, asset, subjects)))
     }
     let accounts = try await session.accountOpenings(for: read.compactMap(\.clues), indexes)
@@ -131,26 +133,26 @@ package struct Attribution: Sendable {
       guard Keeper.isOfRecord(refused.code) else { throw LedgerClientFault(refused) }
       obstacles[call.record] = .failed("\(LedgerClientFault(refused))")
     }
-    // A copy's enrolment is another chain's word.
-    let own = read.filter { Records.head(of: $0.value.value)?.hasOrigin == false }
-    _ = try await session.tagEnrolled(own.compactMap(\.clues), indexes)
+    // A copy's enrolment is only another chain's statement, so it gives no account a code.
+    let recordedHere = read.filter { Records.head(of: $0.value.value)?.hasOrigin == false }
+    _ = try await session.tagEnrolled(recordedHere.compactMap(\.clues), indexes)
     return obstacles
   }
 
-  /// A red invoice without a number is its blue one's payer's.
-  private func payer(of blue: InvoiceReference, among found: [AssetID: RecordSubjects])
+  /// The payer of a blue invoice, who is also that of a red invoice without an identity number.
+  private func payer(of blue: InvoiceReference, among linked: [AssetID: RecordSubjects])
     async throws -> [RecordSubject]
   {
     let asset = InvoiceContract.asset(code: blue.code, number: blue.number)
-    if let subjects = found[asset] { return subjects.subjects }
+    if let subjects = linked[asset] { return subjects.subjects }
     return try await session.ledger.value(of: asset).fact?.subjects?.subjects ?? []
   }
 
   private func read(_ records: [AssetID], noting obstacles: inout [AssetID: Obstacle])
-    async throws -> [Read]
+    async throws -> [OpenedFile]
   {
-    var read: [Read] = []
-    var rest = records[...]
+    var read: [OpenedFile] = []
+    var unread = records[...]
     let opening: Keeper.Opening = { (records) async throws(LedgerClientFault) in
       try await session.ledger.open(records, because: reason, by: session.identity)
     }
@@ -158,18 +160,18 @@ package struct Attribution: Sendable {
       of: records, by: session.identity, nowMs: session.clock.nowMs, opening: opening
     ) { files in
       let results = await onThread { files.map { file in Result { try self.read(file.get()) } } }
-      for (asset, result) in zip(rest, results) {
+      for (asset, result) in zip(unread, results) {
         switch result {
         case .success(let record): read.append(record)
         case .failure(let error): obstacles[asset] = error as? Obstacle ?? .failed("\(error)")
         }
       }
-      rest = rest.dropFirst(files.count)
+      unread = unread.dropFirst(files.count)
     }
     return read
   }
 
-  private func read(_ file: MainFile) throws -> Read {
+  private func read(_ file: MainFile) throws -> OpenedFile {
     let value = file.value
     let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
     if let state = record as? InvoiceState {
@@ -177,16 +179,17 @@ package struct Attribution: Sendable {
       guard session.ledger.facts(of: invoice).isSameInvoice(as: state.facts) else {
         throw Obstacle.otherInvoice
       }
-      return Read(value: value, clues: PersonClues(invoice), invoice: invoice, file: file.original)
+      return OpenedFile(
+        value: value, clues: PersonClues(invoice), invoice: invoice, file: file.original)
     }
     // The files of a copy that nobody has adopted are in one parcel.
     let schema = record?.head.contents.first?.schema ?? 0
     let main = PlainContent(schema: schema, file.original).parts.first?.bytes ?? []
     if let settlement = record as? SettlementState {
-      return Read(value: value, clues: try PersonClues(settlement: main, settlement.facts))
+      return OpenedFile(value: value, clues: try PersonClues(settlement: main, settlement.facts))
     }
     let region = String(value.asset.key.prefix(6))
-    return Read(value: value, clues: PersonClues(archive: main, region: region))
+    return OpenedFile(value: value, clues: PersonClues(archive: main, region: region))
   }
 }
 
@@ -223,8 +226,8 @@ extension Session {
     return ledger.prepare(record.namespace, method, call)
   }
 
-  /// Seals the member's copies of other chains' records under this chain's keys. records.J16
-  /// - Returns: The fault of each that stays as it came.
+  /// Seals the member's copies of other chains' records under this chain's keys (records.J16).
+  /// - Returns: The fault of each copy that could not be adopted.
   package func adopt(_ records: [ProvenValue], because reason: AuthorisationReason) async throws
     -> [(record: AssetID, fault: LedgerClientFault)]
   {
@@ -232,18 +235,20 @@ extension Session {
       Records.head(of: value.value).map { (asset: value.asset, head: $0) }
     }.filter { $0.head.packet != nil && $0.head.owner == identity.member }
     var faults: [(record: AssetID, fault: LedgerClientFault)] = []
-    // Each may have 2 MiB, and a node takes 16 MiB under one signature.
+    // Each copy may have 2 MiB, and a node takes 16 MiB under one signature.
     let bytesMax = 8 << 20
     for records in arrived.chunks(of: AuthorisationContract.Limit.records) {
       let use = try await ledger.open(records.map(\.asset), because: reason, by: identity)
-      var rest = records[...]
-      while !rest.isEmpty {
+      var pending = records[...]
+      while !pending.isEmpty {
         var calls: [(record: AssetID, call: PreparedCall)] = []
         var bytes = 0
-        let (ledger, count) = try await ledger.fetching(
-          rest.map(\.asset), under: use, by: identity, timeMs: clock.nowMs())
-        let left = rest.count - count
-        while bytes < bytesMax, rest.count > left, let (asset, head) = rest.popFirst() {
+        let (ledger, fetchedCount) = try await ledger.fetching(
+          pending.map(\.asset), under: use, by: identity, timeMs: clock.nowMs())
+        let unfetchedCount = pending.count - fetchedCount
+        while bytes < bytesMax, pending.count > unfetchedCount,
+          let (asset, head) = pending.popFirst()
+        {
           do throws(LedgerClientFault) {
             let call = try await ledger.prepareAdoption(
               of: asset, head, under: use, by: identity, timeMs: clock.nowMs())

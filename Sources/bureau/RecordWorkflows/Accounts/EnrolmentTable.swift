@@ -95,8 +95,8 @@ package enum EnrolmentTable {
     }
     // The same row gives the same number, so that it can be imported again.
     let parts = [standing.place, standing.scope, standing.institution, "\(standing.fromDate)"]
-    let made = RecordNumber.of(parts.filter { !$0.isEmpty }.joined(separator: "-"))
-    standing.number = try row.name(number) ?? made
+    let derivedNumber = RecordNumber.of(parts.filter { !$0.isEmpty }.joined(separator: "-"))
+    standing.number = try row.name(number) ?? derivedNumber
     return standing
   }
 }
@@ -104,9 +104,9 @@ package enum EnrolmentTable {
 extension AccountStanding {
   /// Whether the ledger's entry is this one, proposed or in force.
   func isSet(as known: AccountStanding) -> Bool {
-    var own = self
-    own.status = known.status
-    own.by = known.by
-    return own == known && known.status != .ended
+    var expected = self
+    expected.status = known.status
+    expected.by = known.by
+    return expected == known && known.status != .ended
   }
 }

@@ -30,7 +30,7 @@ extension Session {
     let kind = method.name == AccountMethods.moveEnrolment.name ? .enrolment : step.kind
     let entry: AccountChange.Entry = (kind, step.number)
     guard let trail = try await ledger.trail(of: asset).fact else { return plan }
-    let seen = AccountState(stored: trail.current.value)?.wordings(of: entry) ?? []
+    let seenTerms = AccountState(stored: trail.current.value)?.terms(of: entry) ?? []
     let replacement = trail.events.filter { $0.sets(entry) }.dropFirst().last
     let current = Accounts.version(of: trail.current)
     let changed = LedgerClientFault.foreseen("record.newer_version", "version", "\(current)")
@@ -41,14 +41,14 @@ extension Session {
       return plan
     }
     // The contract refuses a step for which nothing waits.
-    let waits = seen.contains { $0.status == .proposed || $0.kind.choosesRow }
+    let waits = seenTerms.contains { $0.status == .proposed || $0.kind.choosesRow }
     guard waits, ask != nil || replacement != nil else { return plan }
-    if ask != nil { for wording in seen { notify(wording.words) } }
+    if ask != nil { for terms in seenTerms { notify(terms.words) } }
     plan.approval = Approval(
       question: "Confirm the entry \(step.number)?",
       refusal: Approval.noVersion(of: step.number, shownBy: "account show")
     ) { [ledger] in
-      guard try await ledger.existing(AccountState.self, asset).wordings(of: entry) == seen else {
+      guard try await ledger.existing(AccountState.self, asset).terms(of: entry) == seenTerms else {
         throw changed
       }
     }
@@ -57,8 +57,8 @@ extension Session {
 }
 
 extension AccountState {
-  /// An entry as it stands, and its proposed change.
-  fileprivate func wordings(of entry: AccountChange.Entry) -> [AccountStanding] {
+  /// An entry's present terms, and those of its proposed change.
+  fileprivate func terms(of entry: AccountChange.Entry) -> [AccountStanding] {
     (standings + changes).filter { ($0.kind, $0.number) == entry }
   }
 }

@@ -23,14 +23,14 @@ extension EntryTables {
   /// Proposes or completes the moves of a table.
   package func move(_ source: ByteSource) async throws -> Report {
     let table = try MoveTable(source, rowsMax: rowsMax)
-    let done = try await take(table.moves, at: \.move.place) { session, item in
+    let rows = try await take(table.moves, at: \.move.place) { session, item in
       let name = try await session.account(of: .person(item.person))
-      let found = try await steps(of: item.move, with: name, in: session)
-      guard found.isEmpty else { return found }
+      let moveSteps = try await steps(of: item.move, with: name, in: session)
+      guard moveSteps.isEmpty else { return moveSteps }
       try permit?.need(false)
       throw FileFault(Self.notInUnit, "unit", item.move.sender)
     }
-    return Report(rows: done, notes: table.notes.map(Words.init(note:)))
+    return Report(rows: rows, notes: table.notes.map(Words.init(note:)))
   }
 
   /// Proposes or completes the moves of all persons of a unit. They are found in the node's log.
@@ -41,7 +41,7 @@ extension EntryTables {
   ) async throws -> Report {
     let move = Move(
       sender: BlindIndex.normalised(sender), receiver: BlindIndex.normalised(receiver),
-      from: from?.number)
+      from: from.map { LedgerDay($0) })
     guard move.sender != move.receiver else {
       throw Objection.usage("\(receiver) is the sending unit too: name another")
     }
@@ -67,33 +67,42 @@ extension EntryTables {
     guard let account = try await session.accounts(named: [name]).first,
       account.facts.type != .unitCode
     else { return [] }
-    let (scope, today) = (try permit?.scope(), session.today.number)
-    func isOwn(_ entry: AccountStanding) -> Bool { scope?.covers(entry) ?? true }
+    let scope = try permit?.scope()
+    let today = LedgerDay(session.today)
+    func isInScope(_ entry: AccountStanding) -> Bool { scope?.covers(entry) ?? true }
     func step(_ outcome: Outcome, _ plan: Plan? = nil) -> Step {
       (Row(place: move.place, account: name, outcome: outcome), plan)
     }
     var steps: [Step] = []
     for old in account.standings where old.kind == .enrolment && old.isOf(move.sender) {
       let number = account.numberOfMove(from: old)
-      let next = account.standings.first {
-        $0.kind == .enrolment && $0.number == number && $0.scope == old.scope
-          && $0.isOf(move.receiver) && move.from ?? $0.fromDate == $0.fromDate
+      let next = account.standings.first { entry in
+        let beginsAsAsked = move.from == nil || move.from?.number == entry.fromDate
+        return entry.kind == .enrolment && entry.number == number && entry.scope == old.scope
+          && entry.isOf(move.receiver) && beginsAsAsked
       }
-      if let next, next.status == .inForce, isOwn(old) || isOwn(next) { steps.append(step(.known)) }
+      if let next, next.status == .inForce, isInScope(old) || isInScope(next) {
+        steps.append(step(.known))
+      }
       guard old.holds(from: today) else { continue }
       // The receiver types no last day, so it completes only a move that keeps the old one.
       if let next, next.status == .proposed, next.continues(old) {
-        if isOwn(next), next.by != session.identity.member {
+        if isInScope(next), next.by != session.identity.member {
           let plan = AccountMethods.moveEnrolment {
-            ($0.record, $0.kind, $0.number) = (name, .enrolment, number)
+            $0.record = name
+            $0.kind = .enrolment
+            $0.number = number
           }
           steps.append(step(.moved, plan))
-        } else if isOwn(old) || isOwn(next) {
+        } else if isInScope(old) || isInScope(next) {
           steps.append(step(.waiting))
         }
-      } else if isOwn(old) {
+      } else if isInScope(old) {
         let entry = try await successor(of: old, by: move, as: number, in: session)
-        let plan = AccountMethods.setStanding { ($0.record, $0.standing) = (name, entry) }
+        let plan = AccountMethods.setStanding {
+          $0.record = name
+          $0.standing = entry
+        }
         steps.append(step(.proposed, plan))
       }
     }
@@ -105,14 +114,18 @@ extension EntryTables {
     of old: AccountStanding, by move: Move, as number: String, in session: Session
   ) async throws -> AccountStanding {
     let region = try await region(ofUnit: move.receiver, in: session)
-    let from = move.from ?? max(session.today.number, old.fromDate)
-    guard old.fromDate <= from, old.holds(from: from) else {
-      throw FileFault(Self.outsideEnrolment, "date", "\(from)")
+    let from = move.from ?? max(LedgerDay(session.today), LedgerDay(old.fromDate))
+    guard old.fromDate <= from.number, old.holds(from: from) else {
+      throw FileFault(Self.outsideEnrolment, "date", "\(from.number)")
     }
     return AccountStanding.with {
-      ($0.kind, $0.number, $0.scope) = (.enrolment, number, old.scope)
+      $0.kind = .enrolment
+      $0.number = number
+      $0.scope = old.scope
       $0.place = old.place.regionOverlaps(region) ? old.place : region
-      ($0.institution, $0.fromDate, $0.untilDate) = (move.receiver, from, old.untilDate)
+      $0.institution = move.receiver
+      $0.fromDate = from.number
+      $0.untilDate = old.untilDate
     }
   }
 
@@ -138,7 +151,7 @@ extension AccountStanding {
 
   var isOfMove: Bool { number.hasPrefix(Self.movePrefix) }
 
-  /// Whether it insures on no day on which the old enrolment does not.
+  /// Whether this enrolment begins no earlier than the old one, and has the same last day.
   fileprivate func continues(_ old: AccountStanding) -> Bool {
     old.fromDate <= fromDate && untilDate == old.untilDate
   }

@@ -6,14 +6,14 @@ internal import LedgerClient
 internal import LedgerModel
 package import Wording
 
-/// Steps with the entries of many accounts. A refused row holds up no other, and repeating an
-/// operation resumes it.
+/// Confirms or moves the entries of many accounts. A refused row holds up no other, and repeating
+/// an operation resumes it.
 package struct EntryTables: Sendable {
   package enum Outcome: String, Encodable, CaseIterable, Sendable {
     case proposed, moved, confirmed
     /// A move that another member or unit must complete.
     case waiting
-    /// The ledger had it before.
+    /// The ledger had the row's result before.
     case known
     case refused
   }
@@ -61,20 +61,19 @@ package struct EntryTables: Sendable {
   /// - Parameter region: The region code of rows that have none.
   package func confirm(_ source: ByteSource, region: String?, reason: String) async throws -> Report
   {
-    let (form, defaults) = (
-      EnrolmentTable.form, RecordTable.Defaults(organisation: "", region: region)
-    )
+    let form = EnrolmentTable.form
+    let defaults = RecordTable.Defaults(organisation: "", region: region)
     guard let file = try form.file(source) else {
       throw try form.sought.lack(in: source) ?? DocumentFault.unknownFile(places: [])
     }
     var report = Report(
       notes: try form.survey(file, defaults, rowsMax: rowsMax).notes.map(Words.init(note:)))
-    var all: [HeadedRow] = []
+    var tableRows: [HeadedRow] = []
     for table in file.tables {
       var rows = try table.rows()
-      while let row = try rows.next() { all.append(row) }
+      while let row = try rows.next() { tableRows.append(row) }
     }
-    report.rows = try await take(all, at: \.place) { session, row in
+    report.rows = try await take(tableRows, at: \.place) { session, row in
       let record = try form.record(row, defaults)
       guard let owner = record.persons.first?.owner,
         let entry = record.entry?.value as? AccountStanding
@@ -118,7 +117,7 @@ package struct EntryTables: Sendable {
   ) async throws -> [Row] {
     var rows: [Row] = []
     for part in items.chunks(of: Self.rowsAtOnce) {
-      let found = try await session.each(of: part) { session, item -> [Step] in
+      let stepsByItem = try await session.each(of: part) { session, item -> [Step] in
         let fault: FileFault
         do { return try await steps(session, item) } catch let error as FileFault {
           fault = error
@@ -129,7 +128,7 @@ package struct EntryTables: Sendable {
         }
         return [(Row(place: place(item), outcome: .refused, fault: fault), nil)]
       }
-      rows += try await submit(found.flatMap(\.self))
+      rows += try await submit(stepsByItem.flatMap(\.self))
     }
     return rows
   }

@@ -11,7 +11,7 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-// A filing (备案) travels from the province of insurance to the province of care. accounts.A12
+// A filing (备案) travels from the province of insurance to the province of care (accounts.A12).
 
 extension AccountStanding {
   /// The region code of care: the scope if that is one, or else the one in the institution's code.
@@ -103,7 +103,7 @@ extension Session {
   }
 }
 
-// In the province of care.
+// The province of care enters the filings that arrive.
 extension Session {
   /// The document in an asset, if it is a filing for this member that no account has yet.
   package func arrivedFiling(_ asset: AssetID) async throws -> RelayReceivedDocument? {
@@ -133,7 +133,7 @@ extension Session {
     let region = try await member().region
     var filing = sent
     filing.by = ""
-    // It was for this province, and is for another one now.
+    // A filing that now names another province of care ends in this one.
     if let care = filing.careRegion, !region.code.isEmpty, care.prefix(2) != region.code.prefix(2) {
       filing.status = .ended
       // An ended entry without a last day would leave the account at once.

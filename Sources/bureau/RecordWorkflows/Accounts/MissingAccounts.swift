@@ -7,7 +7,7 @@ internal import Wording
 extension Session {
   /// Opens an account unless there is one, even a closed one.
   /// - Parameter region: Without it the account is provisional, like one that a record opened: it
-  ///   has the region of the identity number or else the member's, until a registrar says better.
+  ///   has the region of the identity number or else the member's, until a registrar corrects it.
   /// - Returns: The account's name, and whether it was missing.
   @discardableResult
   package func openMissingAccount(
@@ -22,8 +22,8 @@ extension Session {
     if region == nil, case .person(let number) = owner {
       var clues = PersonClues(
         number: number, name: name, region: String(number.prefix(6)), insurance: insurance)
-      let own = try await member().region
-      if !own.contains(clues.region) { clues.region = own.code }
+      let memberRegion = try await member().region
+      if !memberRegion.contains(clues.region) { clues.region = memberRegion.code }
       let calls = try await accountOpenings(for: [clues], ledger.blindIndexes(for: identity))
       if let call = calls.first {
         try await submit(Plan(call))

@@ -5,6 +5,7 @@ internal import Wording
 
 /// Persons who move between communities, as their clerks list them. A faulty cell refuses all.
 package struct MoveTable: Sendable {
+  /// A move from one unit to another.
   struct Move: Sendable {
     /// The row of the table; empty without one.
     var place: String = ""
@@ -12,7 +13,13 @@ package struct MoveTable: Sendable {
     let sender: String
     let receiver: String
     /// The first day at the receiver; `nil` for the day of the proposal.
-    let from: UInt32?
+    let from: LedgerDay?
+  }
+
+  /// A table has one row for each person and sending unit. Both are normalised.
+  private struct RowKey: Hashable {
+    let person: String
+    let sender: String
   }
 
   private static let person: TableColumn = TableColumn("身份证号", "person")
@@ -34,17 +41,19 @@ package struct MoveTable: Sendable {
     }
     try table.need(units)
     var rows = try table.rows()
-    var seen: Set<[String]> = []
+    var seen: Set<RowKey> = []
     while let row = try rows.next() {
       let person = try row.need(Self.person, row.code(Self.person))
       let codes = try units.map { try BlindIndex.normalised(row.need($0, row.code($0))) }
       let move = try Move(
-        place: row.place, sender: codes[0], receiver: codes[1], from: row.date(Self.day)?.number)
+        place: row.place, sender: codes[0], receiver: codes[1],
+        from: row.date(Self.day).map { LedgerDay($0) })
       guard move.sender != move.receiver else {
         throw row.unknown(
           move.receiver, in: Self.receiver, accepted: "another unit than the sender")
       }
-      guard seen.insert([BlindIndex.normalised(person), move.sender]).inserted else {
+      let key = RowKey(person: BlindIndex.normalised(person), sender: move.sender)
+      guard seen.insert(key).inserted else {
         throw row.unknown(person, in: Self.person, accepted: "one row for each person")
       }
       guard moves.count < rowsMax else {

@@ -10,7 +10,7 @@ internal import Wire
 enum PersonMatch: Sendable {
   case byNumber(Digest)
   case byInsuredCode(Digest)
-  /// It counts once another member has confirmed it.
+  /// A match by phone number counts once another member has confirmed it.
   case byPhone(Digest)
   case none(Attribution.Obstacle)
 }
@@ -18,7 +18,7 @@ enum PersonMatch: Sendable {
 extension Session {
   /// Finds persons by identity number. Without one, an insured person's code or a phone number
   /// leads to an account, if the account has the same name.
-  /// - Parameter indexes: Of all the chain's index keys, the newest first.
+  /// - Parameter indexes: One for each of the chain's index keys, the newest first.
   func persons(
     of records: [PersonClues], _ indexes: [BlindIndex], because reason: AuthorisationReason
   ) async throws -> [PersonMatch] {
@@ -43,9 +43,9 @@ extension Session {
         guard let number = clues.number, let index = indexes.first else { return .none(.noNumber) }
         return .byNumber(index.person(number))
       }
-      guard let known = names[account] else { return .none(.unnamedAccount) }
+      guard let nameTag = names[account] else { return .none(.unnamedAccount) }
       guard let name = clues.wholeName,
-        indexes.contains(where: { $0.name(name, ofAccount: account).bytes == known })
+        indexes.contains(where: { $0.name(name, ofAccount: account).bytes == nameTag })
       else { return .none(.otherName) }
       return clues.insuredCode != nil && trustsCodes ? .byInsuredCode(tag) : .byPhone(tag)
     }
@@ -80,22 +80,24 @@ extension Session {
     guard member.roles.contains(AccountContract.registrar), let newest = indexes.first,
       try await ledger.standing().settings.rulesVersion > 1
     else { return [] }
-    var known: Set<Digest> = []
+    var seen: Set<Digest> = []
     // A record with a kind of insurance speaks for its person's other records.
     let persons = (records.filter { !$0.insurance.isEmpty } + records.filter(\.insurance.isEmpty))
-      .filter { $0.hasCardNumber || $0.number != nil && $0.document != nil }
+      .filter { $0.hasCardNumber || ($0.number != nil && $0.document != nil) }
       .filter { member.region.contains($0.region) }
-      .filter { known.insert(newest.person($0.number ?? "")).inserted }
+      .filter { seen.insert(newest.person($0.number ?? "")).inserted }
     let names = persons.map { clues in indexes.map { $0.person(clues.number ?? "").hex } }
     let accounts = try await ledger.messages(
       AccountState.self, of: names.joined().map(Accounts.asset)
     ).chunks(of: indexes.count)
-    let wanted = persons.indices.compactMap { place -> (AccountOpen, AccountProfile)? in
-      let clues = persons[place]
-      let found = accounts[place].firstIndex { $0?.isAnnulled == false }
-      if let found, accounts[place][found]?.lacksSomething(of: clues) != true { return nil }
+    let wanted = persons.indices.compactMap { position -> (AccountOpen, AccountProfile)? in
+      let clues = persons[position]
+      let existing = accounts[position].firstIndex { $0?.isAnnulled == false }
+      if let existing, accounts[position][existing]?.lacksSomething(of: clues) != true {
+        return nil
+      }
       var open = AccountOpen()
-      open.draft.name = names[place][found ?? 0]
+      open.draft.name = names[position][existing ?? 0]
       open.facts.type = AccountOwner.person(clues.number ?? "").documentType(stated: clues.document)
       open.facts.place = clues.region
       open.facts.insurance = clues.insurance
@@ -115,39 +117,42 @@ extension Session {
   func tagEnrolled(_ records: [PersonClues], _ indexes: [BlindIndex]) async throws
     -> [LedgerClientFault?]
   {
-    let places = records.indices.filter {
+    let enrolled = records.indices.filter {
       records[$0].number != nil && records[$0].enrolledCode != nil
     }
     var faults = [LedgerClientFault?](repeating: nil, count: records.count)
-    guard !places.isEmpty, let newest = indexes.first,
+    guard !enrolled.isEmpty, let newest = indexes.first,
       try await member().roles.contains(AccountContract.registrar)
     else { return faults }
-    let names = places.map { place in
-      indexes.map { AccountContract.asset(of: $0.person(records[place].number ?? "")) }
+    let names = enrolled.map { position in
+      indexes.map { AccountContract.asset(of: $0.person(records[position].number ?? "")) }
     }
     let accounts = try await values(AccountState.self, of: names.flatMap(\.self))
-    let codes = places.map { place in
+    let codes = enrolled.map { position in
       indexes.map {
-        AccountContract.tagged($0.insuredPerson(records[place].enrolledCode ?? "").hex)
+        AccountContract.tagged($0.insuredPerson(records[position].enrolledCode ?? "").hex)
       }
     }
-    let led = try await values(AccountTagged.self, of: codes.flatMap(\.self))
-    var calls: [(place: Int, call: PreparedCall)] = []
-    for (row, place) in places.enumerated() {
+    let codeTargets = try await values(AccountTagged.self, of: codes.flatMap(\.self))
+    var calls: [(position: Int, call: PreparedCall)] = []
+    for (row, position) in enrolled.enumerated() {
       guard let account = names[row].first(where: { accounts[$0]?.status == .open }) else {
         continue
       }
-      if let holder = codes[row].compactMap({ led[$0]?.account }).first(where: { !$0.isEmpty }) {
-        if holder != account.key { faults[place] = .foreseen("account.tag_taken", "人员编号", "") }
+      if let holder = codes[row].compactMap({ codeTargets[$0]?.account }).first(where: {
+        !$0.isEmpty
+      }) {
+        if holder != account.key { faults[position] = .foreseen("account.tag_taken", "人员编号", "") }
         continue
       }
       var call = AccountChangeTag()
-      (call.record, call.tag.kind) = (account.key, .insuredCode)
-      call.tag.tag = newest.insuredPerson(records[place].enrolledCode ?? "").hex
-      calls.append((place, ledger.prepare(Accounts.name, AccountMethods.addTag.name, call)))
+      call.record = account.key
+      call.tag.kind = .insuredCode
+      call.tag.tag = newest.insuredPerson(records[position].enrolledCode ?? "").hex
+      calls.append((position, ledger.prepare(Accounts.name, AccountMethods.addTag.name, call)))
     }
     for (call, refused) in zip(calls, try await refusals(of: calls.map(\.call))) {
-      faults[call.place] = refused.map(LedgerClientFault.init)
+      faults[call.position] = refused.map(LedgerClientFault.init)
     }
     return faults
   }

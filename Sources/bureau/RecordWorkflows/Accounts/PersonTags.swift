@@ -9,8 +9,8 @@ internal import LightVerifier
 internal import SwiftProtobuf
 internal import Wire
 
-// I36. Records of one treatment find each other by their person's tag, and tags of two index keys
-// cannot be compared. So a treatment that began under a former key stays under it.
+// Records of one treatment find each other by their person's tag, and tags of two index keys
+// cannot be compared. So a treatment that began under a former key stays under it (I36).
 
 /// A record that is about to be linked to its person.
 package struct UnlinkedRecord: Sendable {
@@ -29,7 +29,7 @@ package struct UnlinkedRecord: Sendable {
         ?? (facts.corrects.isEmpty ? nil : Claims.asset(facts.corrects))
     }
     if let invoice = state as? InvoiceState {
-      return inherited
+      return inheritedClaim
         ?? [invoice.link.settlement, invoice.copyLink.settlement].first { !$0.isEmpty }
         .map(Settlements.asset)
     }
@@ -39,9 +39,9 @@ package struct UnlinkedRecord: Sendable {
     return AssetID(named: "\(InvoiceContract.name)/\(invoice)")
   }
 
-  /// I32. The claim that a copy has from its printout. Under that claim's key the contract can
-  /// compare the two persons, so the copy takes it also if they differ.
-  fileprivate var inherited: AssetID? {
+  /// The claim that a copy has from its printout. Under that claim's key the contract can
+  /// compare the two persons, so the copy takes it also if they differ (I32).
+  fileprivate var inheritedClaim: AssetID? {
     (state as? InvoiceState)?.postings.first { !$0.claim.isEmpty }.map { Claims.asset($0.claim) }
   }
 
@@ -75,8 +75,13 @@ extension UnlinkedRecord {
 }
 
 extension RemoteLedger {
-  /// Chooses each record's index key: that of an account which bars a claim, of the record that it
-  /// names, of a claimant's account, or of a record that may be of its treatment.
+  /// Chooses each record's index key. It takes the first of these that there is:
+  ///
+  /// 1. the key of an account that bars the claim;
+  /// 2. the key of the record that it names or, if it names none, of the claimant's account;
+  /// 3. a former key under which a record may be of the same treatment.
+  ///
+  /// A copy that has inherited a claim takes that claim's key in the place of the first two.
   /// - Parameter indexes: The newest first.
   /// - Returns: `nil` where nothing binds a record, which then takes the newest key.
   func chooseIndexes(for records: [UnlinkedRecord?], among indexes: [BlindIndex]) async throws
@@ -99,24 +104,24 @@ extension RemoteLedger {
       guard let anchor = record.anchor else {
         return barring ?? indexes.first { !accounts($0).isEmpty }
       }
-      if record.inherited != nil { return known[anchor]?.index(among: indexes) }
+      if record.inheritedClaim != nil { return known[anchor]?.index(among: indexes) }
       let tags = known[anchor]?.subjects?.subjects.map(\.tag) ?? []
       return barring
         ?? indexes.first { record.subjects($0).subjects.contains { tags.contains($0.tag) } }
     }
     let formers = indexes.dropFirst()
-    let open = formers.map { index in
+    let undecided = formers.map { index in
       records.indices.compactMap { row -> Tagged? in
         guard chosen[row] == nil, let record = records[row],
           let person = record.subjects(index).subjects.first(where: { $0.part == .person })
         else { return nil }
-        return (row, person.tag.octets, record)
+        return (row: row, tag: person.tag.octets, record: record)
       }
     }
-    let kin = try await each(of: open) {
+    let rowsWithKin = try await each(of: undecided) {
       try await $0.invoicesWithKin($1) + $0.settlementsWithKin($1)
     }
-    for (index, rows) in zip(formers, kin) {
+    for (index, rows) in zip(formers, rowsWithKin) {
       for row in rows where chosen[row] == nil { chosen[row] = index }
     }
     return chosen
@@ -147,7 +152,7 @@ extension RemoteLedger {
     return subjects
   }
 
-  /// `nil` for a red invoice, and for a file without an identity number.
+  /// An invoice as a record to link; `nil` if it is red, or has no identity number.
   func unlinked(_ invoice: Invoice, file: [UInt8] = []) -> UnlinkedRecord? {
     guard invoice.related == nil, let person = PersonClues(invoice)?.number else { return nil }
     let state = InvoiceState.with { $0.facts = facts(of: invoice) }
@@ -162,7 +167,8 @@ extension RemoteLedger {
       of: UnlinkedRecord(asset.key, record(asset).record, of: person), by: identity)
   }
 
-  /// A member may record one kind without the right to ask for the other.
+  /// The assets' values, or none if the member may not ask for them. A member may record one kind
+  /// without the right to ask for the other.
   func permittedValues(of assets: [AssetID]) async throws -> [ProvenValue?] {
     do { return try await allValues(of: assets) } catch {
       guard error.isNotPermitted else { throw error }
@@ -177,11 +183,11 @@ extension RemoteLedger {
   /// invoices of their visit.
   private func invoicesWithKin(_ tagged: [Tagged]) async throws -> [Int] {
     let tagged = tagged.filter { $0.record.state is InvoiceState }
-    let own = tagged.compactMap { $0.record.state as? InvoiceState }
-    guard !own.isEmpty else { return [] }
+    let states = tagged.compactMap { $0.record.state as? InvoiceState }
+    guard !states.isEmpty else { return [] }
     // Only a stay or a late invoice costs a look at the person's invoices.
-    let began = await onThread {
-      zip(tagged, own).map { tagged, invoice -> UInt32? in
+    let firstDays = await onThread {
+      zip(tagged, states).map { tagged, invoice -> UInt32? in
         let visit = InvoiceVisit(of: tagged.record.file)
         let day = visit.firstDay ?? visit.discharged
         return visit.discharged != nil || day != invoice.facts.issueDate ? day : nil
@@ -189,33 +195,35 @@ extension RemoteLedger {
     }
     let invoices = try await records(
       InvoiceState.self, of: InvoiceContract.name,
-      near: zip(tagged, began).map { ($1 == nil ? nil : $0.tag, $1 ?? 0) })
+      near: zip(tagged, firstDays).map { ($1 == nil ? nil : $0.tag, $1 ?? 0) })
     let settlements = try await records(
       SettlementState.self, of: Settlements.name,
-      near: zip(tagged, own).map { ($0.tag, $1.facts.issueDate) })
+      near: zip(tagged, states).map { ($0.tag, $1.facts.issueDate) })
     let reversed =
       try await standing().settings.has(.allFunds)
-      ? allValues(of: tagged.map { InvoiceKin.reversed(of: $0.tag.hex) }) : own.map { _ in nil }
-    return own.indices.filter { index in
-      let (facts, days) = (own[index].facts, TreatmentDays.near(own[index].facts.issueDate))
+      ? allValues(of: tagged.map { InvoiceKin.reversed(of: $0.tag.hex) }) : states.map { _ in nil }
+    return states.indices.filter { index in
+      let facts = states[index].facts
+      let days = TreatmentDays.near(facts.issueDate)
       let replaced = InvoiceKin(stored: reversed[index]?.value)?.invoices ?? []
       let others = invoices[index].map(\.value.facts).filter { $0.institution == facts.institution }
-      return replaced.contains { days ~= $0.date }
-        || others.contains { $0.issueDate >= began[index] ?? .max }
-        || settlements[index].contains { own[index].mayBePaired(with: $1, named: $0) }
+      let mayReplace = replaced.contains { days ~= $0.date }
+      let mayAddToVisit = others.contains { $0.issueDate >= firstDays[index] ?? .max }
+      return mayReplace || mayAddToVisit
+        || settlements[index].contains { states[index].mayBePaired(with: $1, named: $0) }
     }.map { tagged[$0].row }
   }
 
   /// The rows of the settlements that may have an invoice.
   private func settlementsWithKin(_ tagged: [Tagged]) async throws -> [Int] {
     let tagged = tagged.filter { $0.record.state is SettlementState }
-    let own = tagged.compactMap { $0.record.state as? SettlementState }
+    let states = tagged.compactMap { $0.record.state as? SettlementState }
     let invoices = try await records(
       InvoiceState.self, of: InvoiceContract.name,
-      near: zip(tagged, own).map { ($0.tag, $1.facts.date) })
-    return own.indices.filter { index in
+      near: zip(tagged, states).map { ($0.tag, $1.facts.date) })
+    return states.indices.filter { index in
       invoices[index].contains {
-        $1.mayBePaired(with: own[index], named: tagged[index].record.name)
+        $1.mayBePaired(with: states[index], named: tagged[index].record.name)
       }
     }.map { tagged[$0].row }
   }
@@ -235,8 +243,8 @@ extension ProvenValue {
 
 extension InvoiceState {
   fileprivate func mayBePaired(with settlement: SettlementState, named name: String) -> Bool {
-    isPaid(by: settlement, named: name)
-      || lacksSettlement && settlement.isInForce && settlement.paidInvoice.isEmpty
-        && Treatment(self).compare(with: settlement) != .different
+    if isPaid(by: settlement, named: name) { return true }
+    let areBothUnpaired = lacksSettlement && settlement.isInForce && settlement.paidInvoice.isEmpty
+    return areBothUnpaired && Treatment(self).compare(with: settlement) != .different
   }
 }

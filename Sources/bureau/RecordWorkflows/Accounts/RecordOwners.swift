@@ -9,8 +9,9 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
+// Gives a single record its owner on this chain, or its person.
 extension Session {
-  /// Seals the contents of a record from another chain under this chain's keys. records.J16
+  /// Seals the contents of a record from another chain under this chain's keys (records.J16).
   /// - Parameters:
   ///   - owner: Its owner here; `nil` for the member who acts.
   ///   - person: The identity number of its person.

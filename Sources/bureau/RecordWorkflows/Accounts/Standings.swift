@@ -13,22 +13,24 @@ internal import Wire
 /// An account's value forgets old entries, and shows a withdrawn proposal as ended. So they are
 /// taken from its trail.
 package struct Standings: Sendable {
-  /// The basic insurance whose members have another one with it.
+  /// For each insurance that comes with a basic one, the code of that basic insurance.
   private static let basic: [String: String] = [
     "320": "310", "330": "310", "510": "310", "392": "390",
   ]
 
-  /// One that waits for a second person has the status `proposed`, and the first one as `by`.
+  /// An entry that waits for a second person has the status `proposed`, and the first one as `by`.
   private var entries: [AccountStanding] = []
+  /// The proposals that count only once they are confirmed.
   private var proposed: [AccountStanding] = []
+  /// The entries that `suppose` has put in the place of the real ones, by day.
   private var supposed: [UInt32: [AccountStanding]] = [:]
 
   /// - Parameter trails: The events of each account, the oldest first.
   package init(trails: [[AssetEvent]] = []) {
     for trail in trails {
-      var own = Standings()
-      for event in trail { own.take(event) }
-      entries += own.entries
+      var account = Standings()
+      for event in trail { account.replay(event) }
+      entries += account.entries
     }
   }
 
@@ -87,17 +89,17 @@ package struct Standings: Sendable {
 
   /// The conditions that follow from a person's entries.
   /// - Parameters:
-  ///   - careRegion: The institution's.
-  ///   - policy: Its name begins with its region.
+  ///   - careRegion: The institution's region code.
+  ///   - policy: The policy's name, which begins with its region code.
   package func conditions(
     at institution: String, in careRegion: String, under policy: String, on day: UInt32
   )
     -> VisitConditions
   {
     var conditions = VisitConditions()
-    let known = groups(on: day)
-    conditions.groups = known.map(\.scope)
-    if !known.contains(where: { $0.kind == .aid }) {
+    let groupEntries = groups(on: day)
+    conditions.groups = groupEntries.map(\.scope)
+    if !groupEntries.contains(where: { $0.kind == .aid }) {
       conditions.doubtfulGroups = entries(.aid, on: day).map(\.scope)
     }
     if policy.regionContains(careRegion) {
@@ -115,7 +117,8 @@ package struct Standings: Sendable {
     return conditions
   }
 
-  private mutating func take(_ event: AssetEvent) {
+  /// Replays one event of an account's trail.
+  private mutating func replay(_ event: AssetEvent) {
     let today = CalendarDate(atMs: event.timeMs).number
     let step = AccountStandingStep(stored: event.details) ?? AccountStandingStep()
     switch event.operation {
@@ -127,8 +130,8 @@ package struct Standings: Sendable {
       _ = takeProposal(entry.kind, entry.number)
       guard !entry.kind.needsAnother else { return proposed.append(entry) }
       // Any patient can have a filing for days to come.
-      let isAlone = entry.kind.choosesRow && (entry.kind != .filing || entry.fromDate < today)
-      enter(entry, aloneBy: isAlone ? call.operator : nil)
+      let hasOneAuthor = entry.kind.choosesRow && (entry.kind != .filing || entry.fromDate < today)
+      enter(entry, aloneBy: hasOneAuthor ? call.operator : nil)
     case "adoptFiling":
       if let filing = AccountAdoptFiling(stored: event.details)?.standing { enter(filing) }
     case "confirmStanding":
@@ -155,7 +158,9 @@ package struct Standings: Sendable {
     proposed.firstIndex { $0.kind == kind && $0.number == number }.map { proposed.remove(at: $0) }
   }
 
-  /// An entry corrects one of its number and scope. With another scope it follows that one.
+  /// Adds an entry. It replaces an overlapping entry of the same kind, number and scope. If only
+  /// the scope differs, the older entry ends on the day before the new one begins.
+  /// - Parameter person: The entry's author, if a second person has yet to confirm it.
   private mutating func enter(_ entry: AccountStanding, aloneBy person: String? = nil) {
     func isSame(_ other: AccountStanding) -> Bool {
       other.kind == entry.kind && other.number == entry.number
@@ -194,9 +199,9 @@ extension RemoteLedger {
   /// - Returns: Also all tags of that person or unit, with the former ones of these accounts.
   package func standings(of tags: [Digest]) async throws -> (standings: Standings, tags: [Digest]) {
     guard !tags.isEmpty else { return (Standings(), []) }
-    let led = try await messages(
+    let targets = try await messages(
       AccountTagged.self, of: tags.map { AccountContract.tagged($0.hex) })
-    var all = Set(tags.map(\.hex) + led.compactMap { $0?.account }).subtracting([""])
+    var all = Set(tags.map(\.hex) + targets.compactMap { $0?.account }).subtracting([""])
     var trails: [[AssetEvent]] = []
     for (name, account) in try await read(AccountState.self, all.sorted().map(Accounts.asset))
     where !account.isAnnulled {

@@ -27,7 +27,8 @@ extension Permit {
     case var call as ArchivePut:
       try await check(call, of: record)
       if call.facts.category == .matter {
-        (call.facts.matter.station, call.facts.matter.channel) = (station.unit, station.channel)
+        call.facts.matter.station = station.unit
+        call.facts.matter.channel = station.channel
       }
       record.call = call
     default: try refuse(field: "kind")
@@ -49,7 +50,8 @@ extension Permit {
   }
 
   private func check(_ call: ClaimSubmit, of record: NewRecord) async throws {
-    let (facts, name) = (call.facts, call.draft.name)
+    let facts = call.facts
+    let name = call.draft.name
     let scope = try scope(facts.business.rawValue)
     let persons = try await tags(in: record)
     try need(scope.isAll || record.persons.contains { $0.part == .person })
@@ -65,7 +67,8 @@ extension Permit {
 
   /// A station also files the matter of an enrolment that waits for its confirmation.
   private func check(_ call: ArchivePut, of record: NewRecord) async throws {
-    let (scope, asset) = (try scope(), Archives.asset(call.draft.name))
+    let scope = try scope()
+    let asset = Archives.asset(call.draft.name)
     let persons = try await tags(in: record)
     try need(scope.isAll || !persons.isEmpty)
     // The import would give the account this code, which could be a stranger's.
@@ -94,7 +97,7 @@ extension Permit {
   /// For each person or unit of a record, the tags under which the import can name it.
   private func tags(in record: NewRecord) async throws -> [[String]] {
     let indexes = try await session.ledger.blindIndexes(for: session.identity)
-    let all = indexes.map { record.subjects($0).subjects.map(\.tag.octets.hex) }
-    return record.persons.indices.map { place in all.map { $0[place] } }
+    let tagsByKey = indexes.map { record.subjects($0).subjects.map(\.tag.octets.hex) }
+    return record.persons.indices.map { position in tagsByKey.map { $0[position] } }
   }
 }

@@ -18,8 +18,8 @@ package struct Permit: Sendable {
     case end(AccountChange.Entry)
   }
 
-  /// These follow a phone number or a code to its account. The other operations take a number as
-  /// it is, so a further tag must not bring a stranger's number into the scope.
+  /// The operations that follow a phone number or a code to its account. The others take a number
+  /// as it is, so a further tag must not bring a stranger's number into the scope.
   private static let lookups: Set<String> = ["findPerson", "personYear"]
 
   package let station: Station
@@ -33,10 +33,12 @@ package struct Permit: Sendable {
     guard let subject = StationMatter.subjects[operation], station.has(operation) else {
       throw FileFault(Station.noRight, "matter", operation)
     }
-    (self.subject, self.operation, self.session) = (subject, operation, session)
+    self.subject = subject
+    self.operation = operation
+    self.session = session
   }
 
-  /// - Parameter kind: Of the entry or claim.
+  /// - Parameter kind: The number of the entry's kind, or of the claim's business.
   package func scope(_ kind: Int? = nil) throws(FileFault) -> Station.Scope {
     try station.scope(of: StationMatter(operation: operation, kind: kind), on: session.today)
   }
@@ -68,7 +70,7 @@ package struct Permit: Sendable {
     try await check(accounts: [name], scope())
   }
 
-  /// The reading of an account or a record.
+  /// Checks the reading of an account or a record.
   package func check(reading asset: AssetID) async throws {
     guard asset.namespace != Accounts.name else {
       return try await check(accounts: [asset.key], scope())
@@ -86,7 +88,7 @@ package struct Permit: Sendable {
     try await check(step, in: personsAccount(name))
   }
 
-  /// A step with a claim, which may open its invoices.
+  /// Checks a step with a claim, which may open its invoices.
   package func check(claim name: String) async throws {
     let claim = try await visible(Claims.asset(name)).flatMap { ClaimState(stored: $0.value) }
     // A stranger's claim does not tell its business.
@@ -125,8 +127,8 @@ package struct Permit: Sendable {
   /// - Parameter names: The tags of one person or unit.
   package func check(accounts names: [String], _ scope: Station.Scope) async throws {
     guard !scope.isAll else { return }
-    let own = try await session.tags(of: .unit(station.unit)).map(\.hex)
-    guard !names.contains(where: own.contains) else { return }
+    let stationTags = try await session.tags(of: .unit(station.unit)).map(\.hex)
+    guard !names.contains(where: stationTags.contains) else { return }
     try await need(
       session.accounts(named: names).contains { account in
         guard account.facts.type == .unitCode else { return scope.covers(account) }

@@ -27,7 +27,7 @@ package struct RightsTable: Sendable {
   private static let matter: TableColumn = TableColumn("事项", "matter")
   private static let reach: TableColumn = TableColumn("范围", "scope")
   private static let rowsMax: Int = 4_096
-  /// Tables of one region.
+  /// The most tables that one region can have.
   private static let numberMax: Int = 1_024
   private static let numbersAtOnce: Int = 8
 
@@ -44,8 +44,8 @@ package struct RightsTable: Sendable {
       throw Objection.usage("the first document is no table with the columns 角色, 渠道, 事项 and 范围")
     }
     try table.need(others)
-    var all = try table.rows()
-    while let row = try all.next() {
+    var tableRows = try table.rows()
+    while let row = try tableRows.next() {
       guard rows.count < Self.rowsMax else {
         throw Objection.usage("a table of rights has at most \(Self.rowsMax) rows: join some")
       }
@@ -59,7 +59,7 @@ package struct RightsTable: Sendable {
       try rows.append(
         Row(roles: list(Self.role), channels: list(Self.channel), matters: matters, reach: reach))
     }
-    notes = table.notes + all.notes
+    notes = table.notes + tableRows.notes
   }
 
   func rights(of roles: [String], on channel: String) -> [StationMatter: Set<Reach>] {
@@ -75,20 +75,21 @@ package struct RightsTable: Sendable {
     -> StationMatter
   {
     let parts = text.split(maxSplits: 1) { "/／".contains($0) }.map(String.init)
-    var found = StationMatter(operation: parts.first ?? "")
-    guard let subject = StationMatter.subjects[found.operation] else {
+    var parsed = StationMatter(operation: parts.first ?? "")
+    guard let subject = StationMatter.subjects[parsed.operation] else {
       throw row.unknown(text, in: matter, accepted: "a route that stations can have: findPerson, …")
     }
     if case .everybody = subject, reach != .all {
       throw row.unknown(text, in: matter, accepted: "it in a row with the scope 全部")
     }
-    let (kinds, named) = (found.kinds, parts.dropFirst().first?.uppercased())
-    found.kind = kinds.first { [$0.label, $0.name].contains(named) }?.number
-    guard kinds.isEmpty ? named == nil : found.kind != nil else {
-      let spellings = kinds.map { "\(found.operation)/\($0.label)" }.joined(separator: ", ")
-      throw row.unknown(text, in: matter, accepted: kinds.isEmpty ? found.operation : spellings)
+    let kinds = parsed.kinds
+    let kindName = parts.dropFirst().first?.uppercased()
+    parsed.kind = kinds.first { [$0.label, $0.name].contains(kindName) }?.number
+    guard kinds.isEmpty ? kindName == nil : parsed.kind != nil else {
+      let spellings = kinds.map { "\(parsed.operation)/\($0.label)" }.joined(separator: ", ")
+      throw row.unknown(text, in: matter, accepted: kinds.isEmpty ? parsed.operation : spellings)
     }
-    return found
+    return parsed
   }
 }
 
@@ -96,9 +97,9 @@ extension RightsTable {
   /// The table of the region, or else of its city, or else of its province.
   static func inForce(in region: String, _ session: Session) async throws -> RightsTable? {
     let regions = [region, region.prefix(4) + "00", region.prefix(2) + "0000"]
-    let found = try await session.each(of: regions) { try await newest(of: $1, $0) }
+    let newestTables = try await session.each(of: regions) { try await newest(of: $1, $0) }
     // An older or wider table may give more, so none takes the place of one that has ended.
-    guard let (name, rule) = found.compactMap(\.self).first, rule.status == .inForce,
+    guard let (name, rule) = newestTables.compactMap(\.self).first, rule.status == .inForce,
       rule.facts.untilDate == 0 || session.today.number <= rule.facts.untilDate,
       let file = try await session.ledger.documents(of: Publications.asset(name), rule.head).first
     else { return nil }
@@ -110,7 +111,8 @@ extension RightsTable {
     _ name: String, _ facts: PublicationFacts, _ documents: [[UInt8]], in session: Session
   ) async throws {
     guard let match = name.wholeMatch(of: #/([0-9]{6}):RIGHTS-([0-9]+)/#) else { return }
-    let (region, number) = (String(match.1), Int(match.2) ?? 0)
+    let region = String(match.1)
+    let number = Int(match.2) ?? 0
     guard facts.sort == .rule, 1...numberMax ~= number, name == Self.name(number, of: region) else {
       throw Objection.usage(
         "a table of rights has the sort rule and a number from 1 to \(numberMax)")

@@ -15,7 +15,7 @@ package struct Station: Sendable {
     let unit: String
     let region: String
     let reaches: Set<RightsTable.Reach>
-    let today: UInt32
+    let today: LedgerDay
   }
 
   static let notAdmitted: Refusal.Code = Refusal.Code(
@@ -50,17 +50,18 @@ package struct Station: Sendable {
   package init(_ code: String, in session: Session) async throws {
     unit = BlindIndex.normalised(code)
     let account = try await session.accounts(of: .unit(code)).first ?? AccountState()
-    let today = session.today.number
+    let today = LedgerDay(session.today)
     // Another region's authority can write into the account too.
-    let own = account.standings.filter {
-      $0.holds(from: today) && $0.fromDate <= today && $0.place.regionOverlaps(account.facts.place)
+    let entries = account.standings.filter {
+      $0.holds(from: today) && $0.fromDate <= today.number
+        && $0.place.regionOverlaps(account.facts.place)
     }
-    let stations = own.filter { $0.kind == .station }
+    let stations = entries.filter { $0.kind == .station }
     guard stations.count == 1, let station = stations.first, !station.scope.isEmpty else {
       throw FileFault(Self.notAdmitted, "unit", code)
     }
-    if !own.contains(where: { $0.kind == .agreement }) {
-      // The value forgets entries that ended long ago.
+    if !entries.contains(where: { $0.kind == .agreement }) {
+      // The account's value forgets entries that ended long ago.
       let past = try await session.ledger.standings(of: session.tags(of: .unit(code))).standings
       guard !past.knows(.agreement), !account.standings.contains(where: { $0.kind == .agreement })
       else { throw FileFault(Self.noAgreement, "unit", code) }
@@ -68,8 +69,9 @@ package struct Station: Sendable {
     guard let table = try await RightsTable.inForce(in: station.place, session) else {
       throw FileFault(Self.noRule, "region", station.place)
     }
-    (channel, region) = (station.scope, station.place)
-    rights = table.rights(of: own.filter { $0.kind == .right }.map(\.scope), on: station.scope)
+    channel = station.scope
+    region = station.place
+    rights = table.rights(of: entries.filter { $0.kind == .right }.map(\.scope), on: station.scope)
   }
 
   /// Whether it has an operation, for any kind of entry or claim.
@@ -79,7 +81,7 @@ package struct Station: Sendable {
 
   func scope(of matter: StationMatter, on day: CalendarDate) throws(FileFault) -> Scope {
     guard let reaches = rights[matter] else { throw FileFault(Self.noRight, "matter", "\(matter)") }
-    return Scope(unit: unit, region: region, reaches: reaches, today: day.number)
+    return Scope(unit: unit, region: region, reaches: reaches, today: LedgerDay(day))
   }
 }
 
@@ -87,8 +89,9 @@ extension Station.Scope {
   var isAll: Bool { reaches.contains(.all) }
 
   func covers(_ enrolment: AccountStanding) -> Bool {
-    isAll || reaches.contains(.unit) && enrolment.isOf(unit)
-      || reaches.contains(.region) && region.regionContains(enrolment.place)
+    let isInUnit = reaches.contains(.unit) && enrolment.isOf(unit)
+    let isInRegion = reaches.contains(.region) && region.regionContains(enrolment.place)
+    return isAll || isInUnit || isInRegion
   }
 
   /// A proposal does not count: a station could make one for a stranger.
@@ -96,19 +99,19 @@ extension Station.Scope {
     isAll || account.enrolments(from: today).contains(where: covers)
   }
 
-  /// Whether the person is its own, or nobody's.
+  /// Whether the person is within the scope, or is enrolled nowhere.
   func mayEnrol(_ account: AccountState) -> Bool {
     covers(account) || account.enrolments(from: today).isEmpty
   }
 
-  /// Whether an entry is one of the station's own authorities.
+  /// Whether a region contains the station's region or lies in it. The scope 全部 takes any region.
   func isNear(_ place: String) -> Bool { isAll || region.regionOverlaps(place) }
 }
 
 extension AccountStanding {
   /// Whether it is in force on a day, or will be: residents enrol months before their year.
-  func holds(from day: UInt32) -> Bool {
-    status == .inForce && (untilDate == 0 || day <= untilDate)
+  func holds(from day: LedgerDay) -> Bool {
+    status == .inForce && (untilDate == 0 || day.number <= untilDate)
   }
 
   /// - Parameter unit: A normalised code.
@@ -116,7 +119,7 @@ extension AccountStanding {
 }
 
 extension AccountState {
-  func enrolments(from day: UInt32) -> [AccountStanding] {
+  func enrolments(from day: LedgerDay) -> [AccountStanding] {
     standings.filter { $0.kind == .enrolment && $0.holds(from: day) }
   }
 }

@@ -13,7 +13,7 @@ package struct StationMatter: Hashable, Sendable, CustomStringConvertible {
     case everybody
     /// The request names a person or unit.
     case owner
-    /// The same, but the person need not be enrolled yet.
+    /// The request names a person who need not be enrolled yet.
     case newcomer
     /// It reads the account or record that its key names.
     case record(kind: String)
@@ -76,7 +76,7 @@ package struct StationMatter: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// As a table of rights spells it.
+  /// The matter as a table of rights spells it.
   package var description: String {
     kinds.first { $0.number == kind }.map { "\(operation)/\($0.label)" } ?? operation
   }
