@@ -4,7 +4,7 @@ package import LedgerModel
 internal import Wire
 package import Wording
 
-// Each place that shows a check says whose word it is.
+// Wherever an identity check is shown, these words say who made it.
 
 private func originOfCheck(provider: String, isStandIn: Bool) -> Words {
   guard !provider.isEmpty else { return "at the counter" }
@@ -17,12 +17,12 @@ extension AccountSignedCheck {
 }
 
 extension AccountState {
-  /// Whose word the latest check is.
+  /// The maker of the latest identity check, in words.
   package var checkOrigin: Words { signed.origin }
 }
 
 extension AuthorisationState {
-  /// Whose word the check of the person is; `nil` unless a person consented.
+  /// The maker of the person's identity check, in words; `nil` unless a person consented.
   package var checkOrigin: Words? {
     guard grantedMs > 0, facts.custodian.isEmpty else { return nil }
     return originOfCheck(provider: provider, isStandIn: standIn)

@@ -15,7 +15,7 @@ package struct UnfitRecordCount: Error { package let count: Int }
 package enum ConsentNaming: Sendable {
   /// The person's records of the kinds and days that were asked for.
   case covered
-  /// These; with none, the consent covers later records too.
+  /// The listed records; with none, the consent covers later records too.
   case records([String])
 }
 
@@ -55,7 +55,7 @@ extension Session {
     _ number: String, _ facts: AuthorisationFacts, code: Digest?, namesOutlet: Bool,
     namesLevels: Bool = false
   ) async throws -> Plan {
-    let own = try await member().organisation
+    let organisation = try await member().organisation
     var facts = facts
     if !namesLevels, !facts.custodian.isEmpty {
       let safeguards = try await ledger.standing().settings.safeguards
@@ -64,7 +64,7 @@ extension Session {
     return AuthorisationMethods.request {
       $0.name = number
       $0.facts = facts
-      if facts.grantee.isEmpty { $0.facts.grantee = own }
+      if facts.grantee.isEmpty { $0.facts.grantee = organisation }
       if let code, facts.code.isEmpty { $0.facts.code = code.bytes.data }
       if !namesOutlet { $0.facts.outlet = code == nil ? .counter : .qrCode }
     }
@@ -157,7 +157,7 @@ extension Session {
     return try await document(owner.document(state), type, key: number, over: crossing)
   }
 
-  /// U18. The owner's tags under the other index keys, if the chain's rules take them.
+  /// The owner's tags under the other index keys, if the chain's rules take them (U18).
   func consentTags(of owner: AccountOwner, beside account: String) async throws -> [String] {
     let others = try await tags(of: owner).map(\.hex).filter { $0 != account }
     guard !others.isEmpty, try await ledger.standing().settings.has(.consentTags) else { return [] }
@@ -187,7 +187,7 @@ extension Session {
     if case .records(let records) = naming { return records }
     guard facts.records.isEmpty else { return [] }
     let records = try await ledger.records(
-      coveredBy: facts, concerning: tags(of: owner), untilYear: today.number / 10_000)
+      coveredBy: facts, concerning: tags(of: owner), untilYear: thisYear)
     guard 1...AuthorisationContract.Limit.records ~= records.count else {
       throw UnfitRecordCount(count: records.count)
     }
@@ -196,7 +196,8 @@ extension Session {
 }
 
 extension LedgerClientFault {
-  /// A refusal names the account, which only holders of the index key may look up.
+  /// The fault without a refusal's value. That value names the account, which only holders of the
+  /// index key may look up.
   package var withoutPseudonym: LedgerClientFault {
     guard case .refused(let code, let field, _, let remedy) = self else { return self }
     return .refused(code: code, field: field, value: "", remedy: remedy)

@@ -4,6 +4,7 @@ internal import LedgerModel
 internal import LightVerifier
 internal import Wire
 
+// Finds the key that verifies a provider's check, also after that key was replaced.
 extension RemoteLedger {
   /// Chains decide on a provider's new key one after the other, each within a vote's usual time.
   private static let overlapMs: UInt64 = 7 * 86_400_000

@@ -46,8 +46,9 @@ package struct IdentityProvider: Sendable {
     }
     let address = URLComponents(string: access.url)
     let isLocal = ProtectedHosts.isLoopback(address?.host ?? "")
+    let hasSafeScheme = address?.scheme == "https" || (address?.scheme == "http" && isLocal)
     guard address?.host?.isEmpty == false, address?.user == nil, address?.query == nil,
-      address?.scheme == "https" || address?.scheme == "http" && isLocal
+      hasSafeScheme
     else {
       throw Objection.usage(
         "the provider's url is '\(access.url)': use https://HOST, or http:// on loopback")

@@ -18,7 +18,9 @@ package struct Patient: Hashable, Sendable {
   package let phone: String
 
   package init(number: String, name: String, phone: String) {
-    (self.number, self.name, self.phone) = (number, name, phone)
+    self.number = number
+    self.name = name
+    self.phone = phone
   }
 
   package var owner: AccountOwner { .person(number) }
@@ -74,12 +76,14 @@ extension Session {
     -> [String]
   {
     guard facts.records.isEmpty else { return facts.records }
-    let last = today.number / 10_000
-    // The asker chooses the days, and each year costs a question.
+    let currentYear = thisYear
+    // The requester chooses the days, and each year costs a query, so the search has a bound.
+    let firstYear = currentYear - Self.pastYearsSearched
+    let beforeFirstYear = LedgerDay(month: LedgerMonth(year: firstYear, ordinal: 0), ordinal: 0)
     var facts = facts
-    facts.fromDate = max(facts.fromDate, (last - 29) * 10_000)
+    facts.fromDate = max(facts.fromDate, beforeFirstYear.number)
     return try await ledger.records(
-      coveredBy: facts, concerning: tags(of: patient.owner), untilYear: last)
+      coveredBy: facts, concerning: tags(of: patient.owner), untilYear: currentYear)
   }
 
   /// Has a provider check the patient for this request, opens their account if it is missing, and
@@ -95,7 +99,8 @@ extension Session {
       throw UnfitRecordCount(count: records.count)
     }
     var terms = newTerms()
-    (terms.authorisation, terms.grantee) = (number, state.facts.grantee)
+    terms.authorisation = number
+    terms.grantee = state.facts.grantee
     terms.purpose = state.facts.purpose
     let (isVerified, recording) = try await check(patient, by: sms, terms, at: provider)
     guard isVerified else {
@@ -132,7 +137,8 @@ extension Session {
     try await submit(plan, bringing: number, of: patient, to: .revoked)
   }
 
-  /// A refusal is no fault if the patient's other window was first with the same.
+  /// Submits a patient's answer. A refusal is no fault if the consent has that status already: the
+  /// patient may have answered in another window.
   private func submit(
     _ plan: Plan, bringing number: String, of patient: Patient, to status: AuthorisationState.Status
   ) async throws {
@@ -141,12 +147,14 @@ extension Session {
     }
   }
 
-  /// The account may be missing, closed, or another registrar's.
+  /// Submits a plan unless it would be refused: the account may be missing, closed, or another
+  /// registrar's.
   private func submitIfPossible(_ plan: Plan) async throws {
     if try await rehearse(plan) == nil { try await submit(plan) }
   }
 
-  /// Checks the outcome as the contract does, which is not asked for every login.
+  /// Has the provider check the patient's code. It verifies the outcome as the contract does,
+  /// because not every login reaches the contract.
   private func check(
     _ patient: Patient, by sms: SmsProof, _ terms: CheckTerms, at provider: IdentityProvider
   ) async throws -> (isVerified: Bool, recording: Plan) {

@@ -39,7 +39,7 @@ package struct ShownPayee: Codable, Sendable {
 
 /// The provider has sent the code.
 package struct SentCode: Codable, Sendable {
-  /// The check names it beside the code.
+  /// The provider's challenge, which a check sends back with the code.
   package var challenge: String
   package var standIn: Bool
   /// A stand-in says here that it checks nobody.
@@ -94,7 +94,7 @@ package struct CheckOutcome: Codable, Hashable, Sendable {
   package var outcome: String
   package var timeMs: UInt64
   package var person: String
-  /// In hexadecimal.
+  /// The provider's signature, in hexadecimal.
   package var signature: String
   /// Why a check failed, or that a stand-in checks nobody. It is neither signed nor recorded.
   package var notice: String?

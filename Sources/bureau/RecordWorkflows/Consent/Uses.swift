@@ -16,6 +16,9 @@ package struct RecordAccess: Encodable {
 }
 
 extension Session {
+  /// A search of a person's records covers this year and so many years before it.
+  static let pastYearsSearched: UInt32 = 29
+
   /// Records on the ledger that the member opens records that it may read.
   /// - Parameter person: A staff number or a desk; `nil` for the member.
   /// - Returns: The use, under which nodes hand out the contents.
@@ -27,7 +30,7 @@ extension Session {
   }
 
   /// Asks the owners of records for their keys under a consent (调阅), and waits for them.
-  /// - Parameter name: The use's; asking again under it is the same use.
+  /// - Parameter name: The name of the use; asking again under it is the same use.
   /// - Returns: The use, with its status when the wait ended.
   package func ask(
     for records: [String], under consent: String, purpose: String, by person: String?,
@@ -76,12 +79,12 @@ extension Session {
 
   /// All openings of a person's records of a year, or of the last 30 years, the oldest first.
   package func accesses(of owner: AccountOwner, in year: UInt32?) async throws -> [RecordAccess] {
-    let now = today.number / 10_000
+    let currentYear = thisYear
     let kinds = BuiltinContracts.all.map(\.name).filter {
       BuiltinContracts.assets(in: $0)?.hasContents ?? false
         && BuiltinContracts.assets(in: Records.list(of: $0, tag: [], year: 0).namespace) != nil
     }
-    let years = (year ?? now - 29)...(year ?? now)
+    let years = (year ?? currentYear - Self.pastYearsSearched)...(year ?? currentYear)
     var accesses: [RecordAccess] = []
     for record in try await ledger.records(of: kinds, in: years, concerning: tags(of: owner)) {
       for event in try await ledger.trail(of: record.asset).fact?.events ?? []
