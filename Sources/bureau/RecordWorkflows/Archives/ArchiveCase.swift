@@ -8,15 +8,16 @@ internal import Wording
 /// One entry of a package or catalogue with the files that were found for it. Nothing of them is
 /// read until its record is made.
 struct ArchiveCase: Sendable {
+  /// A document of the entry, and where its bytes are.
   struct Document: Sendable {
-    enum Place: Sendable {
+    enum Location: Sendable {
       case file(OriginalFile)
       case embedded([UInt8])
       case missing
     }
 
     let name: String
-    let place: Place
+    let location: Location
     /// The statement of its size and checksum.
     var stated: ArchivedDocument?
   }
@@ -34,7 +35,7 @@ struct ArchiveCase: Sendable {
   /// The bytes of its documents. An entry without any costs as much as a small one.
   var byteCount: Int {
     documents.reduce(4 << 10) { sum, document in
-      switch document.place {
+      switch document.location {
       case .file(let file): sum + min(file.bytesCount, 1 << 40)
       case .embedded(let bytes): sum + bytes.count
       case .missing: sum
@@ -48,14 +49,14 @@ struct ArchiveCase: Sendable {
   {
     var record = try reading.record(of: entry, in: description)
     let name = record.label
-    let missing = documents.filter { if case .missing = $0.place { true } else { false } }
+    let missing = documents.filter { if case .missing = $0.location { true } else { false } }
     // A reader of one archive must not get the entries of the others.
     let isOwnFile = description.isPackage && description.entries.count == 1
     let isMain = isOwnFile && source.bytesCount <= SealedContent.bytesMax
     let main = try isMain ? files.source(of: source).document() : entry.entry.sortedJSON()
     var documents = documents
     if isOwnFile, !isMain {
-      documents.append(Document(name: DocumentPath(source.name).name, place: .file(source)))
+      documents.append(Document(name: DocumentPath(source.name).name, location: .file(source)))
     }
     let contents = try ArchiveContents(
       main: main, documents: documents.map { ($0.name, $0.file(in: files)) }, algorithm: algorithm)
@@ -81,6 +82,7 @@ struct ArchiveCase: Sendable {
     return record
   }
 
+  /// The contents that releases up to 0.3.2 sealed for this entry, and whether they have all of it.
   private func released(from files: SharedFiles) throws -> ([PlainContent], isWhole: Bool) {
     let limit = Limits.attachmentsPerCall * SealedContent.bytesMax
     var held: [[UInt8]] = []
@@ -92,7 +94,7 @@ struct ArchiveCase: Sendable {
     let isAlone = description.entries.count == 1
     let main =
       try isAlone ? files.source(of: source).document() : entry.asReleased.entry.sortedJSON()
-    let found = documents.compactMap { if case .file(let file) = $0.place { file } else { nil } }
+    let found = documents.compactMap { if case .file(let file) = $0.location { file } else { nil } }
     let hasAll = held.count >= found.count && Set(releasedFiles).isSuperset(of: found)
     let isWhole = hasAll && (isAlone || entry.asReleased == entry)
     return (ArchiveContents.released(main: main, files: held), isWhole)
@@ -101,7 +103,7 @@ struct ArchiveCase: Sendable {
 
 extension ArchiveCase.Document {
   fileprivate func file(in files: SharedFiles) -> CaseFile? {
-    switch place {
+    switch location {
     case .file(let file): files.open(file, as: name)
     case .embedded(let bytes): CaseFile(name: name, bytes, digest: FileList.digest)
     case .missing: nil

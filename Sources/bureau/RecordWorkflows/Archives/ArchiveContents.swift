@@ -24,20 +24,20 @@ struct ArchiveContents {
     var files = documents.compactMap(\.file)
     let bins = Self.bins(for: files.map(\.size), besideMain: main.count)
     var parts: [[PlainContent]] = [[PlainContent(schema: Archives.mainSchema, main)]]
-    for (bin, places) in bins.enumerated() where !places.isEmpty {
+    for (bin, indices) in bins.enumerated() where !indices.isEmpty {
       if bin > 0 { parts.append([]) }
-      for place in places {
-        let bytes = try files[place].source.document()
-        files[place] = CaseFile(name: files[place].name, bytes, digest: FileList.digest)
+      for index in indices {
+        let bytes = try files[index].source.document()
+        files[index] = CaseFile(name: files[index].name, bytes, digest: FileList.digest)
         parts[parts.count - 1].append(PlainContent(document: bytes))
       }
     }
     func digest(of file: CaseFile) throws -> String {
       try "\(algorithm):\(file.checksum(algorithm) ?? "")"
     }
-    var found = files[...]
+    var remaining = files[...]
     let entries = try documents.map { name, given in
-      let file = given == nil ? nil : found.popFirst()
+      let file = given == nil ? nil : remaining.popFirst()
       return DocumentList.Entry(name: name, size: file?.size, digest: try file.map(digest))
     }
     let mainFile = CaseFile(name: nil, main, digest: FileList.digest)
@@ -63,19 +63,19 @@ struct ArchiveContents {
       + (fit ? documents : [PlainContent(packing: documents)])
   }
 
-  /// The places of the documents in each content. The first content is that of the main file, which
-  /// takes only what fits nowhere else: most readers then open it alone.
+  /// The indices of the documents in each content. The first content is that of the main file,
+  /// which takes only what fits nowhere else: most readers then open it alone.
   private static func bins(for sizes: [Int], besideMain mainBytes: Int) -> [[Int]] {
     var bins = [[Int]](repeating: [], count: 1 + documentContents)
     var used = [mainBytes + partBytes] + repeatElement(0, count: documentContents)
     let order = Array(1...documentContents) + [0]
-    for (place, size) in sizes.enumerated() where size <= SealedContent.bytesMax {
-      let isAlone = sizes.count <= documentContents
+    for (index, size) in sizes.enumerated() where size <= SealedContent.bytesMax {
+      let mustShare = sizes.count > documentContents
       let bin = order.first { bin in
-        used[bin] == 0 || !isAlone && used[bin] + size + partBytes <= SealedContent.bytesMax
+        used[bin] == 0 || (mustShare && used[bin] + size + partBytes <= SealedContent.bytesMax)
       }
       guard let bin else { continue }
-      bins[bin].append(place)
+      bins[bin].append(index)
       used[bin] += size + partBytes
     }
     return bins
@@ -106,7 +106,7 @@ extension NewRecord {
 extension [String] {
   /// The first few names, for a message.
   package var listed: String {
-    let most = 12
-    return (prefix(most) + (count > most ? ["…"] : [])).joined(separator: ", ")
+    let limit = 12
+    return (prefix(limit) + (count > limit ? ["…"] : [])).joined(separator: ", ")
   }
 }

@@ -1,20 +1,35 @@
 internal import Documents
 
-// Which files of an import can describe archives.
+// Finds the files of an import that can describe archives.
+
+/// The order in which an import reads the files that may describe archives.
+private struct ReadingOrder: Comparable {
+  let depth: Int
+  let isTable: Bool
+  let position: Int
+
+  static func < (left: ReadingOrder, right: ReadingOrder) -> Bool {
+    if left.depth != right.depth { return left.depth < right.depth }
+    if left.isTable != right.isTable { return right.isTable }
+    return left.position < right.position
+  }
+}
+
 extension [OriginalFile] {
-  /// Those that may be packages or catalogues: the upper folders first, and in each XML before
+  /// The files that may be packages or catalogues: the upper folders first, and in each XML before
   /// tables, as a table beside a package is mostly one of its documents.
   var descriptions: [OriginalFile] {
-    let ranked = enumerated().compactMap { place, file -> (rank: [Int], file: OriginalFile)? in
+    let ranked = enumerated().compactMap {
+      position, file -> (rank: ReadingOrder, file: OriginalFile)? in
       let path = DocumentPath(file.name)
       guard !path.isLitter, path.name.uppercased() != ArchiveDescription.explanationName else {
         return nil
       }
       let isTable = ArchiveDescription.tableEndings.contains(path.ending)
       guard isTable || ArchiveDescription.textEndings.contains(path.ending) else { return nil }
-      return ([path.parts.count, isTable ? 1 : 0, place], file)
+      return (ReadingOrder(depth: path.parts.count, isTable: isTable, position: position), file)
     }
-    return ranked.sorted { $0.rank.lexicographicallyPrecedes($1.rank) }.map(\.file)
+    return ranked.sorted { $0.rank < $1.rank }.map(\.file)
   }
 }
 

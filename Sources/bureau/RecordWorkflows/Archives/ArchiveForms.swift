@@ -73,7 +73,7 @@ extension NewRecord {
     let named = persons.first { $0.part == .person }?.identifier
     if let number = form.person.number?.ifIdentifying {
       guard named == nil || named?.uppercased() == number.uppercased() else {
-        // An identity number is not repeated.
+        // The message leaves the identity number out.
         throw RecordFault(
           reason: "the content's 证件号码 is not that of the person who is named: correct one")
       }
@@ -81,10 +81,10 @@ extension NewRecord {
     } else if persons.isEmpty, let unit = form.person.unit {
       persons.append(Person(part: .unit, identifier: unit))
     }
-    for place in persons.indices where persons[place].part == .person {
-      persons[place].name = form.person.name
-      persons[place].insurance = form.person.insuranceCode
-      persons[place].document = form.person.documentName
+    for index in persons.indices where persons[index].part == .person {
+      persons[index].name = form.person.name
+      persons[index].insurance = form.person.insuranceCode
+      persons[index].document = form.person.documentName
     }
     let name = call.draft.name
     if persons.isEmpty {

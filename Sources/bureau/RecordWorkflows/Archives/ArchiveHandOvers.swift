@@ -7,7 +7,7 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-// F5. A hand-over (移交) of the archives that a statement names.
+// A hand-over (移交) of the archives that a statement names (F5).
 
 extension ArchiveHandOver: StepArguments {}
 
@@ -15,11 +15,11 @@ extension StatementIssue {
   /// Turns the numbers in a hand-over's list, as people write them, into the ledger's items.
   package mutating func nameArchives(on ledger: RemoteLedger) async throws {
     guard facts.sort == .handOver else { return }
-    let own = draft.name.prefix(6)
+    let statementRegion = draft.name.prefix(6)
     facts.lines = try await ledger.each(of: facts.lines) { ledger, written in
       let parts = written.item.wholeMatch(of: #/([0-9]{6})[:.](.+)/#)
       let number = parts.map { String($0.2) } ?? written.item
-      let asset = Archives.asset("\(parts?.1 ?? own):\(number)")
+      let asset = Archives.asset("\(parts?.1 ?? statementRegion):\(number)")
       var listed = RecordNumber.of(number)
       // A program may have filed what looks like an identity number as it is.
       if listed != number, Records.isNumber(number), try await ledger.shows(asset) {

@@ -23,7 +23,7 @@ package struct ArchiveHistory: Sendable {
     fileprivate(set) var checks: [ArchiveCheck] = []
   }
 
-  /// The oldest first. A copy from another chain has none.
+  /// The versions, the oldest first. A copy from another chain has none.
   package private(set) var versions: [Version] = []
   /// By an event's sequence: the outcome of a check, and each change of an update.
   package private(set) var notes: [UInt64: [Words]] = [:]
@@ -118,13 +118,16 @@ extension ArchiveHistory.Version {
   fileprivate func changes(since old: Self) -> [Words] {
     var changes = old.facts.changes(to: facts)
     // A list has the digests of the other contents, and its commitment is the same for each sealer.
-    let sealed = [old, self].map { version in
+    func compared(in version: Self) -> ArraySlice<RecordContent> {
       version.contents.suffix(version.contents.last?.schema == DocumentList.schema ? 1 : .max)
     }
-    let isSame = sealed[0].map(\.commitment) == sealed[1].map(\.commitment)
+    let isSame = compared(in: old).map(\.commitment) == compared(in: self).map(\.commitment)
     changes.append(isSame ? "its sealed contents are the same" : "its sealed contents are replaced")
-    let owners = [old, self].map { $0.contents.first?.ownerKey.recipient ?? "" }
-    if !owners.contains(""), owners[0] != owners[1] { changes.append("its owner is \(owners[1])") }
+    let oldOwner = old.contents.first?.ownerKey.recipient ?? ""
+    let owner = contents.first?.ownerKey.recipient ?? ""
+    if !oldOwner.isEmpty, !owner.isEmpty, oldOwner != owner {
+      changes.append("its owner is \(owner)")
+    }
     return changes
   }
 }
@@ -136,8 +139,9 @@ extension ArchiveFacts {
     var labels = after.map(\.label)
     labels += before.map(\.label).filter { !labels.contains($0) }
     return labels.compactMap { label -> Words? in
-      let values = [before, after].map { $0.first { $0.label == label }?.text ?? "–" }
-      return values[0] == values[1] ? nil : Words(finished: "\(label) \(values[0]) → \(values[1])")
+      let old = before.first { $0.label == label }?.text ?? "–"
+      let new = after.first { $0.label == label }?.text ?? "–"
+      return old == new ? nil : Words(finished: "\(label) \(old) → \(new)")
     }
   }
 
@@ -189,12 +193,12 @@ extension Session {
     of opened: OpenedRecord, at earlier: ArchiveHistory.Version?, in history: ArchiveHistory,
     under use: AssetID
   ) async throws -> [Words]? {
-    guard let own = earlier ?? history.versions.last,
-      let former = history.versions.last(where: { $0.number < own.number }),
+    guard let version = earlier ?? history.versions.last,
+      let former = history.versions.last(where: { $0.number < version.number }),
       !former.contents.isEmpty, history.contents(of: former, readableBy: identity.member) != nil
     else { return nil }
     let old = try await contents(of: opened.value.asset, at: former, in: history, under: use)
-    var changes = former.facts.changes(to: own.facts)
+    var changes = former.facts.changes(to: version.facts)
     if old.files.first?.bytes != opened.files.first?.bytes {
       changes.append("its description is changed")
     }
@@ -235,7 +239,7 @@ extension Session {
 
   /// The keys with which a new owner opens the earlier versions that this member can open.
   func earlierKeys(in history: ArchiveHistory, for owner: Member) throws -> [ArchiveEarlierKey] {
-    // They must fit into one call.
+    // The keys must fit into one call.
     let versionsMax = 64
     return try history.versions.dropLast().suffix(versionsMax).flatMap { version in
       try (history.contents(of: version, readableBy: identity.member) ?? []).map { content in
@@ -250,7 +254,7 @@ extension Session {
 }
 
 extension [Disclosure] {
-  /// A list stands for all contents of its version.
+  /// The fewest disclosures that cover a version: a list of documents stands for all contents.
   fileprivate var fewest: [Disclosure] { last?.list == nil ? self : suffix(1) }
 }
 

@@ -50,17 +50,18 @@ extension Session {
         ? nil : try await open(sealed.map { Archives.asset($0.0) }, forCheckBy: person)
       var plans: [Result<Plan?, Objection>] = []
       for part in Array(zip(names, heads)).chunks(of: Self.examinedAtOnce) {
-        plans += try await each(of: part) { session, one in
-          try await Self.forOneArchive {
-            let own = try one.1.get().contents.isEmpty ? nil : use
-            return try await session.check(archive: one.0, stated, on: shelf, under: own)
+        plans += try await each(of: part) { session, archive in
+          let (name, head) = archive
+          return try await Self.forOneArchive {
+            let neededUse = try head.get().contents.isEmpty ? nil : use
+            return try await session.check(archive: name, stated, on: shelf, under: neededUse)
           }
         }
       }
       return plans
     }
-    for place in report.archives.indices where report.archives[place].outcome == .done {
-      if !stated.hasPassed { report.archives[place].outcome = .failed }
+    for index in report.archives.indices where report.archives[index].outcome == .done {
+      if !stated.hasPassed { report.archives[index].outcome = .failed }
     }
     return report
   }

@@ -21,7 +21,7 @@ extension ArchiveCheck {
 
   package var hasPassed: Bool { authentic && complete && usable && secure }
 
-  /// Such as `failed: incomplete`.
+  /// The outcome in words, such as `failed: incomplete`.
   package var outcome: Words {
     let faults: [(holds: Bool, lack: Words)] = [
       (authentic, "not authentic"), (complete, "incomplete"), (usable, "not usable"),
@@ -73,18 +73,19 @@ extension ArchiveState {
   /// Whether its newest check is of its present files. A hand-over and a revocation count as
   /// versions too, and change no file. The one who hands an archive over is no longer its owner.
   var isChecked: Bool {
-    let wasStep = status != .filed || !custodian.isEmpty && head.hands.last != head.owner
+    let wasHandedOver = !custodian.isEmpty && head.hands.last != head.owner
+    let wasStep = status != .filed || wasHandedOver
     return checks.last.map { $0.version + (wasStep ? 1 : 0) >= head.version } ?? false
   }
 
-  /// The bad news, which comes before all else that is shown of the archive.
+  /// The failure of its newest check, which is shown before all else.
   var failure: Words? {
     guard let check = checks.last, !check.hasPassed else { return nil }
     guard !isChecked else { return "its newest check \(check.outcome)" }
     return "its newest check, of version \(check.version), \(check.outcome)"
   }
 
-  /// The gaps that a reader would take for good news, because nothing is shown.
+  /// Notes on a missing or outdated check. Without them a reader would assume that all is well.
   package var notices: [Words] {
     guard !head.hasOrigin else {
       return ["checks are not forwarded: ask its origin whether this archive has passed"]

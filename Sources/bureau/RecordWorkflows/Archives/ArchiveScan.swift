@@ -10,12 +10,12 @@ internal import Wording
 package struct ArchiveScan: Sendable {
   /// The key of the archive that gets a new version, and the version that the person saw.
   package var updated: (record: String, version: UInt32)?
-  /// The place of the authority that gave the number: six digits. A new archive needs it.
+  /// The region code of the authority that gave the number: six digits. A new archive needs it.
   package var place: String = ""
   /// The day as yyyymmdd.
   package var date: UInt32 = 0
   package var institution: String = ""
-  /// For how long it is kept; 0 for ever.
+  /// The years for which the archive is kept; 0 for ever.
   package var years: UInt32 = 0
   /// The channel of the matter (办理渠道); empty if nobody states one.
   package var channel: String = ""
@@ -46,7 +46,9 @@ package struct ArchiveScan: Sendable {
       put.draft.name = "\(place):\(RecordNumber.of(texts["code"] ?? ""))"
     }
     put.facts.category = .matter
-    (put.facts.date, put.facts.institution, put.facts.years) = (date, institution, years)
+    put.facts.date = date
+    put.facts.institution = institution
+    put.facts.years = years
     put.facts.matter.channel = channel
     var entry = texts
     // A layout file prints the fields that packages do not have under their own names.
@@ -67,10 +69,10 @@ package struct ArchiveScan: Sendable {
   }
 
   private func adding(main: [UInt8], to new: NewRecord, algorithm: String) throws -> NewRecord {
-    let documents = files.indices.map { place -> (String, CaseFile?) in
-      let numbered = "\(place + 1).\(FileForm.savedEnding(of: files[place]))"
-      let name = names.indices.contains(place) ? names[place] : numbered
-      return (name, CaseFile(name: name, files[place], digest: FileList.digest))
+    let documents = files.indices.map { index -> (String, CaseFile?) in
+      let numbered = "\(index + 1).\(FileForm.savedEnding(of: files[index]))"
+      let name = names.indices.contains(index) ? names[index] : numbered
+      return (name, CaseFile(name: name, files[index], digest: FileList.digest))
     }
     let contents = try ArchiveContents(main: main, documents: documents, algorithm: algorithm)
     guard contents.notHeld.isEmpty || areKeptElsewhere else {

@@ -4,6 +4,7 @@ internal import Synchronization
 
 /// The folder of the archive system, in which a check finds the documents that the ledger lacks.
 package final class ArchiveShelf: Sendable {
+  /// The result of the search for one document.
   enum Finding {
     case same(OriginalFile)
     /// A file has the document's name, and other bytes.
@@ -43,37 +44,38 @@ package final class ArchiveShelf: Sendable {
   )
     throws -> [Finding]
   {
-    let own = folder.files(inFolder: code) + folder.files(named: code) + folder.pages(of: code)
+    let archiveFiles =
+      folder.files(inFolder: code) + folder.files(named: code) + folder.pages(of: code)
     var taken: Set<Int> = []
     func take(_ entry: DocumentList.Entry, among candidates: [Int]) throws -> Int? {
-      let file = try candidates.first { try !taken.contains($0) && self.is($0, entry) }
+      let file = try candidates.first { try !taken.contains($0) && self.file($0, matches: entry) }
       if let file { taken.insert(file) }
       return file
     }
     let named = documents.map { entry, _ in
       let path = DocumentPath(entry.name)
-      let places = folder.places(of: path, among: own)
+      let places = folder.places(of: path, among: archiveFiles)
       return (places.isEmpty ? folder.places(of: path) : places).joined().map(\.file)
     }
     let same = try zip(documents, named).map { try take($0.entry, among: $1) }
     guard same.contains(nil) else { return same.compactMap { $0.map { .same(all[$0]) } } }
     let package = try take(main, among: bySize[main.size ?? -1] ?? [])
-    let homes = Set((same + [package]).compactMap { $0.map { all[$0].folders.last } })
-    let ownFiles = Set(own.map(\.file))
-    return try documents.indices.map { place in
-      let (entry, isSought) = documents[place]
-      if let file = same[place] { return .same(all[file]) }
-      if named[place].contains(where: {
-        ownFiles.contains($0) || homes.contains(all[$0].folders.last)
-      }) {
-        return .altered
+    let archiveFolders = Set((same + [package]).compactMap { $0.map { all[$0].folders.last } })
+    let ownFiles = Set(archiveFiles.map(\.file))
+    return try documents.indices.map { index in
+      let (entry, isSought) = documents[index]
+      if let file = same[index] { return .same(all[file]) }
+      let isAltered = named[index].contains { file in
+        ownFiles.contains(file) || archiveFolders.contains(all[file].folders.last)
       }
+      if isAltered { return .altered }
       let renamed = try isSought ? take(entry, among: bySize[entry.size ?? -1] ?? []) : nil
       return renamed.map { .same(all[$0]) } ?? .missing
     }
   }
 
-  private func `is`(_ file: Int, _ entry: DocumentList.Entry) throws -> Bool {
+  /// Whether a file has the size and the digest that a list of documents states.
+  private func file(_ file: Int, matches entry: DocumentList.Entry) throws -> Bool {
     guard all[file].bytesCount == entry.size, let stated = entry.fileDigest,
       let algorithm = stated.algorithm
     else { return false }

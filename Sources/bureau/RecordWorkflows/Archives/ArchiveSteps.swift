@@ -9,6 +9,8 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
+// The check of an archive's four qualities (四性检测), during its import or later.
+
 extension Archives.Reading {
   /// Checks the files of a line or a form that are about to be sealed.
   package func finish(_ record: inout NewRecord) throws {
@@ -27,7 +29,11 @@ extension Archives.Reading {
     record.furtherFlaws = inspection.problems.compactMap {
       check.apply($0, at: $1, of: record.label)
     }
-    record.further += ArchiveMethods.check { ($0.record, $0.check) = (name, check) }.calls
+    record.further +=
+      ArchiveMethods.check {
+        $0.record = name
+        $0.check = check
+      }.calls
     record.vouchesForContents = true
   }
 }
@@ -35,8 +41,8 @@ extension Archives.Reading {
 extension Session {
   /// Opens an archive, checks it, and records the outcome (四性检测). The plan's warnings are the
   /// faults that its files have.
-  /// - Parameter stated: The person's word. Only `secure` rests on that alone.
-  /// - Parameter shelf: Has the documents that the ledger does not hold.
+  /// - Parameter stated: The qualities that the person states. Only `secure` rests on that alone.
+  /// - Parameter shelf: The folder with the documents that the ledger does not hold.
   package func check(
     archive name: String, _ stated: ArchiveCheck, on shelf: ArchiveShelf? = nil, by person: String?
   ) async throws -> Plan {
@@ -89,7 +95,10 @@ extension Session {
       result.faults = ["\(name) is not authentic: a content is not the one that was committed to"]
     }
     for note in result.notes { notify("note: \(note)") }
-    var plan = ArchiveMethods.check { ($0.record, $0.check) = (name, result.check) }
+    var plan = ArchiveMethods.check {
+      $0.record = name
+      $0.check = result.check
+    }
     plan.warnings = result.faults.map {
       StepWarning(cause: "archive.check_failed", text: $0, overridden: false)
     }
@@ -99,7 +108,7 @@ extension Session {
 
 /// The check of one archive, from the ledger's files and those of the archive system.
 private struct Examination: Sendable {
-  /// With the number as the archive's entry writes it, once that is opened.
+  /// The archive's name. Once its entry is opened, it has the number as that entry writes it.
   var name: String
   var check: ArchiveCheck
   var faults: [Words] = []
@@ -152,27 +161,28 @@ private struct Examination: Sendable {
       carried +=
         try shelf.map { try ArchivedFile.carried(by: $0.open(file, as: document.entry.name)) } ?? []
     }
-    for (place, document) in listed.enumerated() {
-      let own = document.entry.name
-      switch (document.file, findings?[place] ?? .missing) {
+    for (index, document) in listed.enumerated() {
+      let documentName = document.entry.name
+      switch (document.file, findings?[index] ?? .missing) {
       case (let file?, let finding):
-        documents.append(CaseFile(name: own, files[file].bytes, digest: FileList.digest))
-        if case .altered = finding { add(.otherChecksum, at: own) }
-        if case .missing = finding { onlyHeld.append(own) }
-      case (nil, .same(let file)): documents += [shelf?.open(file, as: own)].compactMap(\.self)
+        documents.append(CaseFile(name: documentName, files[file].bytes, digest: FileList.digest))
+        if case .altered = finding { add(.otherChecksum, at: documentName) }
+        if case .missing = finding { onlyHeld.append(documentName) }
+      case (nil, .same(let file)):
+        documents += [shelf?.open(file, as: documentName)].compactMap(\.self)
       case (nil, .altered) where document.entry.digest != nil:
-        absent.insert(own)
-        add(.otherChecksum, at: own)
+        absent.insert(documentName)
+        add(.otherChecksum, at: documentName)
       case (nil, _):
-        let inside = carried.map { CaseFile(name: own, $0, digest: FileList.digest) }
+        let inside = carried.map { CaseFile(name: documentName, $0, digest: FileList.digest) }
         if let stated = document.entry.fileDigest,
           let file = try inside.first(where: { try $0.has(stated) == true })
         {
           documents.append(file)
           continue
         }
-        absent.insert(own)
-        add(.missingDocument, at: own)
+        absent.insert(documentName)
+        add(.missingDocument, at: documentName)
       }
     }
     if let shelf, !onlyHeld.isEmpty {

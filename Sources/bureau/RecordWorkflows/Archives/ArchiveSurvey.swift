@@ -12,7 +12,7 @@ struct ArchiveSurvey: RecordGathering {
   /// The cases that are read together, on all cores.
   private static let portion: (count: Int, bytes: Int) = (256, 16 << 20)
   private static let heldBytesMax: Int = 3 * SealedContent.bytesMax
-  /// The national forms keep the papers about the transfer itself there.
+  /// The folders in which the national forms keep the papers about the transfer itself.
   private static let otherFolders: Set<String> = ["其他文件", "其他"]
 
   private let reading: Archives.Reading
@@ -21,6 +21,7 @@ struct ArchiveSurvey: RecordGathering {
   private let algorithm: String
   private let files: SharedFiles = SharedFiles()
   private var bytesLeft: Int
+  /// The files below each folder, at any depth.
   private var below: [String: [OriginalFile]] = [:]
   private var candidates: ArraySlice<OriginalFile>
   /// The names of the files that were taken. That of a ZIP archive stands for all inside it.
@@ -104,30 +105,33 @@ struct ArchiveSurvey: RecordGathering {
     described[folder.base] = isAlone ? description.entries[0].label : file.name
     let others = CaseFolder.Others(description.entries)
     let list = FileList(names)
-    var found: [ArchiveCase] = []
+    var admitted: [ArchiveCase] = []
     for entry in description.entries {
       claimed.formUnion(
         folder.files(of: entry.label, among: description.isPackage ? nil : others).map(\.name))
       do {
         var one = ArchiveCase(source: file, entry: try entry.file.get(), description: description)
         try folder.fill(&one, among: others) { list.neighbour($0, of: file) }
-        for case .file(let document) in one.documents.map(\.place) { claimed.insert(document.name) }
+        for case .file(let document) in one.documents.map(\.location) {
+          claimed.insert(document.name)
+        }
         try admit(one)
-        found.append(one)
+        admitted.append(one)
       } catch {
         let name = reading.place.isEmpty ? entry.label : "\(reading.place):\(entry.label)"
         findings.append(.refused(FileFault(any: error), file: file.name, record: name))
       }
     }
-    cases = found[...]
+    cases = admitted[...]
   }
 
+  /// Refuses a case without a number or its documents, or one that exceeds the limit of bytes.
   /// A package is a document itself, but a catalogue's entry is nothing without its documents.
   private mutating func admit(_ one: ArchiveCase) throws(RecordFault) {
     guard one.entry.fullCode != nil else {
       throw RecordFault(reason: "the file does not say \("档号")")
     }
-    let missing = one.documents.filter { if case .missing = $0.place { true } else { false } }
+    let missing = one.documents.filter { if case .missing = $0.location { true } else { false } }
     guard one.description.isPackage || !one.documents.isEmpty else {
       throw RecordFault(
         reason: "none of its documents is found: put them into a folder that is called after its "
@@ -195,9 +199,11 @@ struct ArchiveSurvey: RecordGathering {
         reading.isEnclosure(name), path.ending != "json"
       else { continue }
       claimed.insert(name)
-      let own = String(decoding: name.utf8.dropFirst(base.utf8.count), as: UTF8.self)
-      guard Self.otherFolders.isDisjoint(with: DocumentPath(own).parts.dropLast()) else { continue }
-      strays[described[base] ?? "", default: []].append(own)
+      let relativePath = String(decoding: name.utf8.dropFirst(base.utf8.count), as: UTF8.self)
+      guard Self.otherFolders.isDisjoint(with: DocumentPath(relativePath).parts.dropLast()) else {
+        continue
+      }
+      strays[described[base] ?? "", default: []].append(relativePath)
     }
     for (owner, names) in strays.sorted(by: { $0.key < $1.key }) {
       for name in names {
@@ -210,7 +216,8 @@ struct ArchiveSurvey: RecordGathering {
     claimed.contains(file.name) || file.isArchived && claimed.contains(file.path)
   }
 
-  /// A second entry with the same number would overwrite the first, or vouch for it.
+  /// Refuses a second entry with the same number and other documents, which would overwrite the
+  /// first. An equal entry loses its check, which would vouch for the first.
   private mutating func once(_ found: Gathered) -> Gathered {
     guard case .record(var record, let file) = found else { return found }
     let name = record.call.draft.name

@@ -70,26 +70,27 @@ struct CaseFolder: Sendable {
     for (stated, number) in zip(one.entry.documents, 1...) {
       if let bytes = stated.embedded {
         let name = stated.name ?? "文档\(number).\(FileForm.savedEnding(of: bytes))"
-        one.documents.append(.init(name: name, place: .embedded(bytes), stated: stated))
+        one.documents.append(.init(name: name, location: .embedded(bytes), stated: stated))
         continue
       }
       guard let name = stated.name else { continue }
       let path = DocumentPath(name)
       let matches = try find(path, own: own, among: one.description.isPackage ? nil : others)
       if matches.isEmpty {
-        let place = neighbour(path.text).map(ArchiveCase.Document.Place.file) ?? .missing
-        one.documents.append(.init(name: path.text, place: place, stated: stated))
+        let location = neighbour(path.text).map(ArchiveCase.Document.Location.file) ?? .missing
+        one.documents.append(.init(name: path.text, location: location, stated: stated))
       }
       for match in matches where taken.insert(match.file).inserted {
         let only = matches.count == 1 ? stated : nil
-        one.documents.append(.init(name: match.name, place: .file(files[match.file]), stated: only))
+        one.documents.append(
+          .init(name: match.name, location: .file(files[match.file]), stated: only))
       }
     }
-    let namesAll = !one.documents.isEmpty
+    let listsDocuments = !one.documents.isEmpty
     for match in own where taken.insert(match.file).inserted {
-      one.documents.append(.init(name: match.name, place: .file(files[match.file])))
+      one.documents.append(.init(name: match.name, location: .file(files[match.file])))
       // The national forms keep an archive's metadata beside it, and do not list that.
-      if namesAll, DocumentPath(match.name).ending != "xml" { one.surplus.append(match.name) }
+      if listsDocuments, DocumentPath(match.name).ending != "xml" { one.surplus.append(match.name) }
     }
     let named = one.entry.asReleased.documents.compactMap(\.name).map(DocumentPath.init)
     one.releasedFiles = named.compactMap { path in

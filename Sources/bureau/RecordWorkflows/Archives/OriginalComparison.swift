@@ -13,6 +13,7 @@ package import Wording
 /// workbench's Checker/originals.js does the same.
 /// - Source: docs/spec/30-archives.md, rule F7.
 package struct OriginalComparison {
+  /// The verdict on one file.
   package struct Finding: Encodable, Sendable {
     package enum Verdict: String, Encodable, Sendable {
       case original
@@ -33,6 +34,7 @@ package struct OriginalComparison {
     package var document: String?
   }
 
+  /// The verdicts on all files that were compared.
   package struct Result: Encodable, Sendable {
     package var files: [Finding] = []
     /// The version that has most of the files.
@@ -46,6 +48,7 @@ package struct OriginalComparison {
     }
   }
 
+  /// One version of the record, as far as the disclosed values reveal it.
   private struct Version {
     let number: UInt32
     var list: DocumentList?
@@ -67,19 +70,24 @@ package struct OriginalComparison {
   package init(_ value: ProvenValue, events: [AssetEvent], text: String, suite: any CryptoSuite) {
     self.suite = suite
     let head = Records.head(of: value.value) ?? RecordHead()
-    let own = events[(events.lastIndex(where: \.beginsRecord) ?? 0)...]
-    let drafts = own.compactMap { event in
-      event.draft.map { (event.beginsRecord ? head.after + 1 : $0.version + 1, $0.contents) }
+    let recordEvents = events[(events.lastIndex(where: \.beginsRecord) ?? 0)...]
+    let drafts = recordEvents.compactMap { event in
+      event.draft.map { draft in
+        (number: event.beginsRecord ? head.after + 1 : draft.version + 1, contents: draft.contents)
+      }
     }
-    let isWhole = own.first?.beginsRecord == true || events.first?.sequence == 0 && drafts.isEmpty
+    let isWholeTrail =
+      recordEvents.first?.beginsRecord == true || (events.first?.sequence == 0 && drafts.isEmpty)
     let plainText = text.trimmingPrefix("\u{FEFF}")
     let lines = plainText.split(whereSeparator: \.isNewline).map { $0.split(separator: " ") }
     // A line of another commitment is of a version that came after the proof.
-    let known = Set((drafts.flatMap(\.1) + head.contents).map { $0.commitment.octets.hex[...] })
+    let known = Set(
+      (drafts.flatMap(\.contents) + head.contents).map { $0.commitment.octets.hex[...] })
     let isCurrent = lines.allSatisfy { $0.count < 2 || known.contains($0[0]) }
-    hasAllVersions = isCurrent && (head.version <= head.after + 1 || isWhole && !head.hasOrigin)
-    for (number, contents) in drafts.dropLast() + [(drafts.last?.0 ?? head.version, head.contents)]
-    {
+    hasAllVersions =
+      isCurrent && (head.version <= head.after + 1 || (isWholeTrail && !head.hasOrigin))
+    let newest = (number: drafts.last?.number ?? head.version, contents: head.contents)
+    for (number, contents) in drafts.dropLast() + [newest] {
       versions.append(version(number, of: contents, lines))
     }
   }
@@ -100,9 +108,8 @@ package struct OriginalComparison {
       if content.schema != DocumentList.schema {
         version.contents += disclosures.map { (content.schema, $0) }
         // Bare blindings are those of the newest version.
-        if !named.isEmpty || bare.count >= plain.count && lines.count == bare.count {
-          uncovered -= 1
-        }
+        let isCoveredByBare = bare.count >= plain.count && lines.count == bare.count
+        if !named.isEmpty || isCoveredByBare { uncovered -= 1 }
       } else if let list = disclosures.compactMap(proven).first {
         version.list = list
         version.names[list.main] = [""]
@@ -112,7 +119,7 @@ package struct OriginalComparison {
         }
       }
     }
-    version.isCovered = version.list != nil || uncovered == 0 && plain.count == contents.count
+    version.isCovered = version.list != nil || (uncovered == 0 && plain.count == contents.count)
     return version
   }
 
@@ -149,7 +156,9 @@ package struct OriginalComparison {
     let counts = versions.map { version in
       result.files.count { $0.versions.contains(version.number) }
     }
-    guard let most = counts.max(), most > 0, let best = counts.lastIndex(of: most) else {
+    guard let highestCount = counts.max(), highestCount > 0,
+      let best = counts.lastIndex(of: highestCount)
+    else {
       return result
     }
     result.version = versions[best].number
@@ -160,7 +169,7 @@ package struct OriginalComparison {
 
   private func compare(_ file: CaseFile) throws -> Finding {
     var finding = Finding(file: file.name ?? "", verdict: .foreign)
-    let own = DocumentPath(finding.file).name
+    let fileName = DocumentPath(finding.file).name
     var isRightlyNamed = false
     let isSmall = file.size <= SealedContent.bytesMax
     let bytes =
@@ -176,13 +185,13 @@ package struct OriginalComparison {
       guard names != nil || isContent else { continue }
       finding.verdict = .original
       finding.versions.append(version.number)
-      let named = names?.first { DocumentPath($0).name == own }
+      let named = names?.first { DocumentPath($0).name == fileName }
       isRightlyNamed = isRightlyNamed || named != nil
       finding.document = named ?? names?.first
     }
     let holders = versions.filter { finding.versions.contains($0.number) }
     if let document = finding.document, !document.isEmpty, !isRightlyNamed,
-      holders.contains(where: { $0.fileNames.contains(own) })
+      holders.contains(where: { $0.fileNames.contains(fileName) })
     {
       finding.verdict = .misnamed
     }
