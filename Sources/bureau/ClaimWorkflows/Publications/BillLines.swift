@@ -7,42 +7,55 @@ internal import RecordWorkflows
 struct BillLine: Sendable {
   let code: String
   let name: String
-  /// In millionths, and negative for a return. The amount is in yuan.
+  /// The number of units, in millionths; negative for a return.
   var quantity: Int128?
+  /// The line's cost, in millionths of a yuan; negative for a return.
   var amount: Int128
+  /// The price of one unit, in millionths of a yuan; never negative.
   let price: Int128?
 
-  private static let fen: Int128 = 10_000
+  private static let million: Int128 = 1_000_000
+  private static let millionthsPerFen: Int128 = 10_000
 
   init(
     code: String, name: String, quantity: DecimalNumber?, price: DecimalNumber?,
     amount: DecimalNumber
   ) {
-    (self.code, self.name, self.amount) = (code, name, amount.millionths)
+    self.code = code
+    self.name = name
+    self.amount = amount.millionths
     // Some hospitals write a return's sign on the price, or only on the amount.
     let units =
       quantity.map { abs($0.millionths) }
-      ?? price.flatMap { $0 == .zero ? nil : abs(amount.millionths * 1_000_000 / $0.millionths) }
+      ?? price.flatMap { $0 == .zero ? nil : abs(amount.millionths * Self.million / $0.millionths) }
     self.quantity = units.map { amount < .zero ? -$0 : $0 }
     self.price =
       price.map { abs($0.millionths) }
-      ?? units.flatMap { $0 == 0 ? nil : abs(amount.millionths) * 1_000_000 / $0 }
+      ?? units.flatMap { $0 == 0 ? nil : abs(amount.millionths) * Self.million / $0 }
   }
 
-  /// The lines as a catalogue divides them: netted, and rounded so that they make a total.
+  /// Turns lines into the charges that a catalogue divides: netted, and in whole fen.
+  ///
+  /// Each line is rounded down first. The difference to `totalFen` is then spread evenly, so that
+  /// the charges add up to the bill. The lines with the largest fractions gain a fen first, those
+  /// with the smallest lose one first, and no line falls below 0.
   static func charges(of lines: [BillLine], making totalFen: Int64, in invoice: String) throws
     -> [HospitalCharge]
   {
     let net = try netted(lines, in: invoice)
-    var fens = net.map { Int64(clamping: $0.amount / fen) }
-    let order = net.indices.sorted { (net[$1].amount % fen, $0) < (net[$0].amount % fen, $1) }
-    var odd = totalFen - fens.sum
+    var fens = net.map { Int64(clamping: $0.amount / millionthsPerFen) }
+    let fractions = net.map { $0.amount % millionthsPerFen }
+    let largestFirst = net.indices.sorted { (fractions[$1], $0) < (fractions[$0], $1) }
+    var missingFen = totalFen - fens.sum
+    let order = missingFen < 0 ? largestFirst.reversed() : largestFirst
     // Items that were rounded by themselves can leave more than a fen for each line, or less.
-    for (done, place) in (odd < 0 ? order.reversed() : order).enumerated() {
-      let rest = Int64(order.count - done)
-      let part = max(-fens[place], (odd + odd.signum() * (rest - 1)) / rest)
-      fens[place] += part
-      odd -= part
+    for (done, index) in order.enumerated() {
+      let linesLeft = Int64(order.count - done)
+      // The division rounds away from 0.
+      let evenShareFen = (missingFen + missingFen.signum() * (linesLeft - 1)) / linesLeft
+      let shareFen = max(-fens[index], evenShareFen)
+      fens[index] += shareFen
+      missingFen -= shareFen
     }
     return zip(net, fens).map { line, fen in
       var charge = HospitalCharge(
@@ -59,28 +72,31 @@ struct BillLine: Sendable {
   }
 
   /// One line for each code and unit price, none of them negative.
+  ///
+  /// A return at another price is set off against the other lines of its code, in their order.
   private static func netted(_ lines: [BillLine], in invoice: String) throws -> [BillLine] {
-    var (net, places) = ([BillLine](), [Key: Int]())
+    var net: [BillLine] = []
+    var indexOfKey: [Key: Int] = [:]
     for line in lines {
       let key = Key(code: line.code, price: line.price)
-      if let place = places[key] {
-        net[place].add(line.amount, line.quantity)
+      if let index = indexOfKey[key] {
+        net[index].add(line.amount, line.quantity)
       } else {
-        places[key] = net.count
+        indexOfKey[key] = net.count
         net.append(line)
       }
     }
-    let ofCode = Dictionary(grouping: net.indices) { net[$0].code }
-    for back in net.indices where net[back].amount < 0 {
-      for place in ofCode[net[back].code] ?? [] where net[place].amount > 0 && net[back].amount < 0
-      {
-        let taken = min(net[place].amount, -net[back].amount)
-        let units = net[back].quantity.map { $0 * taken / net[back].amount }.map(abs) ?? 0
-        net[place].add(-taken, -units)
-        net[back].add(taken, units)
+    let indicesOfCode = Dictionary(grouping: net.indices) { net[$0].code }
+    for refund in net.indices where net[refund].amount < 0 {
+      for index in indicesOfCode[net[refund].code] ?? []
+      where net[index].amount > 0 && net[refund].amount < 0 {
+        let taken = min(net[index].amount, -net[refund].amount)
+        let units = net[refund].quantity.map { $0 * taken / net[refund].amount }.map(abs) ?? 0
+        net[index].add(-taken, -units)
+        net[refund].add(taken, units)
       }
-      guard net[back].amount == 0 else {
-        throw LedgerClientFault(BenefitCause.openReturn, invoice, net[back].code)
+      guard net[refund].amount == 0 else {
+        throw LedgerClientFault(BenefitCause.openReturn, invoice, net[refund].code)
       }
     }
     return net
@@ -88,7 +104,7 @@ struct BillLine: Sendable {
 
   private mutating func add(_ yuan: Int128, _ units: Int128?) {
     amount += yuan
-    quantity = quantity.flatMap { own in units.map { own + $0 } }
+    quantity = quantity.flatMap { before in units.map { before + $0 } }
   }
 }
 

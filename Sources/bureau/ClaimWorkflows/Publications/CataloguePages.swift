@@ -7,9 +7,10 @@ internal import Wording
 
 /// The pages of the national interface in one import. All are read before any is sent.
 struct CataloguePages {
+  /// Tells the pages of one download from those of another.
   private struct Series: Hashable {
     let properties: Set<PublicationSource.Property>
-    let count: Int
+    let pageCount: Int
   }
 
   /// The code of the item which says that a catalogue has pages, and for which group of persons.
@@ -19,18 +20,18 @@ struct CataloguePages {
   private(set) var rows: [String: [(row: PublicationSource, name: String?)]] = [:]
   private(set) var count: Int = 0
   private let publication: String
-  private let first: CalendarDate
-  private let classB: UInt32
+  private let firstDay: CalendarDate
+  private let classBBp: UInt32
   private let choice: RowChoice
   private var groups: Set<String> = []
   private var leftOut: Int = 0
-  private var numbers: [(series: Series, file: String, seen: Set<Int>)] = []
+  private var seenPages: [(series: Series, file: String, seen: Set<Int>)] = []
 
-  /// - Parameter classB: In 0.01 %.
+  /// - Parameter classB: The patient's first share of class B where no row states one, in 0.01 %.
   init(of publication: String, from first: CalendarDate, classB: UInt32, _ choice: RowChoice) {
     self.publication = publication
-    self.first = first
-    self.classB = classB
+    self.firstDay = first
+    self.classBBp = classB
     self.choice = choice
   }
 
@@ -38,12 +39,13 @@ struct CataloguePages {
   var notes: [Words] {
     var notes: [Words] =
       leftOut > 0 ? ["\(leftOut) rows are for another group or region, and left out"] : []
-    for (series, file, seen) in numbers {
-      let missing = (1...series.count).lazy.filter { !seen.contains($0) }.prefix(21).map(
+    for (series, file, seen) in seenPages {
+      let missing = (1...series.pageCount).lazy.filter { !seen.contains($0) }.prefix(21).map(
         String.init)
       guard !missing.isEmpty else { continue }
       let list = missing.prefix(20).joined(separator: ", ") + (missing.count > 20 ? ", …" : "")
-      notes.append("\(file) is one of \(series.count) pages; this import lacks the pages \(list)")
+      notes.append(
+        "\(file) is one of \(series.pageCount) pages; this import lacks the pages \(list)")
     }
     return notes
   }
@@ -53,16 +55,17 @@ struct CataloguePages {
   {
     var properties: Set<PublicationSource.Property> = []
     for (entry, number) in zip(entries, 1...) {
-      let isOfGroup = [nil, entry.personGroup ?? choice[.group]].contains(choice[.group])
+      let isOfGroup =
+        choice[.group] == nil || entry.personGroup == nil || entry.personGroup == choice[.group]
       guard isOfGroup, try isOfRegion(entry, in: file) else {
         leftOut += 1
         continue
       }
       try entry.checkCharge(at: "\(file), entry \(number)")
-      let own = rows(of: entry)
+      let entryRows = rows(of: entry)
       let name = (entry.name ?? entry.registeredName ?? entry.genericName)?.asFact
-      rows[RecordNumber.of(entry.key), default: []] += own.map { ($0, name) }
-      properties.formUnion(own.map(\.property))
+      rows[RecordNumber.of(entry.key), default: []] += entryRows.map { ($0, name) }
+      properties.formUnion(entryRows.map(\.property))
       if entry.isValid != false, let group = entry.personGroup { groups.insert(group) }
       count += 1
     }
@@ -70,16 +73,16 @@ struct CataloguePages {
       throw Objection("import at most \(Self.rowsMax) rows of pages at once")
     }
     guard let page, page.of > 1 else { return }
-    let series = Series(properties: properties, count: page.of)
-    if !numbers.contains(where: { $0.series == series }) { numbers.append((series, file, [])) }
-    for place in numbers.indices where numbers[place].series == series {
-      numbers[place].seen.insert(page.number)
+    let series = Series(properties: properties, pageCount: page.of)
+    if !seenPages.contains(where: { $0.series == series }) { seenPages.append((series, file, [])) }
+    for index in seenPages.indices where seenPages[index].series == series {
+      seenPages[index].seen.insert(page.number)
     }
   }
 
   /// A catalogue has one share for each code, so all its pages are for one group of persons.
   /// - Parameter known: The group of its earlier pages.
-  /// - Returns: That of all; empty if no row names one.
+  /// - Returns: The group of all its pages; empty if no row names one.
   func group(beside known: String) throws -> String {
     guard groups.count < 2 else {
       throw Objection.several(groups.sorted(), .group, in: publication)
@@ -94,61 +97,69 @@ struct CataloguePages {
 
   /// - Throws: For a row of another region, unless the user has chosen one.
   private func isOfRegion(_ entry: CatalogueEntry, in file: String) throws -> Bool {
-    let own = publication.prefix { $0 != ":" }
+    let ownRegion = publication.prefix { $0 != ":" }
     guard let region = entry.place else { return true }
     // The nation is 100000, a province 460000 and a city 460100.
-    let prefix = region.prefix([2, 4].first { region.dropFirst($0).allSatisfy { $0 == "0" } } ?? 6)
-    if ["10", "00"].contains(prefix) || (choice[.region] ?? String(own)).hasPrefix(prefix) {
+    let digits = [2, 4].first { length in region.dropFirst(length).allSatisfy { $0 == "0" } } ?? 6
+    let prefix = region.prefix(digits)
+    if ["10", "00"].contains(prefix) || (choice[.region] ?? String(ownRegion)).hasPrefix(prefix) {
       return true
     }
     guard choice[.region] == nil, entry.isValid != false else { return false }
     throw Objection(
       "table.other_region: \(file) has rows of the region \(region), which is not that of "
-        + "\(publication): choose with --only region=\(own) or --only region=\(region)")
+        + "\(publication): choose with --only region=\(ownRegion) or --only region=\(region)")
   }
 
   /// One row for each property that an entry is about.
   private func rows(of entry: CatalogueEntry) -> [PublicationSource] {
     var row = PublicationSource()
-    row.fromDate = (entry.from ?? first).number
+    row.fromDate = (entry.from ?? firstDay).number
     row.untilDate = entry.until?.number ?? 0
     row.withdrawn = entry.isValid == false
     // A row that ends before it begins holds on no day, whatever an older version of it said.
     if row.untilDate != 0, row.untilDate < row.fromDate {
       guard entry.from != nil else { return [] }
-      (row.withdrawn, row.untilDate) = (true, row.fromDate)
+      row.withdrawn = true
+      row.untilDate = row.fromDate
     }
     if let updated = entry.updated {
       let time = UInt64((updated.time ?? "").filter(\.isNumber).prefix(6)) ?? 0
-      row.updated = UInt64(updated.date.number) * 1_000_000 + time
+      row.updated = UInt64(updated.date.number) * PublicationSource.timeOfDayFactor + time
     }
-    (row.id, row.region) = (entry.rowID.map(RecordNumber.of) ?? "", entry.place ?? "")
+    row.id = entry.rowID.map(RecordNumber.of) ?? ""
+    row.region = entry.place ?? ""
     func stating(_ property: PublicationSource.Property, _ value: Int128, sort: String? = nil)
       -> PublicationSource
     {
-      var own = row
-      (own.property, own.value, own.sort) = (
-        property, Int64(clamping: max(0, value)), sort?.asFact ?? ""
-      )
-      if property == .share { own.group = entry.personGroup ?? "" }
-      if [.grade, .listed].contains(property) { own.classBBp = classB }
-      return own
+      var stated = row
+      stated.property = property
+      stated.value = Int64(clamping: max(0, value))
+      stated.sort = sort?.asFact ?? ""
+      if property == .share { stated.group = entry.personGroup ?? "" }
+      if [.grade, .listed].contains(property) { stated.classBBp = classBBp }
+      return stated
     }
     var rows: [PublicationSource] = []
     if let grade = entry.statedGrade.flatMap(ChargeClass.init) {
       rows.append(stating(.grade, Int128(PublicationCharge.Grade(grade.grade).rawValue)))
     }
     if let limit = entry.priceLimit ?? (row.withdrawn && entry.limitType != nil ? .zero : nil) {
-      rows.append(stating(.limit, limit.millionths / 100, sort: entry.limitType))
+      rows.append(stating(.limit, limit.tenThousandths, sort: entry.limitType))
     }
     let isOfShare = row.withdrawn && (entry.shareType ?? entry.personGroup) != nil
     if let share = entry.statedShare ?? (isOfShare ? .zero : nil) {
-      rows.append(stating(.share, share.millionths / 100, sort: entry.shareType))
+      rows.append(stating(.share, share.tenThousandths, sort: entry.shareType))
     }
     // A limit or share without its value says nothing of the code.
     let isOfValue = (entry.limitType ?? entry.shareType ?? entry.personGroup) != nil
     return rows.isEmpty && !isOfValue ? [stating(.listed, 0)] : rows
   }
+}
+
+extension PublicationSource {
+  /// `updated` is yyyymmddhhmmss: the day times this factor, plus the time of day.
+  static let timeOfDayFactor: UInt64 = 1_000_000
 }
 
 extension Objection {

@@ -5,7 +5,7 @@ internal import Wording
 /// A first pass over a catalogue, before any of it is sent: it refuses what is not understood, and
 /// counts the entries for which the import must assume something.
 struct CatalogueSurvey {
-  /// The entries of one sort.
+  /// Counts the entries of one sort, and keeps where the first of them stands.
   private struct Tally {
     var count: Int = 0
     var first: String = ""
@@ -21,14 +21,14 @@ struct CatalogueSurvey {
     let position: Int
     let from: CalendarDate?
     let version: String?
-    let meaning: Int
+    let valuesHash: Int
   }
 
   /// Whether people made the table. The national forms have fixed columns, some without a class.
   private let isHeaded: Bool
   private var index: CatalogueIndex = CatalogueIndex()
   private var earlier: [String: Earlier] = [:]
-  /// Entries of one code that follow each other in time.
+  /// The positions of entries of one code that follow each other in time.
   private var periods: Set<Int> = []
   private var classed: Int = 0
   private var classless: Tally = Tally()
@@ -107,6 +107,8 @@ struct CatalogueSurvey {
     return notes
   }
 
+  /// Compares an entry with the last one of its code. In a table that people made, a later first
+  /// day begins a new period, and other values in the same version are refused.
   private mutating func compare(
     _ entry: CatalogueEntry, _ grade: ChargeClass.Grade?, at place: @autoclosure () -> String
   ) throws {
@@ -115,8 +117,10 @@ struct CatalogueSurvey {
       entry.isValid,
     ]
     let new = Earlier(
-      position: index.entries, from: entry.from, version: entry.version, meaning: values.hashValue)
-    guard let old = earlier.updateValue(new, forKey: entry.key), old.meaning != new.meaning else {
+      position: index.entries, from: entry.from, version: entry.version,
+      valuesHash: values.hashValue)
+    guard let old = earlier.updateValue(new, forKey: entry.key), old.valuesHash != new.valuesHash
+    else {
       return
     }
     if isHeaded, let before = old.from, let after = new.from, before < after {

@@ -9,6 +9,7 @@ internal import Wording
 
 /// A row of a policy's table, a code, or a publication's own facts, with the cells that differ.
 package struct ChangedRow: Encodable, Sendable {
+  /// One value before and after the change.
   package struct Cell: Encodable, Sendable {
     /// Its heading in the tables that are imported.
     package let column: String
@@ -32,8 +33,9 @@ package struct ChangedRow: Encodable, Sendable {
     var seen: Set<String> = []
     self.title = title
     cells = (new + old).map(\.column).filter { seen.insert($0).inserted }.compactMap { column in
-      let texts = [old, new].map { cells in cells.first { $0.column == column }?.text ?? "" }
-      return texts[0] == texts[1] ? nil : Cell(column: column, old: texts[0], new: texts[1])
+      let oldText = old.first { $0.column == column }?.text ?? ""
+      let newText = new.first { $0.column == column }?.text ?? ""
+      return oldText == newText ? nil : Cell(column: column, old: oldText, new: newText)
     }
     if cells.isEmpty { return nil }
   }
@@ -46,15 +48,18 @@ package struct ChangedRow: Encodable, Sendable {
   /// The changes to a code, for each period in which its meaning differs.
   static func rows(from old: PublicationItemState, to new: PublicationItemState) -> [ChangedRow] {
     new.periods(differingFrom: old).flatMap { from, until in
-      let (before, after) = (old.term(on: from), new.term(on: from))
+      let before = old.term(on: from)
+      let after = new.term(on: from)
       let plain = ChangedRow(
         OwnCode.cells(ofKey: new.code, before) ?? cells(ofTerm: before),
         OwnCode.cells(ofKey: new.code, after) ?? cells(ofTerm: after),
         title: (after ?? before)?.charge.name ?? "")
       let ofTable = rows(before.flatMap(BenefitTable.init), after.flatMap(BenefitTable.init))
-      return ([plain].compactMap(\.self) + ofTable).map { found in
-        var row = found
-        (row.code, row.fromDate, row.untilDate) = (new.code, from, until)
+      return ([plain].compactMap(\.self) + ofTable).map { changed in
+        var row = changed
+        row.code = new.code
+        row.fromDate = from
+        row.untilDate = until
         return row
       }
     }
@@ -62,19 +67,22 @@ package struct ChangedRow: Encodable, Sendable {
 
   /// Pairs rows by their conditions. Their order is a cell too, as the first matching row counts.
   private static func rows(_ old: BenefitTable?, _ new: BenefitTable?) -> [ChangedRow] {
-    let (before, after) = (old?.rows.map(\.conditions) ?? [], new?.rows.map(\.conditions) ?? [])
-    let orders = [before.filter(after.contains), after.filter(before.contains)]
-    let visits = [old, new].map { $0.map(RowVisits.init) }
+    let before = old?.rows.map(\.conditions) ?? []
+    let after = new?.rows.map(\.conditions) ?? []
+    let oldOrder = before.filter(after.contains)
+    let newOrder = after.filter(before.contains)
+    let oldVisits = old.map(RowVisits.init)
+    let newVisits = new.map(RowVisits.init)
     var seen: Set<PublicationRow> = []
     return (after + before).filter { seen.insert($0).inserted }.compactMap { conditions in
-      let ranks = orders.map { $0.firstIndex(of: conditions) }
-      let sides = [(old, before), (new, after)].map { table, all -> Cells in
+      let oldRank = oldOrder.firstIndex(of: conditions)
+      let hasMoved = oldRank == nil || oldRank != newOrder.firstIndex(of: conditions)
+      func side(_ table: BenefitTable?, _ all: [PublicationRow]) -> Cells {
         guard let table, let index = all.firstIndex(of: conditions) else { return [] }
-        let hasMoved = ranks[0] == nil || ranks[0] != ranks[1]
         return [("序号", hasMoved ? "\(index + 1)" : "")] + cells(of: table.rows[index], in: table)
       }
-      var row = ChangedRow(sides[0], sides[1], title: conditions.conditionWords)
-      row?.example = RowExample(for: conditions, old: visits[0], new: visits[1])
+      var row = ChangedRow(side(old, before), side(new, after), title: conditions.conditionWords)
+      row?.example = RowExample(for: conditions, old: oldVisits, new: newVisits)
       return row
     }
   }
@@ -91,12 +99,14 @@ package struct ChangedRow: Encodable, Sendable {
     case .charge(let charge):
       let grade = Schema.label(
         of: "\(charge.grade)".uppercased(), in: "\(PublicationCharge.protoMessageName).Grade")
-      // A limit has four decimals.
-      let rest = charge.limit % 100 == 0 ? "" : String("\(100 + charge.limit % 100)".suffix(2))
+      // A limit has four decimals. The last two are shown only if they are not 00.
+      let unitsPerFen: Int64 = 100
+      let (limitFen, fraction) = charge.limit.quotientAndRemainder(dividingBy: unitsPerFen)
+      let lastDecimals = fraction == 0 ? "" : String("\(unitsPerFen + fraction)".suffix(2))
       return [
         ("名称", charge.name), ("报销类别", grade.isEmpty ? "\(charge.grade.rawValue)" : grade),
         ("先自付比例", charge.firstSelfPaidBp.percent),
-        ("限价", charge.limit > 0 ? yuan(charge.limit / 100) + rest : ""),
+        ("限价", charge.limit > 0 ? yuan(limitFen) + lastDecimals : ""),
       ]
     case .mapping(let mapping): return [("目录编码", mapping.code)]
     case .threshold(let limits): return [("下限", yuan(limits.least)), ("上限", yuan(limits.most))]
@@ -122,8 +132,12 @@ extension PublicationRow {
   /// The row without its figures.
   var conditions: PublicationRow {
     var row = PublicationRow()
-    (row.layer, row.care, row.grade, row.groups) = (layer, care, grade, groups)
-    (row.place, row.reach) = (place, reach)
+    row.layer = layer
+    row.care = care
+    row.grade = grade
+    row.groups = groups
+    row.place = place
+    row.reach = reach
     return row
   }
 }
@@ -144,7 +158,8 @@ extension ChangedRow {
     var words: [Words] = ["example: of \(eligible) eligible yuan, this fund pays \(paid)"]
     if example.classBFen > 0 { words.append("with \(Self.yuan(example.classBFen)) of 先行自付") }
     if example.earlier > 0 {
-      let (days, care) = (example.daysBefore, example.earlierCare)
+      let days = example.daysBefore
+      let care = example.earlierCare
       words.append("\(days) days after \(example.earlier) × \(care) of that amount")
     }
     return [line, Words(finished: "    \(words.listed)")]

@@ -11,33 +11,35 @@ internal import Wording
 /// so neither the order of pages nor their repetition changes it.
 struct CodePeriods {
   /// The state of a property on a day, according to the rows.
-  fileprivate enum Said {
+  fileprivate enum Statement {
     case row(PublicationSource)
     case ended
     /// The value of a table, or of an import whose rows were not kept, stays.
     case nothing
   }
 
-  private let known: PublicationItemState
+  /// The code as the ledger has it.
+  private let stored: PublicationItemState
   private(set) var terms: [PublicationTerm]
   private(set) var rows: [PublicationSource]
   /// The names in the rows of this import.
   private var names: [PublicationSource: String] = [:]
 
   init(_ code: String, _ state: PublicationItemState?) {
-    var known = state ?? PublicationItemState()
-    known.code = code
-    self.known = known
-    terms = known.terms
-    rows = known.sources.rows
+    var stored = state ?? PublicationItemState()
+    stored.code = code
+    self.stored = stored
+    terms = stored.terms
+    rows = stored.sources.rows
   }
 
   /// Adds the rows of one import. A withdrawal, or a row of the chosen type, may settle what two
   /// other rows leave open, so those come first.
   mutating func add(_ new: [(row: PublicationSource, name: String?)], _ choice: RowChoice) throws {
     func rank(_ row: PublicationSource) -> Int {
-      row.withdrawn
-        ? 0 : row.sort == choice[row.property == .limit ? .limitType : .shareType] ? 1 : 2
+      if row.withdrawn { return 0 }
+      let chosenType = choice[row.property == .limit ? .limitType : .shareType]
+      return row.sort == chosenType ? 1 : 2
     }
     let all = new.map(\.row)
     for (row, name) in new.sorted(by: { rank($0.row) < rank($1.row) }) {
@@ -45,7 +47,8 @@ struct CodePeriods {
     }
   }
 
-  /// - Throws: If it contradicts another row, and nothing says which counts.
+  /// Adds one row. Of two rows for different types or regions, the chosen one stays.
+  /// - Throws: If the row contradicts another row, and nothing says which counts.
   mutating func add(
     _ new: PublicationSource, name: String?, _ choice: RowChoice = RowChoice(),
     among all: [PublicationSource] = []
@@ -59,12 +62,11 @@ struct CodePeriods {
       guard other.sort == row.sort, other.region == row.region else {
         if choice.prefers(other, to: row) { return }
         guard choice.prefers(row, to: other) else {
-          if rows.contains(where: {
+          let isOverruled = rows.contains {
             $0.contradicts(row) && $0.sort != row.sort && choice.prefers($0, to: row)
-          }) {
-            return
           }
-          throw Objection.several(other, row, among: all, of: known.code)
+          if isOverruled { return }
+          throw Objection.several(other, row, among: all, of: stored.code)
         }
         rows.removeAll { $0 == other }
         continue
@@ -73,7 +75,7 @@ struct CodePeriods {
         !rows.contains(where: { $0.withdraws(other) || $0.withdraws(row) })
       else { continue }
       throw Objection(
-        "table.repeated_code: two rows give \(known.code) different values from \(row.fromDate), "
+        "table.repeated_code: two rows give \(stored.code) different values from \(row.fromDate), "
           + "and have the same 数据更新时间: leave one out, or set the code by a table")
     }
     rows.append(row)
@@ -106,43 +108,47 @@ struct CodePeriods {
   /// - Parameters:
   ///   - grade: The class of a code that has none.
   ///   - classB: The share of class B where nothing states one, in 0.01 %.
-  ///   - keepsRows: Whether the ledger does. If not, a term without a class holds limit and share.
+  ///   - keepsRows: Whether the ledger keeps rows. If not, a term without a class holds limit and
+  ///     share.
   mutating func derive(grade: PublicationCharge.Grade?, classB: UInt32, keepsRows: Bool) {
     terms = Self.joined(days: days) { day in
       var term = term(on: day)
       let old = term?.charge
-      let (listing, classing) = (said(of: .listed, on: day), said(of: .grade, on: day))
-      let (limit, share) = (said(of: .limit, on: day).value, said(of: .share, on: day).value)
+      let listing = statement(of: .listed, on: day)
+      let classing = statement(of: .grade, on: day)
+      let limit = statement(of: .limit, on: day).value
+      let share = statement(of: .share, on: day).value
       var charge = old ?? PublicationCharge()
-      var assumed = classB
+      var assumedShareBp = classB
       switch (classing, listing) {
       case (.row(let row), _), (.nothing, .row(let row)):
         if row.property == .grade {
           charge.grade = PublicationCharge.Grade(rawValue: Int(row.value)) ?? .none
         }
         charge.name = names[row] ?? charge.name
-        assumed = row.classBBp
+        assumedShareBp = row.classBBp
         // Without the rows, a share may be a page's.
-        if keepsRows, assumed > 0, charge.grade == .b, row.property == .grade {
+        if keepsRows, assumedShareBp > 0, charge.grade == .b, row.property == .grade {
           charge.firstSelfPaidBp = 0
         }
       case (.ended, _), (.nothing, .ended): return nil
       case (.nothing, .nothing):
-        let isPriced = [said(of: .limit, on: day), said(of: .share, on: day)].contains(
+        let isPriced = [statement(of: .limit, on: day), statement(of: .share, on: day)].contains(
           where: \.isRow)
-        guard old != nil || isPriced && (grade != nil || !keepsRows) else { return nil }
+        let beginsTerm = isPriced && (grade != nil || !keepsRows)
+        guard old != nil || beginsTerm else { return nil }
         guard term == nil || term?.what == .charge(charge), limit != nil || share != nil else {
           return term
         }
       }
       if charge.grade == .none, !classing.isRow, let grade { charge.grade = grade }
       if charge.name.isEmpty {
-        charge.name = terms.first { !$0.charge.name.isEmpty }?.charge.name ?? known.code
+        charge.name = terms.first { !$0.charge.name.isEmpty }?.charge.name ?? stored.code
       }
       if let old, ![charge.grade, .none].contains(old.grade) { charge.firstSelfPaidBp = 0 }
       if let share { charge.firstSelfPaidBp = UInt32(clamping: share) }
-      let isOpen = !said(of: .share, on: day).isRow && charge.firstSelfPaidBp == 0
-      if isOpen, charge.grade == .b { charge.firstSelfPaidBp = assumed }
+      let lacksShare = !statement(of: .share, on: day).isRow && charge.firstSelfPaidBp == 0
+      if lacksShare, charge.grade == .b { charge.firstSelfPaidBp = assumedShareBp }
       charge.limit = limit ?? charge.limit
       term = PublicationTerm.with { $0.charge = charge }
       return term
@@ -154,22 +160,22 @@ struct CodePeriods {
     let limit = PublicationContract.Limit.self
     guard terms.count <= limit.terms, rows.count <= limit.sources else {
       throw Objection(
-        "table.too_many_periods: \(known.code) would have \(terms.count) periods from "
+        "table.too_many_periods: \(stored.code) would have \(terms.count) periods from "
           + "\(rows.count) rows: publish a new catalogue with a later first day")
     }
-    let kept = zip(known.terms, terms).prefix { $0 == $1 }.count
+    let kept = zip(stored.terms, terms).prefix { $0 == $1 }.count
     var items = terms[kept...].map { term in PublicationItem.with { $0.term = term } }
     // A term replaces only the one that begins on its day.
-    if let stale = known.terms.dropFirst(kept).first,
-      known.terms.count > kept + 1 || items.first?.term.fromDate != stale.fromDate
+    if let stale = stored.terms.dropFirst(kept).first,
+      stored.terms.count > kept + 1 || items.first?.term.fromDate != stale.fromDate
     {
       items.insert(PublicationItem.with { $0.endedDate = stale.fromDate.day(after: -1) }, at: 0)
     }
-    if keepingRows, rows != known.sources.rows {
+    if keepingRows, rows != stored.sources.rows {
       if items.isEmpty { items = [PublicationItem()] }
       items[items.count - 1].sources = PublicationSources.with { $0.rows = rows }
     }
-    for place in items.indices { items[place].code = known.code }
+    for index in items.indices { items[index].code = stored.code }
     return items
   }
 
@@ -185,19 +191,20 @@ struct CodePeriods {
     terms.last { $0.fromDate <= day && ($0.untilDate == 0 || day <= $0.untilDate) }
   }
 
-  private func said(of property: PublicationSource.Property, on day: UInt32) -> Said {
-    let own = rows.filter { $0.property == property && $0.fromDate <= day }
-    let holding = own.last { row in
+  private func statement(of property: PublicationSource.Property, on day: UInt32) -> Statement {
+    let begun = rows.filter { $0.property == property && $0.fromDate <= day }
+    let holding = begun.last { row in
       !row.withdrawn && row.covers(day) && !rows.contains { $0.ends(row, on: day) }
     }
     if let holding { return .row(holding) }
-    let hasEnded = own.contains { row in
-      let isKnown = term(on: day).map(row.agrees) == true
-      if row.withdrawn { return isKnown && day > row.lastDay }
+    let hasEnded = begun.contains { row in
+      let agreesWithTerm = term(on: day).map(row.agrees) == true
+      if row.withdrawn { return agreesWithTerm && day > row.lastDay }
       // The ledger has the row without the end that it has got since.
-      let run = terms.filter { row.fromDate...day ~= $0.fromDate }
-      return row.covers(day)
-        || isKnown && run.first?.fromDate == row.fromDate && run.allSatisfy(row.agrees)
+      let termsSince = terms.filter { row.fromDate...day ~= $0.fromDate }
+      let hasMadeTerms =
+        termsSince.first?.fromDate == row.fromDate && termsSince.allSatisfy(row.agrees)
+      return row.covers(day) || agreesWithTerm && hasMadeTerms
     }
     return hasEnded ? .ended : .nothing
   }
@@ -210,7 +217,8 @@ struct CodePeriods {
     var terms: [PublicationTerm] = []
     for (day, next) in zip(days, days.dropFirst() + [0]) {
       guard var term = meaning(day) else { continue }
-      (term.fromDate, term.untilDate) = (day, next.day(after: -1))
+      term.fromDate = day
+      term.untilDate = next.day(after: -1)
       if let last = terms.last, last.what == term.what, last.untilDate == day.day(after: -1) {
         term.fromDate = terms.removeLast().fromDate
       }
@@ -220,7 +228,7 @@ struct CodePeriods {
   }
 }
 
-extension CodePeriods.Said {
+extension CodePeriods.Statement {
   fileprivate var isRow: Bool { if case .row = self { true } else { false } }
 
   fileprivate var value: Int64? {
@@ -243,7 +251,7 @@ extension PublicationSource {
 
   /// The day of a withdrawal; without one, the row never held.
   fileprivate var lastDay: UInt32 {
-    updated > 0 ? UInt32(clamping: updated / 1_000_000) : fromDate.day(after: -1)
+    updated > 0 ? UInt32(clamping: updated / Self.timeOfDayFactor) : fromDate.day(after: -1)
   }
 
   fileprivate var withoutAssumption: PublicationSource {
@@ -282,16 +290,18 @@ extension PublicationSource {
     guard withdrawn, isLike(row), updated >= row.updated || updated == 0 else { return false }
     if !id.isEmpty, id == row.id { return true }
     // A withdrawn limit or share may have lost its value.
-    return fromDate == row.fromDate && (value == row.value || value == 0 && property != .grade)
-      && (updated > row.updated || untilDate == row.untilDate)
+    let matchesValue = value == row.value || value == 0 && property != .grade
+    let matchesEnd = updated > row.updated || untilDate == row.untilDate
+    return fromDate == row.fromDate && matchesValue && matchesEnd
   }
 
-  /// Whether it withdraws a row, or is a newer version of it. A class holds until that begins.
+  /// Whether this row withdraws another, or is a newer version of it. A class holds until its newer
+  /// version begins.
   fileprivate func ends(_ row: PublicationSource, on day: UInt32) -> Bool {
     if withdrawn { return withdraws(row) && day > lastDay }
-    guard isLike(row), day >= fromDate || [.limit, .share].contains(property),
-      fromDate == row.fromDate || !id.isEmpty && id == row.id
-    else { return false }
+    let countsAlready = day >= fromDate || [.limit, .share].contains(property)
+    let isSameRow = fromDate == row.fromDate || !id.isEmpty && id == row.id
+    guard isLike(row), countsAlready, isSameRow else { return false }
     let endsSooner = untilDate != 0 && (row.untilDate == 0 || untilDate < row.untilDate)
     return updated > row.updated || updated == row.updated && fromDate == row.fromDate && endsSooner
   }

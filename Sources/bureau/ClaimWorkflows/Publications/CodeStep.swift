@@ -8,7 +8,7 @@ internal import Wording
 /// One event of a code, with the code's meaning before and after it.
 struct CodeStep {
   let event: AssetEvent
-  /// `nil` if it counted at once.
+  /// The number of the event's proposal; `nil` if the change counted at once.
   let proposal: UInt64?
   let old: PublicationItemState
   let new: PublicationItemState
@@ -19,7 +19,8 @@ extension RemoteLedger {
   func steps(ofCode code: String, in name: String, _ publication: PublicationState) async throws
     -> [CodeStep]
   {
-    var (stored, steps) = (PublicationItemState(), [CodeStep]())
+    var steps: [CodeStep] = []
+    var stored = PublicationItemState()
     stored.code = code
     for event in try await events(of: PublicationContract.item(code, of: name), since: 0) {
       let isProposed = event.operation == PublicationContract.proposing
@@ -27,7 +28,7 @@ extension RemoteLedger {
       let number = proposed?.number
       let old = stored.approved(in: publication, with: number)
       if event.operation == "receive" {
-        guard let copy = try await told(code, by: event) else { continue }
+        guard let copy = try await forwarded(code, by: event) else { continue }
         stored = copy
       } else if let item = proposed?.item ?? PublicationItem(stored: event.details) {
         stored = try stored.changed(by: item, "item", in: publication, proposal: number) ?? stored
@@ -48,7 +49,8 @@ extension RemoteLedger {
   }
 
   /// A copy's value is in the packet that brought it; `nil` if the member may not see that.
-  private func told(_ code: String, by event: AssetEvent) async throws -> PublicationItemState? {
+  private func forwarded(_ code: String, by event: AssetEvent) async throws -> PublicationItemState?
+  {
     guard let name = RelayBusinessKeyUse(stored: event.details) else { return nil }
     let asset = RelayContract.received(name.channel, name.sequence)
     do throws(LedgerClientFault) {

@@ -10,7 +10,7 @@ internal import Wording
 package struct HospitalCharge: Sendable {
   let code: String
   let amount: Fen
-  /// Without it no price limit applies.
+  /// The number of units. Without it no price limit applies.
   let quantity: DecimalNumber?
   var name: String = ""
 
@@ -23,6 +23,7 @@ package struct HospitalCharge: Sendable {
 
 /// Charges as a catalogue divides them.
 package struct DividedCharges: Sendable {
+  /// One charge with its meaning in the catalogue, and its parts.
   package struct Line: Sendable {
     /// The catalogue's code, if the hospital's own stands for one.
     package let code: String
@@ -42,7 +43,8 @@ package struct DividedCharges: Sendable {
 
 extension RemoteLedger {
   /// Refuses a publication that would make every charge uncovered without a word.
-  /// - Parameter sort: Its use. A catalogue serves for each, as it may have an institution's codes.
+  /// - Parameter sort: The publication's use. A catalogue serves for each, as it may have an
+  ///   institution's codes.
   package func check(_ name: String, is sort: PublicationFacts.Sort, on day: CalendarDate)
     async throws
   {
@@ -63,26 +65,28 @@ extension RemoteLedger {
     try await divide(charges, by: [catalogue], codes: codes.map { [$0] } ?? [], on: day)
   }
 
-  /// Looks each code up in all catalogues. That of the smallest region counts.
+  /// Translates an institution's own codes, looks each code up in all catalogues, and divides its
+  /// charge. The catalogue of the smallest region counts; two of one level must agree.
   func divide(
     _ charges: [HospitalCharge], by catalogues: [String], codes: [String], on day: CalendarDate
   ) async throws -> DividedCharges {
-    var meant = charges.map(\.code)
+    var catalogueCodes = charges.map(\.code)
     for publication in codes {
-      let meanings = try await publishedTerms(of: meant, in: publication, on: day).terms
-      meant = zip(meant, meanings).map { code, term in
+      let meanings = try await publishedTerms(of: catalogueCodes, in: publication, on: day).terms
+      catalogueCodes = zip(catalogueCodes, meanings).map { code, term in
         (term?.mapping.code).flatMap { $0.isEmpty ? nil : $0 } ?? code
       }
     }
-    var found = meant.map { _ in (catalogue: String, meaning: PublicationCharge)?.none }
+    var listings = catalogueCodes.map { _ in (catalogue: String, meaning: PublicationCharge)?.none }
     var header: BlockHeader?
-    for catalogue in catalogues.sorted(by: { ($1.regionDepth, $0) < ($0.regionDepth, $1) }) {
-      let answer = try await publishedTerms(of: meant, in: catalogue, on: day)
+    let smallestRegionFirst = catalogues.sorted { ($1.regionDepth, $0) < ($0.regionDepth, $1) }
+    for catalogue in smallestRegionFirst {
+      let answer = try await publishedTerms(of: catalogueCodes, in: catalogue, on: day)
       header = answer.header
-      for (place, term) in answer.terms.enumerated() {
+      for (index, term) in answer.terms.enumerated() {
         guard case .charge(let meaning) = term?.what else { continue }
-        guard let known = found[place] else {
-          found[place] = (catalogue, meaning)
+        guard let known = listings[index] else {
+          listings[index] = (catalogue, meaning)
           continue
         }
         if known.catalogue.regionDepth == catalogue.regionDepth,
@@ -93,15 +97,21 @@ extension RemoteLedger {
         }
       }
     }
-    let lines = zip(charges, zip(meant, found)).map { charge, found in
-      let quantity = charge.quantity.map { Int64(clamping: $0.millionths / 100) }
+    let lines = charges.enumerated().map { index, charge in
+      let listing = listings[index]
+      let quantity = charge.quantity.map { Int64(clamping: $0.tenThousandths) }
       return DividedCharges.Line(
-        code: found.0, meaning: found.1?.meaning,
-        parts: Deduction(of: charge.amount.rawValue, quantity: quantity, by: found.1?.meaning),
-        catalogue: found.1?.catalogue ?? "")
+        code: catalogueCodes[index], meaning: listing?.meaning,
+        parts: Deduction(of: charge.amount.rawValue, quantity: quantity, by: listing?.meaning),
+        catalogue: listing?.catalogue ?? "")
     }
     return DividedCharges(lines: lines, header: header)
   }
+}
+
+extension DecimalNumber {
+  /// The number in 0.0001, the unit of a catalogue's price limits, shares and quantities.
+  var tenThousandths: Int128 { millionths / 100 }
 }
 
 extension PublicationCharge {

@@ -51,10 +51,10 @@ extension RemoteLedger {
     }
     var bill = ClaimBill()
     bill.setDay(of: invoice, visit, nil)
-    let day = CalendarDate(number: bill.careDate) ?? invoice.issueDate
-    let unlisted = invoice.itemsWithoutLines.map { $0.amount.nearestFen?.rawValue ?? 0 }.sum
+    let day = bill.careDay.date ?? invoice.issueDate
+    let withoutLinesFen = invoice.itemsWithoutLines.map { $0.amount.nearestFen?.rawValue ?? 0 }.sum
     let charges = try BillLine.charges(
-      of: invoice.billLines, making: invoice.totalAmount.rawValue - unlisted, in: "invoice")
+      of: invoice.billLines, making: invoice.totalAmount.rawValue - withoutLinesFen, in: "invoice")
     let divided = try await divide(charges, by: catalogue, codes: codes, on: day)
     guard let header = divided.header, case let sum = divided.sum else { return nil }
     var question = policy

@@ -11,7 +11,7 @@ package struct ExplainedStep: Encodable, Sendable {
   }
 
   package let fund: String
-  /// From 1, among the rows of the insurance.
+  /// The row's number among the rows of the insurance, from 1.
   package let row: Int
   /// The row's conditions and bands, in the words of the table.
   package let conditions: String
@@ -21,24 +21,31 @@ package struct ExplainedStep: Encodable, Sendable {
   package let deductibleFen: Int64
   package let deductedFen: Int64
   package let bandedFen: Int64
-  /// 0 without a cap.
+  /// The yearly cap; 0 without one.
   package let capFen: Int64
   package let usedFen: Int64
   package let dueFen: Int64
   package let terms: [Term]
 
   init(_ step: BenefitStep) {
-    (fund, row) = ("\(step.row.fund)", step.rowNumber)
-    (conditions, bands) = (step.row.conditionWords, step.row.bandWords)
-    (baseFen, beforeFen, deductibleFen) = (step.base.fen, step.beforeFen, step.deductibleFen)
-    (deductedFen, bandedFen) = (step.deductedFen, step.bandedFen)
-    (capFen, usedFen, dueFen) = (step.row.benefit.capFen, step.usedFen, step.dueFen)
+    fund = "\(step.row.fund)"
+    row = step.rowNumber
+    conditions = step.row.conditionWords
+    bands = step.row.bandWords
+    baseFen = step.base.fen
+    beforeFen = step.beforeFen
+    deductibleFen = step.deductibleFen
+    deductedFen = step.deductedFen
+    bandedFen = step.bandedFen
+    capFen = step.row.benefit.capFen
+    usedFen = step.usedFen
+    dueFen = step.dueFen
     terms = step.terms
   }
 }
 
 extension BenefitStep {
-  /// In the order in which they apply.
+  /// The row's further terms, in the order in which they apply.
   fileprivate var terms: [ExplainedStep.Term] {
     var terms: [ExplainedStep.Term] = []
     func add(_ words: String, _ fen: Int64) { terms.append(.init(words: words, fen: fen)) }

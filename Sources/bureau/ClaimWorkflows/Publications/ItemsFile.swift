@@ -6,6 +6,7 @@ internal import Wording
 
 /// A file for a publication's codes, after every check that needs no ledger.
 package struct ItemsFile {
+  /// The sort of table that the file holds, with its entries.
   enum Content {
     case policy(PolicyTable)
     case meanings([PublicationItem])
@@ -16,7 +17,8 @@ package struct ItemsFile {
 
   let content: Content
   package private(set) var reading: TableReading = TableReading()
-  /// With the codes whose entries are left out, because only the ledger can explain them.
+  /// The meanings of a province's own codes. Entries with an unknown code are left out, because
+  /// only the ledger can explain it.
   private(set) var meanings: CatalogueMeanings
 
   /// - Parameter sorts: The sorts of table that the publication takes.
@@ -65,15 +67,15 @@ package struct ItemsFile {
       content = .catalogue(catalogue, survey)
     case .cataloguePage(let entries):
       reading.count = entries.count
-      var meant: [CatalogueEntry] = []
+      var translated: [CatalogueEntry] = []
       for (entry, number) in zip(entries, 1...) {
         guard let entry = meanings.apply(to: entry, options.choice) else { continue }
         if options.choice.takes(entry), entry.isValid != false, !entry.isMapping {
           try entry.checkCharge(at: "\(name), entry \(number)")
         }
-        meant.append(entry)
+        translated.append(entry)
       }
-      content = .page(meant, number: file.page)
+      content = .page(translated, number: file.page)
     case let other: throw Objection("\(name) is a \(Words(finished: other.kind.words))")
     }
     for code in meanings.unknown {

@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import ChainWorkflows
 package import Documents
 internal import RecordWorkflows
 
@@ -8,7 +9,7 @@ package struct MeaningTable {
   private static let code: TableColumn = TableColumn("代码", "code")
   private static let meaning: TableColumn = TableColumn("含义", "meaning")
   /// All terms begin on one day, so that a corrected meaning replaces the wrong one.
-  private static let firstDay: UInt32 = 20_000_101
+  private static let firstDay: LedgerDay = .first(of: 2000)
   private static let rowsMax: Int = 2_000
 
   package static let columns: [FormColumn] = [
@@ -48,7 +49,8 @@ package struct MeaningTable {
     let code = try row.need(Self.code, row.code(Self.code))
     let meanings = list.meanings.map { (names: [$0.label, $0.name], value: $0.name) }
     var item = PublicationItem()
-    (item.code, item.term.fromDate) = (OwnCode(list, code, of: "").key, Self.firstDay)
+    item.code = OwnCode(list, code, of: "").key
+    item.term.fromDate = Self.firstDay.number
     item.term.mapping.code = try row.need(Self.meaning, row.choice(Self.meaning, of: meanings))
     guard items.count < Self.rowsMax, !items.contains(where: { $0.code == item.code }) else {
       throw row.unknown(code, in: Self.code, accepted: "each code once, in at most 2,000 rows")

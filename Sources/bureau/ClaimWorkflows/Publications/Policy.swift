@@ -8,7 +8,7 @@ internal import Wording
 
 /// A policy's table for one insurance, as it holds on a day.
 struct Policy: Sendable {
-  /// PLACE:NUMBER/CODE
+  /// The publication and the insurance, as PLACE:NUMBER/CODE.
   let name: String
   let version: UInt64
   let table: BenefitTable
@@ -16,51 +16,55 @@ struct Policy: Sendable {
 
 /// The policies of one calculation, each read once.
 struct Policies: Sendable {
-  private var read: [String: (facts: PublicationFacts?, item: PublicationItemState?)] = [:]
+  private var byName: [String: (facts: PublicationFacts?, item: PublicationItemState?)] = [:]
 
   /// - Parameters:
   ///   - names: Each as PLACE:NUMBER/CODE.
-  ///   - versions: These count in place of today's, also if their publications have ended since.
+  ///   - versions: The versions that count in place of today's, also if their publications have
+  ///     ended since.
   init(_ names: [String], at versions: [ClaimCalculation.Policy] = [], on ledger: RemoteLedger)
     async throws
   {
     for name in Set(names) {
       let parts = name.split(separator: "/").map(String.init)
       guard parts.count == 2 else { continue }
-      let found = try await ledger.codes([RecordNumber.of(parts[1])], of: parts[0])
+      let publication = parts[0]
+      let insurance = RecordNumber.of(parts[1])
+      let found = try await ledger.codes([insurance], of: publication)
       guard let state = found.publication else {
         // This refuses with the proof of absence.
-        _ = try await ledger.existingRecord(Publications.asset(parts[0]))
+        _ = try await ledger.existingRecord(Publications.asset(publication))
         continue
       }
-      read[name] = (state.status == .inForce ? state.facts : nil, found.approved[0])
+      byName[name] = (state.status == .inForce ? state.facts : nil, found.approved[0])
       guard let version = versions.first(where: { $0.name == name })?.version,
         let item = found.approved[0]
       else { continue }
       let earlier =
         try await item.version == version
-        ? item : ledger.code(item.code, in: parts[0], state, version: version)
+        ? item : ledger.code(item.code, in: publication, state, version: version)
       guard let earlier else {
         throw Objection("this member cannot read version \(version) of \(name): ask an auditor")
       }
-      read[name] = (PublicationFacts(), earlier)
+      byName[name] = (PublicationFacts(), earlier)
     }
   }
 
   /// Also reads the other policies under which some lines were granted, as they were then.
   mutating func add(thoseOf lines: [PersonYear.Line], on ledger: RemoteLedger) async throws {
-    let versions = lines.reversed().filter { read[$0.policy] == nil }.map { line in
+    let versions = lines.reversed().filter { byName[$0.policy] == nil }.map { line in
       var used = ClaimCalculation.Policy()
-      (used.name, used.version) = (line.policy, line.policyVersion)
+      used.name = line.policy
+      used.version = line.policyVersion
       return used
     }
     let further = try await Policies(versions.map(\.name), at: versions, on: ledger)
-    read.merge(further.read) { own, _ in own }
+    byName.merge(further.byName) { known, _ in known }
   }
 
-  /// `nil` if the publication is not in force, or has no benefit on that day.
+  /// A policy on a day; `nil` if the publication is not in force, or has no benefit on that day.
   subscript(name: String, on day: UInt32) -> Policy? {
-    guard let (facts, item) = read[name], let facts, let item,
+    guard let (facts, item) = byName[name], let facts, let item,
       facts.untilDate == 0 || day <= facts.untilDate,
       let table = item.term(on: day).flatMap(BenefitTable.init)
     else { return nil }
@@ -68,7 +72,7 @@ struct Policies: Sendable {
   }
 
   var isYearly: Bool {
-    read.values.flatMap { $0.item?.terms ?? [] }.contains { BenefitTable($0)?.isYearly == true }
+    byName.values.flatMap { $0.item?.terms ?? [] }.contains { BenefitTable($0)?.isYearly == true }
   }
 }
 
@@ -88,7 +92,8 @@ package struct PolicyQuestion: Sendable {
     throws
   {
     conditions.care = try care.map(RecordCare.init(typed:)) ?? .unstated
-    (conditions.grades, conditions.groups) = (grade.map { [$0] }, groups)
+    conditions.grades = grade.map { [$0] }
+    conditions.groups = groups
     let places = PublicationRow.Place.allCases.filter { $0 != .anywhere }
     let reaches = PublicationRow.Reach.allCases.filter { $0 != .unlimited }
     for word in place?.split(whereSeparator: \.isWhitespace).map(String.init) ?? [] {
@@ -102,6 +107,7 @@ package struct PolicyQuestion: Sendable {
     if conditions.place == .local { conditions.reach = .province }
   }
 
+  /// Calculates what each layer pays of a visit's eligible costs, after the year's earlier visits.
   package func steps(
     eligibleFen: Int64, classBFen: Int64 = 0, on day: CalendarDate, _ ledger: RemoteLedger
   ) async throws

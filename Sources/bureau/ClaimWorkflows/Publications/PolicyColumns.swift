@@ -27,13 +27,13 @@ enum PolicyColumn {
   static let base: TableColumn = TableColumn("基数", "base")
   static let firstShare: TableColumn = TableColumn("先自付比例", "firstShare")
 
-  // Only the sheet 算例 has these.
+  // Only the sheet 算例 has the following columns.
   static let person: TableColumn = TableColumn("人员", "参保人", "person")
   static let day: TableColumn = TableColumn("就诊日期", "出院日期", "day")
   static let total: TableColumn = TableColumn("费用总额", "total")
   static let uncovered: TableColumn = TableColumn("全自费", "uncovered")
   static let classB: TableColumn = TableColumn("先行自付", "classB")
-  /// In the order of the layers.
+  /// The amounts that a worked example expects, in the order of the layers.
   static let dues: [TableColumn] = BenefitLayer.allCases.map {
     TableColumn($0.label + "支付", $0.label, "\($0)")
   }

@@ -24,7 +24,7 @@ extension HeadedRow {
     return kinds
   }
 
-  /// The word that is stored; empty for all grades.
+  /// The hospital's grade as it is stored; empty for all grades.
   func grade() throws(DocumentFault) -> String {
     guard try !conditions(Column.grade).isEmpty, let text = try text(Column.grade) else {
       return ""
@@ -39,7 +39,8 @@ extension HeadedRow {
     return text
   }
 
-  /// All of them must hold. Clerks mean "or" by a comma or a new line, so these are refused.
+  /// The groups of persons, all of which must hold. Clerks mean "or" by a comma or a new line, so
+  /// these are refused.
   func groups() throws(DocumentFault) -> [String] {
     guard try !conditions(Column.group).isEmpty, let text = try text(Column.group) else {
       return []
@@ -59,13 +60,16 @@ extension HeadedRow {
     return words
   }
 
-  func placeOfCare() throws(DocumentFault) -> (PublicationRow.Place, PublicationRow.Reach) {
+  func placeOfCare() throws(DocumentFault) -> (
+    place: PublicationRow.Place, reach: PublicationRow.Reach
+  ) {
     let typed = try conditions(Column.place).joined().lowercased()
     guard !typed.isEmpty else { return (.anywhere, .unlimited) }
     for place in PublicationRow.Place.allCases {
       for reach in PublicationRow.Reach.allCases where reach == .unlimited || place != .local {
         var row = PublicationRow()
-        (row.place, row.reach) = (place, reach)
+        row.place = place
+        row.reach = reach
         let english =
           (reach == .unlimited ? "" : "\(reach)") + (place == .anywhere ? "" : "\(place)")
         if [row.placeWords.joined(), row.placeWords.reversed().joined(), english].contains(typed) {
@@ -82,7 +86,7 @@ extension HeadedRow {
     unknown((try? text(column)) ?? "", in: column, accepted: "").with(remedy: remedy)
   }
 
-  /// None for a word that means all.
+  /// The words of a condition; none if the cell says that the row holds for all.
   private func conditions(_ column: TableColumn) throws(DocumentFault) -> [String] {
     let words = try list(column)
     let isAll = words.allSatisfy { ["不限", "全部", "所有", "anywhere"].contains($0.plainWord) }
@@ -97,6 +101,6 @@ extension DocumentFault {
 }
 
 extension BenefitLayer {
-  /// Its short and its full name.
+  /// The layer's short and full name.
   var labels: [String] { [label, ["统筹基金", "大额医疗费用补助", "大病保险", "医疗救助", "倾斜医疗救助"][rawValue]] }
 }

@@ -16,7 +16,9 @@ extension RemoteLedger {
     _ = try await existingRecord(Publications.asset(publication))
     let all = Set(PolicyTable.insurances + insurances).sorted()
     return try await codes(all, of: publication).approved.compactMap(\.self).flatMap { item in
-      item.terms.flatMap { term in term.scheme.rows.map { $0.cells(item.code, term.fromDate) } }
+      item.terms.flatMap { term in
+        term.scheme.rows.map { $0.cells(insurance: item.code, from: LedgerDay(term.fromDate)) }
+      }
     }
   }
 }
@@ -24,7 +26,7 @@ extension RemoteLedger {
 extension PublicationRow {
   private typealias Column = PolicyColumn
 
-  /// The cells beside its conditions.
+  /// The row's cells other than its conditions.
   var figureCells: [(column: TableColumn, text: String)] {
     func yuan(_ fen: Int64) -> String { "\(Fen(rawValue: fen))" }
     func limit(_ fen: Int64) -> String { fen > 0 ? yuan(fen) : "" }
@@ -51,13 +53,14 @@ extension PublicationRow {
     return cells + further
   }
 
-  /// In the order of `PolicyTable.columns`.
-  func cells(_ insurance: String, _ from: UInt32) -> [String] {
+  /// All cells of the row, in the order of `PolicyTable.columns`.
+  /// - Parameter firstDay: The row's 开始日期; `nil` leaves that cell empty.
+  func cells(insurance: String, from firstDay: LedgerDay?) -> [String] {
     var cells: [TableColumn: String] = [
       Column.fund: layer.label, Column.insurance: insurance, Column.care: care.cell,
       Column.grade: grade, Column.group: groups.joined(separator: " "),
       Column.place: placeWords.joined(separator: " "),
-      Column.first: CalendarDate(number: from)?.description ?? "",
+      Column.first: firstDay?.date?.description ?? "",
     ]
     for (column, text) in figureCells { cells[column] = text }
     return PolicyTable.columns.map { cells[$0.column] ?? "" }

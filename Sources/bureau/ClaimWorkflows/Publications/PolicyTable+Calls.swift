@@ -11,26 +11,34 @@ extension PolicyTable {
   /// One call for each insurance and first day. A term ends where the next begins.
   func plan(for publication: String, on ledger: RemoteLedger) async throws -> [Transaction.Call] {
     let settings = try await ledger.require(.benefits).settings
-    if !settings.has(.cityPolicies) { try checkFitsThirdRules() }
+    if !settings.has(.cityPolicies) { try checkNeedsNoCityPolicies() }
     try checkFunds()
     if publication.regionDepth < 2 { try checkFitsProvince() }
     var calls: [Transaction.Call] = []
-    for term in terms.sorted(by: { ($0.insurance, $0.from) < ($1.insurance, $1.from) }) {
-      let known = try await ledger.codes([term.insurance], of: publication).drafts[0]?.terms ?? []
-      let days = known.map(\.fromDate) + terms.filter { $0.insurance == term.insurance }.map(\.from)
+    for term in terms.sorted(by: { ($0.insurance, $0.firstDay) < ($1.insurance, $1.firstDay) }) {
+      let stored = try await ledger.codes([term.insurance], of: publication).drafts[0]?.terms ?? []
+      let firstDays =
+        stored.map { LedgerDay($0.fromDate) }
+        + terms.filter { $0.insurance == term.insurance }.map(\.firstDay)
       var item = PublicationItem()
-      try checkListed(known, after: term)
-      (item.code, item.term.fromDate) = (term.insurance, term.from)
+      try checkListed(stored, after: term)
+      item.code = term.insurance
+      item.term.fromDate = term.firstDay.number
       item.term.scheme.rows = term.rows.map(\.row)
-      if let next = days.filter({ $0 > term.from }).min().flatMap(CalendarDate.init(number:)) {
+      if let next = firstDays.filter({ $0 > term.firstDay }).min()?.date {
         item.term.untilDate = CalendarDate(daysSince1970: next.daysSince1970 - 1).number
       }
-      guard !known.contains(item.term) else { continue }
-      calls += PublicationMethods.setItems { ($0.record, $0.items) = (publication, [item]) }.calls
+      guard !stored.contains(item.term) else { continue }
+      calls +=
+        PublicationMethods.setItems {
+          $0.record = publication
+          $0.items = [item]
+        }.calls
     }
     return calls
   }
 
+  /// Refuses a row for 省内, which counts for no visit under a province's policy.
   private func checkFitsProvince() throws(DocumentFault) {
     guard let typed = terms.flatMap(\.rows).first(where: { $0.row.reach == .province }) else {
       return
@@ -42,15 +50,21 @@ extension PolicyTable {
       remedy: "Publish a table with 省内 under each city's region code, or remove the row.")
   }
 
-  private func checkFitsThirdRules() throws(DocumentFault) {
+  /// Refuses the first cell that a chain without `cityPolicies` cannot store.
+  private func checkNeedsNoCityPolicies() throws(DocumentFault) {
     guard let typed = terms.flatMap(\.rows).first(where: \.row.needsFourthRules) else { return }
     let row = typed.row
     var older = PublicationRow()
-    (older.fund, older.care, older.grade, older.group) = (row.fund, row.care, row.grade, row.group)
-    (older.place, older.yearly, older.benefit) = (row.place, row.yearly, row.benefit)
+    older.fund = row.fund
+    older.care = row.care
+    older.grade = row.grade
+    older.group = row.group
+    older.place = row.place
+    older.yearly = row.yearly
+    older.benefit = row.benefit
     if row.hasAgain { older.again = row.again }
-    let texts = row.cells("", 0)
-    let index = zip(texts, older.cells("", 0)).map(==).firstIndex(of: false) ?? 0
+    let texts = row.cells(insurance: "", from: nil)
+    let index = zip(texts, older.cells(insurance: "", from: nil)).map(==).firstIndex(of: false) ?? 0
     let place = typed.cells.place(of: Self.columns[index].column)
     throw DocumentFault(
       code: "table.needs_version", place: place, value: texts[index],
@@ -60,14 +74,17 @@ extension PolicyTable {
   }
 
   /// A later term that the table lacks would silently stay, such as one with a mistyped first day.
-  private func checkListed(_ known: [PublicationTerm], after own: Term) throws {
-    let next = terms.filter { $0.insurance == own.insurance && $0.from > own.from }.map(\.from)
-    for term in known
-    where own.from < term.fromDate && term.fromDate < next.min() ?? .max
-      && term.scheme.rows != own.rows.map(\.row)
+  private func checkListed(_ stored: [PublicationTerm], after typed: Term) throws {
+    let laterTerms = terms.filter {
+      $0.insurance == typed.insurance && $0.firstDay > typed.firstDay
+    }
+    let nextDay = laterTerms.map(\.firstDay.number).min() ?? .max
+    for term in stored
+    where typed.firstDay.number < term.fromDate && term.fromDate < nextDay
+      && term.scheme.rows != typed.rows.map(\.row)
     {
       throw Objection(
-        "table.later_rows: insurance \(own.insurance) has other rows from \(term.fromDate): list "
+        "table.later_rows: insurance \(typed.insurance) has other rows from \(term.fromDate): list "
           + "the rows that count from that 开始日期 too")
     }
   }

@@ -10,7 +10,7 @@ package struct PolicyTable: Sendable {
   /// The rows of one insurance from one day on.
   struct Term: Sendable {
     let insurance: String
-    let from: UInt32
+    let firstDay: LedgerDay
     var rows: [TypedRow] = []
 
     var table: BenefitTable { BenefitTable(rows.map(\.row)) }
@@ -26,10 +26,12 @@ package struct PolicyTable: Sendable {
   private(set) var count: Int = 0
   private var shares: WrittenShares = WrittenShares()
 
-  /// As they were understood, in the order of `columns`.
+  /// The rows as they were understood, each with its cells in the order of `columns`.
   var rows: [[String]] {
     terms.flatMap { term in
-      term.rows.map { $0.row.cells(term.insurance, $0.isDated ? term.from : 0) }
+      term.rows.map {
+        $0.row.cells(insurance: term.insurance, from: $0.isDated ? term.firstDay : nil)
+      }
     }
   }
 
@@ -59,20 +61,24 @@ package struct PolicyTable: Sendable {
   /// Takes the rows of another file, unless they would replace some of these.
   mutating func add(_ other: PolicyTable, of file: String) throws {
     for term in other.terms {
-      guard let own = terms.first(where: { $0.insurance == term.insurance && $0.from == term.from })
+      guard
+        let existing = terms.first(where: {
+          $0.insurance == term.insurance && $0.firstDay == term.firstDay
+        })
       else {
         terms.append(term)
         continue
       }
-      guard own.table == term.table else {
+      guard existing.table == term.table else {
         throw Objection(
           "\(file) and an earlier file both have rows of insurance \(term.insurance) from "
-            + "\(term.from): put them into one table")
+            + "\(term.firstDay.number): put them into one table")
       }
     }
     count += other.count
   }
 
+  /// Refuses a term that has no row for the pooled fund.
   func checkFunds() throws {
     for term in terms where !term.hasPooledRow {
       let place = Words(finished: term.rows.first?.cells.place(of: Column.insurance) ?? "")
@@ -118,10 +124,11 @@ package struct PolicyTable: Sendable {
     guard insurance.wholeMatch(of: /[0-9]{1,8}/) != nil else {
       throw cells.unknown(insurance, in: Column.insurance, accepted: "a code such as 310")
     }
-    let from = try (cells.date(Column.first) ?? day).number
-    let index = terms.firstIndex { $0.insurance == insurance && $0.from == from } ?? terms.count
+    let firstDay = LedgerDay(try cells.date(Column.first) ?? day)
+    let index =
+      terms.firstIndex { $0.insurance == insurance && $0.firstDay == firstDay } ?? terms.count
     if index == terms.count {
-      terms.append(Term(insurance: insurance, from: from))
+      terms.append(Term(insurance: insurance, firstDay: firstDay))
       if let note = cells.note(onInsurance: Column.insurance) { notes.append(note) }
     }
     guard terms[index].rows.count < PublicationContract.Limit.rows, count < Self.rowsMax else {
@@ -158,11 +165,12 @@ package struct PolicyTable: Sendable {
     return examples.count
   }
 
-  /// A clerk who dates only the changed row ends all the others.
+  /// Notes on terms with fewer rows than the one before: a clerk who dates only the changed row
+  /// ends all the others.
   private var shorterTermsNotes: [Note] {
     terms.compactMap { term in
-      let earlier = terms.filter { $0.insurance == term.insurance && $0.from < term.from }
-      guard let before = earlier.max(by: { $0.from < $1.from }),
+      let earlier = terms.filter { $0.insurance == term.insurance && $0.firstDay < term.firstDay }
+      guard let before = earlier.max(by: { $0.firstDay < $1.firstDay }),
         before.rows.count > term.rows.count
       else { return nil }
       return term.rows.first(where: \.isDated)?.note(
@@ -171,7 +179,8 @@ package struct PolicyTable: Sendable {
     }
   }
 
-  /// A row adds its kinds of care up for every other figure.
+  /// Notes that a period's limit holds for each kind of care by itself. For every other figure, a
+  /// row adds its kinds of care up.
   private var periodNotes: [Note] {
     let periods: [PublicationRow.Period] = [.day, .month, .quarter]
     return terms.flatMap(\.rows).filter {
@@ -192,9 +201,9 @@ package struct PolicyTable: Sendable {
       let words = [
         (Column.grade, grade), (Column.group, typed.row.groups.joined(separator: " + ")),
       ]
-      return words.filter { seen.insert($1.plainWord).inserted }.map {
+      return words.filter { _, word in seen.insert(word.plainWord).inserted }.map { column, word in
         Note(
-          place: typed.cells.place(of: $0), value: $1,
+          place: typed.cells.place(of: column), value: word,
           meaning: "matches only accounts that have a status entry for each of these words")
       }
     }
@@ -207,7 +216,8 @@ extension PolicyTable.Term {
   /// Refuses a row that counts for no visit.
   fileprivate func checkOrder(_ visits: RowVisits) throws(DocumentFault) {
     for (index, typed) in rows.enumerated() {
-      let (place, words) = (typed.cells.place, typed.row.conditionWords)
+      let place = typed.cells.place
+      let words = typed.row.conditionWords
       if let earlier = visits.row(hiding: index) {
         throw DocumentFault(
           code: "table.hidden_row", place: place, value: words,
@@ -229,10 +239,13 @@ extension PolicyTable.Term {
       guard let (fen, step) = RowExample.first(by: index, among: visits) else {
         return typed.note(meaning: "pays nothing, because no row of 统筹 matches its visits")
       }
-      let yuan = [fen, step.dueFen, step.base.fen, step.deductedFen].map(Fen.init(rawValue:))
+      let eligible = Fen(rawValue: fen)
+      let due = Fen(rawValue: step.dueFen)
+      let base = Fen(rawValue: step.base.fen)
+      let deducted = Fen(rawValue: step.deductedFen)
       return typed.note(
-        meaning: "of a first visit's \(yuan[0]) eligible yuan, this row pays \(yuan[1]) "
-          + "(base \(yuan[2]), deductible \(yuan[3]))")
+        meaning: "of a first visit's \(eligible) eligible yuan, this row pays \(due) "
+          + "(base \(base), deductible \(deducted))")
     }
   }
 }
@@ -254,7 +267,7 @@ extension HeadedTable {
 }
 
 extension DocumentFault {
-  /// The reader of tables words its remedies for lists of payments.
+  /// The fault with a remedy for a policy. The reader of tables words its own for payment lists.
   fileprivate var advisingOnPolicy: DocumentFault {
     if code == "payment.other_unit" {
       return with(

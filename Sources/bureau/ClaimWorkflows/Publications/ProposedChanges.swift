@@ -7,10 +7,11 @@ package import Wording
 
 /// The changes of a publication's open proposal, as an approver sees them (P8).
 package struct ProposedChanges: Encodable, Sendable {
-  /// The codes of one page.
+  /// The number of codes on one page.
   package static let pageCodes: Int = 200
 
-  /// It is read before the rows, so its approval takes no change that the rows lack.
+  /// The publication's version. It is read before the rows, so an approval of this version takes
+  /// no change that the rows lack.
   package let version: UInt32
   /// The members and staff numbers that may not approve it.
   package let authors: [String]
@@ -29,21 +30,21 @@ package struct ProposedChanges: Encodable, Sendable {
     let state = try await ledger.existing(PublicationState.self, Publications.asset(name))
     guard let number = state.openProposal else { return nil }
     let events = try await ledger.events(ofPublication: name, from: number)
-    let all = Set(events.compactMap { PublicationChange($0) }.flatMap(\.codes)).sorted()
-    let page = all.dropFirst(offset).prefix(most)
-    let found = try await ledger.codes(Array(page), of: name)
+    let changedCodes = Set(events.compactMap { PublicationChange($0) }.flatMap(\.codes)).sorted()
+    let page = changedCodes.dropFirst(offset).prefix(most)
+    let states = try await ledger.codes(Array(page), of: name)
     var approved = state.status == .inForce ? state : nil
     approved?.clearProposal()
     var rows = offset == 0 ? ChangedRow.rows(from: approved, to: state.draft) : []
-    for case (let old?, let new?) in zip(found.approved, found.drafts) {
+    for case (let old?, let new?) in zip(states.approved, states.drafts) {
       rows += ChangedRow.rows(from: old, to: new)
     }
     self.rows = rows
     version = state.head.version
     authors = state.head.hands + state.head.persons.map(\.staff)
     fromDate = state.proposal.fromDate
-    codes = all.count
-    next = page.endIndex < all.count ? page.endIndex : nil
+    codes = changedCodes.count
+    next = page.endIndex < changedCodes.count ? page.endIndex : nil
   }
 
   package var lines: [Words] {

@@ -10,14 +10,16 @@ package import Wording
 
 /// A publication's changes and their authors, from its own trail and those of its codes (P9).
 package struct PublicationHistory: Encodable, Sendable {
+  /// What became of a change.
   package enum Outcome: String, Encodable, Sendable, CaseIterable {
     case direct, waiting, approved, discarded
   }
 
+  /// One change, with its author.
   package struct Entry: Encodable, Sendable {
     package let timeMs: UInt64
     package let member: String
-    /// Empty if the ledger keeps none, as for codes before version 4 of the rules.
+    /// The staff member; empty if the ledger keeps none, as for codes before rules version 4.
     package let `operator`: String
     package let outcome: Outcome
     package let rows: [ChangedRow]
@@ -26,8 +28,9 @@ package struct PublicationHistory: Encodable, Sendable {
   /// Each code costs a request.
   private static let codesMax: Int = 32
   private static let entriesMax: Int = 200
+  private static let minuteMs: UInt64 = 60_000
 
-  /// The newest first.
+  /// The changes, the newest first.
   package private(set) var entries: [Entry] = []
   /// Whether there may be changes beside these. The history of one code finds them.
   package private(set) var partial: Bool = false
@@ -37,8 +40,10 @@ package struct PublicationHistory: Encodable, Sendable {
     let asset = Publications.asset(name)
     let state = try await ledger.existing(PublicationState.self, asset)
     let events = try await ledger.trail(of: asset, most: code == nil ? 1 : .max).fact?.events ?? []
-    let calls = events.compactMap { event in PublicationChange(event).map { (event, $0) } }
-    var codes = code.map { [RecordNumber.of($0)] } ?? calls.reversed().flatMap(\.1.codes)
+    let calls = events.compactMap { event in
+      PublicationChange(event).map { (event: event, change: $0) }
+    }
+    var codes = code.map { [RecordNumber.of($0)] } ?? calls.reversed().flatMap(\.change.codes)
     if let code {
       guard try await ledger.codes(codes, of: name).approved != [nil] else {
         throw LedgerClientFault.foreseen("record.not_found", "code", "\(name)/\(code)")
@@ -61,7 +66,7 @@ package struct PublicationHistory: Encodable, Sendable {
           (event.transactionID, event.callIndex) == (step.event.transactionID, step.event.callIndex)
         }
         let rows = ChangedRow.rows(from: step.old, to: step.new)
-        add(rows, step.event, by: call?.1.operator ?? "", state.outcome(of: step.proposal))
+        add(rows, step.event, by: call?.change.operator ?? "", state.outcome(of: step.proposal))
       }
     }
     partial = partial || seen.count > Self.codesMax || entries.count > Self.entriesMax
@@ -71,18 +76,20 @@ package struct PublicationHistory: Encodable, Sendable {
   /// The last minute of changes that were not discarded: an import makes an entry for each code.
   package var newest: [Entry] {
     let kept = entries.filter { $0.outcome != .discarded }
-    return kept.filter { $0.timeMs + 60_000 > kept[0].timeMs }
+    return kept.filter { $0.timeMs + Self.minuteMs > kept[0].timeMs }
   }
 
   package var lines: [Words] {
-    let rest: [Words] = [
+    let partialNote: [Words] = [
       "other codes may have changed too: 'publication trail NAME/CODE' shows one"
     ]
-    return entries.flatMap(\.lines) + (partial ? rest : [])
+    return entries.flatMap(\.lines) + (partial ? partialNote : [])
   }
 
+  /// Adds the changes to the publication's own facts, by repeating its trail.
   private mutating func addFacts(_ events: [AssetEvent]) {
-    var (approved, draft): (PublicationState?, PublicationState?) = (nil, nil)
+    var approved: PublicationState?
+    var draft: PublicationState?
     for (index, event) in events.enumerated() {
       var new = draft ?? PublicationState()
       if ["put", "update"].contains(event.operation),
@@ -92,7 +99,8 @@ package struct PublicationHistory: Encodable, Sendable {
         if event.operation == "update" {
           add(ChangedRow.rows(from: draft, to: new), event, by: call.draft.operator, .direct)
         }
-        (approved, draft) = (new, new)
+        approved = new
+        draft = new
       } else if let change = PublicationChange(event), change.codes.isEmpty {
         if change.hasFacts { new.facts = change.facts }
         if change.withdraws { new.proposal.withdraws = true }
@@ -139,7 +147,7 @@ extension PublicationHistory.Entry {
 extension PublicationState {
   fileprivate func outcome(of proposal: UInt64?) -> PublicationHistory.Outcome {
     guard let proposal else { return .direct }
-    return approvals.contains(proposal)
-      ? .approved : proposal == openProposal ? .waiting : .discarded
+    if approvals.contains(proposal) { return .approved }
+    return proposal == openProposal ? .waiting : .discarded
   }
 }

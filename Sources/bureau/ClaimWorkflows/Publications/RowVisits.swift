@@ -3,7 +3,7 @@ internal import RecordWorkflows
 
 /// Finds visits for the rows of a table, with the matcher that claims use.
 struct RowVisits {
-  private static let places: [(PublicationRow.Place, PublicationRow.Reach)] = [
+  private static let places: [(place: PublicationRow.Place, reach: PublicationRow.Reach)] = [
     (.local, .province), (.filed, .province), (.filed, .beyond), (.unfiled, .province),
     (.unfiled, .beyond),
   ]
@@ -16,18 +16,19 @@ struct RowVisits {
     self.table = table
     let named = table.rowGrades.filter { HospitalGrade(stored: $0) == nil }
     var seen: Set<[String]> = []
-    licences = (HospitalGrade.licences + named + [""]).map { ($0, table.grades(of: [$0]) ?? []) }
-      .filter { seen.insert($0.1).inserted }
+    licences = (HospitalGrade.licences + named + [""])
+      .map { (scope: $0, grades: table.grades(of: [$0]) ?? []) }
+      .filter { seen.insert($0.grades).inserted }
   }
 
   /// One of the earlier rows that take all visits of a row; `nil` if the row counts for some.
   func row(hiding index: Int) -> Int? {
     var earlier: Int?
-    let own = visit(matching: [table.rows[index]]) {
+    let reaching = visit(matching: [table.rows[index]]) {
       earlier = try? table.row(of: table.rows[index].layer, for: $0)
       return earlier == index
     }
-    return own == nil ? earlier : nil
+    return reaching == nil ? earlier : nil
   }
 
   /// A visit for which a row counts, and the pooled fund has a row too.
@@ -35,7 +36,7 @@ struct RowVisits {
   func visit(reaching index: Int) -> VisitConditions? {
     let row = table.rows[index]
     for pooled in row.layer == .pooled ? [row] : table.rows.filter({ $0.layer == .pooled }) {
-      guard row.layer != .large || pooled.hasEnd else { continue }
+      guard row.layer != .large || pooled.leavesCosts else { continue }
       let found = visit(matching: [row, pooled]) {
         (try? table.row(of: row.layer, for: $0)) == index
       }
@@ -50,9 +51,11 @@ struct RowVisits {
     var visit = VisitConditions()
     visit.groups = table.groups(among: rows.flatMap(\.groups))
     for care in RecordCare.stated {
-      for place in Self.places {
-        (visit.care, visit.grades) = (care, rows.map(\.grade))
-        (visit.place, visit.reach) = (place.0, place.1)
+      for (place, reach) in Self.places {
+        visit.care = care
+        visit.grades = rows.map(\.grade)
+        visit.place = place
+        visit.reach = reach
         guard rows.allMatch(visit) else { continue }
         for licence in licences {
           visit.grades = licence.grades
@@ -67,8 +70,8 @@ struct RowVisits {
 }
 
 extension PublicationRow {
-  /// Whether it can leave costs to 大额.
-  fileprivate var hasEnd: Bool {
+  /// Whether the row can leave costs to 大额.
+  fileprivate var leavesCosts: Bool {
     benefit.capFen > 0 || benefit.tiers.dropFirst().last?.ratioBp == 0
   }
 }

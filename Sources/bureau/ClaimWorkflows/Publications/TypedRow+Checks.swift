@@ -10,7 +10,8 @@ extension TypedRow {
   func checkEffects() throws(DocumentFault) {
     func refuse(_ column: TableColumn, if isIdle: Bool, remedy: String) throws(DocumentFault) {
       guard isIdle else { return }
-      let (place, text) = (cells.place(of: column), try cells.text(column) ?? "")
+      let place = cells.place(of: column)
+      let text = try cells.text(column) ?? ""
       throw DocumentFault(
         code: "table.unknown_value", place: place, value: text,
         description: "\(place) has “\(text)”, which has no effect in this row.", remedy: remedy)
@@ -56,7 +57,8 @@ extension TypedRow {
   func checkUnits() throws(DocumentFault) {
     let filled = Column.bands.filter { (try? cells.text($0.above)) != nil }
     guard !isReached, let column = row.columnOutOfScale(bands: filled) else { return }
-    let (place, text) = (cells.place(of: column), try cells.text(column) ?? "")
+    let place = cells.place(of: column)
+    let text = try cells.text(column) ?? ""
     throw DocumentFault(
       code: "table.unlikely_figure", place: place, value: text,
       description: "\(place) has “\(text)”, which is out of scale for its row.",
@@ -84,24 +86,37 @@ extension PublicationBenefit {
 extension PublicationRow {
   private typealias Column = PolicyColumn
 
+  /// The first column whose figure is too small or too large to be meant.
   /// - Parameter bands: The columns of the row's further bands.
   fileprivate func columnOutOfScale(bands: [(above: TableColumn, ratio: TableColumn)])
     -> TableColumn?
   {
-    let (first, isSerious) = (benefit.deductibleFen, fund == .serious)
+    let firstDeductibleFen = benefit.deductibleFen
+    let isSerious = fund == .serious
     // The least limit of a year: 1,000 yuan where stays are paid, and else 100.
-    let least: Int64 = isSerious || care.contains(.inpatient) ? 100_000 : 10_000
-    func isDeductible(_ fen: Int64) -> Bool { fen == 0 || fen >= (isSerious ? 10_000 : 500) }
-    func isLimit(_ fen: Int64) -> Bool { fen == 0 || fen >= max(least, first) }
-    func isShare(_ share: UInt32) -> Bool { share == 0 || share > 100 }
+    let leastLimitFen: Int64 = isSerious || care.contains(.inpatient) ? 100_000 : 10_000
+    let leastPeriodLimitFen = leastLimitFen / 20
+    let leastDeductibleFen: Int64 = isSerious ? 10_000 : 500
+    let hugeDeductibleFen: Int64 = 10_000_000
+    let onePercentBp: UInt32 = 100
+    func isDeductible(_ fen: Int64) -> Bool { fen == 0 || fen >= leastDeductibleFen }
+    func isLimit(_ fen: Int64) -> Bool { fen == 0 || fen >= max(leastLimitFen, firstDeductibleFen) }
+    func isShare(_ share: UInt32) -> Bool { share == 0 || share > onePercentBp }
     var all: [(column: TableColumn, fits: Bool)] = [
       // `800,400` reads as one amount, and `12 500` as a list.
-      (Column.deductible, isDeductible(first) && (layer == .serious || first < 10_000_000)),
-      (Column.deductible, laterDeductiblesFen.allSatisfy { isDeductible($0) && $0 <= first }),
+      (
+        Column.deductible,
+        isDeductible(firstDeductibleFen)
+          && (layer == .serious || firstDeductibleFen < hugeDeductibleFen)
+      ),
+      (
+        Column.deductible,
+        laterDeductiblesFen.allSatisfy { isDeductible($0) && $0 <= firstDeductibleFen }
+      ),
       (Column.again, isDeductible(again.deductibleFen)),
-      (Column.deductibleCap, deductibleCapFen == 0 || deductibleCapFen >= first),
+      (Column.deductibleCap, deductibleCapFen == 0 || deductibleCapFen >= firstDeductibleFen),
       (Column.cap, isLimit(benefit.capFen)),
-      (Column.periodCap, periodCapFen == 0 || periodCapFen >= least / 20),
+      (Column.periodCap, periodCapFen == 0 || periodCapFen >= leastPeriodLimitFen),
       (Column.ratio, isShare(benefit.tiers[0].ratioBp)),
       (Column.firstShare, isShare(firstSelfPaidBp)),
     ]

@@ -16,10 +16,12 @@ struct TypedRow: Sendable {
 
   init(_ cells: HeadedRow, shares: inout WrittenShares) throws(DocumentFault) {
     self.cells = cells
-    (row.layer, row.care) = (try cells.layer(), try cells.kindsOfCare(Column.care))
-    (row.grade, row.groups) = (try cells.grade(), try cells.groups())
+    row.layer = try cells.layer()
+    row.care = try cells.kindsOfCare(Column.care)
+    row.grade = try cells.grade()
+    row.groups = try cells.groups()
     (row.place, row.reach) = try cells.placeOfCare()
-    let measures: [(names: [String], value: (Bool, Bool))] = [
+    let measures: [(names: [String], value: (yearly: Bool, yearlyBands: Bool))] = [
       (["每次", "按次", "visit"], (false, false)), (["年度", "按年", "年度累计", "year"], (true, false)),
       (["年度分段", "bands"], (false, true)),
     ]
@@ -54,7 +56,8 @@ struct TypedRow: Sendable {
       throw cells.refusal(
         of: Column.periodCap, remedy: "Write 每次, 每日, 每月 or 每季 and one amount, such as 每月 300.")
     }
-    (row.period, row.periodCapFen) = (period, try limit(Column.periodCap, after: name.count))
+    row.period = period
+    row.periodCapFen = try limit(Column.periodCap, after: name.count)
   }
 
   private mutating func readBands(_ shares: inout WrittenShares) throws(DocumentFault) {
@@ -62,9 +65,8 @@ struct TypedRow: Sendable {
     tier.ratioBp = try cells.need(Column.ratio, cells.share(Column.ratio, like: &shares))
     row.benefit.tiers = [tier]
     for band in Column.bands {
-      let (above, ratio) = (
-        try amounts(band.above).first, try cells.share(band.ratio, like: &shares)
-      )
+      let above = try amounts(band.above).first
+      let ratio = try cells.share(band.ratio, like: &shares)
       guard above != nil || ratio != nil else { continue }
       let fen = try cells.need(band.above, above)
       guard fen > tier.aboveFen else {
@@ -72,15 +74,15 @@ struct TypedRow: Sendable {
           "\(Fen(rawValue: fen))", in: band.above,
           accepted: "more than \(Fen(rawValue: tier.aboveFen)), where the band before it begins")
       }
-      (tier.aboveFen, tier.ratioBp) = (fen, try cells.need(band.ratio, ratio))
+      tier.aboveFen = fen
+      tier.ratioBp = try cells.need(band.ratio, ratio)
       row.benefit.tiers.append(tier)
     }
   }
 
   private mutating func readBase(_ shares: inout WrittenShares) throws(DocumentFault) {
-    let (words, known) = (
-      try cells.list(Column.base), [Column.withClassB, Column.withoutDeductible]
-    )
+    let words = try cells.list(Column.base)
+    let known = [Column.withClassB, Column.withoutDeductible]
     if let word = words.first(where: { !known.contains($0) }) {
       throw cells.unknown(word, in: Column.base, accepted: known.joined(separator: ", "))
     }
@@ -89,7 +91,7 @@ struct TypedRow: Sendable {
     row.firstSelfPaidBp = try cells.share(Column.firstShare, like: &shares) ?? 0
   }
 
-  /// 0 for none.
+  /// The limit in a cell, in fen; 0 for none.
   private func limit(_ column: TableColumn, after start: Int = 0) throws(DocumentFault) -> Int64 {
     let fen = try amounts(column, after: start).first
     guard fen != 0 else {

@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import ChainWorkflows
 internal import Documents
 internal import Wording
 
@@ -6,13 +7,20 @@ internal import Wording
 struct WorkedExamples {
   private typealias Column = PolicyColumn
 
+  /// The visits that add up: those of one person under one insurance in one year.
+  private struct YearKey: Hashable {
+    let person: String
+    let insurance: String
+    /// The year; 0 for visits without a day.
+    let year: UInt32
+  }
+
   private static let visitsMax: Int = 1_024
   private static let visitsOfYearMax: Int = 32
 
   private(set) var terms: [PolicyTable.Term]
   private(set) var count: Int = 0
-  /// By person, insurance and year.
-  private var years: [[String]: [OtherVisit]] = [:]
+  private var earlierVisits: [YearKey: [OtherVisit]] = [:]
   /// Whether each person's visits have days.
   private var hasDays: [String: Bool] = [:]
 
@@ -21,12 +29,15 @@ struct WorkedExamples {
   /// Refuses a visit whose amounts the table misses, and marks the rows that it reaches.
   mutating func check(_ cells: HeadedRow) throws(DocumentFault) {
     let (index, day) = try term(for: cells)
-    let (term, table) = (terms[index], terms[index].table)
+    let term = terms[index]
+    let table = terms[index].table
     let visit = try Self.visit(in: cells, on: day, under: table)
     // Visits without a day have a year of their own, since a preview lacks the first day.
-    let number = try cells.text(Column.day) == nil ? 0 : day / 10_000
-    let year = [try cells.text(Column.person) ?? cells.place, term.insurance, "\(number)"]
-    if let had = hasDays.updateValue(number > 0, forKey: year[0]), had != (number > 0) {
+    let year = try cells.text(Column.day) == nil ? 0 : day.year
+    let person = try cells.text(Column.person) ?? cells.place
+    let key = YearKey(person: person, insurance: term.insurance, year: year)
+    let hasDay = year > 0
+    if let hadDay = hasDays.updateValue(hasDay, forKey: person), hadDay != hasDay {
       let place = cells.place(of: Column.day)
       throw DocumentFault(
         code: "document.value_missing", place: place, value: "",
@@ -34,7 +45,8 @@ struct WorkedExamples {
         remedy: "Fill in the 就诊日期 of all visits of one 人员, or of none.")
     }
     count += 1
-    guard count <= Self.visitsMax, years[year, default: []].count < Self.visitsOfYearMax else {
+    guard count <= Self.visitsMax, earlierVisits[key, default: []].count < Self.visitsOfYearMax
+    else {
       throw DocumentFault(
         code: "table.unknown_value", place: cells.place, value: "\(count)",
         description: "\(cells.place) is one example too many.",
@@ -43,7 +55,7 @@ struct WorkedExamples {
       )
     }
     let steps: [BenefitStep]
-    do { steps = try table.steps(for: visit, beside: years[year] ?? []) } catch {
+    do { steps = try table.steps(for: visit, beside: earlierVisits[key] ?? []) } catch {
       throw Self.fault(error, in: cells)
     }
     for (layer, column) in zip(BenefitLayer.allCases, Column.dues) {
@@ -54,28 +66,32 @@ struct WorkedExamples {
     }
     var paid = OtherVisit(visit, paidBy: steps)
     paid.table = table
-    years[year, default: []].append(paid)
+    earlierVisits[key, default: []].append(paid)
   }
 
+  /// The term that holds for an example, and the example's day.
+  ///
   /// Rows without 开始日期 also hold for earlier days, since an example may be older than its policy.
-  private func term(for cells: HeadedRow) throws(DocumentFault) -> (index: Int, day: UInt32) {
+  private func term(for cells: HeadedRow) throws(DocumentFault) -> (index: Int, day: LedgerDay) {
     let all = Set(terms.map(\.insurance)).sorted()
     let named = try cells.insurance(Column.insurance)
     let insurance = try cells.need(Column.insurance, named ?? (all.count == 1 ? all[0] : nil))
-    let own = terms.indices.filter { terms[$0].insurance == insurance }
-      .sorted { terms[$0].from < terms[$1].from }
-    guard let earliest = own.first else {
+    let ofInsurance = terms.indices.filter { terms[$0].insurance == insurance }
+      .sorted { terms[$0].firstDay < terms[$1].firstDay }
+    guard let earliest = ofInsurance.first else {
       throw cells.unknown(insurance, in: Column.insurance, accepted: all.joined(separator: ", "))
     }
-    let undated = own.first { !terms[$0].rows.allSatisfy(\.isDated) }
-    let day = try cells.date(Column.day)?.number ?? terms[undated ?? earliest].from
-    guard let index = own.last(where: { terms[$0].from <= day }) ?? undated else {
+    let undated = ofInsurance.first { !terms[$0].rows.allSatisfy(\.isDated) }
+    let day =
+      try cells.date(Column.day).map { LedgerDay($0) } ?? terms[undated ?? earliest].firstDay
+    guard let index = ofInsurance.last(where: { terms[$0].firstDay <= day }) ?? undated else {
       throw cells.refusal(of: Column.day, remedy: "Write a day from the table's first 开始日期 on.")
     }
     return (index, day)
   }
 
-  private static func visit(in cells: HeadedRow, on day: UInt32, under table: BenefitTable)
+  /// An example's visit. Its eligible amount is the total less 全自费 and 先行自付.
+  private static func visit(in cells: HeadedRow, on day: LedgerDay, under table: BenefitTable)
     throws(DocumentFault) -> BenefitVisit
   {
     var conditions = VisitConditions()
@@ -83,7 +99,8 @@ struct WorkedExamples {
     guard kinds.count < 2 else {
       throw cells.refusal(of: Column.care, remedy: "Write one kind of care for each visit.")
     }
-    (conditions.care, conditions.groups) = (kinds.first ?? .unstated, try cells.list(Column.group))
+    conditions.care = kinds.first ?? .unstated
+    conditions.groups = try cells.list(Column.group)
     conditions.grades = try cells.list(Column.grade)
     let (place, reach) = try cells.placeOfCare()
     conditions.place = place == .anywhere ? nil : place
@@ -94,7 +111,7 @@ struct WorkedExamples {
     guard eligible >= 0 else {
       throw cells.refusal(of: Column.total, remedy: "Write the whole bill, with 全自费 and 先行自付.")
     }
-    var visit = BenefitVisit(table.spell(conditions), day: day, eligibleFen: eligible)
+    var visit = BenefitVisit(table.spell(conditions), day: day.number, eligibleFen: eligible)
     visit.classBFen = classB
     return visit
   }
@@ -109,15 +126,18 @@ struct WorkedExamples {
   private static func compare(
     _ column: TableColumn, of cells: HeadedRow, with step: BenefitStep?, of term: PolicyTable.Term
   ) throws(DocumentFault) {
-    let (expected, place) = (Fen(rawValue: try fen(column, cells)), cells.place(of: column))
+    let expected = Fen(rawValue: try fen(column, cells))
+    let place = cells.place(of: column)
     guard expected.rawValue != step?.dueFen ?? 0 else { return }
     guard let step else {
       throw missed(
         at: place, "\(expected)",
         description: "\(place) expects \(expected), but no row of this fund matches the visit.")
     }
-    let (row, due) = (term.rows[step.rowNumber - 1].cells.place, Fen(rawValue: step.dueFen))
-    let (base, deducted) = (Fen(rawValue: step.base.fen), Fen(rawValue: step.deductedFen))
+    let row = term.rows[step.rowNumber - 1].cells.place
+    let due = Fen(rawValue: step.dueFen)
+    let base = Fen(rawValue: step.base.fen)
+    let deducted = Fen(rawValue: step.deductedFen)
     throw missed(
       at: place, "\(expected)",
       description: "\(place) expects \(expected), but \(row) gives \(due) (base \(base), "
