@@ -9,7 +9,7 @@ internal import RecordWorkflows
 // name or an account, because faults are kept in to-do lists and logs.
 
 extension Application {
-  /// Most bytes of the JSON.
+  /// The largest size of an application's JSON.
   static let bytesMax: Int = 32 << 10
 
   /// - Throws: `application.malformed` with the first field that is wrong.
@@ -64,7 +64,7 @@ extension Application {
 }
 
 extension ApplicationSummary {
-  /// No field has a line feed or a comma after this, so the digest has one reading.
+  /// Checks each field. None then has a line feed or a comma, so the digest has one reading.
   func checkForm() throws(LedgerClientFault) {
     try Application.check(number: number)
     guard identityNumber.isCode(of: 5...32), identityNumber.ifIdentifying != nil,
@@ -159,14 +159,14 @@ extension String {
     utf8.count == 6 && utf8.allSatisfy { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 }
   }
 
-  /// Whether it is a first part, a colon and a number.
+  /// Whether the text is a first part, a colon and a number.
   fileprivate func isPair(where isFirst: (String) -> Bool) -> Bool {
     let parts = split(separator: ":", omittingEmptySubsequences: false).map(String.init)
     return parts.count == 2 && isFirst(parts[0])
       && parts[1].isCode(of: 1...Records.Limit.numberBytes)
   }
 
-  /// A stranger's text, as it may be shown.
+  /// An untrusted text as it may be shown: short, and without control characters.
   var shortened: String {
     let plain = unicodeScalars.lazy.filter { $0.properties.generalCategory != .control }
     return String(String.UnicodeScalarView(plain.prefix(80)))

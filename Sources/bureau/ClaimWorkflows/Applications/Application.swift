@@ -84,7 +84,7 @@ struct ApplicationSender: Sendable {
   let chain: [UInt8]
   let organisation: String
 
-  /// The name of an application's claim. Every desk draws the same, and no other sender can.
+  /// The name of an application's claim. Every desk derives the same, and no other sender can.
   func claim(for number: String, in province: String) -> String {
     let digest = Digest(ofLines: ["yilian claim 1", chain.hex, organisation, number])
     return "\(province):YD\(digest.hex.prefix(20).uppercased())"

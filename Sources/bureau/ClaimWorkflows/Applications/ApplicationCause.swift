@@ -74,8 +74,8 @@ package enum ApplicationCause {
     "application.other_amount",
     "the calculation gives this amount now: grant it, or give a reason for another")
 
-  /// The causes that the sender of a packet is told.
-  static let told: [Refusal.Code] = [
+  /// The causes that are reported to the sender of a packet.
+  static let reportedToSender: [Refusal.Code] = [
     malformed, noCheck, otherRegion, unknownInvoice, otherPayer, endedInvoice, settledInvoice,
     notReleased, noVoucher, otherSettlement, numberTaken, paidElsewhere,
   ]

@@ -5,13 +5,14 @@ internal import LedgerModel
 internal import LightVerifier
 internal import RecordWorkflows
 
+// Finds the settlements of an application's invoices, and asks the hub for missing ones.
 extension ApplicationIntake {
   /// The settlements that the application names or its invoices state, once all are here. A voucher
   /// (电子结算凭证) is the content of its settlement.
   func settlements(of invoices: [InvoiceState], _ summary: ApplicationSummary) async throws
     -> [String]
   {
-    // Each has the names under which one settlement may be recorded.
+    // Each element has the names under which one settlement may be recorded.
     var wanted = summary.settlements.map { [$0] }
     for invoice in invoices where !summary.settlements.contains(where: invoice.isSettled(by:)) {
       if let linked = invoice.linkedSettlement {
@@ -22,8 +23,8 @@ extension ApplicationIntake {
         wanted.append(invoice.facts.placesOfCare.map { "\($0):\(invoice.facts.settled.id)" })
       }
     }
-    var found: [String] = []
-    var stop: RecordWait?
+    var recorded: [String] = []
+    var firstWait: RecordWait?
     for names in wanted {
       let values = try await ledger.allValues(of: names.map(Settlements.asset)).compactMap(\.self)
       guard values.count < 2 else {
@@ -31,17 +32,17 @@ extension ApplicationIntake {
       }
       if let value = values.first {
         try await check(value, belongsTo: invoices, summary)
-        found.append(value.asset.key)
+        recorded.append(value.asset.key)
       } else {
         let cause = try await ask(for: names)
-        stop = stop ?? RecordWait(cause, settlements: names)
+        firstWait = firstWait ?? RecordWait(cause, settlements: names)
       }
     }
-    if let stop { throw stop }
-    guard found.count <= invoices.count else {
-      throw RecordWait(ApplicationCause.otherSettlement, settlements: found)
+    if let firstWait { throw firstWait }
+    guard recorded.count <= invoices.count else {
+      throw RecordWait(ApplicationCause.otherSettlement, settlements: recorded)
     }
-    return found
+    return recorded
   }
 
   /// The settlement of another chain with the number and institution that an invoice states. Its
@@ -52,6 +53,8 @@ extension ApplicationIntake {
     return copy?.isEmpty == false ? copy : nil
   }
 
+  /// Refuses a settlement that belongs to none of the invoices, or to another person.
+  ///
   /// The approval tests the person again, also of a settlement that is attributed later.
   private func check(
     _ value: ProvenValue, belongsTo invoices: [InvoiceState], _ summary: ApplicationSummary
@@ -60,8 +63,9 @@ extension ApplicationIntake {
     let settlement = BuiltinContracts.record(value.value, in: Settlements.name) as? SettlementState
     let takesAlike = try await ledger.standing().settings.has(.allFunds)
     let isPaired = invoices.contains { invoice in
-      invoice.isSettled(by: name) || settlement?.facts.invoice == invoice.asset.key
-        || takesAlike && settlement?.mayBeNamed(with: invoice, among: summary.invoices) == true
+      let isLinked = invoice.isSettled(by: name) || settlement?.facts.invoice == invoice.asset.key
+      if isLinked { return true }
+      return takesAlike && settlement?.mayBeNamed(with: invoice, among: summary.invoices) == true
     }
     guard isPaired else {
       throw RecordWait(ApplicationCause.otherSettlement, settlements: [name])

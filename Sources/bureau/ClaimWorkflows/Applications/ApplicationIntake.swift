@@ -86,9 +86,9 @@ package struct ApplicationIntake: Sendable {
   {
     guard claim.awaitsIntake else { return false }
     let isNew = claim.head.version == 1 && claim.head.hands == [session.identity.member]
-    let isOwn = claim.hasPayee || isNew && claim.workers.allSatisfy(\.staff.isEmpty)
-    guard claim.facts.invoices == application.summary.invoices,
-      person != nil || claim.facts.business == .remote && isOwn
+    let isUntouched = isNew && claim.workers.allSatisfy(\.staff.isEmpty)
+    let flowMayContinue = claim.facts.business == .remote && (claim.hasPayee || isUntouched)
+    guard claim.facts.invoices == application.summary.invoices, person != nil || flowMayContinue
     else { throw LedgerClientFault(ApplicationCause.changed, "claim", name) }
     return true
   }
@@ -120,6 +120,9 @@ package struct ApplicationIntake: Sendable {
   }
 
   /// The facts of a claim for these invoices, but for its business and its day.
+  ///
+  /// The claim asks for the invoices' total, less what the funds paid of each at the hospital. That
+  /// is the invoice's `fundFen`, or the pooled fund's part in its settlements if that is larger.
   package func facts(of invoices: [InvoiceState], _ summary: ApplicationSummary) async throws
     -> ClaimFacts
   {
@@ -129,9 +132,10 @@ package struct ApplicationIntake: Sendable {
     facts.invoices = summary.invoices
     facts.settlements = try await settlements(of: invoices, summary)
     facts.totalFen = invoices.reduce(0) { $0 + $1.facts.amountFen }
-    let counted = try await session.countingFunds(invoices, settledBy: facts.settlements)
-    facts.askedFen = zip(invoices, counted).reduce(facts.totalFen) {
-      $0 - max($1.0.fundFen, $1.1.pooledFen)
+    let rooms = try await session.countingFunds(invoices, settledBy: facts.settlements)
+    facts.askedFen = facts.totalFen
+    for (invoice, room) in zip(invoices, rooms) {
+      facts.askedFen -= max(invoice.fundFen, room.pooledFen)
     }
     return facts
   }
@@ -209,25 +213,30 @@ package struct ApplicationIntake: Sendable {
           "\(facts.totalFen - eligibleFen), the total is \(facts.totalFen)")
       }
     }
-    (assessing.parser, assessing.use, assessing.items) = (release.parser, use, stated.items)
+    assessing.parser = release.parser
+    assessing.use = use
+    assessing.items = stated.items
     // A correction also opens the corrected claim's invoices, which this use does not cover.
-    if !facts.corrects.isEmpty { (assessing.use, assessing.decision) = (nil, Decision(by: person)) }
+    if !facts.corrects.isEmpty {
+      assessing.use = nil
+      assessing.decision = Decision(by: person)
+    }
     assessing.careDate = stated.careDate
     assessing.admissionDate = stated.admissionDate
-    (assessing.care, assessing.grade, assessing.distinct) = (
-      stated.care, stated.grade, stated.distinct
-    )
+    assessing.care = stated.care
+    assessing.grade = stated.grade
+    assessing.distinct = stated.distinct
     return assessing
   }
 }
 
-/// A handler's word on what the papers and the ledger leave open.
+/// The facts that a handler states where the papers and the ledger leave them open.
 package struct StatedFacts: Sendable {
   package var care: RecordCare = .unstated
   package var grade: String = ""
-  /// As yyyymmdd, for an invoice whose day of care is unreadable; 0 for none.
+  /// The day of care as yyyymmdd, for an invoice on which it is unreadable; 0 for none.
   package var careDate: UInt32 = 0
-  /// As yyyymmdd, for a stay whose invoice states no admission; 0 for none.
+  /// The day of admission as yyyymmdd, for a stay whose invoice does not state it; 0 for none.
   package var admissionDate: UInt32 = 0
   /// The reason why bills that nothing tells apart are different ones.
   package var distinct: String = ""
@@ -254,8 +263,8 @@ extension AssessClaim {
 }
 
 extension ClaimState {
-  /// Whether it is on its first way to an assessment. A claim that a reviewer returned has no
-  /// hands, and is a person's work from then on.
+  /// Whether the claim is on its first way to an assessment. A claim that a reviewer returned has
+  /// no hands, and is a person's work from then on.
   fileprivate var awaitsIntake: Bool {
     [.submitted, .accepted].contains(status) && !facts.hasAssessment && !head.hands.isEmpty
   }

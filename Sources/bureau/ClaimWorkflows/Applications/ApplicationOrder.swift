@@ -10,7 +10,7 @@ package struct ApplicationOrder: Sendable {
   private static let evidenceFields: [String] = ["challenge", "code", "means", "phone", "picture"]
 
   package let application: Application
-  /// It names the application's applicant, so the provider checks nobody else.
+  /// The evidence for a check. It names the applicant, so the provider checks nobody else.
   package let evidence: CheckEvidence?
 
   /// - Throws: `application.malformed` with the first field that is wrong.

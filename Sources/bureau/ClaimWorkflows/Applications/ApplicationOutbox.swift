@@ -10,6 +10,7 @@ internal import Wire
 
 /// The progress of an application, as the chain on which it was made proves it.
 package struct ApplicationProgress: Encodable, Sendable {
+  /// The reason why the application has stopped, and the next step.
   package struct Cause: Encodable, Sendable {
     package let code: String
     package let remedy: String
@@ -41,8 +42,14 @@ package struct ApplicationOutbox: Sendable {
     /// The organisation's newest packet.
     var newest: RelaySentPacket?
     var province: String = ""
-    /// The keys under which others send, each after its channel and a blank.
-    var taken: Set<String> = []
+    /// The keys under which others send.
+    var taken: Set<DocumentKey> = []
+  }
+
+  /// The key of a document on one channel.
+  private struct DocumentKey: Hashable {
+    let channel: String
+    let key: String
   }
 
   /// How often an application can be corrected and sent again.
@@ -93,7 +100,9 @@ package struct ApplicationOutbox: Sendable {
     try await session.ledger.verifyCheck(
       of: application.summary, sentAtMs: session.clock.nowMs(), madeOn: sender.chain)
     way.policy = Self.policy(of: application)
-    let free = keys(of: number).first { !known.taken.contains("\(way.channel) \($0)") }
+    let free = keys(of: number).first {
+      !known.taken.contains(DocumentKey(channel: way.channel, key: $0))
+    }
     // The claim's name does not depend on the key, so nobody can block a number.
     let key = free ?? "\(number)~\(randomBytes(8).hex)"
     let former = known.newest.flatMap { $0.packet.document.key == key ? $0.packet.document : nil }
@@ -145,8 +154,8 @@ package struct ApplicationOutbox: Sendable {
     switch ApplicationProgress.Stage(rawValue: progress.status) {
     case .declined, .undelivered: return nil
     case .held where known.province == application.summary.province:
-      let mended = [ApplicationCause.noCheck.name, ApplicationCause.notReleased.name]
-      return isSame && !mended.contains(progress.cause?.code ?? "") ? progress : nil
+      let curedByResending = [ApplicationCause.noCheck.name, ApplicationCause.notReleased.name]
+      return isSame && !curedByResending.contains(progress.cause?.code ?? "") ? progress : nil
     default:
       guard isSame else {
         throw LedgerClientFault(ApplicationCause.numberTaken, "number", application.number)
@@ -168,8 +177,8 @@ package struct ApplicationOutbox: Sendable {
     guard let sent = known.newest else { return nil }
     var cause = try await session.answer(to: sent.packet)
     let stage: ApplicationProgress.Stage
-    if let told = cause {
-      stage = ApplicationCause.final.contains { $0.name == told.name } ? .declined : .held
+    if let reported = cause {
+      stage = ApplicationCause.final.contains { $0.name == reported.name } ? .declined : .held
     } else if [.sent, .acknowledged].contains(sent.state) {
       stage = sent.state == .sent ? .sent : .delivered
     } else {
@@ -195,10 +204,10 @@ package struct ApplicationOutbox: Sendable {
     known.claim =
       zip(names, claims).lazy.compactMap { name, claim in claim.map { (name, $0) } }.first
     for sent in try await packets(of: number) {
-      let isOthers = sent.outcome.result.octets == Array("message.other_origin".utf8)
+      let isTakenAtDestination = sent.outcome.result.octets == Array("message.other_origin".utf8)
       let isOwn = sent.packet.organisation == sender.organisation
-      if isOthers || !isOwn {
-        known.taken.insert("\(sent.packet.channel) \(sent.packet.document.key)")
+      if isTakenAtDestination || !isOwn {
+        known.taken.insert(DocumentKey(channel: sent.packet.channel, key: sent.packet.document.key))
       }
       guard isOwn, sent.packet.sentMs >= known.newest?.packet.sentMs ?? 0 else { continue }
       known.newest = sent

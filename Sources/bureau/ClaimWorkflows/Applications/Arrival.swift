@@ -104,8 +104,10 @@ extension Session {
   func answering(_ arrival: Arrival, _ work: () async throws -> Void) async throws {
     do { try await work() } catch {
       let fault = (error as? RecordWait)?.fault ?? error as? LedgerClientFault
-      if let cause = ApplicationCause.told.first(where: { $0.name == fault?.refusalCode }) {
-        // The next try tells it, if the channel has no room now.
+      if let cause = ApplicationCause.reportedToSender.first(where: {
+        $0.name == fault?.refusalCode
+      }) {
+        // If the channel has no room now, the next try reports the cause.
         try? await tell(cause, to: arrival)
       }
       throw error
@@ -135,12 +137,16 @@ extension Session {
 
   /// The cause that the recipient of a packet has told last; `nil` if it has told none.
   func answer(to packet: RelayPacket) async throws -> Refusal.Code? {
-    let causes = ApplicationCause.told + ApplicationCause.final
+    let causes = ApplicationCause.reportedToSender + ApplicationCause.final
     let notices = try await ledger.messages(
       RelayReceivedNotice.self,
       of: causes.map { AssetID(namespace: Arrival.notices, key: packet.answerKey($0)) })
-    return zip(causes, notices).filter { $1?.channel == packet.channel }
-      .max { $0.1?.sequence ?? 0 < $1.1?.sequence ?? 0 }?.0
+    let answers = zip(causes, notices).compactMap {
+      cause, notice -> (cause: Refusal.Code, sequence: UInt64)? in
+      guard let notice, notice.channel == packet.channel else { return nil }
+      return (cause, notice.sequence)
+    }
+    return answers.max { $0.sequence < $1.sequence }?.cause
   }
 
   func sentNotice(_ key: String) async throws -> RelaySentNotice? {
@@ -157,7 +163,9 @@ extension Session {
   func way(to chain: [UInt8], among ways: [Crossing]) async throws -> Crossing? {
     let terms = try await ledger.messages(
       WireChannelRecord.self, of: ways.map { Channel.asset($0.channel) })
-    return zip(ways, terms).first { $1?.remoteChain.octets == chain && $1?.closed == false }?.0
-      .forApplications
+    for case (let way, let channel?) in zip(ways, terms) {
+      if channel.remoteChain.octets == chain, !channel.closed { return way.forApplications }
+    }
+    return nil
   }
 }

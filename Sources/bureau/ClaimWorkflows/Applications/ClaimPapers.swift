@@ -10,8 +10,9 @@ internal import RecordWorkflows
 internal import SwiftProtobuf
 internal import Wire
 
+// Opens a claim's papers for the person who examines them.
 extension Session {
-  /// One person's looks at one claim on one day are one reading.
+  /// Opens a claim's papers. All accesses of one person to one claim on one day are one reading.
   /// - Parameter sealed: The claim's contents. A reading does not cover those of a later update.
   package func open(
     papers records: [AssetID], of claim: String, sealed: [RecordContent], by person: String
@@ -28,6 +29,7 @@ extension Session {
       by: identity)
   }
 
+  /// Reads an opened invoice, and the visit that it states.
   package func visit(_ asset: AssetID, under use: AssetID, readBy parser: InvoiceParser)
     async throws -> (Invoice, InvoiceVisit)
   {

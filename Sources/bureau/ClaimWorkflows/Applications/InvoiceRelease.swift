@@ -111,8 +111,9 @@ package struct InvoiceRelease: Sendable {
     if subjects.subjects.isEmpty, !indexes.isEmpty {
       let use = try await session.open([invoice.asset], for: summary)
       let file = try await session.invoice(invoice.asset, under: use, readBy: parser)
-      let isOwn = invoice.asset == InvoiceContract.asset(code: file.code, number: file.number)
-      if isOwn, file.payer.identifier != nil {
+      let isFileOfInvoice =
+        invoice.asset == InvoiceContract.asset(code: file.code, number: file.number)
+      if isFileOfInvoice, file.payer.identifier != nil {
         subjects = try await ledger.subjects(of: file, among: indexes)
         let payers = opensAccounts ? [PersonClues(file)].compactMap(\.self) : []
         let accounts = try await session.accountOpenings(for: payers, indexes)
@@ -143,9 +144,9 @@ package struct InvoiceRelease: Sendable {
     let source = try await ledger.standing().registers.register(InvoiceContract.name, for: name)?
       .source
     // A request is never sent back, so none runs in a circle.
-    let isBack =
+    let wouldReturn =
       arrival.map { Arrival.isRequest($0.asset) && source == $0.packet.sourceChain.octets } ?? false
-    guard let source, !source.isEmpty, !isBack else {
+    guard let source, !source.isEmpty, !wouldReturn else {
       throw RecordWait(ApplicationCause.unknownInvoice, invoice: name)
     }
     guard let way = try await session.way(to: source, among: ways) else {
@@ -157,9 +158,10 @@ package struct InvoiceRelease: Sendable {
     // The salt is sealed, so no stranger can use the key up beforehand.
     let digest = Digest(ofLines: [arrival?.packet.commitment.octets.hex ?? "", check.salt, name])
     let key = "\(OnApplication.request):\(digest.hex.prefix(32))"
-    let known = try await session.sentNotice(key)
-    if let known, known.status != .undelivered {
-      guard let sent = try await session.sentPacket(known.channel, known.sequence),
+    let earlierRequest = try await session.sentNotice(key)
+    if let earlierRequest, earlierRequest.status != .undelivered {
+      guard
+        let sent = try await session.sentPacket(earlierRequest.channel, earlierRequest.sequence),
         let cause = try await session.answer(to: sent.packet)
       else { return }
       let ofInvoice = [
@@ -172,9 +174,10 @@ package struct InvoiceRelease: Sendable {
     let request = try Request(invoice: name, application: summary).sortedJSON()
     try await session.submit(
       session.notice(request, matter: OnApplication.matter(for: name), key: key, over: way))
-    if let known, known.failure != .timedOut {
+    if let earlierRequest, earlierRequest.failure != .timedOut {
       throw LedgerClientFault(
-        ApplicationCause.undelivered, "packet", "\(known.channel):\(known.sequence)")
+        ApplicationCause.undelivered, "packet",
+        "\(earlierRequest.channel):\(earlierRequest.sequence)")
     }
   }
 
@@ -202,7 +205,7 @@ package struct InvoiceRelease: Sendable {
     return try await sent(share, to: arrival)
   }
 
-  /// Whether the ledger tells its shares from those of an annulled invoice with its number.
+  /// Whether the ledger tells an invoice's shares from those of an annulled one with its number.
   private func hasReusedNumber(_ invoice: InvoiceState, _ arrival: Arrival) async throws -> Bool {
     guard invoice.head.after > 0, try await ledger.standing().settings.has(.groundConditions) else {
       return false

@@ -4,6 +4,7 @@ internal import LedgerModel
 internal import LightVerifier
 internal import RecordWorkflows
 
+// Checks that a desk user may take in an application.
 extension Permit {
   /// The counter makes a new claim as 零星报销, and takes only the applicant's own invoices.
   package func check(_ application: Application, asClaim name: String) async throws {

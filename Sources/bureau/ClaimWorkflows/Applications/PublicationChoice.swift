@@ -12,20 +12,23 @@ struct PublicationChoice: Sendable {
   let region: String
   /// The catalogues that wait for their first approval.
   let waitingCatalogues: [String]
-  /// Whether some may be missing, because no node has the beginning of the log.
+  /// Whether publications may be missing, because no node has the beginning of the log.
   private(set) var isPartial: Bool = false
   private let inForce: [(name: String, sort: PublicationFacts.Sort)]
 
   init(among assets: [AssetID], in region: String, on ledger: RemoteLedger) async throws {
     self.region = region
-    let own = assets.filter { $0.key.regionDepth == 0 || $0.key.province == region.province }
-    let all = try await ledger.read(PublicationState.self, own.sorted { $0.key < $1.key })
-    inForce = all.filter { $1.status == .inForce }.map { ($0, $1.facts.sort) }
-    waitingCatalogues = all.filter { $1.status == .proposed && $1.facts.sort == .catalogue }
-      .map(\.name)
+    let ofProvince = assets.filter { $0.key.regionDepth == 0 || $0.key.province == region.province }
+    let all = try await ledger.read(PublicationState.self, ofProvince.sorted { $0.key < $1.key })
+    inForce = all.filter { $0.value.status == .inForce }.map { ($0.name, $0.value.facts.sort) }
+    waitingCatalogues = all.filter {
+      $0.value.status == .proposed && $0.value.facts.sort == .catalogue
+    }
+    .map(\.name)
   }
 
-  /// For a caller without a search database. No list names all publications, so the log does.
+  /// Finds the publications in the log, for a caller without a search database. No list on the
+  /// ledger names them all.
   init(in region: String, on ledger: RemoteLedger) async throws {
     let log = try await 0..<ledger.status().logSize
     if let assets = try await unlessLost({ try await ledger.publications(in: log) }) {
@@ -45,7 +48,7 @@ struct PublicationChoice: Sendable {
       .map(\.name)
   }
 
-  /// Each as NAME/CODE, with the kind of insurance as its code.
+  /// The policies, each as NAME/CODE, with the kind of insurance as its code.
   func policies(for insurance: String) -> [String] {
     inForce.filter { $0.sort == .policy }.map { "\($0.name)/\(insurance)" }
   }

@@ -19,7 +19,7 @@ package struct RecordWait: Error {
     records = names.map(Settlements.asset)
   }
 
-  /// Does work for a caller that cannot wait, and gets the bare refusal.
+  /// Runs work for a caller that cannot wait: a `RecordWait` is thrown as its bare refusal.
   package static func refusing<Value>(_ work: () async throws -> Value) async throws -> Value {
     do { return try await work() } catch let wait as RecordWait { throw wait.fault }
   }
