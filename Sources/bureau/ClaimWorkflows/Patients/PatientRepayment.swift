@@ -18,34 +18,41 @@ struct PatientRepayment: Encodable, Sendable {
 }
 
 extension Session {
-  /// Each debt is told once: by the RECOVERY that collects it, or else by the claim that has it.
+  /// The money that a patient is to pay back on a claim; `nil` if there is none.
+  ///
+  /// Each debt is shown once. An approved RECOVERY shows the amount that it collects. The claim
+  /// that has the debt shows what is owed, less what is being recovered.
   func repayment(of claim: ClaimState, named name: String, _ names: OrganisationNames) async throws
     -> PatientRepayment?
   {
-    let isDue = claim.grantedFen < 0 && [.approved, .paying].contains(claim.status)
-    guard isDue || claim.owedFen > 0 else { return nil }
-    let fen = try await isDue ? -claim.grantedFen : claim.owedFen - ledger.recoveringFen(of: claim)
+    let isApprovedRecovery = claim.grantedFen < 0 && [.approved, .paying].contains(claim.status)
+    guard isApprovedRecovery || claim.owedFen > 0 else { return nil }
+    let fen =
+      try await isApprovedRecovery
+      ? -claim.grantedFen : claim.owedFen - ledger.recoveringFen(of: claim)
     guard fen > 0 else { return nil }
-    if isDue, claim.evensOutPayment,
+    if isApprovedRecovery, claim.evensOutPayment,
       try await BankWordCheck(in: self, by: nil).stop(of: claim, named: name, among: []) != nil
     {
       return nil
     }
     let corrected =
-      isDue ? try await state(ClaimState.self, Claims.asset, claim.facts.corrects) : nil
+      isApprovedRecovery
+      ? try await state(ClaimState.self, Claims.asset, claim.facts.corrects) : nil
     let debtor = corrected ?? claim
+    let kindOfFirstCause = debtor.debt.causes.first?.prefix { $0 != "/" }.description
     let cause =
-      claim.facts.basisPayment?.namespace ?? debtor.debt.causes.first?.prefix { $0 != "/" }
-      .description
+      claim.facts.basisPayment?.namespace ?? kindOfFirstCause
       ?? (debtor.overpaid.isEmpty ? "" : Payments.name)
-    var repayment = PatientRepayment(fen: fen, cause: cause, isApproved: isDue)
-    let paid = [claim.payment, debtor.payment, claim.facts.basisPayment?.key ?? ""]
-    if let payment = try await state(
-      FundPaymentState.self, Payments.asset, paid.first { !$0.isEmpty } ?? ""),
+    var repayment = PatientRepayment(fen: fen, cause: cause, isApproved: isApprovedRecovery)
+    let payments = [claim.payment, debtor.payment, claim.facts.basisPayment?.key ?? ""]
+    let paymentName = payments.first { !$0.isEmpty } ?? ""
+    if let payment = try await state(FundPaymentState.self, Payments.asset, paymentName),
       let batch = try await state(FundState.self, Funds.asset, payment.facts.batch),
       !batch.account.isEmpty
     {
-      (repayment.bank, repayment.account) = (names[batch.facts.bank], batch.account)
+      repayment.bank = names[batch.facts.bank]
+      repayment.account = batch.account
     }
     return repayment
   }

@@ -9,7 +9,7 @@ internal import LightVerifier
 package import RecordWorkflows
 internal import Wire
 
-// All that a patient is shown. It has no tag, no member and no operator.
+// The views that a patient is shown. None has a tag, a member or an operator.
 
 /// A request or a consent.
 package struct PatientConsent: Encodable, Sendable {
@@ -91,7 +91,7 @@ package struct OrganisationNames: Sendable {
 extension Session {
   /// Each trail costs a question to a node, so a patient is shown the last changed of each sort.
   private static let trailsMax = 128
-  /// Of one trail, and readings of one answer.
+  /// The limit on the events of one trail, and on the readings of one answer.
   private static let eventsMax = 512
 
   package func organisationNames() async throws -> OrganisationNames {
@@ -107,7 +107,8 @@ extension Session {
     return names
   }
 
-  /// Those of these authorisations that name the patient. A request is in no list of the ledger.
+  /// The authorisations among some numbers that name the patient. A request is in no list of the
+  /// ledger.
   package func authorisations(of patient: Patient, among numbers: [String]) async throws
     -> [(number: String, state: AuthorisationState)]
   {
@@ -121,20 +122,21 @@ extension Session {
   /// The patient's consents, the readings of their records, and their failed checks.
   /// - Parameter declined: Numbers of refused requests, among which the patient's are found.
   package func readings(of patient: Patient, declined: [String]) async throws -> PatientReadings {
-    let (names, now) = (try await organisationNames(), clock.nowMs())
+    let names = try await organisationNames()
+    let now = clock.nowMs()
     var view = PatientReadings()
     let consents = try await newest([AuthorisationContract.name], of: patient)
     let records = try await newest(Self.readableKinds, of: patient)
     view.isComplete = max(consents.count, records.count) <= Self.trailsMax
-    var grounds: [Digest: (consent: String, use: String)] = [:]
-    for (place, value) in consents.enumerated() {
-      // All are shown, since each can be revoked.
+    var useOfTransaction: [Digest: (consent: String, use: String)] = [:]
+    for (index, value) in consents.enumerated() {
+      // All consents are shown, since each can be revoked.
       let state = try AuthorisationState(strict: value.value, limit: Limits.valueBytes)
       view.consents.append(names.consent(value.asset.key, state, atMs: now))
-      guard state.used > 0, place < Self.trailsMax else { continue }
+      guard state.used > 0, index < Self.trailsMax else { continue }
       for event in try await events(of: value.asset) where event.operation == "use" {
         let use = try AuthorisationUse(strict: event.details, limit: Limits.valueBytes)
-        grounds[event.transactionID] = (value.asset.key, use.name)
+        useOfTransaction[event.transactionID] = (value.asset.key, use.name)
       }
     }
     view.consents += try await authorisations(of: patient, among: declined).map {
@@ -144,14 +146,15 @@ extension Session {
       let events = try await events(of: record.asset)
       if events.first?.sequence != 0 { view.isComplete = false }
       let uses = events.filter { $0.operation == "use" }
-      let denied = try await denied(uses.compactMap { grounds[$0.transactionID]?.use }, of: record)
+      let denied = try await denied(
+        uses.compactMap { useOfTransaction[$0.transactionID]?.use }, of: record)
       view.readings += try uses.map { event in
         let reason = try AuthorisationReason(strict: event.details, limit: Limits.valueBytes)
-        let ground = grounds[event.transactionID]
+        let use = useOfTransaction[event.transactionID]
         return PatientReadings.Reading(
           timeMs: event.timeMs, reader: names.byMember[event.actor] ?? event.actor,
-          purpose: reason.purpose, record: "\(record.asset)", consent: ground?.consent,
-          isDenied: denied.contains(ground?.use ?? ""))
+          purpose: reason.purpose, record: "\(record.asset)", consent: use?.consent,
+          isDenied: denied.contains(use?.use ?? ""))
       }
     }
     if view.readings.count > Self.eventsMax { view.isComplete = false }
@@ -164,7 +167,7 @@ extension Session {
   package func claims(of patient: Patient) async throws -> [PatientClaim] {
     let names = try await organisationNames()
     var claims: [PatientClaim] = []
-    let own = try await tags(of: patient.owner)
+    let ownTags = try await tags(of: patient.owner)
     for value in try await newest([ClaimContract.name], of: patient).prefix(Self.trailsMax) {
       let state = try ClaimState(strict: value.value, limit: Limits.valueBytes)
       guard state.status != .annulled else { continue }
@@ -181,7 +184,7 @@ extension Session {
       claims[claims.count - 1].repayment = try await repayment(
         of: state, named: value.asset.key, names)
       // A payee is shown the money, and nothing of the patient's visits.
-      guard isApproved, own.contains(where: { $0 == value.patient }),
+      guard isApproved, ownTags.contains(where: { $0 == value.patient }),
         claims.count <= Self.explainedMax,
         let result = try await unlessRefused({
           try await explain(claim: value.asset.key)
@@ -193,7 +196,7 @@ extension Session {
     return claims
   }
 
-  /// The newest claims, whose calculation is repeated for a patient.
+  /// The number of newest claims whose calculation is repeated for a patient.
   private static let explainedMax: Int = 16
 
   /// The patient's visits of a year, with the deductibles and caps that are left.
@@ -205,9 +208,10 @@ extension Session {
     BuiltinContracts.assets(in: $0)?.hasContents ?? false
   }
 
+  /// The patient's records of some kinds, the last changed first.
   private func newest(_ kinds: [String], of patient: Patient) async throws -> [ProvenValue] {
     // Consents are listed by the year in which they end.
-    let year = today.number / 10_000
+    let year = thisYear
     return try await ledger.records(
       of: kinds, in: (year - 29)...(year + 2), concerning: tags(of: patient.owner)
     ).sorted { $0.leaf.position > $1.leaf.position }
@@ -217,13 +221,15 @@ extension Session {
     try await ledger.trail(of: asset, most: Self.eventsMax).fact?.events ?? []
   }
 
-  /// Nodes tell the outcome of a use only to its member and to the owners that it asked.
+  /// The uses that a record's owner denied. Nodes show the outcome of a use only to its member and
+  /// to the owners that it asked.
   private func denied(_ uses: [String], of record: ProvenValue) async throws -> Set<String> {
     guard Records.head(of: record.value)?.owner == identity.member else { return [] }
     do throws(LedgerClientFault) {
       let states = try await ledger.messages(
         AuthorisationUseState.self, of: uses.map { AuthorisationContract.asset(ofUse: $0) })
-      return Set(zip(uses, states).filter { $1?.status == .denied }.map(\.0))
+      return Set(
+        zip(uses, states).compactMap { use, state in state?.status == .denied ? use : nil })
     } catch {
       guard error.isNotPermitted else { throw error }
       return []
@@ -232,12 +238,12 @@ extension Session {
 
   private func failedChecks(of patient: Patient) async throws -> [UInt64] {
     try await events(of: Accounts.asset(account(of: patient.owner))).filter { event in
-      let most = Limits.argumentBytes
+      let limit = Limits.argumentBytes
       return switch event.operation {
       case AccountMethods.recordCheck.name:
-        try AccountRecordCheck(strict: event.details, limit: most).check.outcome == .failed
+        try AccountRecordCheck(strict: event.details, limit: limit).check.outcome == .failed
       case AccountMethods.checkIdentity.name:
-        try AccountCheckIdentity(strict: event.details, limit: most).check.outcome == .failed
+        try AccountCheckIdentity(strict: event.details, limit: limit).check.outcome == .failed
       default: false
       }
     }.map(\.timeMs).reversed()
