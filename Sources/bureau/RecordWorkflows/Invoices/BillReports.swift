@@ -6,41 +6,48 @@ package import LedgerModel
 internal import LightVerifier
 internal import Wire
 
-/// Tells the origins of bills this chain's postings on papers, and gives their numbers back (I41).
+/// Reports this chain's postings on paper invoices to the origins of their bills. A report without
+/// postings gives the paper's number back (I41).
 package struct BillReports: Sendable {
   private let session: Session
   private let ways: [Crossing]
-  /// Sends again at once what the origin has refused.
+  /// Whether a report that the origin has refused is sent again at once.
   private let insists: Bool
 
   package init(in session: Session, over ways: [Crossing], insists: Bool) {
-    (self.session, self.ways, self.insists) = (session, ways, insists)
+    self.session = session
+    self.ways = ways
+    self.insists = insists
   }
 
   /// Sends an invoice's report, if one is due. A claim that waits for the answer sends its own.
   package func send(of asset: AssetID) async throws {
     guard let invoice = InvoiceState(stored: try await session.visible([asset]).values.first?.value)
     else { return }
-    let names = invoice.postings
-      .filter {
-        invoice.hasTyped ? $0.transfer == .due : invoice.head.hasOrigin && !$0.claim.isEmpty
+    let claimAssets = invoice.postings
+      .filter { posting in
+        if invoice.hasTyped { return posting.transfer == .due }
+        return invoice.head.hasOrigin && !posting.claim.isEmpty
       }
       .map { Claims.asset(ClaimContract.claim(ofPosting: $0.postingID)) }
-    let claims = try await session.visible(names).values.compactMap { ClaimState(own: $0.value) }
+    let claims = try await session.visible(claimAssets).values.compactMap {
+      ClaimState(own: $0.value)
+    }
     let isRepaid = invoice.counts && claims.contains { !$0.recovery.returned.isEmpty }
     // An e-invoice can be exchanged for paper between its claim's approval and the order (I45).
     let isExchanged =
       invoice.needsComparison && !invoice.hasTyped
       && claims.contains { $0.isGranted && $0.status != .paid }
-    guard !invoice.hasTyped || !claims.contains(where: \.isDecided),
+    let isReportedByClaim = invoice.hasTyped && claims.contains(where: \.isDecided)
+    guard !isReportedByClaim,
       invoice.mayReport || isRepaid || isExchanged,
       let plan = try await plan(for: invoice, isRepaid: isRepaid, isExchanged: isExchanged)
     else { return }
     try await session.submit(plan)
   }
 
-  /// I44. At an e-invoice's origin: joins an earlier exchange, and asks the paper's origin for its
-  /// number.
+  /// At an e-invoice's origin, joins an earlier exchange for paper, and asks the paper's origin for
+  /// its number (I44).
   /// - Parameter speaker: The hub's recipient, if none of the ways leads there.
   package func join(paper name: String, speaker: String) async throws {
     let standing = try await session.ledger.standing()
@@ -61,11 +68,13 @@ package struct BillReports: Sendable {
     guard let way = try await session.way(to: origin.neighbour, among: ways + hub, carrying: type)
     else { return }
     var body = InvoicePaperReservation()
-    (body.name, body.origin, body.round) = (name, origin.chain.data, entry.round + 1)
+    body.name = name
+    body.origin = origin.chain.data
+    body.round = entry.round + 1
     try await session.submit(session.packet(type, body, over: way))
   }
 
-  /// I43. Lists this chain's settlements without an invoice, so that reported papers meet them.
+  /// Lists this chain's settlements without an invoice, so that reported papers meet them (I43).
   package func list(_ settlements: [AssetID]) async throws {
     let registers = try await session.ledger.standing().registers
     let unpaired = try await session.visible(settlements).values.filter { value in
@@ -86,8 +95,8 @@ package struct BillReports: Sendable {
     return plans
   }
 
-  /// I45. The same for a claim that waits for its approval. An e-invoice that was exchanged for
-  /// paper is reported too, because only that shows whether its origin compares papers.
+  /// The reports that are due before a claim's approval. An e-invoice that was exchanged for paper
+  /// is reported too, because only that shows whether its origin compares papers (I45).
   package func plans(comparing invoices: [InvoiceState]) async throws -> [Plan] {
     var plans: [Plan] = []
     for invoice in invoices where invoice.mayReport || invoice.needsComparison {
@@ -97,7 +106,7 @@ package struct BillReports: Sendable {
     return plans
   }
 
-  /// I46. The report of an earlier paper; `nil` also if no way leads to its origin.
+  /// The report of an earlier paper; `nil` also if no way leads to its origin (I46).
   package func earlierPlan(for invoice: InvoiceState) async throws -> Plan? {
     do {
       return try await plans(comparing: [invoice]).first
@@ -111,16 +120,17 @@ package struct BillReports: Sendable {
   private func plan(for invoice: InvoiceState, isRepaid: Bool = false, isExchanged: Bool = false)
     async throws -> Plan?
   {
-    let (ledger, name) = (session.ledger, invoice.asset.key)
+    let ledger = session.ledger
+    let name = invoice.asset.key
     let standing = try await ledger.standing()
     guard standing.settings.has(.billEntries) else { return nil }
     let entry =
       try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name)).message
       ?? InvoicePaperState()
-    let tellsRepayment = isRepaid && !entry.origins.contains(where: \.isOlder)
+    let reportsRepayment = isRepaid && !entry.origins.contains(where: \.isOlder)
     // The contract takes a copy's report wherever it would take one of a repayment.
     let due = invoice.dueReports(
-      after: entry, standing.registers, isRepaid: tellsRepayment || isExchanged)
+      after: entry, standing.registers, isRepaid: reportsRepayment || isExchanged)
     guard !due.isEmpty else { return nil }
     // A number that was just reserved stays with its claim.
     if invoice.hasTyped, invoice.postings.isEmpty, !entry.hasReported,
@@ -128,12 +138,12 @@ package struct BillReports: Sendable {
     {
       return nil
     }
-    let giver = standing.registers.reserver(ofPaper: name)?.chain
+    let reservingChain = standing.registers.reserver(ofPaper: name)?.chain
     for (report, neighbour) in due {
       if let way = try await way(to: neighbour) {
         return try await plan(report, of: invoice, after: entry, over: way)
       }
-      if invoice.hasTyped, report.origin.octets == giver {
+      if invoice.hasTyped, report.origin.octets == reservingChain {
         throw try await session.noWay(ofPaper: name)
       }
     }
@@ -142,7 +152,8 @@ package struct BillReports: Sendable {
 
   /// One of the caller's ways, or else the way of this chain's reservations (Z14).
   private func way(to neighbour: [UInt8]) async throws -> Crossing? {
-    let (type, asset) = (InvoiceContract.reportType, SettlementContract.route(to: neighbour))
+    let type = InvoiceContract.reportType
+    let asset = SettlementContract.route(to: neighbour)
     if let way = try await session.way(to: neighbour, among: ways, carrying: type) { return way }
     let routes = try await session.ledger.read(SettlementRoute.self, [asset])
       .map { Crossing(over: $0.value.channel, to: $0.value.recipient) }
@@ -167,7 +178,7 @@ package struct BillReports: Sendable {
     return try await session.packet(InvoiceContract.reportType, report, over: way)
   }
 
-  /// The packet of the round before, if it said the same.
+  /// The packet of the round before, if it carried the same report.
   private func lastPacket(like report: InvoiceBillReport, over way: Crossing) async throws
     -> RelaySentPacket?
   {
@@ -181,10 +192,10 @@ package struct BillReports: Sendable {
 }
 
 extension InvoiceState {
-  /// False for an ordinary invoice, which then costs no request.
+  /// Whether a report can be due. None can for an ordinary invoice, which then costs no request.
   fileprivate var mayReport: Bool {
-    !isAnnulled
-      && (hasTyped || hasBill || head.hasOrigin && postings.contains { $0.transfer == .overpaid })
+    let isOverpaidCopy = head.hasOrigin && postings.contains { $0.transfer == .overpaid }
+    return !isAnnulled && (hasTyped || hasBill || isOverpaidCopy)
   }
 }
 
@@ -213,19 +224,19 @@ extension RemoteLedger {
         + "After 'yilian chain upgrade' on each chain of the way, the chains do so")
   }
 
-  /// Under version 3, refuses a posting above the funds' share that a newer origin named when it
-  /// gave the paper's number.
+  /// Under version 3, refuses a posting above what remains of a paper: its amount, less its
+  /// postings and the funds' share that a newer origin named when it gave the paper's number.
   package func checkReserved(_ share: ClaimShare) async throws {
     let invoice = share.invoice
     guard invoice.typed.reserved, !invoice.hasBill else { return }
     let trail = try await trail(of: InvoiceContract.paper(share.invoiceName)).fact
     let answer = trail?.events.last { $0.operation == "acknowledge" }
     guard let status = InvoiceBillStatus(stored: RelayStep(stored: answer?.details)?.result.octets),
-      case let left = max(0, invoice.facts.amountFen - status.fundFen - invoice.postedFen),
-      share.fen > left
+      case let remainingFen = max(0, invoice.facts.amountFen - status.fundFen - invoice.postedFen),
+      share.fen > remainingFen
     else { return }
     throw LedgerClientFault.foreseen(
       "invoice.exceeds_remaining", "amount_fen",
-      "\(share.fen), \(left) remain of \(invoice.facts.amountFen)")
+      "\(share.fen), \(remainingFen) remain of \(invoice.facts.amountFen)")
   }
 }

@@ -6,7 +6,7 @@ package import LedgerModel
 internal import LightVerifier
 package import Wire
 
-// I32. Invoices that this chain recorded, and whose range goes to another chain.
+// Invoices that this chain recorded, and whose range goes to another chain (I32).
 
 /// The invoices that new registers take from this chain.
 package struct CededInvoices: Encodable, Sendable {
@@ -14,7 +14,7 @@ package struct CededInvoices: Encodable, Sendable {
   private static let namedMax: Int = 1_000
 
   package private(set) var count: Int = 0
-  /// The first of them, as CODE:NUMBER.
+  /// The first of the invoices, as CODE:NUMBER.
   package private(set) var names: [String] = []
 
   /// Whether a register takes a range that this chain has recorded itself so far.
@@ -32,13 +32,14 @@ package struct CededInvoices: Encodable, Sendable {
     var position: UInt64 = 0
     while position < size {
       let page = try await ledger.changes(in: position..<size, most: Self.namedMax) { event in
-        let (asset, kept) = (event.asset, own.register(InvoiceContract.name, for: event.asset.key))
+        let asset = event.asset
+        let register = own.register(InvoiceContract.name, for: event.asset.key)
         return asset.namespace == InvoiceContract.name && event.operation == "putBlue"
-          && ranges.contains { asset.key.hasPrefix($0) && $0.count > kept?.prefix.count ?? 0 }
+          && ranges.contains { asset.key.hasPrefix($0) && $0.count > register?.prefix.count ?? 0 }
       }
-      let found = page.changes.flatMap(\.assets).map(\.key)
-      count += found.count
-      names += found.prefix(Self.namedMax - names.count)
+      let ceded = page.changes.flatMap(\.assets).map(\.key)
+      count += ceded.count
+      names += ceded.prefix(Self.namedMax - names.count)
       position = page.next
     }
   }
@@ -47,7 +48,7 @@ package struct CededInvoices: Encodable, Sendable {
 extension Session {
   /// The packets that send the unit's postings to the origin whose share replaced the invoice,
   /// or a paper's report.
-  /// - Parameter overpaid: Also tries those again that the origin refused.
+  /// - Parameter overpaid: Also sends again the postings that the origin refused.
   package func transfers(
     of invoice: InvoiceState, over crossing: Crossing, overpaid: Bool = false
   ) async throws -> [(posting: String, plan: Plan)] {
@@ -68,8 +69,9 @@ extension InvoiceState {
   /// A unit's postings that the origin does not have, and of which no packet is under way.
   package func untransferred(of unit: String, overpaid: Bool = false) -> [InvoicePosting] {
     postings.filter { posting in
-      head.hasOrigin && posting.unit == unit && posting.chain.isEmpty && !posting.hasPassage
-        && (posting.transfer == .due || overpaid && posting.transfer == .overpaid)
+      let isOfUnit = posting.unit == unit && posting.chain.isEmpty
+      let isToSend = posting.transfer == .due || (overpaid && posting.transfer == .overpaid)
+      return head.hasOrigin && isOfUnit && !posting.hasPassage && isToSend
     }
   }
 }

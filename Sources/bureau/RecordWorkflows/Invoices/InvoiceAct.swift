@@ -45,6 +45,7 @@ extension InvoiceRemotePost: AboutInvoice {}
 extension InvoiceRemoteUnpost: AboutInvoice {}
 
 extension Session {
+  /// The plan of one step with an invoice.
   /// - Parameter crossing: With it, the step takes effect on both chains or on neither.
   package func act(
     _ act: InvoiceAct, on invoice: InvoiceNumber, over crossing: Crossing?
@@ -70,7 +71,8 @@ extension Session {
     }
   }
 
-  /// Makes a check of version 3 for chains with older rules.
+  /// Refuses a new posting to an external system if the invoice has no room for it. From version 3
+  /// on, the contract makes this check.
   private func checkRoomAtOrigin(for post: InvoiceRemotePost, over channel: String) async throws {
     guard try await !ledger.standing().settings.has(.lateFacts),
       try await ledger.terms(channel).terms?.leadsToPlace == true,
@@ -82,7 +84,8 @@ extension Session {
     }
   }
 
-  /// Makes a check of version 3 for chains with older rules.
+  /// Checks that a unit ends only its own lock or posting on a foreign chain. From version 3 on,
+  /// the contract makes this check.
   private func checkOwnEnd(
     on invoice: InvoiceNumber, over channel: String, _ check: (InvoiceState) throws -> Void
   ) async throws {

@@ -61,14 +61,14 @@ extension Session {
     return (answer, name)
   }
 
-  /// Whether the check code is the invoice's. Its tag says so to who has the chain's index key; who
-  /// may read the invoice compares its file; others ask a keeper.
+  /// Whether the check code is the invoice's. A member with the chain's index key compares its tag,
+  /// a reader of the invoice compares its file, and any other member asks a keeper.
   private func isCheckCode(
     _ checkCode: String, of state: InvoiceState, keeper: String?, for purpose: String,
     by person: String?
   ) async throws -> Bool {
-    let own = try await ledger.compare(checkCode: checkCode, with: state.asset, by: identity)
-    guard own == .unknown else { return own == .agrees }
+    let byTag = try await ledger.compare(checkCode: checkCode, with: state.asset, by: identity)
+    guard byTag == .unknown else { return byTag == .agrees }
     guard state.head.contents(readableBy: identity.member).isEmpty else {
       let use = try await open([state.asset], for: purpose, by: person)
       return try await invoice(state.asset, under: use, readBy: InvoiceParser()).checkCode

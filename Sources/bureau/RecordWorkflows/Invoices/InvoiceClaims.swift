@@ -11,17 +11,23 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
+// The claims on an invoice, and the part of a claim that is posted on it.
+
 extension Session {
+  /// Claims are sought in at most so many years before this one.
+  private static let earlierClaimYearsMax: UInt32 = 29
+
   /// The claims of this chain that name an invoice and have not ended, by its person's lists.
   package func claims(naming invoice: String) async throws -> [String] {
     guard let value = try await ledger.value(of: Invoices.asset(invoice)).fact else {
       return []
     }
     let tags = (value.subjects?.subjects ?? []).compactMap { Digest($0.tag.octets) }
-    let last = today.number / 10_000
-    let first = min(
-      last, max(last - 29, try ledger.invoiceState(value.value).facts.issueDate / 10_000))
-    let listed = try await ledger.records(of: [Claims.name], in: first...last, concerning: tags)
+    let lastYear = thisYear
+    let issueYear = try ledger.invoiceState(value.value).facts.issueDay.year
+    let firstYear = min(lastYear, max(lastYear - Self.earlierClaimYearsMax, issueYear))
+    let listed = try await ledger.records(
+      of: [Claims.name], in: firstYear...lastYear, concerning: tags)
     return listed.filter { value in
       guard let claim = BuiltinContracts.record(value.value, in: Claims.name) as? ClaimState
       else { return false }

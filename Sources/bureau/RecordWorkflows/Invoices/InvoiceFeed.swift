@@ -15,21 +15,22 @@ package struct InvoiceFeed: Sendable {
     package var cursor: UInt64
   }
 
-  /// Packets that are read at once, and of the newest ones where the last share is looked for.
-  private static let page: UInt64 = 512
-  private static let newest: UInt64 = 10_000
+  /// The number of packets that are read at once.
+  private static let packetsAtOnce: UInt64 = 512
+  /// The last share is sought among about so many of the newest packets.
+  private static let searchedPackets: UInt64 = 10_000
 
   private let session: Session
   private let crossing: Crossing
-  /// Packets that had come when the feed was made.
-  private var before: UInt64 = 0
+  /// The number of packets that had come when the feed was made.
+  private var receivedAtStart: UInt64 = 0
   private var ledger: RemoteLedger { session.ledger }
   private var channel: String { crossing.channel }
 
   package init(over crossing: Crossing, in session: Session) async throws {
     self.session = session
     self.crossing = crossing
-    before = try await received()
+    receivedAtStart = try await received()
   }
 
   /// Asks for invoices.
@@ -40,7 +41,7 @@ package struct InvoiceFeed: Sendable {
   ) async throws -> (packet: PacketName, from: UInt64) {
     var request = InvoiceRequest()
     request.number = number
-    request.cursor = if let from { from } else { try await behindLast(upTo: before) }
+    request.cursor = if let from { from } else { try await behindLast(upTo: receivedAtStart) }
     request.most = most
     let sent = try await session.send(session.packet("invoice.request", request, over: crossing))
     return (sent.name, request.cursor)
@@ -52,7 +53,7 @@ package struct InvoiceFeed: Sendable {
     for count: Int, seconds: UInt64, each show: (Arrived) -> Void
   ) async throws -> (arrived: [Arrived], next: UInt64?) {
     var arrived: [Arrived] = []
-    var last = before
+    var last = receivedAtStart
     let _: Void? = try await session.clock.poll(seconds: seconds, every: .milliseconds(500)) {
       let newest = try await received()
       if newest > last {
@@ -76,8 +77,8 @@ package struct InvoiceFeed: Sendable {
     upTo newest: UInt64
   ) async throws -> UInt64 {
     var last = newest
-    while last > 0, newest - last < Self.newest {
-      let first = last > Self.page ? last - Self.page + 1 : 1
+    while last > 0, newest - last < Self.searchedPackets {
+      let first = last > Self.packetsAtOnce ? last - Self.packetsAtOnce + 1 : 1
       if let share = try await shares(first...last).last {
         return try Self.position(behind: share.cursor)
       }
@@ -86,7 +87,7 @@ package struct InvoiceFeed: Sendable {
     return 0
   }
 
-  /// The position behind one that the sender of an invoice named, who may name any.
+  /// The position behind an invoice's cursor. The sender may name any cursor, so it can overflow.
   private static func position(behind cursor: UInt64) throws -> UInt64 {
     let (next, overflow) = cursor.addingReportingOverflow(1)
     guard !overflow else {

@@ -5,8 +5,10 @@ internal import LedgerClient
 package import LedgerModel
 internal import LightVerifier
 
+// The other funds' shares of invoices, which limit what claims may post on them (Z12).
+
 extension Invoice {
-  /// The other funds' shares, as its file states them.
+  /// The other funds' shares as the invoice's file states them, kept between 0 and its total.
   package var otherFundsFen: Int64 {
     max(0, min(payment?.otherFunds ?? .zero, totalAmount).rawValue)
   }

@@ -6,9 +6,11 @@ internal import LightVerifier
 internal import Wire
 internal import Wording
 
+// Tells another chain who may read an invoice.
+
 extension Session {
-  /// The packets that tell another chain who may read the member's invoice (S07): each grant in
-  /// force that it does not have, and the end of each that it has.
+  /// The packets that tell another chain who may read the member's invoice: each grant in force
+  /// that it lacks, and the end of each ended grant that it has (S07).
   /// - Parameter grantee: Only this member's grants. With `nil`, all but those within the owner's
   ///   organisation: the invoice does not leave it, and the trail has them.
   package func grantSteps(for asset: AssetID, of grantee: String? = nil, over crossing: Crossing)

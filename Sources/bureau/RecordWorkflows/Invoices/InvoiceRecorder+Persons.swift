@@ -15,11 +15,12 @@ internal import Wording
 extension InvoiceRecorder {
   /// The calls of a batch, and a note for each invoice whose payer needs a person.
   struct Completed {
-    /// One for each invoice, in their order.
+    /// The call that records each invoice, in the batch's order.
     var puts: [PreparedCall]
-    /// They go with the puts, so that no subscription shares an invoice without its form.
+    /// The calls that add standard forms. They go with the puts, so that no subscription shares an
+    /// invoice without its form.
     var forms: [PreparedCall] = []
-    /// The calls for those that the ledger has taken, by their place.
+    /// The calls that match payers by phone once their invoices are recorded, by batch position.
     var matches: [Int: PreparedCall] = [:]
     var obstacles: [Int: Attribution.Obstacle] = [:]
     var indexes: [BlindIndex] = []
@@ -41,78 +42,82 @@ extension InvoiceRecorder {
       let formers = try await ledger.chooseIndexes(
         for: batch.map { ledger.unlinked($0.invoice, file: $0.reading.bytes) },
         among: completed.indexes)
-      for case (let place, let index?) in formers.enumerated() {
-        let payer = index.subjects(of: batch[place].invoice).subjects
-        try completed.puts[place].name(payer: payer, isRed: false)
+      for case (let position, let index?) in formers.enumerated() {
+        let payer = index.subjects(of: batch[position].invoice).subjects
+        try completed.puts[position].name(payer: payer, isRed: false)
       }
     }
     let replacing = try await payers(replacingPrintoutsIn: batch, completed.indexes)
-    for (place, payer) in replacing { try completed.puts[place].name(payer: payer, isRed: false) }
-    let doubtful = batch.indices.filter { replacing[$0] == nil }.compactMap { place in
-      PersonClues(batch[place].invoice).flatMap { $0.hasCardNumber ? nil : (place, $0) }
+    for (position, payer) in replacing {
+      try completed.puts[position].name(payer: payer, isRed: false)
+    }
+    let withoutCard = batch.indices.filter { replacing[$0] == nil }.compactMap { position in
+      PersonClues(batch[position].invoice).flatMap {
+        $0.hasCardNumber ? nil : (position: position, clues: $0)
+      }
     }
     let matches = try await session.persons(
-      of: doubtful.map(\.1), completed.indexes,
+      of: withoutCard.map(\.clues), completed.indexes,
       because: AuthorisationReason("invoice import", by: person))
-    for ((place, _), match) in zip(doubtful, matches) {
-      let invoice = batch[place].invoice
+    for ((position, _), match) in zip(withoutCard, matches) {
+      let invoice = batch[position].invoice
       if let blue = invoice.related {
         // The contract gives a red invoice without subjects those of its blue one.
         let isFound = if case .byInsuredCode = match { true } else { false }
         let wasMatched = isFound ? false : try await isMatched(blue)
         // A release may have recorded the blue one under a text that identifies nobody.
         if isFound || wasMatched || invoice.payer.identifier == nil {
-          try completed.puts[place].name(payer: [], isRed: true)
+          try completed.puts[position].name(payer: [], isRed: true)
         }
         continue
       }
       switch match {
       case .byNumber, .none(.noNumber): break
       case .byInsuredCode(let tag):
-        try completed.puts[place].name(payer: RecordSubjects(tag).subjects, isRed: false)
+        try completed.puts[position].name(payer: RecordSubjects(tag).subjects, isRed: false)
       case .byPhone(let tag):
         var subjects = index?.subjects(of: invoice) ?? RecordSubjects()
         subjects.subjects = RecordSubjects(tag).subjects
-        completed.matches[place] = session.prepare(
+        completed.matches[position] = session.prepare(
           InvoiceMethods.matchPayer.name, invoice.asset, subjects)
-        completed.obstacles[place] = .unconfirmed
-      case .none(let obstacle): completed.obstacles[place] = obstacle
+        completed.obstacles[position] = .unconfirmed
+      case .none(let obstacle): completed.obstacles[position] = obstacle
       }
     }
     return completed
   }
 
-  /// I40. The payers of the e-invoices that replace typed printouts, by their place. The contract
-  /// can compare them only under the printout's index key. A file without an identity card keeps
-  /// the typed person, if it has the typed total and day.
+  /// The payers of the e-invoices that replace typed printouts, by position in the batch. The
+  /// contract can compare them only under the printout's index key. A file without an identity card
+  /// keeps the typed person, if it has the typed total and day (I40).
   private func payers(replacingPrintoutsIn batch: [Sealed], _ indexes: [BlindIndex]) async throws
     -> [Int: [RecordSubject]]
   {
-    func lacksCard(_ place: Int) -> Bool {
-      PersonClues(batch[place].invoice)?.hasCardNumber == false
+    func lacksCard(_ position: Int) -> Bool {
+      PersonClues(batch[position].invoice)?.hasCardNumber == false
     }
-    let places = batch.indices.filter {
+    let positions = batch.indices.filter {
       !batch[$0].invoice.isRed && (indexes.count > 1 || lacksCard($0))
     }
-    guard !places.isEmpty else { return [:] }
-    let values = try await ledger.permittedValues(of: places.map { batch[$0].invoice.asset })
+    guard !positions.isEmpty else { return [:] }
+    let values = try await ledger.permittedValues(of: positions.map { batch[$0].invoice.asset })
     var payers: [Int: [RecordSubject]] = [:]
-    for case (let place, let value?) in zip(places, values) {
+    for case (let position, let value?) in zip(positions, values) {
       guard let typed = InvoiceState(stored: value.value), typed.hasTyped, typed.counts else {
         continue
       }
-      let file = batch[place].invoice
+      let file = batch[position].invoice
       let keepsPerson =
-        lacksCard(place) && typed.facts.amountFen == file.totalAmount.rawValue
+        lacksCard(position) && typed.facts.amountFen == file.totalAmount.rawValue
         && typed.facts.issueDate == file.issueDate.number
       let subjects = keepsPerson ? value.subjects : value.index(among: indexes)?.subjects(of: file)
-      payers[place] = subjects?.subjects
+      payers[position] = subjects?.subjects
     }
     return payers
   }
 
-  /// I5. A blue invoice may be linked to another tag than its file gives. So a red invoice that is
-  /// refused as another payer's is compared with that file, and sent again without subjects.
+  /// A blue invoice may be linked to another tag than its file gives. So a red invoice that is
+  /// refused as another payer's is compared with that file, and sent again without subjects (I5).
   /// - Returns: `nil` if the file names another payer, or this member may not read it.
   func resubmitIfSamePayer(_ red: Sealed) async throws -> ReceiptOutcome? {
     guard let index, let name = red.invoice.related,
@@ -147,9 +152,9 @@ extension InvoiceRecorder {
     let accounts = try await session.accountOpenings(
       for: recorded.compactMap { PersonClues(batch[$0].invoice) }, completed.indexes)
     _ = try await session.refusals(of: recorded.compactMap { completed.matches[$0] } + accounts)
-    for place in recorded {
-      guard let obstacle = completed.obstacles[place] else { continue }
-      let name = "\(batch[place].invoice.code) \(batch[place].invoice.number)"
+    for position in recorded {
+      guard let obstacle = completed.obstacles[position] else { continue }
+      let name = "\(batch[position].invoice.code) \(batch[position].invoice.number)"
       for row in done.rows.indices where done.rows[row].invoice == name {
         done.rows[row].notes.append("\(obstacle.words(for: InvoiceContract.name))")
       }
@@ -159,16 +164,16 @@ extension InvoiceRecorder {
   /// A form is added only to the file that it was made of: a new invoice, or one with this file.
   private func standardForms(of batch: [Sealed]) async throws -> [PreparedCall] {
     var names: Set<AssetID> = []
-    let foreign = batch.filter { names.insert($0.invoice.asset).inserted }
+    let inDialect = batch.filter { names.insert($0.invoice.asset).inserted }
       .filter { !$0.invoice.isOfNationalDialect }
     // A member may record invoices that it may not ask for.
-    guard !foreign.isEmpty,
+    guard !inDialect.isEmpty,
       let known = try await unlessRefused({
-        try await ledger.messages(InvoiceState.self, of: foreign.map(\.invoice.asset))
+        try await ledger.messages(InvoiceState.self, of: inDialect.map(\.invoice.asset))
       })
     else { return [] }
     if known.contains(where: { $0 != nil }) { try await identity.requireAllKeys() }
-    return try zip(foreign, known).compactMap { sealed, state in
+    return try zip(inDialect, known).compactMap { sealed, state in
       if let state, !state.isAnnulled,
         try !ledger.isMainFile(sealed.reading.bytes, of: state, by: identity)
       {

@@ -31,12 +31,15 @@ extension InvoiceState {
 
   package var asset: AssetID { facts.asset }
 
-  /// Whether a link joins them or one names the other, whatever their institutions' codes.
+  /// Whether a settlement in force belongs to the invoice: a link joins them, or one names the
+  /// other, whatever their institutions' codes.
   package func isPaid(by settlement: SettlementState, named name: String) -> Bool {
-    let spellings = [settlement.paidInvoice, asset.key].map(InvoiceContract.tenDigitSpelling)
-    return settlement.isInForce && !settlement.isReleased(from: asset.key)
-      && ([link.settlement, copyLink.settlement].contains(name) || names(name)
-        || spellings[0] == spellings[1])
+    guard settlement.isInForce, !settlement.isReleased(from: asset.key) else { return false }
+    let isLinked = [link.settlement, copyLink.settlement].contains(name)
+    let isNamedBySettlement =
+      InvoiceContract.tenDigitSpelling(of: settlement.paidInvoice)
+      == InvoiceContract.tenDigitSpelling(of: asset.key)
+    return isLinked || names(name) || isNamedBySettlement
   }
 }
 

@@ -3,30 +3,37 @@ internal import BuiltinContracts
 // Keyboards write （东院） or (东院). The ledger has only a digest of the other person's entry, so the
 // possible spellings are tried. Names stay as typed, since settlements are paired by them.
 extension PaperInvoice {
-  /// Each doubles the spellings.
+  /// The texts of an invoice in which a sign may have a width of its own.
+  private enum TextKind { case institution, holder, lines }
+
+  /// Most choices of a width that are tried: each one doubles the number of spellings.
   private static let choicesMax: Int = 8
 
   /// The invoice as typed, then with each sign narrow or wide in each of its kinds of text.
   var spellings: some Sequence<PaperInvoice> {
-    let texts = [facts.institutionName, holder, lines.map(\.name).joined()]
-    let choices: [(text: Int, sign: UInt32)] = texts.indices.flatMap { text in
-      Set(texts[text].unicodeScalars.compactMap(\.widthGroup)).sorted().map { (text, $0) }
+    let texts: [(kind: TextKind, text: String)] = [
+      (.institution, facts.institutionName), (.holder, holder),
+      (.lines, lines.map(\.name).joined()),
+    ]
+    let choices: [(kind: TextKind, sign: UInt32)] = texts.flatMap { kind, text in
+      Set(text.unicodeScalars.compactMap(\.widthGroup)).sorted().map { (kind, $0) }
     }
     let tried = choices.prefix(Self.choicesMax)
+    // Each bit of `wide` is one choice, and -1 stands for the invoice as typed.
     return (-1..<(1 << tried.count)).lazy.map { [self] (wide: Int) -> PaperInvoice in
       guard wide >= 0 else { return self }
-      func spelt(_ text: String, _ kind: Int) -> String {
+      func spelt(_ text: String, _ kind: TextKind) -> String {
         let scalars = text.unicodeScalars.map { scalar in
-          let bit = tried.firstIndex { $0.text == kind && $0.sign == scalar.widthGroup }
+          let bit = tried.firstIndex { $0.kind == kind && $0.sign == scalar.widthGroup }
           return bit.map { scalar.inWidth(isWide: wide >> $0 & 1 == 1) } ?? scalar
         }
         return String(String.UnicodeScalarView(scalars))
       }
       var other = self
-      other.facts.institutionName = spelt(facts.institutionName, 0)
-      other.holder = spelt(holder, 1)
+      other.facts.institutionName = spelt(facts.institutionName, .institution)
+      other.holder = spelt(holder, .holder)
       other.lines = lines.map { line in
-        let name = spelt(line.name, 2)
+        let name = spelt(line.name, .lines)
         return Line(
           code: line.code == line.name ? name : line.code, name: name, quantity: line.quantity,
           amount: line.amount)

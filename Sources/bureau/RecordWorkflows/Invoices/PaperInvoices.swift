@@ -10,15 +10,15 @@ internal import SwiftProtobuf
 internal import Wire
 package import Wording
 
-// I37, I38. A paper invoice is entered by two people, and its number is given to one province.
+// A paper invoice is entered by two people, and its number is given to one province (I37, I38).
 
 /// The result of one person's entry of a paper invoice.
 package enum PaperEntry: String, Encodable, Sendable {
-  /// It waits for a second person.
+  /// The invoice waits for a second person.
   case entered
-  /// Both entries agree, and it can be claimed.
+  /// Both entries agree, and the invoice can be claimed.
   case recorded
-  /// It was recorded before.
+  /// The invoice was recorded before.
   case known
 }
 
@@ -34,7 +34,7 @@ package struct PaperResult: Encodable, Sendable {
 }
 
 extension Session {
-  /// A refused invoice holds up no other.
+  /// Makes one person's entry of each paper invoice. A refused invoice holds up no other.
   /// - Parameter scan: Reads an invoice's scan.
   package func enter(
     _ papers: [PaperInvoice], by person: String?, scan: (PaperInvoice) throws -> [UInt8]?
@@ -42,13 +42,14 @@ extension Session {
     async throws -> [PaperResult]
   {
     guard !papers.isEmpty else { throw Objection("the table has no invoice: fill it in") }
-    // Before any entry, and again for each, since all scans together may not fit into memory.
+    // Scans are read before any entry, and again for each: together they may not fit into memory.
     for paper in papers { _ = try scan(paper) }
     var results: [PaperResult] = []
     for var paper in papers {
       do {
         if let known = try await knownNumber(of: paper) {
-          (paper.facts.code, paper.facts.number) = (known.code, known.number)
+          paper.facts.code = known.code
+          paper.facts.number = known.number
         }
         results.append(
           PaperResult(
@@ -68,14 +69,16 @@ extension Session {
     let invoices = try await ledger.messages(
       InvoiceState.self, of: numbers.map { InvoiceContract.asset(code: $0.code, number: $0.number) }
     )
-    if let place = invoices.firstIndex(where: { $0?.isAnnulled == false }) { return numbers[place] }
+    if let position = invoices.firstIndex(where: { $0?.isAnnulled == false }) {
+      return numbers[position]
+    }
     let entries = try await ledger.messages(
       InvoicePaperState.self, of: numbers.map { InvoiceContract.paper($0.name) })
-    let place = numbers.indices.first { place in
-      guard invoices[place] == nil, let entry = entries[place] else { return false }
-      return place == 0 || entry.member != identity.member
+    let position = numbers.indices.first { position in
+      guard invoices[position] == nil, let entry = entries[position] else { return false }
+      return position == 0 || entry.member != identity.member
     }
-    return place.map { numbers[$0] }
+    return position.map { numbers[$0] }
   }
 
   /// Makes the first entry, or else the second. Nobody is shown the other's. Repeating is safe.
@@ -95,7 +98,8 @@ extension Session {
     }
     let index = try await ledger.blindIndex(for: identity)
     var put = InvoicePutPaper()
-    (put.facts, put.operator) = (paper.facts, person ?? "")
+    put.facts = paper.facts
+    put.operator = person ?? ""
     let state = InvoiceState.with { $0.facts = paper.facts }
     put.subjects = try await ledger.subjects(
       of: UnlinkedRecord(paper.name, state, of: paper.person, file: file), by: identity)
@@ -107,17 +111,19 @@ extension Session {
       if first?.member == identity.member { try await checkIsNoSecond(person, of: paper.name) }
       try await submit(
         InvoiceMethods.enterPaper {
-          ($0.name, $0.digest, $0.operator) = (
-            paper.name, put.digest(ledger.suite).data, put.operator
-          )
+          $0.name = paper.name
+          $0.digest = put.digest(ledger.suite).data
+          $0.operator = put.operator
         })
       return .entered
     }
     for spelling in paper.spellings {
-      var same = put
-      (same.facts, same.subjects.elements) = (spelling.facts, index.paper(spelling.file).bytes.data)
-      guard same.digest(ledger.suite) == first.digest.octets else { continue }
-      (put, file) = (same, spelling.file)
+      var respelt = put
+      respelt.facts = spelling.facts
+      respelt.subjects.elements = index.paper(spelling.file).bytes.data
+      guard respelt.digest(ledger.suite) == first.digest.octets else { continue }
+      put = respelt
+      file = spelling.file
       break
     }
     let owner = try await ledger.member(first.member)
@@ -146,7 +152,7 @@ extension Session {
     else { return }
     let organisation = try await member().organisation
     let others = try await ledger.members().filter {
-      $0.organisation == organisation && $0.id != identity.member && !$0.wrappedIndexKey.isEmpty
+      $0.organisation == organisation && $0.id != identity.member && $0.isKeeper
         && $0.roles.contains(AccountContract.handler)
     }
     throw LedgerClientFault.refused(
@@ -190,14 +196,16 @@ extension Session {
       guard let entry, !entry.hasPassage, let reserver = registers.reserver(ofPaper: name) else {
         continue
       }
-      let lasting = [
+      let lastingRefusals = [
         InvoiceContract.notPaper, InvoiceContract.paperTaken, FundContract.notCompared,
       ]
-      if lasting.map(\.name).contains(entry.refusal), !insists {
+      if lastingRefusals.map(\.name).contains(entry.refusal), !insists {
         throw LedgerClientFault.foreseen(entry.refusal, "invoice", name)
       }
       var body = InvoicePaperReservation()
-      (body.name, body.origin, body.round) = (name, reserver.chain.data, entry.round + 1)
+      body.name = name
+      body.origin = reserver.chain.data
+      body.round = entry.round + 1
       if !entry.refusal.isEmpty, !insists, try await isJustRefused(name) {
         throw try await olderOrigin(of: name, after: entry)
           ?? LedgerClientFault(InvoiceContract.paperWaits, name, entry.refusal)
@@ -228,6 +236,7 @@ extension Session {
     return clock.nowMs() < (last?.timeMs ?? 0) + Self.paperPauseMs
   }
 
+  /// The first of the ways whose channel leads to a chain and carries a type of message.
   func way(to chain: [UInt8], among ways: [Crossing], carrying type: String) async throws
     -> Crossing?
   {
@@ -241,6 +250,7 @@ extension Session {
     return nil
   }
 
+  /// The refusal for a paper whose number's chain no channel reaches.
   func noWay(ofPaper name: String) async throws -> LedgerClientFault {
     if let refusal = try await refusal(.unreported, byOriginOf: name) { return refusal }
     return .refused(

@@ -7,9 +7,10 @@ internal import Documents
 /// number. Its first 8 digits stand for the code, however it was typed (I37).
 struct PaperNumber: Hashable, Sendable {
   static let codeLengths: [Int] = [8, 10, 12]
-  private static let wholeLength: Int = 20
+  private static let digitalLength: Int = 20
   /// The year in which the first fully digital invoices were issued, without its century.
   private static let firstYear: Int = 21
+  private static let yearsInCentury: Int = 100
 
   let code: String
   /// With at least ten digits, and no further leading zeros.
@@ -26,17 +27,19 @@ struct PaperNumber: Hashable, Sendable {
   /// - Returns: None if the lengths fit no invoice.
   static func all(code: String, number: String, issued: CalendarDate) -> [PaperNumber] {
     let typed = codeLengths.contains(code.count) ? [PaperNumber(code, number)] : []
-    let whole = number.count == wholeLength ? number : code + number
-    let (year, region) = (Int(whole.prefix(2)) ?? 0, Int(whole.dropFirst(2).prefix(2)) ?? 0)
+    let digits = number.count == digitalLength ? number : code + number
+    let year = Int(digits.prefix(2)) ?? 0
+    let region = Int(digits.dropFirst(2).prefix(2)) ?? 0
+    let issueYear = issued.year % yearsInCentury
     // In the region's place, other codes have a kind or a city: below 11, or 99.
-    let isDigital = year >= firstYear && abs(year - issued.year % 100) <= 1 && 11...98 ~= region
-    guard whole.count == wholeLength, whole.allSatisfy(\.isNumber) else {
+    let isDigital = year >= firstYear && abs(year - issueYear) <= 1 && 11...98 ~= region
+    guard digits.count == digitalLength, digits.allSatisfy(\.isNumber) else {
       let isCut =
-        whole.allSatisfy(\.isNumber) && (isDigital || number.drop { $0 == "0" }.count > 12)
+        digits.allSatisfy(\.isNumber) && (isDigital || number.drop { $0 == "0" }.count > 12)
       return isCut ? [] : typed
     }
-    let cuts = codeLengths.map { PaperNumber(whole.prefix($0), whole.dropFirst($0)) }
-    guard isDigital || whole == number else {
+    let cuts = codeLengths.map { PaperNumber(digits.prefix($0), digits.dropFirst($0)) }
+    guard isDigital || digits == number else {
       return typed.isEmpty ? [] : typed + cuts.filter { !typed.contains($0) }
     }
     return cuts + typed.filter { !cuts.contains($0) }

@@ -28,7 +28,7 @@ package struct PaperInvoice: Sendable {
   private static let funded: TableColumn = TableColumn("基金支付", "funded")
   private static let serious: TableColumn = TableColumn("其中大病保险", "serious")
   private static let aid: TableColumn = TableColumn("其中医疗救助", "aid")
-  private static let own: TableColumn = TableColumn("个人自费", "selfFunded")
+  private static let selfFunded: TableColumn = TableColumn("个人自费", "selfFunded")
   private static let region: TableColumn = TableColumn("就医地", "region")
   private static let lineCode: TableColumn = TableColumn("项目编码", "itemCode")
   private static let lineName: TableColumn = TableColumn("项目名称", "itemName")
@@ -60,12 +60,12 @@ package struct PaperInvoice: Sendable {
     .init(column: lineTax, content: .yuan, guidance: "元；税务发票的项目金额不含税时，填该行的税额"),
     .init(column: scan, guidance: "扫描件的文件名，与本表放在一起；由第二位录入人提供"),
     .init(column: admission, content: .date, guidance: "住院票据照原件填写；出院前一年内参保资格有变化的，没有入院日期不能核定"),
-    .init(column: own, content: .yuan, guidance: "元；票面的个人自费（目录外），不是个人自付；没有则不填"),
+    .init(column: selfFunded, content: .yuan, guidance: "元；票面的个人自费（目录外），不是个人自付；没有则不填"),
   ]
 
-  /// With the number in ten digits.
+  /// The invoice's public facts, with its number in ten digits.
   var facts: InvoiceFacts
-  /// Its own name, then the other cuts of its number.
+  /// The invoice's own name, then the other cuts of its number.
   let numbers: [PaperNumber]
   let person: String
   var holder: String
@@ -80,10 +80,11 @@ package struct PaperInvoice: Sendable {
 
   package var name: String { facts.asset.key }
 
-  /// As release 7b7eea7b recorded it, which read neither an admission nor 个人自费.
+  /// The invoice as release 7b7eea7b recorded it, which read neither an admission nor 个人自费.
   var plain: PaperInvoice {
     var plain = self
-    (plain.admitted, plain.selfFunded) = (nil, nil)
+    plain.admitted = nil
+    plain.selfFunded = nil
     return plain
   }
 
@@ -105,22 +106,23 @@ package struct PaperInvoice: Sendable {
     try table.checkLookalikes()
     try table.checkAmountsRead(except: ["备注", "说明"])
     table.summed = columns.filter { $0.content == .yuan }.map(\.column)
-    var (papers, places) = ([PaperInvoice](), [String: Int]())
+    var papers: [PaperInvoice] = []
+    var positions: [String: Int] = [:]
     var rows = try table.rows()
     while let row = try rows.next() {
       let paper = try PaperInvoice(row, today: today)
-      guard let place = places[paper.name] else {
-        places[paper.name] = papers.count
+      guard let position = positions[paper.name] else {
+        positions[paper.name] = papers.count
         papers.append(paper)
         continue
       }
-      var known = papers[place]
+      var known = papers[position]
       known.lines = paper.lines
       guard known.file == paper.file, !paper.lines.isEmpty else {
         throw row.unknown(
           paper.name, in: number, accepted: "each invoice once, or one row for each of its lines")
       }
-      papers[place].lines += paper.lines
+      papers[position].lines += paper.lines
     }
     for paper in papers where !paper.lines.isEmpty {
       let sum = Fen(rawValue: paper.lines.map(\.amount.rawValue).sum)
@@ -151,7 +153,7 @@ package struct PaperInvoice: Sendable {
     let serial = try code(Self.number)
     numbers = PaperNumber.all(code: series, number: serial, issued: issued)
     // A spreadsheet drops a leading zero, and the same paper would then have two names.
-    guard let own = numbers.first else {
+    guard let paperNumber = numbers.first else {
       guard series.isEmpty || PaperNumber.codeLengths.contains(series.count) else {
         throw row.unknown(
           series, in: Self.code, accepted: "a code of 8, 10 or 12 digits, with its leading zeros")
@@ -160,7 +162,8 @@ package struct PaperInvoice: Sendable {
         serial, in: Self.number,
         accepted: "all 20 digits of a 数电发票, or up to 12 beside another invoice's 票据代码")
     }
-    (facts.code, facts.number) = (own.code, own.number)
+    facts.code = paperNumber.code
+    facts.number = paperNumber.number
     careDate = try row.need(Self.day, row.date(Self.day))
     for (column, day) in [(Self.issued, issued), (Self.day, careDate)] where day > today {
       throw row.unknown("\(day)", in: column, accepted: "a day up to today")
@@ -171,10 +174,10 @@ package struct PaperInvoice: Sendable {
     }
     let kinds = RecordCare.stated.map { (names: [$0.label, "\($0)"], value: $0) }
     care = try row.need(Self.care, row.choice(Self.care, of: kinds))
-    (facts.issueDate, facts.signed) = (issued.number, .notSigned)
-    (facts.institution, facts.institutionName) = (
-      try code(Self.institution), try text(Self.institutionName)
-    )
+    facts.issueDate = issued.number
+    facts.signed = .notSigned
+    facts.institution = try code(Self.institution)
+    facts.institutionName = try text(Self.institutionName)
     let typedRegion = try row.code(Self.region)
     facts.region = try row.need(Self.region, facts.institution.regionInCode ?? typedRegion)
     guard facts.region.wholeMatch(of: /[0-9]{6}/) != nil else {
@@ -185,33 +188,35 @@ package struct PaperInvoice: Sendable {
     guard !BlindIndex.hasWrongCheckDigit(person) else {
       throw row.unknown(person, in: Self.person, accepted: "the number with its right check digit")
     }
-    let (amount, funded) = (
-      try row.need(Self.amount, row.amount(Self.amount)),
-      try row.need(Self.funded, row.amount(Self.funded))
-    )
+    let amount = try row.need(Self.amount, row.amount(Self.amount))
+    let funded = try row.need(Self.funded, row.amount(Self.funded))
     guard 1...Records.Limit.amountFen ~= amount.rawValue else {
       throw row.unknown("\(amount)", in: Self.amount, accepted: "an amount above 0")
     }
     guard Fen.zero...amount ~= funded else {
       throw row.unknown("\(funded)", in: Self.funded, accepted: "0 to \(amount)")
     }
-    selfFunded = try row.amount(Self.own).flatMap { $0 == .zero ? nil : $0 }
-    if let selfFunded, case let most = Fen(rawValue: amount.rawValue - funded.rawValue),
-      selfFunded < .zero || selfFunded > most
+    selfFunded = try row.amount(Self.selfFunded).flatMap { $0 == .zero ? nil : $0 }
+    // The self-funded amount is a part of what the patient paid: the total less the funds' payment.
+    if let selfFunded, case let patientPaid = Fen(rawValue: amount.rawValue - funded.rawValue),
+      selfFunded < .zero || selfFunded > patientPaid
     {
-      throw row.unknown("\(selfFunded)", in: Self.own, accepted: "0 to \(most)")
+      throw row.unknown("\(selfFunded)", in: Self.selfFunded, accepted: "0 to \(patientPaid)")
     }
-    var rest = funded.rawValue
+    // Serious illness and aid are parts of the funds' payment, so together they must fit into it.
+    var undividedFen = funded.rawValue
     for (column, part) in [(Self.serious, \ClaimAmounts.seriousFen), (Self.aid, \.aidFen)] {
       let fen = try row.amount(column) ?? .zero
-      guard 0...rest ~= fen.rawValue else {
-        throw row.unknown("\(fen)", in: column, accepted: "0 to \(Fen(rawValue: rest))")
+      guard 0...undividedFen ~= fen.rawValue else {
+        throw row.unknown("\(fen)", in: column, accepted: "0 to \(Fen(rawValue: undividedFen))")
       }
-      (parts[keyPath: part], rest) = (fen.rawValue, rest - fen.rawValue)
+      parts[keyPath: part] = fen.rawValue
+      undividedFen -= fen.rawValue
     }
     facts.amountFen = amount.rawValue
     if funded > .zero { facts.settled.pooledFen = funded.rawValue }
-    (self.facts, scan) = (facts, try row.text(Self.scan))
+    self.facts = facts
+    scan = try row.text(Self.scan)
     let cells = try [row.text(Self.lineCode), row.text(Self.lineName), row.text(Self.lineAmount)]
     guard cells.contains(where: { $0 != nil }) else { return }
     let units = try row.text(Self.quantity)
@@ -231,11 +236,14 @@ package struct PaperInvoice: Sendable {
     ]
   }
 
-  /// The parts of 大病 and 救助 in the funds' payment that a typed file states.
+  /// The parts of serious illness (大病) and aid (救助) in the funds' payment that a typed file
+  /// states.
   package static func parts(in file: [UInt8]) -> ClaimAmounts {
     let text = String(decoding: file, as: UTF8.self)
     let match = text.firstMatch(of: /<FundParts>([0-9]{1,15})\/([0-9]{1,15})</)
-    return ClaimAmounts([0, match.flatMap { Int64($0.1) } ?? 0, match.flatMap { Int64($0.2) } ?? 0])
+    let seriousFen = match.flatMap { Int64($0.1) } ?? 0
+    let aidFen = match.flatMap { Int64($0.2) } ?? 0
+    return ClaimAmounts([0, seriousFen, aidFen])
   }
 
   /// The invoice in the national XML. Two people who type the same get the same bytes.
@@ -246,7 +254,8 @@ package struct PaperInvoice: Sendable {
         return escaped.map { "<\(name)>\($0)</\(name)>" }
       }.joined()
     }
-    let (total, funded) = (Fen(rawValue: facts.amountFen), Fen(rawValue: facts.settled.pooledFen))
+    let total = Fen(rawValue: facts.amountFen)
+    let funded = Fen(rawValue: facts.settled.pooledFen)
     let head = elements([
       "EInvoiceName": "纸质医疗收费票据(录入)", "EInvoiceCode": facts.code, "EInvoiceNumber": facts.number,
       "RandomNumber": "paper", "SupervisorAreaCode": facts.region, "TotalAmount": "\(total)",

@@ -59,11 +59,11 @@ extension Session {
     guard standing.settings.has(.billEntries) else { return [] }
     let entries = try await ledger.messages(
       InvoicePaperState.self, of: papers.map { InvoiceContract.paper($0.asset.key) })
-    let open = zip(papers, entries).flatMap { paper, entry in
+    let uncompared = zip(papers, entries).flatMap { paper, entry in
       paper.uncompared(for: claim, after: entry ?? InvoicePaperState(), standing.registers)
     }
-    let names = try await ledger.names(ofChains: open.map(\.chain), standing.registers)
-    return open.compactMap { chain, cause in
+    let names = try await ledger.names(ofChains: uncompared.map(\.chain), standing.registers)
+    return uncompared.compactMap { chain, cause in
       names[chain].map { PaperWait(cause: cause, chain: $0) }
     }
   }
@@ -102,6 +102,7 @@ extension InvoiceState {
   /// Whether another number may stand for the same bill. An ordinary invoice costs no request.
   package var needsComparison: Bool { !isAnnulled && (hasTyped || head.hasOrigin && hasPaper) }
 
+  /// The origins that have not compared a claim's postings on this invoice, each with the cause.
   fileprivate func uncompared(
     for claim: String, after entry: InvoicePaperState, _ registers: Registers
   ) -> [(chain: [UInt8], cause: PaperWait.Cause)] {
@@ -111,17 +112,17 @@ extension InvoiceState {
     settled.clearPassage()
     for index in posted.postings.indices { posted.postings[index].clearPassage() }
     if postings(for: claim).isEmpty { posted.postings.append(.with { $0.postingID = claim }) }
-    let own = posted.postings(for: claim)
-    let giver = registers.reserver(ofPaper: asset.key)?.chain
+    let claimPostings = posted.postings(for: claim)
+    let reservingChain = registers.reserver(ofPaper: asset.key)?.chain
     var chains = posted.dueReports(after: settled, registers, isRepaid: head.hasOrigin)
       .map(\.report.origin.octets)
-    if hasTyped, let giver { chains.append(giver) }
-    chains += entry.origins.map(\.chain.octets).filter { hasTyped || $0 == giver }
+    if hasTyped, let reservingChain { chains.append(reservingChain) }
+    chains += entry.origins.map(\.chain.octets).filter { hasTyped || $0 == reservingChain }
     var seen: Set<[UInt8]> = []
     return chains.filter { seen.insert($0).inserted }.compactMap { chain in
       let origin = entry[origin: chain]
-      if own.allSatisfy(origin.hasCompared) { return nil }
-      guard chain == giver else { return (chain, origin.isOlder ? .leftOut : .unreported) }
+      if claimPostings.allSatisfy(origin.hasCompared) { return nil }
+      guard chain == reservingChain else { return (chain, origin.isOlder ? .leftOut : .unreported) }
       let isOlder = origin.isOlder || typed.reserved && !typed.reports
       return (chain, isOlder ? .older : .unreported)
     }

@@ -7,6 +7,8 @@ internal import LightVerifier
 internal import Wire
 internal import Wording
 
+// An invoice that is matched with a person by phone waits for a second member's confirmation.
+
 extension Session {
   /// Confirms that an invoice is the person's with whom another member matched it by phone.
   /// - Parameter person: The identity number that the payer has given.

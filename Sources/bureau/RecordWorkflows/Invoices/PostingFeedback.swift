@@ -27,7 +27,7 @@ extension Session {
     if let plan { try await submit(plan) }
   }
 
-  /// The invoice of the member's posting over a channel, or of its revocation, that has effect.
+  /// The invoice of a sent packet that is the member's acknowledged posting or its revocation.
   package func postedInvoice(_ value: ProvenValue) -> AssetID? {
     guard let sent = try? RelaySentPacket(strict: value.value, limit: Limits.valueBytes),
       sent.state == .acknowledged, sent.packet.sender == identity.member
@@ -53,7 +53,7 @@ extension Session {
     return AssetID(named: "\(InvoiceContract.name)/\(document.key.trimmingPrefix(keyPrefix))")
   }
 
-  /// Each member has documents of its own, and keys are short.
+  /// The start of the member's document keys: a hash of chain and member, since keys are short.
   private var keyPrefix: String {
     let name = ledger.genesis.lineageID.bytes + Array(identity.member.utf8)
     return "\(ledger.suite.hash(name.span).hex.prefix(8)):"

@@ -26,15 +26,16 @@ package struct ShareSupply {
     }
   }
 
-  /// Events that are looked at together.
-  private static let portion: Int = 256
+  /// The number of events that are read at once.
+  private static let eventsAtOnce: Int = 256
 
   private let session: Session
   private let parser: InvoiceParser
   private let reason: AuthorisationReason
 
   package init(in session: Session, parser: InvoiceParser, operator name: String?) {
-    (self.session, self.parser) = (session, parser)
+    self.session = session
+    self.parser = parser
     reason = AuthorisationReason("invoice supply", by: name ?? session.identity.member)
   }
 
@@ -43,25 +44,26 @@ package struct ShareSupply {
     guard ledger.genesis.predecessor != nil else {
       throw Objection("\(ledger.genesis.name) is no successor chain: its invoices lack nothing")
     }
-    let isKeeper = try await !session.member().wrappedIndexKey.isEmpty
+    let isKeeper = try await session.member().isKeeper
     let index = isKeeper ? try await ledger.blindIndex(for: session.identity) : nil
-    var (position, outcome): (UInt64, Outcome) = (0, Outcome())
+    var position: UInt64 = 0
+    var outcome = Outcome()
     while ledger.genesis.inherits(position: position) {
       let page = try await ledger.events(
-        from: position, in: [InvoiceContract.name], most: Self.portion)
+        from: position, in: [InvoiceContract.name], most: Self.eventsAtOnce)
       let invoices = page.events.filter { $0.event.sequence == 0 }.map(\.event.asset)
-      var own: [AssetID] = []
+      var toSupply: [AssetID] = []
       for case let value? in try await ledger.allValues(of: invoices) {
         let state = try ledger.invoiceState(value.value)
         guard !state.isAnnulled else { continue }
         switch (state.head.owner == session.identity.member, state.lacksShare) {
-        case (true, true): own.append(value.asset)
+        case (true, true): toSupply.append(value.asset)
         case (true, false): outcome.noteExcess(of: state)
         case (false, true): outcome.waiting[state.head.owner, default: 0] += 1
         case (false, false): break
         }
       }
-      try await supply(own, index: index, &outcome)
+      try await supply(toSupply, index: index, &outcome)
       position = page.next
       progress(outcome)
     }
@@ -71,8 +73,10 @@ package struct ShareSupply {
   private func supply(_ invoices: [AssetID], index: BlindIndex?, _ outcome: inout Outcome)
     async throws
   {
-    let (ledger, identity) = (session.ledger, session.identity)
-    var (rest, calls) = (invoices[...], [(call: InvoiceSupply, after: InvoiceState)]())
+    let ledger = session.ledger
+    let identity = session.identity
+    var unread = invoices[...]
+    var calls: [(call: InvoiceSupply, after: InvoiceState)] = []
     try await ledger.mainFiles(
       of: invoices, by: identity, nowMs: session.clock.nowMs,
       opening: { [reason] (records) async throws(LedgerClientFault) in
@@ -80,7 +84,7 @@ package struct ShareSupply {
       },
       take: { files in
         for file in files {
-          let name = rest.removeFirst().key
+          let name = unread.removeFirst().key
           do {
             calls.append(try read(file.get(), index: index))
           } catch {

@@ -26,48 +26,58 @@ package struct Treatment: Sendable {
   package var bill: ClaimBill?
 
   package init(_ invoice: InvoiceState, visit: InvoiceVisit? = nil, bill: ClaimBill? = nil) {
-    (self.invoice, self.visit, self.bill) = (invoice, visit, bill)
+    self.invoice = invoice
+    self.visit = visit
+    self.bill = bill
   }
 
   private var facts: InvoiceFacts { invoice.facts }
 
+  /// Compares the treatment with that of another invoice of its person.
   func compare(with other: Treatment, by scope: Scope) -> Verdict {
     if scope == .visit, mayShareVisit(with: other.invoice), sharesVisit(with: other) {
       return .same
     }
     guard other.invoice.counts, !other.invoice.isRed else { return .different }
-    let isOpen = resembles(other.invoice) && !isToldApart(from: other)
-    return isOpen || mayRepeatPaper(other, by: scope) ? .unknown : .different
+    let mayBeSame = resembles(other.invoice) && !isToldApart(from: other)
+    return mayBeSame || mayRepeatPaper(other, by: scope) ? .unknown : .different
   }
 
-  /// Z16. Compares it with a settlement, if neither names the other.
+  /// Compares the invoice with a settlement, if neither names the other. They are the same with
+  /// equal totals and days at most a week apart. The verdict is unknown if the days are further
+  /// apart but near, or a typed total differs by less than a yuan (Z16).
   /// - Parameter isReissue: The settlement's own invoice is reversed. A reissue may come late.
   package func compare(with settlement: SettlementState, isReissue: Bool = false) -> Verdict {
-    let (fen, day) = (settlement.facts.totalFen, settlement.facts.date)
+    let fen = settlement.facts.totalFen
+    let day = settlement.facts.date
     guard !settlement.isReleased(from: invoice.asset.key) else { return .different }
-    let isEqual = facts.amountFen == fen
-    if isReissue { return isEqual && facts.issueDate >= day ? .same : .different }
-    guard isEqual || invoice.hasTyped && hasTotal(near: fen),
+    let hasSameTotal = facts.amountFen == fen
+    if isReissue { return hasSameTotal && facts.issueDate >= day ? .same : .different }
+    guard hasSameTotal || (invoice.hasTyped && hasTotal(near: fen)),
       TreatmentDays.near(facts.issueDate) ~= day,
       let issued = CalendarDate(number: facts.issueDate), let settled = CalendarDate(number: day)
     else { return .different }
     let isClose = abs(issued.daysSince1970 - settled.daysSince1970) <= TreatmentDays.toIssue
-    return isEqual && isClose ? .same : .unknown
+    return hasSameTotal && isClose ? .same : .unknown
   }
 
-  /// CL18. Whether its person's settlement may take this ended invoice's place, also with another
-  /// total. It serves where no open file of a new invoice can tell.
+  /// Whether a settlement of the same person may take this ended invoice's place, also with another
+  /// total. This check serves where no open file of a new invoice can tell (CL18).
   /// - Parameter reversal: `nil` if the day is not known.
   package func mayBeSettled(by settlement: KeptSettlement, reversedOn reversal: UInt32?) -> Bool {
-    let (state, day, margin) = (settlement.state, settlement.careDate, TreatmentDays.toIssue)
+    let state = settlement.state
+    let careDate = settlement.careDate
+    let margin = TreatmentDays.toIssue
     guard compare(with: state) == .different else { return true }
     guard state.facts.institution == facts.institution, !state.isReleased(from: invoice.asset.key)
     else { return false }
-    let stated = bill.flatMap { $0.source == .issue ? nil : $0.careDate }
-    let first = stated ?? TreatmentDays.around(facts.issueDate, before: margin, after: 0).lowerBound
-    if first <= day, day <= max(first, facts.issueDate) { return true }
+    let billedCareDate = bill.flatMap { $0.source == .issue ? nil : $0.careDate }
+    let firstDay =
+      billedCareDate ?? TreatmentDays.around(facts.issueDate, before: margin, after: 0).lowerBound
+    if firstDay <= careDate, careDate <= max(firstDay, facts.issueDate) { return true }
     // A message without a day of care has the day of its settlement in that place.
-    let isToldApart = day < state.facts.date && (day > facts.issueDate || stated != nil)
+    let isToldApart =
+      careDate < state.facts.date && (careDate > facts.issueDate || billedCareDate != nil)
     guard !isToldApart, state.facts.date >= facts.issueDate else { return false }
     return reversal.map {
       TreatmentDays.around($0, before: margin, after: margin) ~= state.facts.date
@@ -87,10 +97,12 @@ package struct Treatment: Sendable {
 
   private func hasTotal(near fen: Int64) -> Bool { abs(facts.amountFen - fen) < Self.roundingFen }
 
-  /// A visit's number holds within an institution. A replacement may name that by another code.
+  /// Whether another invoice can be of the same visit. A visit's number holds within an
+  /// institution, but a replacement may name the institution by another code.
   private func mayShareVisit(with other: InvoiceState) -> Bool {
-    !other.isRed && other.facts.issueDate >= visit?.firstDay ?? 0
-      && (facts.institution == other.facts.institution || !other.counts && resembles(other))
+    guard !other.isRed, other.facts.issueDate >= visit?.firstDay ?? 0 else { return false }
+    if facts.institution == other.facts.institution { return true }
+    return !other.counts && resembles(other)
   }
 
   private func sharesVisit(with other: Treatment) -> Bool {
@@ -99,15 +111,18 @@ package struct Treatment: Sendable {
       return true
     }
     let follows = hasEnded && facts.issueDate >= other.facts.issueDate
-    let isEqual = facts.amountFen == other.facts.amountFen
-    guard let visit, let theirs = other.visit else { return hasEnded && isEqual }
+    let hasSameTotal = facts.amountFen == other.facts.amountFen
+    guard let visit, let theirs = other.visit else { return hasEnded && hasSameTotal }
     // A replacement may have a serial number of its own.
-    if follows, visit.firstDay == theirs.firstDay, visit.firstDay != nil || isEqual { return true }
+    if follows, visit.firstDay == theirs.firstDay, visit.firstDay != nil || hasSameTotal {
+      return true
+    }
     // Files that do not tell are taken for an invoice and its replacement.
     return visit.isSame(as: theirs) ?? follows
   }
 
-  /// Finance and insurance know an institution by different codes, so those tell nothing.
+  /// Whether the files, or two papers' days of issue, show different bills. Finance and insurance
+  /// know an institution by different codes, so the codes tell nothing.
   private func isToldApart(from other: Treatment) -> Bool {
     if invoice.hasTyped, other.invoice.hasTyped, facts.issueDate != other.facts.issueDate {
       return true
@@ -116,7 +131,8 @@ package struct Treatment: Sendable {
     return visit.differs(from: theirs)
   }
 
-  /// People type a paper's number and days, so one that differs may be a mistake.
+  /// Whether a paper may repeat the other bill. People type a paper's number and days, so one that
+  /// differs may be a mistake.
   private func mayRepeatPaper(_ other: Treatment, by scope: Scope) -> Bool {
     guard invoice.hasTyped || other.invoice.hasTyped else { return false }
     let isNear = hasTotal(near: other.facts.amountFen)
@@ -126,8 +142,10 @@ package struct Treatment: Sendable {
     {
       return true
     }
+    let isOnlyOnePaper = invoice.hasTyped != other.invoice.hasTyped
+    let isOfOneDay = facts.issueDate == other.facts.issueDate
     return facts.institution == other.facts.institution && resembles(other.invoice)
-      && (invoice.hasTyped != other.invoice.hasTyped || facts.issueDate == other.facts.issueDate)
+      && (isOnlyOnePaper || isOfOneDay)
   }
 }
 
@@ -160,7 +178,7 @@ extension InvoiceState {
 extension ClaimBill {
   package var isStay: Bool { care == .inpatient || care == .unstated && source == .discharge }
 
-  /// For invoices of one person and institution.
+  /// Whether two bills of one person and institution are of stays with the same last day.
   package func isOfOneStay(with other: ClaimBill) -> Bool {
     isStay && other.isStay && careDate == other.careDate
   }
