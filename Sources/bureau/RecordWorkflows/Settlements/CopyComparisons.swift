@@ -7,10 +7,11 @@ internal import SwiftProtobuf
 internal import Wire
 
 extension Session {
-  /// Has the copies of other chains' settlements compared with their invoices (票实核对). Z11
+  /// Has the copies of other chains' settlements compared with their invoices (票实核对, Z11).
   /// - Parameter records: Settlements and invoices that have arrived or changed.
   package func compareCopies(among records: [ProvenValue]) async throws {
-    var (copies, numbers) = ([String](), [AssetID]())
+    var copies: [String] = []
+    var numbers: [AssetID] = []
     for value in records {
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let settlement as SettlementState where settlement.head.hasOrigin:

@@ -1,10 +1,12 @@
 package import BuiltinContracts
+package import ChainWorkflows
 internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 package import LightVerifier
 
-/// A settlement with the closed part of its value.
+/// A settlement with the closed part of its value, which only keepers see. That part has the
+/// particulars: the kind and day of care, the eligible amount, and what each fund paid.
 package struct KeptSettlement: Sendable {
   package let name: String
   package let state: SettlementState
@@ -12,17 +14,20 @@ package struct KeptSettlement: Sendable {
   package var particulars: SettlementParticulars?
   /// The meaning of a province's own code of its insurance.
   package fileprivate(set) var meantInsurance: String?
-  /// For one without details: its opened message, and the funds that this does not bear out.
+  /// The particulars in the opened message of a settlement that has no details.
   private var message: SettlementParticulars?
+  /// The funds' money that the opened message does not bear out.
   private var doubtedFen: Int64 = 0
-  /// The fund for whose money a trial calculation takes the open funds.
+  /// The fund that a trial calculation assumes to have paid `openFundsFen`.
   package var assumedPayer: SettlementFundLine.Payer = .unknown
 
   package init?(_ value: ProvenValue) {
     guard value.asset.namespace == Settlements.name,
       let state = SettlementState(stored: value.value)
     else { return nil }
-    (name, self.state, closed) = (value.asset.key, state, value.closedPart ?? RecordClosed())
+    name = value.asset.key
+    self.state = state
+    closed = value.closedPart ?? RecordClosed()
     particulars = closed.particulars(as: SettlementParticulars.self)
   }
 
@@ -41,7 +46,7 @@ package struct KeptSettlement: Sendable {
     return details.retired == details.working ? nil : details.retired
   }
 
-  /// The part of 大额 in the money for serious illness.
+  /// The part of the subsidy for large amounts (大额) in the money for serious illness.
   package var largeFen: Int64? {
     hasDetails && knowsFunds ? details.largeFen + assumedFen(.large) : nil
   }
@@ -51,7 +56,8 @@ package struct KeptSettlement: Sendable {
     knowsFunds ? fen(ofLines: .unknown) + doubtedFen : state.otherFundsFen
   }
 
-  /// A message's stated sums rule out the pooled fund.
+  /// All of `openFundsFen` if the assumed payer is one of these, or else 0. The pooled fund is
+  /// possible only if a line lies outside the message's stated sums.
   package func assumedFen(_ payers: SettlementFundLine.Payer...) -> Int64 {
     let isPossible = assumedPayer != .pooled || details.lines.contains { !$0.inSum }
     return isPossible && payers.contains(assumedPayer) ? openFundsFen : 0
@@ -66,17 +72,24 @@ package struct KeptSettlement: Sendable {
   /// Whether `supply` may divide its funds otherwise.
   package var mayChangeFunds: Bool {
     guard knowsFunds else { return true }
-    return hasDetails
-      ? !details.lines.isEmpty : state.unfundedFen > 0 || particulars?.funds.otherFundsFen ?? 0 > 0
+    if hasDetails { return !details.lines.isEmpty }
+    return state.unfundedFen > 0 || (particulars?.funds.otherFundsFen ?? 0) > 0
   }
 
+  /// The settlement with the money that its message leaves in doubt. That is the message's open
+  /// money, plus what it gives the funds beyond the stored particulars. If the message does not
+  /// divide the funds, all that is stored for "other funds" is in doubt.
   /// - Parameter message: `nil` if the member cannot open it.
   func compared(with message: SettlementParticulars?) -> KeptSettlement {
-    var (checked, read) = (self, self)
-    (checked.message, read.particulars) = (message, message)
-    checked.doubtedFen =
-      message?.hasFunds == true
-      ? read.openFundsFen + max(0, read.paid.fen - paid.fen) : particulars?.funds.otherFundsFen ?? 0
+    var checked = self
+    checked.message = message
+    if message?.hasFunds == true {
+      var byMessage = self
+      byMessage.particulars = message
+      checked.doubtedFen = byMessage.openFundsFen + max(0, byMessage.paid.fen - paid.fen)
+    } else {
+      checked.doubtedFen = particulars?.funds.otherFundsFen ?? 0
+    }
     return checked
   }
 
@@ -84,16 +97,18 @@ package struct KeptSettlement: Sendable {
 
   package var unknownCare: OwnCode? { unknownCodes.first { $0.list == .care } }
 
-  /// Invoices of all kinds say 门诊 or 住院, so these words do not explain an unknown code.
+  /// The stated kind of care, or else the invoice's. Invoices of all kinds say 门诊 or 住院, so these
+  /// words do not explain an unknown code.
   package func care(billedAs billed: RecordCare) -> RecordCare {
     let isOpen = unknownCare != nil && [.outpatient, .inpatient].contains(billed)
     return statedCare ?? (isOpen ? .unstated : billed)
   }
 
-  /// `nil` also for a figure that only fills its field, as earlier programs stored it.
+  /// The eligible amount (政策范围内); `nil` also for a figure that only fills its field, as earlier
+  /// programs stored it.
   package var eligibleFen: Int64? { particulars.flatMap { state.facts.eligible($0.eligibleFen) } }
 
-  /// Its kind of care, or all that it may have.
+  /// The settlement's kind of care, or all kinds that it may have.
   package var possibleCare: [RecordCare] {
     if let statedCare { return [statedCare] }
     return switch details.clearedAs {
@@ -103,6 +118,7 @@ package struct KeptSettlement: Sendable {
     }
   }
 
+  /// The province's own codes in the settlement that have no published meaning.
   package var unknownCodes: [OwnCode] {
     ((message ?? particulars)?.ownCodes(of: name, isUnknown: true) ?? [])
       + [state.facts.ownInsurance].compactMap { meantInsurance == nil ? $0 : nil }
@@ -114,7 +130,8 @@ package struct KeptSettlement: Sendable {
 }
 
 extension RemoteLedger {
-  /// Every reader applies the meanings, so no amount waits for a settler's `supply`.
+  /// The settlements with the published meanings of their provinces' own codes. Every reader
+  /// applies the meanings, so no amount waits for a settler's `supply`.
   package func applyingMeanings(to settlements: [KeptSettlement]) async throws -> [KeptSettlement] {
     let meanings = try await meanings(
       of: settlements.flatMap(\.ownCodes) + settlements.compactMap(\.state.facts.ownInsurance))
@@ -135,13 +152,19 @@ extension RemoteLedger {
 }
 
 extension KeptSettlement {
+  /// The day of care, or else the day of the settlement.
   package var careDate: UInt32 { particulars?.careDate ?? state.facts.date }
+  package var careDay: LedgerDay { LedgerDay(careDate) }
 
+  /// What the pooled fund, serious illness and aid paid at the hospital: their stated amounts, plus
+  /// the open money if one of them is its assumed payer.
   package var paid: ClaimAmounts {
     let funds = particulars?.funds ?? SettlementFunds()
-    return ClaimAmounts([
-      state.facts.pooledFen + fen(ofLines: .pooled), funds.seriousFen, funds.aidFen,
+    let pooledFen = state.facts.pooledFen + fen(ofLines: .pooled)
+    let stated = ClaimAmounts([pooledFen, funds.seriousFen, funds.aidFen])
+    let assumed = ClaimAmounts([
+      assumedFen(.pooled), assumedFen(.serious, .large), assumedFen(.aid),
     ])
-      + ClaimAmounts([assumedFen(.pooled), assumedFen(.serious, .large), assumedFen(.aid)])
+    return stated + assumed
   }
 }

@@ -23,7 +23,8 @@ extension Settlements.Reading {
       throw RecordFault(
         reason: "the fee lines name no 结算ID: give the reply to 5204, whose lines have setl_id")
     }
-    let (name, sum) = (try name(number, of: details), details.feeTotal)
+    let name = try name(number, of: details)
+    let sum = details.feeTotal
     return RecordAddition(record: name, effect: .content(schema: Self.laterSchema)) { record in
       let total = Fen(rawValue: (record as? SettlementState)?.facts.totalFen ?? 0)
       guard sum != DecimalNumber(total) else { return nil }
@@ -65,15 +66,16 @@ extension Settlements.Reading {
   }
 
   private func name(_ number: String, of message: Settlement) throws(RecordFault) -> String {
-    guard let place = message.carePlace ?? (carePlace.isEmpty ? nil : carePlace) else {
+    guard let region = message.carePlace ?? (carePlace.isEmpty ? nil : carePlace) else {
       throw RecordFault(reason: "the file does not say \("就医地"): name it with \("--care-place")")
     }
-    return "\(place):\(RecordNumber.of(number))"
+    return "\(region):\(RecordNumber.of(number))"
   }
 }
 
 extension Settlement {
-  /// For the person who imports it: its fee lines are unreadable, or do not make its total.
+  /// A note for the person who imports the message, if its fee lines are unreadable or do not make
+  /// its total.
   var feeNotes: [Words] {
     feeFault.map { ["check the fee lines of \(id ?? ""): \($0.description)"] } ?? []
   }

@@ -7,8 +7,8 @@ internal import LightVerifier
 package import Wire
 package import Wording
 
-// Z16. A settlement and an invoice of which neither names the other are found by their person, day
-// and total. A contract only limits postings by them (I36); clients deduct, link and ask.
+// A settlement and an invoice of which neither names the other are found by their person, day and
+// total (Z16). A contract only limits postings by them (I36); clients deduct, link and ask.
 
 /// A settlement without an invoice in force, and the invoices that may be its own.
 package struct LikelyPair: Sendable {
@@ -43,7 +43,7 @@ package struct LikelyPair: Sendable {
 }
 
 extension SettlementState {
-  /// Whether this chain pays a share by it.
+  /// Whether this chain pays a share by the settlement.
   fileprivate var isPaidHere: Bool { isInForce && !isHeld && !head.hasOrigin && fundsFen > 0 }
 }
 
@@ -60,17 +60,20 @@ extension RemoteLedger {
     return try await self.records(type, of: kind, near: persons)
   }
 
-  /// The same for persons by their tags.
+  /// For each person's tag, the records of a kind in the year of a day. A day in the first or last
+  /// quarter adds the neighbouring year.
   package func records<Value: WireMessage>(
     _ type: Value.Type, of kind: String, near persons: [(tag: [UInt8]?, day: UInt32)]
   ) async throws -> [Named<Value>] {
     let lists = persons.map { tag, day in
       guard let tag else { return [AssetID]() }
-      let (year, month) = (day / 10_000, day / 100 % 100)
-      let years = [year] + (month <= 3 ? [year &- 1] : month >= 10 ? [year + 1] : [])
+      let month = LedgerDay(day).month
+      var years = [month.year]
+      if month.ordinal <= 3 { years.append(month.year &- 1) }
+      if month.ordinal >= 10 { years.append(month.year + 1) }
       return years.map { Records.list(of: kind, tag: tag, year: $0) }
     }
-    var found: [AssetID: Named<Value>] = [:]
+    var recordsByList: [AssetID: Named<Value>] = [:]
     do {
       var seen: Set<AssetID> = []
       let present = try await allValues(of: lists.joined().filter { seen.insert($0).inserted })
@@ -81,9 +84,9 @@ extension RemoteLedger {
           return try await ledger.read(type, names.map { AssetID(namespace: kind, key: $0) })
         } catch let fault as LedgerClientFault where fault.isNotPermitted { return [] }
       }
-      found = Dictionary(uniqueKeysWithValues: zip(present, records))
+      recordsByList = Dictionary(uniqueKeysWithValues: zip(present, records))
     } catch let fault as LedgerClientFault where fault.isNotPermitted {}
-    return lists.map { $0.flatMap { found[$0] ?? [] } }
+    return lists.map { $0.flatMap { recordsByList[$0] ?? [] } }
   }
 
   /// For each invoice, its person's settlements in force.
@@ -95,23 +98,26 @@ extension RemoteLedger {
     ).map { $0.filter(\.value.isInForce) }
   }
 
-  /// - Parameter doubtsNames: Includes those whose named invoice is not here: it may be mistyped.
+  /// The settlements that lack an invoice in force, each with the invoices that may be its own.
+  /// - Parameter doubtsNames: Includes settlements whose named invoice is not here: the name may be
+  ///   mistyped.
   package func likelyPairs(of settlements: Named<SettlementState>, doubtsNames: Bool = false)
     async throws
     -> [LikelyPair]
   {
-    let own = settlements.filter(\.value.isPaidHere)
-    let partners = own.map(\.value.partner).filter { !$0.isEmpty }
+    let paidHere = settlements.filter(\.value.isPaidHere)
+    let partners = paidHere.map(\.value.partner).filter { !$0.isEmpty }
     let reversed = try await read(
       InvoiceState.self, partners.map { AssetID(namespace: InvoiceContract.name, key: $0) }
     ).filter { $1.status == .reversed }.map(\.name)
-    let open = own.filter {
-      (doubtsNames ? $1.partner : $1.paidInvoice).isEmpty || reversed.contains($1.partner)
+    let unpaired = paidHere.filter { _, settlement in
+      let invoice = doubtsNames ? settlement.partner : settlement.paidInvoice
+      return invoice.isEmpty || reversed.contains(settlement.partner)
     }
     let invoices = try await records(
       InvoiceState.self, of: InvoiceContract.name,
-      beside: open.map { (Settlements.asset($0.name), $0.value.facts.date) })
-    return zip(open, invoices).map { settlement, invoices in
+      beside: unpaired.map { (Settlements.asset($0.name), $0.value.facts.date) })
+    return zip(unpaired, invoices).map { settlement, invoices in
       let (name, state) = settlement
       let alike = invoices.map(\.value).filter(\.lacksSettlement).filter {
         Treatment($0).compare(with: state, isReissue: !state.partner.isEmpty) != .different
@@ -124,7 +130,8 @@ extension RemoteLedger {
 extension Session {
   /// The likely pairs in which some settlements and invoices have a part.
   package func likelyPairs(among records: [AssetID]) async throws -> [LikelyPair] {
-    var (settlements, invoices) = (Named<SettlementState>(), [InvoiceState]())
+    var settlements: Named<SettlementState> = []
+    var invoices: [InvoiceState] = []
     for value in try await visible(records).values {
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let state as SettlementState: settlements.append((value.asset.key, state))
@@ -142,7 +149,7 @@ extension Session {
   }
 
   /// Links the pairs that leave no doubt, if the member recorded their settlements.
-  /// - Returns: The others.
+  /// - Returns: The pairs that are not linked.
   @discardableResult
   package func linkCertain(_ pairs: [LikelyPair]) async throws -> [LikelyPair] {
     let links = pairs.filter { $0.settlement.head.hands.contains(identity.member) }

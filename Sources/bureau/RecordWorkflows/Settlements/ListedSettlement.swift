@@ -13,17 +13,19 @@ internal import Wording
 package struct ListedSettlement {
   package let asset: AssetID
   package let state: SettlementState
-  /// One value if it is known; otherwise with none and with all of the others.
+  /// The bounds of what all funds paid: the pooled share with none, and with all, of the "others".
+  /// They are equal once the message is read.
   package private(set) var fund: ClosedRange<Int64>
 
   package init(_ asset: AssetID, _ state: SettlementState) {
     self.asset = asset
     self.state = state
-    let bounds = (state.facts.pooledFen, state.facts.pooledFen &+ state.facts.otherFen)
-    fund = min(bounds.0, bounds.1)...max(bounds.0, bounds.1)
+    let pooledFen = state.facts.pooledFen
+    let withOthersFen = pooledFen &+ state.facts.otherFen
+    fund = min(pooledFen, withOthersFen)...max(pooledFen, withOthersFen)
   }
 
-  /// Without its region code.
+  /// The settlement's number, without its region code.
   var number: String { String(asset.key.split(separator: ":").last ?? "") }
 
   /// Takes the funds' sum of a message that has the facts of the record.
@@ -48,12 +50,12 @@ extension Session {
         && !settlements[$0].state.head.contents(readableBy: identity.member).isEmpty
     }
     do {
-      for places in readable.chunks(of: AuthorisationContract.Limit.records) {
+      for positions in readable.chunks(of: AuthorisationContract.Limit.records) {
         let use = try await open(
-          places.map { settlements[$0].asset }, for: purpose, by: nil)
-        var rest = places[...]
-        try await contents(of: places.map { settlements[$0].asset }, under: use) { _, file in
-          settlements[rest.removeFirst()].take(file)
+          positions.map { settlements[$0].asset }, for: purpose, by: nil)
+        var unread = positions[...]
+        try await contents(of: positions.map { settlements[$0].asset }, under: use) { _, file in
+          settlements[unread.removeFirst()].take(file)
         }
       }
     } catch  where !error.isOutage {

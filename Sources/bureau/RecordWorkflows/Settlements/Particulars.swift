@@ -5,10 +5,10 @@ internal import LedgerClient
 internal import LedgerModel
 internal import Wording
 
-// A settlement's kind of care, eligible amount and funds, from its message. Z12
+// A settlement's kind of care, eligible amount and funds, from its message (Z12).
 
 extension RecordCare {
-  /// By the national codes (医疗类别), which provinces divide by further digits.
+  /// The kinds of care by their national codes (医疗类别), which provinces divide by further digits.
   private static let codes: [Substring: RecordCare] = [
     "11": .outpatient, "12": .outpatient, "13": .outpatient, "14": .chronic, "21": .inpatient,
     "22": .inpatient, "23": .inpatient, "24": .inpatient, "41": .pharmacy, "51": .maternity,
@@ -28,7 +28,7 @@ extension RecordCare {
   /// The kinds that a policy or a handler can name.
   package static var stated: [RecordCare] { allCases.filter { $0 != .unstated } }
 
-  /// As tables name it, such as 住院.
+  /// The kind's name in tables, such as 住院.
   package var label: String {
     Schema.label(of: Schema.name(ofStatus: "\(self)"), in: "yilian.records.v1.Care")
   }
@@ -36,19 +36,19 @@ extension RecordCare {
   /// The kind with this whole name: in English, of tables, or of the national list.
   package init?(named name: String) {
     let national = Settlement.nationalTreatment(name).flatMap { Self.codes[$0.prefix(2)] }
-    let own = Self.stated.first { [$0.label, "\($0)"].contains(name.lowercased()) }
-    guard let care = own ?? national ?? Self.shortNames[name] else { return nil }
+    let labelled = Self.stated.first { [$0.label, "\($0)"].contains(name.lowercased()) }
+    guard let care = labelled ?? national ?? Self.shortNames[name] else { return nil }
     self = care
   }
 }
 
 extension RecordFund {
-  /// As tables name it, such as 统筹.
+  /// The fund's name in tables, such as 统筹.
   package var label: String {
     Schema.label(of: Schema.name(ofStatus: "\(self)"), in: "yilian.records.v1.Fund")
   }
 
-  /// As JSON names a fund beside the pooled one.
+  /// The fund's name in JSON; `nil` for the pooled fund.
   package var furtherName: String? { self == .pooled ? nil : Schema.name(ofStatus: "\(self)") }
 
   /// The fund that a person typed, in Chinese or English.
@@ -58,33 +58,41 @@ extension RecordFund {
 }
 
 extension SettlementParticulars {
-  /// Funds that do not fit into the facts are left open.
+  /// Reads the particulars from a settlement's message. Funds that do not fit into the facts are
+  /// left open.
+  ///
+  /// The eligible amount is the message's own figure. Without one, it is the total less what is
+  /// uncovered, over a price limit or paid first by the patient. It lies between 0 and the total.
   init(_ message: Settlement, _ facts: SettlementFacts) {
     self.init()
     care = RecordCare(written: message.treatment)
     careDate = min(message.end?.number ?? facts.date, facts.date)
     let shares = message.shares
-    let rest = [shares.uncovered, shares.overLimit, shares.firstSelfPaid]
+    let coveredFen = [shares.uncovered, shares.overLimit, shares.firstSelfPaid]
       .reduce(facts.totalFen) { $0 &- ($1?.rawValue ?? 0) }
     let stated = shares.eligible.flatMap { facts.eligible($0.rawValue) }
-    eligibleFen = max(0, min(stated ?? rest, facts.totalFen))
+    eligibleFen = max(0, min(stated ?? coveredFen, facts.totalFen))
     details = SettlementDetails(message, totalFen: facts.totalFen)
     guard let further = message.furtherShares?.mapValues(\.rawValue) else { return }
     let undivided = self
     details.largeFen = further[.large] ?? 0
     details.lines = message.openLines.map(SettlementFundLine.init)
     funds.seriousFen = (further[.serious] ?? 0) &+ details.largeFen
-    (funds.aidFen, funds.otherFundsFen) = (further[.aid] ?? 0, further[.other] ?? 0)
-    (funds.civilFen, funds.familyFen) = (further[.civil] ?? 0, further[.account] ?? 0)
+    funds.aidFen = further[.aid] ?? 0
+    funds.otherFundsFen = further[.other] ?? 0
+    funds.civilFen = further[.civil] ?? 0
+    funds.familyFen = further[.account] ?? 0
     if !fits(facts) { self = undivided }
   }
 
-  /// - Parameter isUnknown: Only those that have no meaning yet.
+  /// The province's own codes of the funds and the kind of care.
+  /// - Parameter isUnknown: Only the codes that have no meaning yet.
   func ownCodes(of settlement: String, isUnknown: Bool = false) -> [OwnCode] {
     let lines = details.lines.filter { !isUnknown || $0.payer == .unknown }
-    let codes =
-      lines.map { OwnCode(.fund, $0.code, of: settlement) }
-      + (isUnknown && care != .unstated ? [] : [OwnCode(.care, details.careCode, of: settlement)])
+    var codes = lines.map { OwnCode(.fund, $0.code, of: settlement) }
+    if !isUnknown || care == .unstated {
+      codes.append(OwnCode(.care, details.careCode, of: settlement))
+    }
     return codes.filter { !$0.code.isEmpty }
   }
 
@@ -92,10 +100,10 @@ extension SettlementParticulars {
     var meant = self
     let word = meanings[OwnCode(.care, details.careCode, of: settlement)]
     meant.care = word.flatMap(RecordCare.init(named:)) ?? care
-    for (place, line) in details.lines.enumerated() {
+    for (position, line) in details.lines.enumerated() {
       let payer = SettlementFundLine.Payer(
         named: meanings[OwnCode(.fund, line.code, of: settlement)])
-      if payer != .unknown { meant.assign(lineAt: place, to: payer) }
+      if payer != .unknown { meant.assign(lineAt: position, to: payer) }
     }
     return meant
   }
@@ -113,16 +121,20 @@ extension SettlementDetails {
     (classBFen, statesClassB) = part(shares.firstSelfPaid)
     // The national groups of persons (人员类别), which provinces divide by further digits.
     let group = message.person.group?.prefix(2)
-    (working, retired, dayKnown) = (group == "11", group == "12", message.end != nil)
+    working = group == "11"
+    retired = group == "12"
+    dayKnown = message.end != nil
     guard let code = message.treatment, Settlement.nationalTreatment(code) == nil else { return }
-    (careCode, clearedAs) = (RecordNumber.of(code), RecordCare(written: message.clearing))
+    careCode = RecordNumber.of(code)
+    clearedAs = RecordCare(written: message.clearing)
   }
 }
 
 extension SettlementFundLine {
   fileprivate init(_ line: FundShare) {
     self.init()
-    (code, fen) = (line.fund.map(RecordNumber.of) ?? "", line.amount?.rawValue ?? 0)
+    code = line.fund.map(RecordNumber.of) ?? ""
+    fen = line.amount?.rawValue ?? 0
     payer = line.isOfMaternity ? .pooled : Payer(named: line.payer?.rawValue)
     inSum = line.isBesideSum
   }
@@ -135,7 +147,7 @@ extension SettlementFundLine.Payer {
 }
 
 extension SettlementFacts {
-  /// A figure below the pooled fund's payment only fills its field.
+  /// A stated eligible amount; `nil` if it is below the pooled share, and so only fills its field.
   func eligible(_ fen: Int64) -> Int64? { fen >= pooledFen ? fen : nil }
 
   var ownInsurance: OwnCode? {

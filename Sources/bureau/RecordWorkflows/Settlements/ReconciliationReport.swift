@@ -38,8 +38,10 @@ package struct ReconciliationReport: Encodable {
   package var sumCounts: ComparisonCounts = ComparisonCounts()
   package var settlementCounts: ComparisonCounts = ComparisonCounts()
 
-  /// Compares sums.
-  /// - Parameter earlier: Those of `reversedEarlier`, which the stated sums count negatively.
+  /// Compares the stated sums with the ledger's: those of the period's settlements in force, less
+  /// those of earlier settlements that the period reverses. A funds' sum that is known only within
+  /// bounds is not compared if the stated one lies between them.
+  /// - Parameter earlier: The settlements of `reversedEarlier`, which count negatively.
   mutating func compare(
     _ stated: Reconciliation, with totals: RecordTotals, of inForce: [ListedSettlement],
     less earlier: [ListedSettlement]
@@ -55,12 +57,12 @@ package struct ReconciliationReport: Encodable {
       sumCounts.agree += 1
     }
     compare("医疗费总额", stated.total, (fen["totalFen"] ?? 0) - earlier.sum(\.state.facts.totalFen))
-    let least = inForce.sum(\.fund.lowerBound) - earlier.sum(\.fund.upperBound)
-    let most = inForce.sum(\.fund.upperBound) - earlier.sum(\.fund.lowerBound)
-    if let fund = stated.fund?.rawValue, least < most, least...most ~= fund {
+    let fundMin = inForce.sum(\.fund.lowerBound) - earlier.sum(\.fund.upperBound)
+    let fundMax = inForce.sum(\.fund.upperBound) - earlier.sum(\.fund.lowerBound)
+    if let fund = stated.fund?.rawValue, fundMin < fundMax, fundMin...fundMax ~= fund {
       sumCounts.notCompared += 1
     } else {
-      compare("基金支付总额", stated.fund, most)
+      compare("基金支付总额", stated.fund, fundMax)
     }
     let account = (fen["accountFen"] ?? 0) - earlier.sum(\.state.facts.accountFen)
     compare("个人账户支付", stated.account, account)
@@ -93,12 +95,12 @@ package struct ReconciliationReport: Encodable {
     let reversed = Dictionary(grouping: earlier, by: \.number)
     for number in Set(stated.amounts.keys).union(ledger.keys).sorted() {
       let line = stated.amounts[number]
-      let plus = ledger[number]?.filter(\.state.isInForce) ?? []
-      let minus = reversed[number] ?? []
-      let total = plus.sum(\.state.facts.totalFen) - minus.sum(\.state.facts.totalFen)
-      let account = plus.sum(\.state.facts.accountFen) - minus.sum(\.state.facts.accountFen)
-      let least = plus.sum(\.fund.lowerBound) - minus.sum(\.fund.upperBound)
-      let most = plus.sum(\.fund.upperBound) - minus.sum(\.fund.lowerBound)
+      let inForce = ledger[number]?.filter(\.state.isInForce) ?? []
+      let subtracted = reversed[number] ?? []
+      let total = inForce.sum(\.state.facts.totalFen) - subtracted.sum(\.state.facts.totalFen)
+      let account = inForce.sum(\.state.facts.accountFen) - subtracted.sum(\.state.facts.accountFen)
+      let fundMin = inForce.sum(\.fund.lowerBound) - subtracted.sum(\.fund.upperBound)
+      let fundMax = inForce.sum(\.fund.upperBound) - subtracted.sum(\.fund.lowerBound)
       func differs(_ figure: String?, _ stated: Fen?, _ fen: Int64?) {
         settlements.append(
           Difference(
@@ -107,8 +109,8 @@ package struct ReconciliationReport: Encodable {
       }
       if line?.total.rawValue ?? 0 != total {
         differs(nil, line?.total, ledger[number] == nil ? nil : total)
-      } else if let fund = line?.fund, fund.rawValue < least || fund.rawValue > most {
-        differs("基金支付总额", fund, most)
+      } else if let fund = line?.fund, fund.rawValue < fundMin || fund.rawValue > fundMax {
+        differs("基金支付总额", fund, fundMax)
       } else if let stated = line?.account, stated.rawValue != account {
         differs("个人账户支出", stated, account)
       } else if line != nil {

@@ -80,18 +80,18 @@ extension RemoteLedger {
         && $0.state.facts.date < from.number
     }
     // Details may have all insurances of the day.
-    let others = unlisted.filter {
+    let ofOtherInsurance = unlisted.filter {
       $0.state.facts.insurance != insurance && ($0.isReversed(by: lines) || $0.isStated(by: lines))
     }
 
-    func isNeeded(_ settlement: ListedSettlement) -> Bool {
-      let line = lines.amounts[settlement.number]?.fund?.rawValue.magnitude
-      guard stated.fund != nil || line != nil else { return false }
+    func needsMessage(_ settlement: ListedSettlement) -> Bool {
+      let lineFundFen = lines.amounts[settlement.number]?.fund?.rawValue.magnitude
+      guard stated.fund != nil || lineFundFen != nil else { return false }
       let facts = settlement.state.facts
-      return facts.otherFen != 0 || line.map { $0 != facts.pooledFen.magnitude } == true
+      return facts.otherFen != 0 || lineFundFen.map { $0 != facts.pooledFen.magnitude } == true
     }
-    try await reader?.readFunds(of: &listed) { $0.state.isInForce && isNeeded($0) }
-    try await reader?.readFunds(of: &earlier, where: isNeeded)
+    try await reader?.readFunds(of: &listed) { $0.state.isInForce && needsMessage($0) }
+    try await reader?.readFunds(of: &earlier, where: needsMessage)
 
     var report = ReconciliationReport()
     let inForce = listed.filter(\.state.isInForce)
@@ -99,14 +99,14 @@ extension RemoteLedger {
     report.proven = ProvenState(header)
     report.reversedEarlier = earlier.map(\.asset.key)
     report.unopened = (inForce + earlier)
-      .filter { isNeeded($0) && $0.fund.lowerBound < $0.fund.upperBound }.map(\.asset.key)
+      .filter { needsMessage($0) && $0.fund.lowerBound < $0.fund.upperBound }.map(\.asset.key)
     if files.tables.isEmpty {
       report.notCompared = inForce.map(\.asset.key)
     } else {
       report.compare(lines, with: listed, less: earlier)
-      let numbers = Set(others.map(\.number))
+      let numbers = Set(ofOtherInsurance.map(\.number))
       report.settlements.removeAll { numbers.contains($0.name) }
-      report.notCompared = others.map(\.asset.key)
+      report.notCompared = ofOtherInsurance.map(\.asset.key)
     }
     report.compare(stated, with: page.totals, of: inForce, less: earlier)
     report.settlementCounts.differ = report.settlements.count
@@ -121,12 +121,12 @@ extension RemoteLedger {
   ) async throws -> [ListedSettlement] {
     guard !numbers.isEmpty else { return [] }
     let county = institution.dropFirst().prefix(6)
-    let places = Set(listed.map(\.asset.key.placeOfRecord))
+    let regions = Set(listed.map(\.asset.key.placeOfRecord))
       .union(["\(county)", "\(county.prefix(4))00", "\(county.prefix(2))0000"])
     var found: [ListedSettlement] = []
-    for place in places.sorted() {
+    for region in regions.sorted() {
       let assets = numbers.sorted().compactMap {
-        AssetID(named: "\(Settlements.name)/\(place):\($0)")
+        AssetID(named: "\(Settlements.name)/\(region):\($0)")
       }
       let states = try await unlessRefused {
         try await messages(SettlementState.self, of: assets)
@@ -145,7 +145,7 @@ extension ListedSettlement {
     state.isInForce && lines.amounts[number]?.total.rawValue == state.facts.totalFen
   }
 
-  /// Whether it has ended, and the details have its reversal alone.
+  /// Whether the settlement has ended, and the details have its reversal alone.
   fileprivate func isReversed(by lines: StatedSettlements) -> Bool {
     !state.isInForce && state.status != .annulled && state.facts.totalFen > 0
       && lines.amounts[number]?.total.rawValue == -state.facts.totalFen

@@ -13,7 +13,7 @@ extension Session {
     }
   }
 
-  /// Links the member's unlinked invoices with settlements of their own region. Z4
+  /// Links the member's unlinked invoices with settlements of their own region (Z4).
   /// - Parameter invoices: The values of the invoices that the pairs name.
   /// - Returns: The pairs whose settlement is another region's. A rival's settlement could end the
   ///   invoice, so a person decides on these.
@@ -27,11 +27,13 @@ extension Session {
       else { continue }
       regions[value.asset.key] = invoice.facts.placesOfCare
     }
-    func isOwn(_ pair: (settlement: String, invoice: String)) -> Bool? {
+    func isOfOwnRegion(_ pair: (settlement: String, invoice: String)) -> Bool? {
       regions[pair.invoice]?.contains(String(pair.settlement.prefix(6)))
     }
-    let calls = pairs.filter { isOwn($0) == true }.flatMap { link(settlement: $0, to: $1).calls }
+    let calls = pairs.filter { isOfOwnRegion($0) == true }.flatMap {
+      link(settlement: $0, to: $1).calls
+    }
     if !calls.isEmpty { _ = try await ledger.submit(calls, by: identity) }
-    return pairs.filter { isOwn($0) == false }
+    return pairs.filter { isOfOwnRegion($0) == false }
   }
 }

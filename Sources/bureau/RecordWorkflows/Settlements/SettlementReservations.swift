@@ -7,7 +7,7 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-/// How an invoice stands with its settlement (票实核对).
+/// The result of comparing an invoice with its settlement (票实核对).
 package enum InvoiceVerdict: String, CaseIterable, Sendable {
   case agrees = "AGREES"
   case differs = "DIFFERS"
@@ -48,7 +48,7 @@ extension Session {
     }
   }
 
-  /// The same for many. Records that have ended since they were read need no reservation.
+  /// Makes the reservations of many pairs. Records that ended since they were read need none.
   package func reserve(_ pairs: [(settlement: String, invoice: String)]) async throws {
     for pairs in pairs.chunks(of: Self.reservationsAtOnce) {
       let calls = pairs.flatMap { reserve(settlement: $0, invoice: $1).calls }
@@ -106,7 +106,8 @@ extension Session {
 }
 
 extension SettlementState {
-  /// The amount of its upload. Versions 1 and 2 of the rules take only the pooled share.
+  /// The amount of the settlement's upload: all funds' shares. Versions 1 and 2 of the rules take
+  /// only the pooled share.
   package var uploadedFen: Int64 { pair.needsOrigin ? fundsFen : facts.pooledFen }
 }
 
@@ -123,7 +124,7 @@ extension SettlementDecide {
 }
 
 extension InvoiceState {
-  /// Whether a settlement can find it only after it has made a reservation.
+  /// Whether a settlement can find the invoice only after the invoice has made a reservation.
   fileprivate var needsReservation: Bool {
     let name = "\(facts.code):\(facts.number)"
     if InvoiceContract.tenDigitSpelling(of: name) != name { return !isAnnulled }

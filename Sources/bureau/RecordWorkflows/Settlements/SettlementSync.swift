@@ -59,25 +59,27 @@ extension Session {
     for (share, sent) in zip(shares, sent) {
       let due = [share.invoice, sent?.facts.invoice ?? ""].compactMap { paid[$0] }
         .first { $0.upload.id == share.number && $0.needsUpload }
-      var (upload, type) = (due?.upload, Self.uploadType)
-      var isBlocked = false
+      var upload = due?.upload
+      var type = Self.uploadType
+      var isNumberUsed = false
       switch sent?.status {
       case nil, .undelivered: if due?.isUsable != true { continue }
       case .underWay, .revoking, .UNRECOGNIZED: continue
-      case .revoked: isBlocked = true
+      case .revoked: isNumberUsed = true
       case .uploaded:
         guard let facts = sent?.facts, facts.unit == unit else { continue }
         if paid[facts.invoice]?.upload.id == facts.id {
-          isBlocked = true
+          isNumberUsed = true
           if upload == facts { continue }
         } else {
           guard try await wasLinked(facts) else { continue }
-          (upload, type) = (facts, Self.revocationType)
+          upload = facts
+          type = Self.revocationType
         }
       }
-      guard let upload, !isBlocked || due?.exceedsStated == true else { continue }
+      guard let upload, !isNumberUsed || due?.exceedsStated == true else { continue }
       let resolved = SettledShare(number: share.number, invoice: upload.invoice)
-      guard !isBlocked else {
+      guard !isNumberUsed else {
         steps.append((resolved, SyncStep(plan: nil, failure: upload.numberUsed)))
         continue
       }
@@ -101,6 +103,7 @@ extension Session {
     return sent?.status == .uploaded ? sent?.facts : nil
   }
 
+  /// The fund's share of an invoice, as this chain would upload it.
   private struct PaidShare {
     let upload: SettlementUpload
     let isUsable: Bool
@@ -131,16 +134,18 @@ extension Session {
       upload.amountFen = settlement.uploadedFen
       guard settlement.isInForce, settlement.partner == upload.invoice, upload.amountFen > 0
       else { continue }
+      let isUnreserved = !reserves || settlement.pair.olderOrigin
+      let isCarried = !settlement.pair.needsOrigin || terms.carriesUploads(for: invoice)
       shares[upload.invoice] = PaidShare(
         upload: upload, isUsable: invoice.status == .recorded,
-        needsUpload: (!reserves || settlement.pair.olderOrigin) && !settlement.pair.waived
-          && (!settlement.pair.needsOrigin || terms.carriesUploads(for: invoice)),
+        needsUpload: isUnreserved && !settlement.pair.waived && isCarried,
         exceedsStated: upload.amountFen > invoice.facts.settled.pooledFen)
     }
     return shares
   }
 
-  /// An upload of a settlement that never had its invoice is a person's, and so is its revocation.
+  /// Whether the upload's settlement was ever linked to its invoice. If not, a person made the
+  /// upload, and its revocation is left to a person too.
   private func wasLinked(_ upload: SettlementUpload) async throws -> Bool {
     let invoice = InvoiceContract.asset(code: upload.code, number: upload.number)
     return try await ledger.trail(of: invoice).fact?.events.contains { event in

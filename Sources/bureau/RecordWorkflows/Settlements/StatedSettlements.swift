@@ -75,14 +75,15 @@ package struct StatedSettlements {
     }
     let named = Set(reversals.map(\.number))
     let settled = Set(amounts.keys)
-    // Those that can be paired, the next one last.
+    // Keeps the settlements that no reversal names. Ended ones come last, and so are paired first.
     alike = alike.mapValues { numbers in
       let free = numbers.reversed().filter { !named.contains($0) }
       return free.filter { !ended.contains($0) } + free.filter(ended.contains)
     }
-    for (own, line) in reversals {
-      let isNamed = settled.contains(own) || own != RecordNumber.of(line.settlement ?? "")
-      let number = isNamed ? own : alike[Likeness(line)]?.popLast() ?? own
+    for (statedNumber, line) in reversals {
+      let isNamed =
+        settled.contains(statedNumber) || statedNumber != RecordNumber.of(line.settlement ?? "")
+      let number = isNamed ? statedNumber : alike[Likeness(line)]?.popLast() ?? statedNumber
       if settled.contains(number) { pairs += 1 } else { unpaired.append(number) }
       try amounts[number, default: Amounts()].add(line)
     }

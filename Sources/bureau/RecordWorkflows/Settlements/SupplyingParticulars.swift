@@ -6,14 +6,14 @@ internal import LedgerClient
 internal import LedgerModel
 package import LightVerifier
 
-// Z12. Stored settlements are completed from their messages, invoices and codes' meanings.
+// Stored settlements are completed from their messages, invoices and codes' meanings (Z12).
 
 extension Session {
   /// The messages of those settlements that the member can open, each with all its files.
   package func messages(of settlements: [KeptSettlement], for purpose: String) async throws
     -> [String: [Settlement]]
   {
-    var found: [String: [Settlement]] = [:]
+    var messages: [String: [Settlement]] = [:]
     let readable = settlements.filter {
       !$0.state.head.contents(readableBy: identity.member).isEmpty
     }
@@ -22,10 +22,10 @@ extension Session {
       for settlement in part {
         let files = try await ledger.files(
           of: Settlements.asset(settlement.name), under: use, by: identity, timeMs: clock.nowMs())
-        found[settlement.name] = await onThread { files.compactMap(Settlement.init(file:)) }
+        messages[settlement.name] = await onThread { files.compactMap(Settlement.init(file:)) }
       }
     }
-    return found
+    return messages
   }
 
   /// The particulars that the sealed messages give, as far as the member can open them.
@@ -33,18 +33,18 @@ extension Session {
     -> [String: SettlementParticulars]
   {
     let messages = try await messages(of: settlements, for: purpose)
-    var found: [String: SettlementParticulars] = [:]
+    var particulars: [String: SettlementParticulars] = [:]
     for settlement in settlements {
       let facts = settlement.state.facts
       let all = (messages[settlement.name] ?? [])
         .filter { $0.shares.total?.rawValue == facts.totalFen }
         .map { SettlementParticulars($0, facts) }
-      found[settlement.name] = all.first(where: \.hasFunds) ?? all.first
+      particulars[settlement.name] = all.first(where: \.hasFunds) ?? all.first
     }
-    return found
+    return particulars
   }
 
-  /// Adds those of adopted copies: a packet brings only a settlement's facts and its message.
+  /// Adds the particulars of adopted copies: a packet brings only a settlement's facts and message.
   package func supply(copiesAmong values: [ProvenValue]) async throws {
     try await supply(
       values.compactMap(KeptSettlement.init).filter {
@@ -53,26 +53,30 @@ extension Session {
   }
 
   /// Adds the particulars and meanings that settlements lack, as far as the member may.
-  /// - Returns: The names of those that have changed.
+  /// - Returns: The names of the settlements that have changed.
   @discardableResult
   package func supply(_ settlements: [KeptSettlement]) async throws -> Set<String> {
-    let open = settlements.filter { $0.state.isInForce && (!$0.hasDetails || !$0.ownCodes.isEmpty) }
-    guard !open.isEmpty else { return [] }
-    let keepsDetails = try await ledger.standing().settings.has(.cityPolicies)
-    var own = try await suppliable(
-      among: open.filter { keepsDetails || $0.statedCare == nil })
-    let read = try await particulars(of: own.filter { !$0.hasDetails }, for: "settlement supply")
-    for place in own.indices {
-      own[place].particulars = read[own[place].name] ?? own[place].particulars
+    let incomplete = settlements.filter {
+      $0.state.isInForce && (!$0.hasDetails || !$0.ownCodes.isEmpty)
     }
-    var found: [String: SettlementParticulars] = [:]
-    for settlement in try await ledger.applyingMeanings(to: own) {
+    guard !incomplete.isEmpty else { return [] }
+    let keepsDetails = try await ledger.standing().settings.has(.cityPolicies)
+    var toSupply = try await suppliable(
+      among: incomplete.filter { keepsDetails || $0.statedCare == nil })
+    let read = try await particulars(
+      of: toSupply.filter { !$0.hasDetails }, for: "settlement supply")
+    for index in toSupply.indices {
+      toSupply[index].particulars = read[toSupply[index].name] ?? toSupply[index].particulars
+    }
+    var updates: [String: SettlementParticulars] = [:]
+    for settlement in try await ledger.applyingMeanings(to: toSupply) {
       let stored = settlement.closed.particulars(as: SettlementParticulars.self)
       var new = settlement.particulars
       if !keepsDetails { new?.clearDetails() }
-      if keepsDetails ? new != stored : new?.care != stored?.care { found[settlement.name] = new }
+      let hasChanged = keepsDetails ? new != stored : new?.care != stored?.care
+      if hasChanged { updates[settlement.name] = new }
     }
-    return try await supply(found)
+    return try await supply(updates)
   }
 
   /// Compares settlements that have no details with their messages. Reviewers open no messages, so
@@ -81,37 +85,41 @@ extension Session {
   package func inspect(_ settlements: [KeptSettlement], named: [String] = [], for purpose: String)
     async throws -> [KeptSettlement]
   {
-    let bare = settlements.filter {
-      $0.state.isInForce && $0.particulars?.hasDetails == false
-        && ($0.mayChangeFunds || $0.statedCare == nil || named.contains($0.name))
+    let toOpen = settlements.filter { settlement in
+      guard settlement.state.isInForce, settlement.particulars?.hasDetails == false else {
+        return false
+      }
+      let isInDoubt = settlement.mayChangeFunds || settlement.statedCare == nil
+      return isInDoubt || named.contains(settlement.name)
     }
-    let read = try await particulars(of: bare, for: purpose)
+    let read = try await particulars(of: toOpen, for: purpose)
     let meanings = try await ledger.meanings(of: read.flatMap { $1.ownCodes(of: $0) })
     return settlements.map { settlement in
-      guard bare.contains(where: { $0.name == settlement.name }) else { return settlement }
+      guard toOpen.contains(where: { $0.name == settlement.name }) else { return settlement }
       return settlement.compared(
         with: read[settlement.name]?.applying(meanings, of: settlement.name))
     }
   }
 
   /// Gives stays their invoices' days of discharge, which may lie in an earlier year.
-  /// - Returns: The names of those that have changed.
+  /// - Returns: The names of the settlements that have changed.
   /// - Throws: If such a stay is another member's to supply.
   package func supplyDays(of settlements: [KeptSettlement], for purpose: String) async throws
     -> Set<String>
   {
     let stays = settlements.filter { settlement in
-      let (state, known) = (settlement.state, settlement.particulars)
+      let state = settlement.state
+      let known = settlement.particulars
       return state.isInForce && !state.paidInvoice.isEmpty && known?.details.dayKnown == false
         && known?.careDate == state.facts.date
         && settlement.possibleCare.contains { $0 == .inpatient || $0 == .maternity }
     }
-    let own = try await Set(suppliable(among: stays).map(\.name))
+    let suppliableNames = try await Set(suppliable(among: stays).map(\.name))
     let readable = try await visible(stays.map { Invoices.asset($0.state.paidInvoice) })
       .values.filter {
         Records.head(of: $0.value)?.contents(readableBy: identity.member).isEmpty == false
       }
-    var found: [String: SettlementParticulars] = [:]
+    var updates: [String: SettlementParticulars] = [:]
     for part in readable.map(\.asset).chunks(of: AuthorisationContract.Limit.records) {
       let use = try await open(part, for: purpose, by: nil)
       for invoice in part {
@@ -119,24 +127,27 @@ extension Session {
           of: invoice, under: use, by: identity, timeMs: clock.nowMs())
         let visit = await onThread { InvoiceVisit(of: files.original) }
         for stay in stays where stay.state.paidInvoice == invoice.key {
-          if visit.unreadDay != nil, (visit.admitted ?? 0) / 10_000 < stay.careDate / 10_000 {
+          let careYear = stay.careDay.year
+          if visit.unreadDay != nil, LedgerDay(visit.admitted ?? 0).year < careYear {
             throw LedgerClientFault(BenefitCause.otherDayUnread, "invoice", invoice.key)
           }
-          guard own.contains(stay.name) else {
-            guard (visit.discharged ?? .max) / 10_000 < stay.careDate / 10_000 else { continue }
+          guard suppliableNames.contains(stay.name) else {
+            guard LedgerDay(visit.discharged ?? .max).year < careYear else { continue }
             throw LedgerClientFault(
               BenefitCause.yearOpen, "record", "\(Settlements.asset(stay.name))")
           }
           var new = stay.particulars
           new?.careDate = min(visit.discharged ?? .max, stay.careDate)
           if stay.hasDetails { new?.details.dayKnown = true }
-          if new != stay.particulars { found[stay.name] = new }
+          if new != stay.particulars { updates[stay.name] = new }
         }
       }
     }
-    return try await supply(found)
+    return try await supply(updates)
   }
 
+  /// The settlements whose particulars the member may supply: a copy as its owner, and any other as
+  /// a settler who owns it or has worked on it.
   private func suppliable(among settlements: [KeptSettlement]) async throws -> [KeptSettlement] {
     guard !settlements.isEmpty, try await ledger.standing().settings.has(.benefits) else {
       return []
@@ -152,14 +163,17 @@ extension Session {
     }
   }
 
-  private func supply(_ found: [String: SettlementParticulars]) async throws -> Set<String> {
+  private func supply(_ updates: [String: SettlementParticulars]) async throws -> Set<String> {
     var changed: Set<String> = []
-    for part in found.sorted(by: { $0.key < $1.key }).chunks(of: Self.reservationsAtOnce) {
+    for part in updates.sorted(by: { $0.key < $1.key }).chunks(of: Self.reservationsAtOnce) {
       let calls = part.flatMap { name, particulars in
-        SettlementMethods.supply { ($0.record, $0.particulars) = (name, particulars) }.calls
+        SettlementMethods.supply {
+          $0.record = name
+          $0.particulars = particulars
+        }.calls
       }
       let outcomes = try await ledger.submit(calls, by: identity).map(ReceiptOutcome.init)
-      changed.formUnion(zip(part, outcomes).filter(\.1.done).map(\.0.key))
+      for (update, outcome) in zip(part, outcomes) where outcome.done { changed.insert(update.key) }
     }
     return changed
   }

@@ -29,7 +29,8 @@ package struct VoucherReports: Sendable {
 
   /// - Throws: If no sharing rule of the channel releases vouchers.
   package init(in session: Session, over channel: String) async throws {
-    (self.session, self.channel) = (session, channel)
+    self.session = session
+    self.channel = channel
     rules = try await session.ledger.existingTerms(channel).grounds
       .filter { $0.kind == PassedDocument.voucher.rawValue }
     guard !rules.isEmpty else {
@@ -52,7 +53,7 @@ package struct VoucherReports: Sendable {
   }
 
   /// Sends the vouchers that are not reported, and the ends of those that are.
-  /// - Returns: The fault of each that cannot be sent.
+  /// - Returns: The fault of each report that cannot be sent.
   package func send(_ settlements: [ProvenValue]) async throws
     -> [(settlement: AssetID, fault: LedgerClientFault)]
   {
@@ -84,7 +85,8 @@ package struct VoucherReports: Sendable {
   }
 
   private func reports(of settlements: [ProvenValue]) async throws -> [Report] {
-    let (organisation, member) = (try await session.member().organisation, session.identity.member)
+    let organisation = try await session.member().organisation
+    let member = session.identity.member
     let registers = try await session.ledger.standing().registers
     return try await session.each(of: settlements) { session, value -> Report? in
       guard let state = SettlementState(stored: value.value), !state.head.hasOrigin,
@@ -94,7 +96,10 @@ package struct VoucherReports: Sendable {
       else { return nil }
       let way = Crossing(over: channel, to: rule.recipient, for: rule.purpose)
       func isSent(_ version: UInt64) async throws -> Bool {
-        let document = RelayDocument.with { ($0.key, $0.version) = (value.asset.key, version) }
+        let document = RelayDocument.with {
+          $0.key = value.asset.key
+          $0.version = version
+        }
         return try await session.ledger.isSent(
           session.address(RelayPacket(Self.type, document, isDocument: true), way))
       }
@@ -116,7 +121,8 @@ package struct VoucherReports: Sendable {
     -> [AssetID: Result<[UInt8], LedgerClientFault>]
   {
     guard let purpose = reports.first?.way.purpose else { return [:] }
-    let (ledger, identity) = (session.ledger, session.identity)
+    let ledger = session.ledger
+    let identity = session.identity
     let reason = AuthorisationReason(purpose, by: channel)
     var files: [Result<[UInt8], LedgerClientFault>] = []
     let opening: Keeper.Opening = { (records) async throws(LedgerClientFault) in
