@@ -23,7 +23,7 @@ package struct OwnCode: Hashable, Sendable {
       }
     }
 
-    /// Each as the ledger keeps it, and as people write it.
+    /// The meanings that a code of this list can have, as the ledger keeps and people write them.
     package var meanings: [(name: String, label: String)] {
       switch self {
       case .fund:
@@ -53,7 +53,9 @@ package struct OwnCode: Hashable, Sendable {
 
   /// - Parameter region: Begins with the code of the province that wrote it.
   package init(_ list: List, _ code: String, of region: String) {
-    (self.list, self.code, publication) = (list, code, Self.publication(of: region))
+    self.list = list
+    self.code = code
+    publication = Self.publication(of: region)
   }
 
   package static func publication(of region: String) -> String { "\(region.prefix(2))0000:CODES" }
@@ -108,19 +110,20 @@ package struct CatalogueMeanings: Sendable {
 }
 
 extension RemoteLedger {
-  /// The approved meanings of those codes that have one. The newest holds for all days (P10).
+  /// The approved meanings of codes, where published. The newest one holds for all days (P10).
   package func meanings(of codes: [OwnCode]) async throws -> [OwnCode: String] {
-    var found: [OwnCode: String] = [:]
-    for (name, own) in Dictionary(grouping: Set(codes), by: \.publication)
+    var meanings: [OwnCode: String] = [:]
+    for (name, ownCodes) in Dictionary(grouping: Set(codes), by: \.publication)
     where AssetID(named: "\(Publications.asset(name))") != nil {
-      let read = try await self.codes(own.map(\.key), of: name)
-      guard read.publication?.status == .inForce, read.publication?.facts.sort == .codes else {
+      let table = try await self.codes(ownCodes.map(\.key), of: name)
+      guard table.publication?.status == .inForce, table.publication?.facts.sort == .codes else {
         continue
       }
-      for (code, item) in zip(own, read.approved) {
-        found[code] = code.list.meanings.first { $0.name == item?.terms.last?.mapping.code }?.name
+      for (code, item) in zip(ownCodes, table.approved) {
+        meanings[code] =
+          code.list.meanings.first { $0.name == item?.terms.last?.mapping.code }?.name
       }
     }
-    return found
+    return meanings
   }
 }

@@ -45,7 +45,7 @@ extension RecordSubmitter {
   ) async throws -> [RecordImport<Kind>.Verdict] {
     let values = try await ledger.allValues(of: additions.map { Kind.asset($0.addition.record) })
     var verdicts: [RecordImport<Kind>.Verdict] = []
-    var prepared: [(place: Int, call: PreparedCall)] = []
+    var prepared: [(position: Int, call: PreparedCall)] = []
     var owners = [owner.id: owner]
     for ((addition, file), value) in zip(additions, values) {
       do {
@@ -65,15 +65,15 @@ extension RecordSubmitter {
           prepared.append((verdicts.count, ledger.prepare(Kind.name, name, step)))
         case .step: break
         }
-        verdicts.append(prepared.last?.place == verdicts.count ? .recorded : .known)
+        verdicts.append(prepared.last?.position == verdicts.count ? .recorded : .known)
       } catch let objection as Objection {
         verdicts.append(.refused(FileFault(reason: Words(finished: "\(objection)"))))
       }
     }
     let refusals = try await refusals(
       of: prepared.map(\.call.call), prepared.flatMap(\.call.attachments))
-    for case (let (place, _), let refused?) in zip(prepared, refusals) {
-      verdicts[place] = refused.isDoneAlready ? .known : .refused(FileFault(refused))
+    for case (let (position, _), let refused?) in zip(prepared, refusals) {
+      verdicts[position] = refused.isDoneAlready ? .known : .refused(FileFault(refused))
     }
     return verdicts
   }

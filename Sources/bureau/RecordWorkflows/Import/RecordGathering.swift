@@ -9,6 +9,7 @@ package protocol RecordGathering: Sendable {
   var rest: [OriginalFile] { get }
 }
 
+/// One finding of a `RecordGathering`.
 package enum Gathered: Sendable {
   case record(NewRecord, file: String)
   case refused(FileFault, file: String, record: String?)

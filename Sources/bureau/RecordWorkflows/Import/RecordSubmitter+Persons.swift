@@ -6,9 +6,9 @@ internal import Wire
 
 /// The handling of the persons that a new version names. The contract's `update` takes none.
 enum UpdatedPersons: Sendable {
-  /// It names none, or those of the record.
+  /// The update names no person, or the record's own.
   case same
-  /// The record has none yet: the update is followed by `attribute`.
+  /// The record has no person yet: the update is followed by `attribute`.
   case first
   case refused(Refusal.Code)
 
@@ -29,7 +29,7 @@ enum UpdatedPersons: Sendable {
 
 extension RecordSubmitter {
   /// Compares the persons of updates with those of their records.
-  /// - Parameter known: For each, the record that it updates; `nil` if it is a new one.
+  /// - Parameter known: For each record, the stored one that it updates; `nil` for a new record.
   func persons(
     of records: [NewRecord], updating known: [ProvenValue?]
   ) async throws -> [UpdatedPersons] {
@@ -71,7 +71,7 @@ extension RecordSubmitter {
 }
 
 extension NewRecord {
-  /// Whether it names another person in a part that a record has.
+  /// Whether the record names another person than the stored subjects do, in the same part.
   func concernsOthers(than subjects: [RecordSubject], _ indexes: [BlindIndex]) -> Bool {
     let given = indexes.flatMap { self.subjects($0).subjects }
     return subjects.contains { known in

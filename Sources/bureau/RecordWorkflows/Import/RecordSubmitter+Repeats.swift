@@ -15,24 +15,24 @@ extension RecordSubmitter {
   func recognised(_ records: [NewRecord]) async throws -> [NewRecord] {
     // An update that is a step takes effect even if it says the same again.
     let skipsSame = updates && Kind.contract.method("update")?.transition == nil && !Kind.isPublic
-    let places = records.indices.filter { place in
-      let record = records[place]
-      return record.vouchesForContents || record.released != nil
-        || skipsSame && !record.contents.isEmpty && record.entry == nil
+    let positions = records.indices.filter { position in
+      let record = records[position]
+      let isSkippedIfSame = skipsSame && !record.contents.isEmpty && record.entry == nil
+      return record.vouchesForContents || record.released != nil || isSkippedIfSame
     }
-    guard !places.isEmpty else { return records }
-    let names = places.flatMap {
+    guard !positions.isEmpty else { return records }
+    let names = positions.flatMap {
       [name(of: records[$0])] + [records[$0].released?.name].compactMap(\.self)
     }
     let known = try await self.records(named: Set(names).sorted())
     guard !known.isEmpty else { return records }
     let indexes = index == nil ? [] : try await ledger.blindIndexes(for: identity)
     let settings = try await ledger.standing().settings
-    let judged = try await places.mapOnAllCores { place in
-      try recognised(records[place], among: known, indexes, settings)
+    let judged = try await positions.mapOnAllCores { position in
+      try recognised(records[position], among: known, indexes, settings)
     }
     var all = records
-    for (place, record) in zip(places, judged) { all[place] = record }
+    for (position, record) in zip(positions, judged) { all[position] = record }
     return all
   }
 
@@ -61,7 +61,7 @@ extension RecordSubmitter {
   }
 
   private func recognised(
-    _ new: NewRecord, among all: [String: any Recorded], _ indexes: [BlindIndex],
+    _ new: NewRecord, among stored: [String: any Recorded], _ indexes: [BlindIndex],
     _ settings: ChainSettings
   ) throws -> NewRecord {
     var record = new
@@ -71,14 +71,14 @@ extension RecordSubmitter {
     }
     let names = [name(of: new), new.released?.name].compactMap(\.self)
     for name in names {
-      guard let known = all[name], isSame(known), has(new.contents, named: name, known, indexes)
+      guard let known = stored[name], isSame(known), has(new.contents, named: name, known, indexes)
       else { continue }
       record.rename(name)
       record.standing = .held
       Kind.meets(&record, known)
       return record
     }
-    if let released = new.released, let known = all[released.name], isSame(known),
+    if let released = new.released, let known = stored[released.name], isSame(known),
       known.head.contents.last?.schema != DocumentList.schema,
       let (contents, isWhole) = try? released.contents(),
       has(contents, named: released.name, known, indexes)
@@ -88,8 +88,8 @@ extension RecordSubmitter {
       record.holdAsReleased(isWhole: isWhole)
       return record
     }
-    guard let known = all[name(of: new)] else {
-      if let name = new.released?.name, all[name] != nil {
+    guard let known = stored[name(of: new)] else {
+      if let name = new.released?.name, stored[name] != nil {
         record.notes.append(
           "\(name) is another record: if it is this one under its earlier name, revoke it")
       }
@@ -105,10 +105,11 @@ extension RecordSubmitter {
   {
     var call = record.call
     Kind.fit(&call, to: settings)
-    return [call, record.call].contains { $0.facts.encoded == known.facts.encoded }
-      || !updates && Kind.isLaterState(known, of: record.call)
+    let hasSameFacts = [call, record.call].contains { $0.facts.encoded == known.facts.encoded }
+    return hasSameFacts || (!updates && Kind.isLaterState(known, of: record.call))
   }
 
+  /// Whether a stored record has these contents.
   private func has(
     _ contents: [PlainContent], named name: String, _ known: any Recorded, _ indexes: [BlindIndex]
   ) -> Bool {
@@ -140,7 +141,8 @@ extension NewRecord {
     writtenName = nil
   }
 
-  /// Nothing that was said of its present form is true of the ledger's record.
+  /// Marks the record as stored in an earlier release's form. Its further calls and notes describe
+  /// the present form, so they are dropped.
   fileprivate mutating func holdAsReleased(isWhole: Bool) {
     standing = .held
     dropFurther()

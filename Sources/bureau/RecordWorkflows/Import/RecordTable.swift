@@ -54,8 +54,8 @@ package struct RecordTable: Sendable {
     var (tables, notes) = try HeadedTable.all(in: source, columns: all) { present in
       marks.allSatisfy { !$0.isDisjoint(with: present) }
     }
-    for place in tables.indices {
-      tables[place].summed = columns.filter { $0.content == .yuan }.map(\.column)
+    for index in tables.indices {
+      tables[index].summed = columns.filter { $0.content == .yuan }.map(\.column)
     }
     for table in tables {
       try table.need(columns.filter(\.isNeeded).map(\.column))
@@ -67,7 +67,8 @@ package struct RecordTable: Sendable {
 
   /// Reads all rows once, so that a broken table is refused before any row is recorded.
   func survey(_ file: File, _ defaults: Defaults, rowsMax: Int) throws -> TableReading {
-    var (count, notes) = (0, file.notes)
+    var count = 0
+    var notes = file.notes
     for table in file.tables {
       var rows = try table.rows()
       while try rows.next() != nil { count += 1 }
@@ -90,7 +91,8 @@ package struct RecordTable: Sendable {
     let defaults = Defaults(organisation: options.organisation, region: options.region)
     var reading = try survey(file, defaults, rowsMax: options.rowsMax)
     let shownColumns = sought.columns
-    var (entries, shown) = (Set<String>(), [[String]]())
+    var entries: Set<String> = []
+    var shown: [[String]] = []
     for table in file.tables {
       var rows = try table.rows()
       while let row = try rows.next() {

@@ -16,7 +16,7 @@ package struct RowChoice: Sendable {
 
   package init() {}
 
-  /// - Parameter texts: Each such as `group=310`.
+  /// - Parameter texts: The choices, each written like `group=310`.
   package init(_ texts: [String]) throws(Objection) {
     for text in texts {
       let parts = text.split(separator: "=").map(String.init)
@@ -32,7 +32,7 @@ package struct RowChoice: Sendable {
 
   package subscript(facet: Facet) -> String? { chosen[facet] }
 
-  /// Whether it decides for a row, against another that gives the same code another value.
+  /// Whether the choice decides for a row, against another that gives the same code another value.
   package func prefers(_ row: PublicationSource, to other: PublicationSource) -> Bool {
     guard row.sort == other.sort else {
       return row.sort == chosen[row.property == .limit ? .limitType : .shareType]
@@ -42,10 +42,12 @@ package struct RowChoice: Sendable {
 
   /// A row that names no group, region or type holds for all.
   package func takes(_ entry: CatalogueEntry) -> Bool {
-    let own: [(Facet, String?)] = [
+    let facets: [(Facet, String?)] = [
       (.group, entry.personGroup), (.region, entry.place), (.limitType, entry.limitType),
       (.shareType, entry.shareType),
     ]
-    return own.allSatisfy { facet, value in value == nil || [nil, value].contains(chosen[facet]) }
+    return facets.allSatisfy { facet, value in
+      value == nil || [nil, value].contains(chosen[facet])
+    }
   }
 }
