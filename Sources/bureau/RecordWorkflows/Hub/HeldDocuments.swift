@@ -7,10 +7,10 @@ internal import SwiftProtobuf
 internal import Wire
 package import Wording
 
-// A hub's router passes documents on. Those that are addressed and go nowhere must not wait unseen.
+// A hub's router passes documents on. An addressed document that goes nowhere must not wait unseen.
 
 extension RelayPacket {
-  /// The destination's asset of its document, if a hub passes such documents on.
+  /// The kind of the packet's document and its asset at the destination, if a hub passes it on.
   package var passedDocument: (kind: PassedDocument, asset: AssetID)? {
     guard let kind = PassedDocument(messageType: messageType),
       let body = try? RelayDocument(strict: body.octets, limit: Limits.valueBytes)
@@ -21,7 +21,7 @@ extension RelayPacket {
 
 extension Session {
   /// Why a document that is addressed beyond this hub is neither under way nor delivered.
-  /// - Returns: `nil` if it is, or if it is for the hub itself.
+  /// - Returns: `nil` if the document is under way, delivered, or for the hub itself.
   package func obstacle(ofPassing asset: AssetID) async throws -> Words? {
     let registers = try await ledger.registers().registers
     guard registers.isHub,

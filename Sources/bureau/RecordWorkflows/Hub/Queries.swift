@@ -70,7 +70,7 @@ extension RelayPacket {
 extension Session {
   /// Asks the other chain of a channel for a record.
   /// - Parameter afterRefusal: Whether a query that was refused is repeated.
-  /// - Returns: `nil` if it is here, or was asked for already.
+  /// - Returns: `nil` if the record is here, or was asked for already.
   package func ask(
     _ query: RecordQuery, for name: String, over crossing: Crossing, afterRefusal: Bool = false
   ) async throws -> Plan? {

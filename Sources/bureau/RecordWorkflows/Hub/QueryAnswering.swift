@@ -58,17 +58,17 @@ extension Session {
       let route = RecordRoute(record, named: asset.key, over: terms.messageTypes)
     else { return .notHeld }
     let registers = try await ledger.registers().registers
-    let isPassed =
+    let isPassedOnByHub =
       registers.isHub
       && registers.register(kind, for: asset.key)?.isPassed(to: terms.remoteChain.octets) == true
-    guard !record.head.hasOrigin || isPassed,
+    guard !record.head.hasOrigin || isPassedOnByHub,
       let ground = terms.grounds.first(where: { $0.kind == kind && $0.covers(region: route.place) })
     else { return .notReleased }
     let crossing = Crossing(over: terms.id, to: ground.recipient, for: ground.purpose)
     var body = RecordForwarded()
     body.record = asset.key
     body.version = record.head.version
-    // Contents that the member cannot open stay behind, and the asker sees that they lack.
+    // Contents that the member cannot open stay behind, and the asker sees that they are missing.
     let canOpen = asset.isPublic || !record.head.contents(readableBy: identity.member).isEmpty
     body.copy = route.isInForce && canOpen && !record.head.contents.isEmpty ? 1 : 0
     let packet = try await address(RelayPacket(route.messageType, body), crossing)
@@ -80,7 +80,8 @@ extension Session {
 
   /// Whether a hub holds a voucher as a document that it passes on over a channel.
   private func isPassed(voucher name: String, over terms: WireChannelRecord) async throws -> Bool {
-    let (kind, registers) = (PassedDocument.voucher, try await ledger.registers().registers)
+    let kind = PassedDocument.voucher
+    let registers = try await ledger.registers().registers
     guard registers.isHub,
       let held = try await ledger.message(RelayReceivedDocument.self, of: kind.asset(name)).message,
       try await !ledger.grounds(forPassing: held, key: name, kind, in: terms, registers).isEmpty
