@@ -5,6 +5,8 @@ internal import LedgerModel
 internal import SwiftProtobuf
 internal import Wording
 
+// A region code (GB/T 2260) has two digits each for the province, the city and the county.
+
 extension String {
   /// The region code in an institution's national code: a letter and eleven digits.
   package var regionInCode: String? {
@@ -16,6 +18,6 @@ extension String {
     (0..<3).last { dropFirst(2 * $0).prefix(2) != "00" }.map { $0 + 1 } ?? 0
   }
 
-  /// Whether the region with whose code it begins contains another.
+  /// Whether the region whose code begins this text contains another region.
   package func regionContains(_ other: String) -> Bool { other.hasPrefix(prefix(2 * regionDepth)) }
 }
