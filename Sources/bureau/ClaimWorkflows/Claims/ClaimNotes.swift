@@ -10,6 +10,8 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
+// The notices that show a handler or a reviewer the amounts of a claim.
+
 extension Session {
   /// Shows what a review of a claim decides on.
   package func show(_ claim: ClaimState, named name: String, _ decision: Decision) {

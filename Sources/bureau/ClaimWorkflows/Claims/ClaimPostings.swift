@@ -11,7 +11,7 @@ internal import Wording
 // The grant is posted on the invoices under the claim's name, before the claim is approved.
 
 extension Session {
-  /// Postings of one claim on an invoice of another chain, one after the other.
+  /// The limit on how often one claim is posted again on an invoice of another chain.
   private static let postingRoundsMax: Int = 32
 
   /// Posts what is granted and not posted yet (入账).
@@ -79,6 +79,7 @@ extension Session {
     return try await olderOrigin(of: name, after: entry)
   }
 
+  /// The plan that posts one share on its invoice, over the crossing if one is given.
   package func post(_ share: ClaimShare, of claim: String, over crossing: Crossing?) async throws
     -> Plan
   {
@@ -92,15 +93,15 @@ extension Session {
     return try await act(.post(fen: share.fen, posting: id), on: invoice, over: crossing)
   }
 
-  /// CL15. The first id under which no posting was revoked at the origin. Two desks find the same
-  /// one, so the chain lets one of their packets through.
+  /// The first posting id under which no posting was revoked at the origin. Two desks find the same
+  /// id, so the chain lets only one of their packets through (CL15).
   private func postingID(of claim: String, on invoice: InvoiceNumber, over crossing: Crossing)
     async throws -> String
   {
     for round in 1...Self.postingRoundsMax {
       let id = ClaimContract.postingID(of: claim, round: round)
-      let end = try await act(.unpost(posting: id), on: invoice, over: crossing).packet
-      guard let end, try await ledger.isSent(end) else { return id }
+      let revocation = try await act(.unpost(posting: id), on: invoice, over: crossing).packet
+      guard let revocation, try await ledger.isSent(revocation) else { return id }
     }
     throw Objection(
       "\(claim) was posted and revoked \(Self.postingRoundsMax) times: refuse it, and submit a "
@@ -134,35 +135,43 @@ extension Session {
 
 extension ClaimState {
   /// Divides the grant that is not posted yet within the invoices' rooms.
+  ///
+  /// Each invoice without a posting gets the share that the assessment gave it. If a posting
+  /// differs from the assessment, the remainder is divided in proportion to the rooms instead.
   func shares(named name: String, within rooms: [InvoiceRoom]) throws -> [ClaimShare] {
     let needed = postedInvoices
     let rooms = rooms.filter { needed.contains($0.invoice.asset.key) }
     guard !rooms.isEmpty else { return [] }
     let invoices = rooms.map(\.invoice)
-    let open = rooms.filter { $0.invoice.postedFen(for: name) == 0 }
+    let unposted = rooms.filter { $0.invoice.postedFen(for: name) == 0 }
     let assessed = Dictionary(zip(facts.invoices, sharesFen)) { first, _ in first }
     // Postings by hand may divide the grant in another way than the assessment.
     let isAsAssessed = invoices.allSatisfy { invoice in
       assessed[invoice.asset.key].map { [0, $0].contains(invoice.postedFen(for: name)) } ?? false
     }
-    let due = isAsAssessed ? open.map { assessed[$0.invoice.asset.key] ?? 0 } : []
+    let assessedShares = isAsAssessed ? unposted.map { assessed[$0.invoice.asset.key] ?? 0 } : []
     let posted = invoices.reduce(0) { $0 + $1.postedFen(for: name) }
-    var (left, room) = (coveredFen - posted, open.reduce(0) { $0 + $1.postableFen })
-    guard Int64(open.count) <= left, left <= room, open.allSatisfy({ $0.postableFen > 0 }),
-      zip(due, open).allSatisfy({ $0 <= $1.postableFen })
+    var left = coveredFen - posted
+    var room = unposted.reduce(0) { $0 + $1.postableFen }
+    guard Int64(unposted.count) <= left, left <= room, unposted.allSatisfy({ $0.postableFen > 0 }),
+      zip(assessedShares, unposted).allSatisfy({ fen, room in fen <= room.postableFen })
     else {
       throw Objection(
         "claim.not_posted: \(Fen(rawValue: coveredFen)) yuan are granted, "
           + "\(Fen(rawValue: posted)) posted and \(Fen(rawValue: room)) left, and each invoice "
           + "needs a share: assess the claim again, or revoke a posting with 'invoice unpost'")
     }
-    guard !isAsAssessed else { return zip(open.map(\.invoice), due).map(ClaimShare.init) }
-    return open.enumerated().map { place, own in
+    guard !isAsAssessed else {
+      return zip(unposted.map(\.invoice), assessedShares).map(ClaimShare.init)
+    }
+    return unposted.enumerated().map { index, next in
       // Rounding up leaves the others no more than they have room for; each keeps at least a fen.
-      let part = (Int128(left) * Int128(own.postableFen) + Int128(room) - 1) / Int128(room)
-      let fen = min(Int64(part), left - Int64(open.count - place - 1))
-      (left, room) = (left - fen, room - own.postableFen)
-      return ClaimShare(invoice: own.invoice, fen: fen)
+      let proportionalFen =
+        (Int128(left) * Int128(next.postableFen) + Int128(room) - 1) / Int128(room)
+      let fen = min(Int64(proportionalFen), left - Int64(unposted.count - index - 1))
+      left -= fen
+      room -= next.postableFen
+      return ClaimShare(invoice: next.invoice, fen: fen)
     }
   }
 }

@@ -27,7 +27,8 @@ package enum ClaimStep: String, CaseIterable, Sendable {
 
   /// Whether the claim has the status that this step gives.
   package func isTaken(with claim: ClaimState) -> Bool {
-    claim.statusName == Claims.contract.method(rawValue)?.newStatus
-      || self == .approve && claim.status == .paid && claim.payment.isEmpty
+    let isPaidWithoutPayment = claim.status == .paid && claim.payment.isEmpty
+    return claim.statusName == Claims.contract.method(rawValue)?.newStatus
+      || (self == .approve && isPaidWithoutPayment)
   }
 }

@@ -58,8 +58,8 @@ package enum ClaimTable {
       .init(column: fund, guidance: "医疗机构的补差或追回所属的基金，如 大病；不填则为统筹"),
     ], checks: [currency], marks: [[number], [business, asked]],
     assumptions: { table, defaults in
-      let own: Words = "the table has no column 经办机构: the agency is \(defaults.organisation)"
-      return table.has(agency) ? [] : [own]
+      let assumption: Words = "the table has no column 经办机构: the agency is \(defaults.organisation)"
+      return table.has(agency) ? [] : [assumption]
     }, record: record)
 
   /// A claim's name, with the region code of the row if it has none of its own.
@@ -130,11 +130,12 @@ package enum ClaimTable {
 
 extension Claims {
   /// The claims that a file lists: in a table's column 受理单号, or as all its values.
-  /// - Parameter noted: Told which columns are read as what, and what is left out.
+  /// - Parameter noted: Receives notes on which columns are read as what, and what is left out.
   package static func names(
     in file: [UInt8], choices: TableChoices = TableChoices(), noted: (Note) -> Void = { _ in }
   ) throws(DocumentFault) -> [String] {
-    let (number, region) = (ClaimTable.number, ClaimTable.region)
+    let number = ClaimTable.number
+    let region = ClaimTable.region
     let source = ByteSource(file, choices: choices)
     guard let table = try HeadedTable.one(in: source, with: number, beside: [region]) else {
       return try WordList.words(in: source, below: number)

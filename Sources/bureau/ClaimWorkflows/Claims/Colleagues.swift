@@ -52,14 +52,16 @@ extension RemoteLedger {
       return head?.owner == identity.member && head?.contents.isEmpty == false
     }
     guard !owned.isEmpty else { return }
-    let own = try await member(identity.member).organisation
-    let reviewers = try await members(with: AccountContract.reviewer, for: own, standing)
+    let organisation = try await member(identity.member).organisation
+    let reviewers = try await members(with: AccountContract.reviewer, for: organisation, standing)
     func missing(in head: RecordHead?) -> [Member] {
       reviewers.filter { head?.contents(readableBy: $0.id).isEmpty == true }
     }
-    let closed = owned.filter { !missing(in: Records.head(of: $0.value)).isEmpty }
+    let lackingReaders = owned.filter { !missing(in: Records.head(of: $0.value)).isEmpty }
     var calls: [Transaction.Call] = []
-    for (record, release) in try await zip(closed, headsToRelease(of: closed, by: identity)) {
+    for (record, release) in try await zip(
+      lackingReaders, headsToRelease(of: lackingReaders, by: identity))
+    {
       let head = try release.get()
       calls += try readers(missing(in: head), of: record.asset, head, by: identity).map {
         prepare(record.asset.namespace, "addReader", $0).call
@@ -68,6 +70,7 @@ extension RemoteLedger {
     try await add(readers: calls, by: identity)
   }
 
+  /// Submits calls that add readers. A call that is done already is no failure.
   package func add(readers calls: [Transaction.Call], by identity: Identity) async throws {
     for calls in calls.chunks(of: 1_024) {
       for case .refused(let refused) in try await submit(calls, by: identity).map(\.outcome)
@@ -83,16 +86,17 @@ extension RemoteLedger {
       let batch = try await record(asset).record as? FundState
     else { return }
     let isOpen = batch.status == .generated && batch.head.owner == identity.member
-    let missing =
+    let tellers =
       try await isOpen ? members(with: FundContract.bank, for: batch.facts.bank, standing) : []
-    let bank = missing.prefix(FundContract.tellersMax).filter { member in
+    let newTellers = tellers.prefix(FundContract.tellersMax).filter { member in
       !batch.custody.bank.contains { $0.member == member.id }
     }
-    guard !bank.isEmpty || payer ?? batch.account != batch.account else { return }
+    let changesPayer = payer != nil && payer != batch.account
+    guard !newTellers.isEmpty || changesPayer else { return }
     let plan = try FundMethods.setTerms {
       $0.record = name
       $0.account = payer ?? ""
-      $0.bank = try readers(bank, of: asset, batch.head, by: identity)
+      $0.bank = try readers(newTellers, of: asset, batch.head, by: identity)
     }
     try await submitOne(PreparedCall(call: plan.calls[0], attachments: []), by: identity)
   }

@@ -12,12 +12,12 @@ extension ClaimWriteOff: Explained {}
 
 /// Money that the fund paid too much, and has not got back (欠款).
 package struct Debt: Encodable, Sendable {
-  /// Empty for an institution's or a province's month.
+  /// The claim that owes; empty for an institution's or a province's month.
   package let claim: String
-  /// Empty for a person's claim.
+  /// The institution that owes; empty for a person's claim.
   package let institution: String
   package let insurance: String
-  /// `nil` for the pooled fund.
+  /// The fund that is owed; `nil` for the pooled fund.
   package let fund: String?
   package let period: UInt32
   package let fen: Int64
@@ -39,10 +39,12 @@ extension RemoteLedger {
   /// The open debts, proven to be complete: those of claims, then those of months.
   /// - Parameters:
   ///   - agency: Selects the debts to the agencies that this organisation speaks for.
-  ///   - period: The present month, to look also for provinces' debts that older rules left.
-  package func debts(of agency: String, in period: UInt32 = 0) async throws -> [Debt] {
+  ///   - thisMonth: The present month, to look also for provinces' debts that older rules left.
+  package func debts(of agency: String, in thisMonth: LedgerMonth = LedgerMonth(0)) async throws
+    -> [Debt]
+  {
     let registers = try await standing().registers
-    let unlisted = try await unlistedClaims(of: registers.otherProvinces, upTo: period / 100)
+    let unlisted = try await unlistedClaims(of: registers.otherProvinces, upTo: thisMonth.year)
     var seen: Set<AssetID> = []
     let listed = try await
       (debtList() + unlisted.flatMap { [Claims.asset($0), $1.facts.debtEntry] })
@@ -50,11 +52,10 @@ extension RemoteLedger {
     let claims = try await read(ClaimState.self, listed.filter { $0.namespace == Claims.name })
       .filter { $1.owedFen > 0 && registers.speaks(agency, for: $1.facts.agency) }
     let debtors = listed.compactMap(Debtor.init).filter { $0.isOf(agency, registers) ?? true }
-    let months = try await
-      (months(owedBy: debtors.filter { !$0.isProvince })
-      + months(owedBy: debtors.filter(\.isProvince), before: period)).filter {
-        $0.month.excessFen > 0
-      }
+    let institutionMonths = try await months(owedBy: debtors.filter { !$0.isProvince })
+    let provinceMonths = try await months(
+      owedBy: debtors.filter(\.isProvince), before: thisMonth.number)
+    let overpaidMonths = (institutionMonths + provinceMonths).filter { $0.month.excessFen > 0 }
     var recovering: [String: Int64] = [:]
     for (name, claim) in claims { recovering[name] = try await recoveringFen(of: claim) }
     return claims.map { name, claim in
@@ -65,7 +66,7 @@ extension RemoteLedger {
         recoveringFen: recovering[name] ?? 0,
         causes: claim.debt.causes + claim.overpaid.map { "\(Payments.asset($0))" })
     }
-      + months.map { month, _ in
+      + overpaidMonths.map { month, _ in
         Debt(
           claim: "", institution: month.institution, insurance: month.insurance,
           fund: month.facts.fund.furtherName, period: month.period, fen: month.excessFen,
@@ -74,6 +75,9 @@ extension RemoteLedger {
   }
 
   /// The part of a claim's debt that approved RECOVERY claims are collecting.
+  ///
+  /// It is the approved and unpaid amount of those that correct the claim, plus the unpaid ones
+  /// whose basis is a payment that the bank made besides the grant. Their grants are negative.
   func recoveringFen(of claim: ClaimState) async throws -> Int64 {
     var fen = max(0, claim.recovery.approvedFen - claim.recovery.paidFen)
     for payment in claim.overpaid {
@@ -101,7 +105,7 @@ extension Session {
   /// The open debts to the member's organisation.
   package func debts() async throws -> [Debt] {
     try await ledger.require(.debts)
-    return try await ledger.debts(of: keeper().organisation, in: today.number / 100)
+    return try await ledger.debts(of: keeper().organisation, in: thisMonth)
   }
 
   /// Has the ledger bring a claim's debt up to date.
@@ -110,9 +114,10 @@ extension Session {
     try await submit(ClaimMethods.checkDebt { $0.record = claim })
   }
 
-  /// CL22. Has the ledger fit a claim's postings to the money that came back for it, or bounced.
+  /// Has the ledger fit a claim's postings to the money that came back for it, or bounced (CL22).
   package func fitPostings(of claim: ClaimState, named name: String) async throws {
-    let (returned, freed) = (claim.recovery.returned, claim.recovery.freed)
+    let returned = claim.recovery.returned
+    let freed = claim.recovery.freed
     guard claim.status == .paid, returned.sum != freed.sum,
       try await member().roles.contains(AccountContract.handler),
       try await ledger.invoices(of: claim).contains(where: {
@@ -135,7 +140,8 @@ extension Session {
     }
     return ClaimMethods.writeOff {
       decision.explain(&$0)
-      ($0.record, $0.amountFen) = (claim, fen)
+      $0.record = claim
+      $0.amountFen = fen
     }
   }
 
@@ -154,8 +160,9 @@ extension Session {
       throw Objection(
         "claim.other_debt: the debt is \(Fen(rawValue: claim.owedFen)) yuan: write off all of it")
     }
-    let reviews = try await member().roles.contains(AccountContract.reviewer)
-    return reviews && claim.waitingWriteOffFen > 0 && claim.debt.proposer.member != identity.member
+    let isReviewer = try await member().roles.contains(AccountContract.reviewer)
+    return isReviewer && claim.waitingWriteOffFen > 0
+      && claim.debt.proposer.member != identity.member
   }
 }
 
@@ -170,13 +177,13 @@ extension Registers {
 }
 
 extension ClaimState {
-  /// A proposal counts only while the debt has its amount.
+  /// The write-off that waits for a reviewer. A proposal counts only while the debt has its amount.
   var waitingWriteOffFen: Int64 { debt.proposedFen == owedFen ? owedFen : 0 }
 
   /// Whether a RECOVERY of it is approved, and its money has not come.
   var awaitsRecovery: Bool { recovery.approvedFen > recovery.paidFen }
 
-  /// Whether it has ended, and the bank paid it nevertheless.
+  /// Whether the claim has ended, and the bank paid it nevertheless.
   package var isPaidWithoutGrant: Bool {
     [.withdrawn, .recovered].contains(status) && paidTwiceFen > 0
   }

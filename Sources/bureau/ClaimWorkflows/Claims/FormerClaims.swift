@@ -14,7 +14,7 @@ internal import Wording
 // so clients carry a bar across a replaced key.
 
 extension Session {
-  /// Refuses a claim if the patient's account under one of these tags bars it, as CL2 does.
+  /// Refuses a claim if the patient's account under one of these tags bars it (CL2).
   func checkNotBarred(_ tags: [Digest], inClaim name: String) async throws {
     guard !tags.isEmpty else { return }
     let accounts = try await ledger.read(AccountState.self, tags.map(AccountContract.asset(of:)))
@@ -28,7 +28,7 @@ extension Session {
   /// Whether the member is a registrar with more than one index key.
   package func mayLinkBars() async throws -> Bool {
     let member = try await member()
-    guard member.roles.contains(AccountContract.registrar), !member.wrappedIndexKey.isEmpty else {
+    guard member.roles.contains(AccountContract.registrar), member.isKeeper else {
       return false
     }
     return try await ledger.blindIndexes(for: identity).count > 1
@@ -42,11 +42,11 @@ extension Session {
     let isBarred = account.standings.contains {
       $0.bars(in: $0.place, on: max($0.fromDate, today.number))
     }
-    let keys = try await ledger.blindIndexes(for: identity).count
-    return isBarred && account.tags.count { $0.kind == .former } < keys - 1
+    let keyCount = try await ledger.blindIndexes(for: identity).count
+    return isBarred && account.tags.count { $0.kind == .former } < keyCount - 1
   }
 
-  /// Makes those links, by the number in the account's profile.
+  /// Links a barred account to its tags under the other index keys, by the number in its profile.
   package func link(barred name: String) async throws {
     let reason = AuthorisationReason("名单核查", by: identity.member)
     let profile = try await profiles(of: [name], because: reason)[name]

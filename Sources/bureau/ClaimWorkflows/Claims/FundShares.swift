@@ -34,9 +34,9 @@ extension Session {
         $0.state.facts.otherFen != 0 && !$0.state.pair.needsOrigin
       }
     }
-    return zip(invoices, paying).map { invoice, own in
+    return zip(invoices, paying).map { invoice, settlements in
       var room = InvoiceRoom(invoice)
-      for settlement in listed where own.map(\.name).contains(settlement.asset.key) {
+      for settlement in listed where settlements.map(\.name).contains(settlement.asset.key) {
         let state = settlement.state
         room.count(state, fen: state.pair.needsOrigin ? state.fundsFen : settlement.fund.upperBound)
       }
@@ -57,22 +57,23 @@ extension Session {
     let alike = invoices.alikeSettlements(
       among: names.compactMap { name in known.first { $0.name == name } })
     var paying = invoices.map { invoice in
-      known.filter {
-        invoice.isPaid(by: $1, named: $0) || $1.isInForce && alike[invoice.asset.key] == $0
+      known.filter { name, settlement in
+        invoice.isPaid(by: settlement, named: name)
+          || (settlement.isInForce && alike[invoice.asset.key] == name)
       }
     }
-    let open = invoices.indices.filter { paying[$0].isEmpty }
-    let found = try await ledger.settlements(beside: open.map { invoices[$0] })
-    for (place, settlements) in zip(open, found) {
+    let unmatched = invoices.indices.filter { paying[$0].isEmpty }
+    let candidates = try await ledger.settlements(beside: unmatched.map { invoices[$0] })
+    for (index, settlements) in zip(unmatched, candidates) {
       for (name, settlement) in settlements {
-        let isPaying = try await counts(settlement, named: name, against: invoices[place])
-        if isPaying { paying[place].append((name, settlement)) }
+        let isPaying = try await counts(settlement, named: name, against: invoices[index])
+        if isPaying { paying[index].append((name, settlement)) }
       }
     }
     return paying
   }
 
-  /// Z16. Whether a settlement of the invoice's person counts against it.
+  /// Whether a settlement of the invoice's person counts against that invoice (Z16).
   private func counts(
     _ settlement: SettlementState, named name: String, against invoice: InvoiceState
   )
@@ -86,7 +87,7 @@ extension Session {
       !settlement.isReleased(from: invoice.asset.key)
     else { return false }
     let former = AssetID(namespace: InvoiceContract.name, key: settlement.paidInvoice)
-    // A chain without a copy of that one does not learn of its reversal.
+    // A chain without a copy of the former invoice does not learn of its reversal.
     guard let status = try await ledger.message(InvoiceState.self, of: former).message?.status
     else { return isSame }
     guard status == .reversed else { return false }
@@ -103,18 +104,18 @@ extension Session {
     of rooms: inout [InvoiceRoom], open: ([AssetID]) async throws -> AssetID
   ) async throws {
     let invoices = rooms.map(\.invoice)
-    let places = invoices.indices.filter { place in
-      let invoice = invoices[place]
+    let incomplete = invoices.indices.filter { index in
+      let invoice = invoices[index]
       return invoice.facts.hasSettled && invoice.otherFundsFen == 0 && !invoice.hasLink
         && !invoice.head.contents(readableBy: identity.member).isEmpty
     }
-    guard !places.isEmpty else { return }
-    let use = try await open(places.map { invoices[$0].asset })
-    for place in places {
-      let asset = invoices[place].asset
+    guard !incomplete.isEmpty else { return }
+    let use = try await open(incomplete.map { invoices[$0].asset })
+    for index in incomplete {
+      let asset = invoices[index].asset
       do {
         let file = try await invoice(asset, under: use, readBy: InvoiceParser())
-        rooms[place].count(fundsOf: file)
+        rooms[index].count(fundsOf: file)
       } catch  where !error.isOutage {
         if case .node? = error as? LedgerClientFault { throw error }
         throw LedgerClientFault(BenefitCause.unreadFunds, "invoice", asset.key)
@@ -128,7 +129,8 @@ extension Session {
     let assets = claim.facts.invoices.map { AssetID(namespace: InvoiceContract.name, key: $0) }
     let recorded = try await visible(assets).values.map { try ledger.invoiceState($0.value) }
     guard !assets.isEmpty, recorded.count == assets.count else { return }
-    let (names, purpose) = (claim.facts.settlements, "claim/\(name)")
+    let names = claim.facts.settlements
+    let purpose = "claim/\(name)"
     var rooms = try await countingFunds(recorded, settledBy: names)
     if claim.coveredFen > rooms.unfundedFen {
       rooms = try await countingFunds(recorded, settledBy: names, openingFor: purpose)
@@ -147,10 +149,12 @@ extension Session {
       return []
     }
     let names = claim.facts.settlements
-    let most = try await countingFunds(invoices, settledBy: names)
-    if let shares = try? claim.shares(named: name, within: most) { return shares }
-    let exact = try await countingFunds(invoices, settledBy: names, openingFor: "claim/\(name)")
-    return try claim.shares(named: name, within: exact)
+    // Settlements are opened only if the grant does not fit beside the funds' largest possible sum.
+    let cautiousRooms = try await countingFunds(invoices, settledBy: names)
+    if let shares = try? claim.shares(named: name, within: cautiousRooms) { return shares }
+    let exactRooms = try await countingFunds(
+      invoices, settledBy: names, openingFor: "claim/\(name)")
+    return try claim.shares(named: name, within: exactRooms)
   }
 }
 

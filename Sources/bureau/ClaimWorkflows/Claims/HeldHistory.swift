@@ -11,13 +11,13 @@ extension RemoteLedger {
   func firstHeldPosition(in positions: Range<UInt64>) async throws -> UInt64 {
     var low = positions.lowerBound
     var high = positions.upperBound
-    var tried = low
+    var probe = low
     while low < high {
       let page = try await unlessLost {
-        try await events(in: tried..<tried + 1, matching: [Funds.name], most: 1)
+        try await events(in: probe..<probe + 1, matching: [Funds.name], most: 1)
       }
-      if page == nil { low = tried + 1 } else { high = tried }
-      tried = low + (high - low) / 2
+      if page == nil { low = probe + 1 } else { high = probe }
+      probe = low + (high - low) / 2
     }
     return low
   }

@@ -18,7 +18,9 @@ package struct InvoiceRoom: Sendable {
   private(set) var elsewhereFen: Int64
 
   package init(_ invoice: InvoiceState) {
-    (self.invoice, fundFen, pooledFen) = (invoice, invoice.fundFen, invoice.pooledFen)
+    self.invoice = invoice
+    fundFen = invoice.fundFen
+    pooledFen = invoice.pooledFen
     elsewhereFen = max(0, invoice.postedAtOriginFen - invoice.postedFen)
   }
 
@@ -40,6 +42,7 @@ package struct InvoiceRoom: Sendable {
     if settlement.head.hasOrigin, elsewhereFen == fen - statedPooledFen { elsewhereFen = 0 }
   }
 
+  /// Counts the stated pooled share, plus the other funds' shares in the invoice's file.
   mutating func count(fundsOf file: Invoice) {
     count(statedPooledFen + file.otherFundsFen, pooled: 0)
   }

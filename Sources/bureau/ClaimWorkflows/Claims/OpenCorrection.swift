@@ -13,46 +13,48 @@ internal import Wording
 extension Session {
   /// The claims, debtors, payments and invoices that changed records may leave work for.
   package func corrected(by values: [ProvenValue]) async throws -> [AssetID] {
-    var found: [AssetID] = []
+    var affected: [AssetID] = []
     var ended: [AssetID] = []
-    var (settlements, months) = (Named<SettlementState>(), [ClaimFacts]())
+    var endedSettlements: Named<SettlementState> = []
+    var months: [ClaimFacts] = []
     for value in values {
       switch BuiltinContracts.record(value.value, in: value.asset.namespace) {
       case let claim as ClaimState:
         if claim.hasDebt || claim.stopCause != nil || claim.owedFen > 0 {
-          found.append(value.asset)
+          affected.append(value.asset)
         }
-        // FU20. The open sum of a bank's word changes with its claim's debt.
+        // The open sum of a bank's word changes with its claim's debt (FU20).
         if claim.hasDebt, claim.status == .paid, !claim.payment.isEmpty, !claim.head.hasOrigin {
-          found += try await BankWord.payments(of: value.asset.key, on: ledger)
+          affected += try await BankWord.payments(of: value.asset.key, on: ledger)
         }
         guard let payment = claim.facts.basisPayment else { continue }
-        found.append(payment)
-        found += try await visible([payment]).values
+        affected.append(payment)
+        affected += try await visible([payment]).values
           .flatMap { FundPaymentState(stored: $0.value)?.facts.claims ?? [] }.map(Claims.asset)
       case let invoice as InvoiceState:
         if !invoice.counts { ended.append(value.asset) }
-        if !invoice.lapsedPostings.isEmpty { found.append(value.asset) }
+        if !invoice.lapsedPostings.isEmpty { affected.append(value.asset) }
       case let settlement as SettlementState:
-        if !settlement.isInForce { settlements.append((value.asset.key, settlement)) }
+        if !settlement.isInForce { endedSettlements.append((value.asset.key, settlement)) }
       default:
         let atHome = ClaimFacts.months(atHomeOf: value.asset)
         months += atHome + atHome.map(\.otherSide)
-        if atHome.isEmpty { found.append(value.asset) }
+        if atHome.isEmpty { affected.append(value.asset) }
       }
     }
-    ended += settlements.map { Settlements.asset($0.name) }
+    ended += endedSettlements.map { Settlements.asset($0.name) }
     let claimed = try await visible(months.map(\.year)).values.map(\.asset)
-    found += months.filter { claimed.contains($0.year) }.map(\.debtEntry)
-    found += try await inClearedYears(settlements)
-    let known = Dictionary(values.map { ($0.asset, $0.value) }) { $1 }
-    return found + ClaimContract.claims(on: ended) { known[$0] }
+    affected += months.filter { claimed.contains($0.year) }.map(\.debtEntry)
+    affected += try await inClearedYears(endedSettlements)
+    let known = Dictionary(values.map { ($0.asset, $0.value) }) { _, last in last }
+    return affected + ClaimContract.claims(on: ended) { known[$0] }
   }
 
   /// Has the ledger bring the debt of a claim or debtor up to date, where its rules keep debts.
   /// - Returns: The cause and the next step; `nil` if the member's agency has nothing to do.
   package func openCorrection(of asset: AssetID) async throws -> LedgerClientFault? {
-    let (member, standing) = (try await member(), try await ledger.standing())
+    let member = try await member()
+    let standing = try await ledger.standing()
     if let debtor = Debtor(asset) {
       guard debtor.isOf(member.organisation, standing.registers) == true else { return nil }
       return try await openMonths(of: debtor)
@@ -79,18 +81,20 @@ extension Session {
     func payment() async throws -> FundPaymentState? {
       try await ledger.read(FundPaymentState.self, [Payments.asset(claim.payment)]).first?.value
     }
-    var isDue = claim.debt != stored.debt || claim.stopCause != nil && !stored.hasDebt
+    let hasUnrecordedStop = claim.stopCause != nil && !stored.hasDebt
+    var needsCheck = claim.debt != stored.debt || hasUnrecordedStop
     if claim.status == .paying, claim.stopCause != nil {
-      isDue = try await payment()?.recalled.isEmpty == true || isDue
+      needsCheck = try await payment()?.recalled.isEmpty == true || needsCheck
     }
-    if isDue, standing.settings.has(.debts), member.roles.contains(AccountContract.handler) {
+    if needsCheck, standing.settings.has(.debts), member.roles.contains(AccountContract.handler) {
       try await checkDebt(of: asset.key)
       claim = try await ledger.checked(claim: asset.key) ?? claim
     }
     return claim.openCorrection
   }
 
-  /// A unit's own posting id may look like the name of a claim.
+  /// Whether a posting belongs to a claim on this invoice. A unit's own posting id may merely look
+  /// like the name of a claim.
   private func hasClaim(_ posting: InvoicePosting, on invoice: AssetID) async throws -> Bool {
     guard posting.postingID.contains(":") else { return false }
     let asset = Claims.asset(ClaimContract.claim(ofPosting: posting.postingID))
@@ -98,8 +102,9 @@ extension Session {
     return (claim.facts.invoices + claim.decision.invoices).contains(invoice.key)
   }
 
+  /// Has the ledger note a debtor's overpaid months, and returns the recall or the debt they leave.
   private func openMonths(of debtor: Debtor) async throws -> LedgerClientFault? {
-    let period = debtor.isProvince ? today.number / 100 : nil
+    let period = debtor.isProvince ? thisMonth.number : nil
     _ = try await checkDebts(of: [debtor], before: period)
     do {
       let months = try await ledger.months(owedBy: [debtor], before: period).map(\.month)
@@ -121,8 +126,10 @@ extension ClaimState {
         + "Before the order, the treasurer uses 'fund stop'")
   }
 
+  /// The most urgent work with the claim: a recall, then a stop, then its debt.
   fileprivate var openCorrection: LedgerClientFault? {
-    let (cause, yuan) = (stopCause ?? "", "\(Fen(rawValue: owedFen))")
+    let cause = stopCause ?? ""
+    let yuan = "\(Fen(rawValue: owedFen))"
     if status == .paying, !cause.isEmpty { return recall(because: cause) }
     if status == .approved, !cause.isEmpty {
       return .refused(

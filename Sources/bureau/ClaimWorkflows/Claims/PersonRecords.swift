@@ -12,10 +12,12 @@ internal import Wording
 
 /// A person's invoices and claims around the time of some invoices, proven to be complete.
 package struct PersonRecords {
-  /// Years of claims that are read.
+  /// The limit on how many years back records are read.
   private static let yearsMax: UInt32 = 30
 
+  /// The own invoices: those around which the records were read.
   private(set) var own: [InvoiceState] = []
+  /// The person's other invoices.
   private(set) var others: [InvoiceState] = []
   private(set) var claims: Named<ClaimState> = []
   private(set) var tags: [Digest] = []
@@ -26,9 +28,9 @@ package struct PersonRecords {
   /// The visits of the claims that were calculated, by claim.
   private(set) var bills: [String: [ClaimBill]] = [:]
   /// An own invoice that is linked under another index key than the first one.
-  private(set) var underOtherKey: String?
+  private(set) var invoiceUnderOtherKey: String?
   /// The own invoice whose file names the person, if the chain has several index keys.
-  private(set) var naming: [InvoiceState] = []
+  private(set) var namingInvoices: [InvoiceState] = []
   private let session: Session
   private let purpose: String
   private let person: String?
@@ -37,29 +39,33 @@ package struct PersonRecords {
   package init(around names: [String], for purpose: String, by person: String?, in session: Session)
     async throws
   {
-    (self.session, self.purpose, self.person) = (session, purpose, person)
+    self.session = session
+    self.purpose = purpose
+    self.person = person
     let ledger = session.ledger
-    guard !names.isEmpty, try await !session.member().wrappedIndexKey.isEmpty else { return }
+    guard !names.isEmpty, try await session.member().isKeeper else { return }
     let values = try await ledger.allValues(of: names.map(Invoices.asset)).compactMap(\.self)
-    (own, linked) = (values.compactMap { InvoiceState(stored: $0.value) }, values)
+    own = values.compactMap { InvoiceState(stored: $0.value) }
+    linked = values
     tags = values.flatMap { $0.subjects?.subjects ?? [] }.compactMap { Digest($0.tag.octets) }
-    underOtherKey =
+    invoiceUnderOtherKey =
       values.first { value in
         value.subjects?.subjects.contains { $0.tag.first != tags.first?.bytes.first } ?? false
       }?.asset.key
     let indexes = try await ledger.blindIndexes(for: session.identity)
-    if indexes.count > 1 { naming = own.prefix(1).filter(\.hasFile) }
-    if let file = try await files(of: naming).values.first,
+    if indexes.count > 1 { namingInvoices = own.prefix(1).filter(\.hasFile) }
+    if let file = try await files(of: namingInvoices).values.first,
       let payer = try? file.invoice(readBy: InvoiceParser()).payer.identifier
     {
       otherTags = indexes.map { $0.person(payer) }.filter { !tags.contains($0) }
       tags += otherTags
     }
-    let issued = own.map { $0.facts.issueDate / 10_000 }
-    let last = max(session.today.number / 10_000, issued.max() ?? 0)
-    let first = max(last - Self.yearsMax, max(1, issued.min() ?? last) - 1)
+    let issueYears = own.map(\.facts.issueDay.year)
+    let lastYear = max(session.thisYear, issueYears.max() ?? 0)
+    let yearBeforeIssue = max(1, issueYears.min() ?? lastYear) - 1
+    let firstYear = max(lastYear - Self.yearsMax, yearBeforeIssue)
     for value in try await ledger.records(
-      of: [InvoiceContract.name, Claims.name], in: first...last,
+      of: [InvoiceContract.name, Claims.name], in: firstYear...lastYear,
       concerning: Set(tags).sorted { $0.hex < $1.hex })
     {
       if value.asset.namespace == Claims.name {
@@ -70,8 +76,8 @@ package struct PersonRecords {
         others.append(invoice)
       }
     }
-    // I32. A copy that has replaced a claimed printout is in no list until it is linked again, and
-    // one member links it. It stays the patient's unless the link has made that claim a debt.
+    // A copy that has replaced a claimed printout is in no list until it is linked again, and
+    // one member links it. It stays the patient's unless the link has made that claim a debt (I32).
     let unlisted = Set(claims.filter(\.value.isGranted).flatMap(\.value.facts.invoices))
       .subtracting(names + others.map(\.asset.key))
     guard !unlisted.isEmpty else { return }
@@ -117,14 +123,14 @@ package struct PersonRecords {
   /// The settlements that may be of one visit with an own invoice that has none. An e-invoice is
   /// compared with a settlement's invoice instead, unless that one is hidden.
   func likeSettlements() async throws -> [TreatmentDoubt] {
-    let open = own.filter { $0.hasTyped ? !$0.hasLink : $0.lacksSettlement }
+    let unsettled = own.filter { $0.hasTyped ? !$0.hasLink : $0.lacksSettlement }
     let tags = Set(tags).sorted { $0.hex < $1.hex }
-    guard !open.isEmpty, !tags.isEmpty else { return [] }
+    guard !unsettled.isEmpty, !tags.isEmpty else { return [] }
     let lists = try await session.ledger.records(
       SettlementState.self, of: Settlements.name,
-      near: open.flatMap { invoice in tags.map { ($0.bytes, invoice.facts.issueDate) } })
+      near: unsettled.flatMap { invoice in tags.map { ($0.bytes, invoice.facts.issueDate) } })
     var doubts: [TreatmentDoubt] = []
-    for (invoice, lists) in zip(open, lists.chunks(of: tags.count)) {
+    for (invoice, lists) in zip(unsettled, lists.chunks(of: tags.count)) {
       for (name, settlement) in lists.joined()
       where settlement.isInForce && Treatment(invoice).compare(with: settlement) != .different {
         if !invoice.hasTyped, try await !isHidden(settlement.paidInvoice) { continue }
@@ -168,7 +174,8 @@ package struct PersonRecords {
     }
   }
 
-  /// An invoice that was granted nothing has no posting, and has used up deductible nevertheless.
+  /// Refuses an invoice that another granted claim has counted. An invoice that was granted nothing
+  /// has no posting, and has used up deductible nevertheless.
   func checkNotCounted(except family: [String]) throws {
     for (other, claim) in claims where claim.isGranted && claim.status != .recovered {
       guard !family.contains(other), !family.contains(claim.facts.corrects),
@@ -188,7 +195,8 @@ package struct PersonRecords {
 
   /// The files that the member may open. One person's looks on one day are one reading.
   private func files(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceFiles] {
-    let (ledger, identity) = (session.ledger, session.identity)
+    let ledger = session.ledger
+    let identity = session.identity
     let readable = invoices.filter { !$0.head.contents(readableBy: identity.member).isEmpty }
     let assets = Set(readable.filter { !$0.isAnnulled }.map(\.asset)).sorted { $0.key < $1.key }
     var files: [AssetID: InvoiceFiles] = [:]

@@ -10,8 +10,8 @@ package import Wording
 // A debt and a later payment of the same treatment may share no record: the invoice was reissued.
 
 extension Session {
-  /// Those of some claims whose treatment the bank paid under a claim that had ended, each with
-  /// that claim as `KIND/NAME`.
+  /// The named claims whose treatment the bank has already paid under a claim that had ended. Each
+  /// maps to that ended claim, as `KIND/NAME`.
   package func claims(among names: Set<String>, repeating ended: Named<ClaimState>) async throws
     -> [String: String]
   {
@@ -20,9 +20,9 @@ extension Session {
       let records = try await PersonRecords(
         around: paid.facts.invoices, for: "fund order", by: nil, in: self)
       for (name, claim) in records.claims where names.contains(name) {
-        let found = try await reissues(
+        let pairs = try await reissues(
           of: paid.facts.invoices, among: claim.facts.invoices, for: "fund order")
-        if found.contains(where: { $0.verdict != .different || paid.owedFen > 0 }) {
+        if pairs.contains(where: { $0.verdict != .different || paid.owedFen > 0 }) {
           causes[name] = "\(Claims.asset(cause))"
         }
       }
@@ -36,22 +36,25 @@ extension Session {
     async throws
     -> [String: Words]
   {
-    guard !pairs.isEmpty, try await !member().wrappedIndexKey.isEmpty else { return [:] }
+    guard !pairs.isEmpty, try await member().isKeeper else { return [:] }
     var debts = try await owedInvoices()
     let listed = Set(debts.map(\.invoice.asset))
     debts += try await earlierOwedInvoices(beside: kept).filter { !listed.contains($0.asset) }
       .map { ($0, nil) }
     guard !debts.isEmpty else { return [:] }
-    let paired = Dictionary(pairs.map { ($0.invoiceName, $0) }) { $1 }
+    let paired = Dictionary(pairs.map { ($0.invoiceName, $0) }) { _, last in last }
     let institutions = Set(pairs.map(\.settlement.facts.institution))
     let unpaired = Set(pairs.filter(\.lacksInvoice).map(\.name))
-    let alone = kept.filter { unpaired.contains($0.name) }
+    let withoutInvoice = kept.filter { unpaired.contains($0.name) }
     var causes: [String: Words] = [:]
     for (invoice, claim) in debts {
-      let (name, institution) = (invoice.asset.key, invoice.facts.institution)
+      let name = invoice.asset.key
+      let institution = invoice.facts.institution
       guard
         institutions.contains(institution)
-          || alone.contains(where: { Treatment(invoice).compare(with: $0.state) != .different })
+          || withoutInvoice.contains(where: {
+            Treatment(invoice).compare(with: $0.state) != .different
+          })
       else { continue }
       if let claim, claim.isRecovered,
         try await BankWord.stopping(claim.name, in: self)?.isOpen != true
@@ -61,17 +64,19 @@ extension Session {
       let records = try await PersonRecords(around: [name], for: "month", by: nil, in: self)
       let settled = records.others.filter { $0.facts.institution == institution }
         .map(\.asset.key).filter { paired[$0] != nil }
-      var (held, open) = ([String](), alone)
+      var held: [String] = []
+      var candidates = withoutInvoice
       for reissue in try await reissues(of: [name], among: settled, for: "month") {
         guard let pair = paired[reissue.own.invoice.asset.key] else { continue }
         if reissue.verdict == .different {
-          open += kept.filter { $0.name == pair.name && !$0.state.isLeftOut }
+          candidates += kept.filter { $0.name == pair.name && !$0.state.isLeftOut }
         } else if claim != nil || !pair.settlement.isReleased(from: name) {
           // Only the debt's own chain can write it off, so elsewhere a release is the way on.
           held.append(pair.name)
         }
       }
-      for settlement in try await held + settlements(among: open, repeating: invoice, records) {
+      for settlement in try await held + settlements(among: candidates, repeating: invoice, records)
+      {
         causes[settlement] = Self.cause(of: settlement, for: name, claim: claim?.name)
       }
     }
@@ -83,25 +88,25 @@ extension Session {
 
   private func owedInvoices() async throws -> [OwedInvoice] {
     let listed = try await ledger.debtList()
-    // FU20. Older rules leave a claim recovered when its repayment bounces.
+    // Older rules leave a claim recovered when its repayment bounces (FU20).
     let hasOlderWords =
       !ledger.genesis.settings.has(.latestWord) || ledger.genesis.predecessor != nil
     let owing = try await ledger.read(
       ClaimState.self, listed.filter { $0.namespace == Claims.name }
     )
-    .filter { $1.owedFen > 0 || hasOlderWords && $1.status == .recovered }
+    .filter { _, claim in claim.owedFen > 0 || (hasOlderWords && claim.status == .recovered) }
     let claimed = owing.flatMap(\.value.facts.invoices).map(Invoices.asset)
     let ended = try await ledger.read(
       InvoiceState.self, claimed + listed.filter { $0.namespace == InvoiceContract.name }
     ).filter { !$1.counts }
     let byName = Dictionary(uniqueKeysWithValues: ended)
-    var found: [OwedInvoice] = ended.filter(\.value.isOwedElsewhere).map { ($0.value, nil) }
+    var owed: [OwedInvoice] = ended.filter(\.value.isOwedElsewhere).map { ($0.value, nil) }
     for (name, claim) in owing {
       for invoice in claim.facts.invoices.compactMap({ byName[$0] }) {
-        found.append((invoice, (name, claim.owedFen == 0)))
+        owed.append((invoice: invoice, claim: (name: name, isRecovered: claim.owedFen == 0)))
       }
     }
-    return found
+    return owed
   }
 
   /// The invoices of these settlements' persons for which another chain is owed money. Only version
@@ -117,26 +122,27 @@ extension Session {
       .joined().filter { $1.isOwedElsewhere && seen.insert($0).inserted }.map(\.value)
   }
 
-  /// Those of some settlements without open invoices that may be of an ended invoice's treatment.
+  /// The candidates that may settle an ended invoice's treatment. No invoice's file can tell for
+  /// these settlements, so the person and the days decide.
   private func settlements(
-    among alone: [KeptSettlement], repeating invoice: InvoiceState, _ records: PersonRecords
+    among candidates: [KeptSettlement], repeating invoice: InvoiceState, _ records: PersonRecords
   ) async throws -> [String] {
     let tags = records.tags.map(\.bytes)
-    let own = alone.filter {
+    let ofPatient = candidates.filter {
       $0.closed.subjects.contains { $0.part == .person && tags.contains($0.tag.octets) }
     }
-    guard !own.isEmpty else { return [] }
+    guard !ofPatient.isEmpty else { return [] }
     let name = invoice.asset.key
     let red = InvoiceContract.asset(code: invoice.relatedCode, number: invoice.relatedNumber)
     let lists = try await ledger.read(
       InvoiceKin.self, records.tags.map { InvoiceKin.reversed(of: $0.hex) })
-    let days =
+    let reversalDays =
       records.others.filter { $0.asset == red }.map(\.facts.issueDate)
       + lists.flatMap(\.value.invoices).filter { $0.record == name }.map(\.date)
     let bill = records.claims.filter(\.value.isGranted).flatMap { records.bills[$0.name] ?? [] }
       .first { $0.invoice == name }
-    return own.filter {
-      Treatment(invoice, bill: bill).mayBeSettled(by: $0, reversedOn: days.first)
+    return ofPatient.filter {
+      Treatment(invoice, bill: bill).mayBeSettled(by: $0, reversedOn: reversalDays.first)
     }
     .map(\.name)
   }
@@ -163,13 +169,14 @@ extension Session {
       .filter { pair in
         let follows = pair.own.invoice.facts.issueDate >= pair.other.invoice.facts.issueDate
         let isUnread = pair.needsFiles && (pair.own.visit == nil || pair.other.visit == nil)
-        return pair.verdict != .different || follows && isUnread
+        return pair.verdict != .different || (follows && isUnread)
       }
   }
 }
 
 extension SettlementPairing {
-  /// Whether it counts, and this chain has no invoice whose file could name its treatment.
+  /// Whether the settlement counts, and this chain has no invoice whose file could name its
+  /// treatment.
   fileprivate var lacksInvoice: Bool {
     !settlement.isLeftOut && (invoice.map { settlement.head.hasOrigin && !$0.counts } ?? true)
   }

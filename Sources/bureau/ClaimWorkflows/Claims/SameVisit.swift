@@ -15,13 +15,14 @@ internal import Wording
 
 /// The relation of a claim's invoices to the patient's other records.
 package struct Replacements: Sendable {
+  /// The debts of earlier claims for the same treatments, which this claim sets off.
   var debts: [ClaimSetOff] = []
   /// For each invoice, the reversed one of an earlier claim that it replaces.
   var invoices: [String: String] = [:]
   var otherTags: [Digest] = []
   /// The invoices whose files each reviewer needs for the same comparison.
   var forReviewers: [AssetID] = []
-  /// Those of them that this member cannot open.
+  /// The compared invoices whose files this member cannot open.
   var closed: [InvoiceState] = []
   /// Whether the member could find the patient's records.
   var isKeeper: Bool = false
@@ -39,7 +40,8 @@ package struct Replacements: Sendable {
   /// The unknown verdicts, given the days of care in the claim's calculation.
   func doubts(billed bills: [ClaimBill]) -> [TreatmentDoubt] {
     pairs.compactMap { pair -> TreatmentDoubt? in
-      let (own, other) = (pair.own.invoice, pair.other.invoice)
+      let own = pair.own.invoice
+      let other = pair.other.invoice
       var pair = pair
       pair.own.bill = bills.first { $0.invoice == own.asset.key }
       pair.other.bill = pair.other.bill ?? bills.first { $0.invoice == other.asset.key }
@@ -62,7 +64,7 @@ extension Session {
   {
     let records = try await PersonRecords(
       around: facts.invoices, for: "claim/\(name)", by: person, in: self)
-    if let invoice = records.underOtherKey {
+    if let invoice = records.invoiceUnderOtherKey {
       throw LedgerClientFault.refused(
         code: "claim.other_person", field: "invoice", value: invoice,
         remedy: "it is linked under another index key than the claim's first invoice, so the "
@@ -73,18 +75,19 @@ extension Session {
     let family = [name, facts.corrects].filter { !$0.isEmpty }
     try records.checkNotCounted(except: family)
     try records.checkNotExchanged(except: facts.corrects)
-    var found = Replacements()
-    (found.claims, found.linked) = (records.claims, records.linked)
-    (found.otherTags, found.isKeeper) = (records.otherTags, !records.own.isEmpty)
-    (found.bills, found.settlements) = (
-      records.bills[name] ?? [], try await records.likeSettlements()
-    )
+    var comparison = Replacements()
+    comparison.claims = records.claims
+    comparison.linked = records.linked
+    comparison.otherTags = records.otherTags
+    comparison.isKeeper = !records.own.isEmpty
+    comparison.bills = records.bills[name] ?? []
+    comparison.settlements = try await records.likeSettlements()
     // If two rival claims are reviewed at once, neither is approved.
-    let open: [ClaimState.Status] = isAssessing ? [.assessed, .reviewed] : [.reviewed]
+    let openStatuses: [ClaimState.Status] = isAssessing ? [.assessed, .reviewed] : [.reviewed]
     func claims(on invoice: InvoiceState) -> Named<ClaimState> {
-      records.claims.filter {
-        $0 != name && $1.facts.invoices.contains(invoice.asset.key)
-          && ($1.hasMoney || invoice.counts && open.contains($1.status))
+      records.claims.filter { other, claim in
+        guard other != name, claim.facts.invoices.contains(invoice.asset.key) else { return false }
+        return claim.hasMoney || (invoice.counts && openStatuses.contains(claim.status))
       }
     }
     func isFamily(_ other: String, _ claim: ClaimState) -> Bool {
@@ -93,14 +96,16 @@ extension Session {
     func rivals(on invoice: InvoiceState) -> Named<ClaimState> {
       claims(on: invoice).filter { !invoice.counts || !isFamily($0, $1) }
     }
+    // The other invoice has postings beyond the patient's claims, or this claim names it too.
     func isUsedOtherwise(_ own: InvoiceState, _ other: InvoiceState) -> Bool {
-      let known = records.claims.reduce(0) { $0 + other.postedFen(for: $1.name) }
+      let postedByClaimsFen = records.claims.reduce(0) { $0 + other.postedFen(for: $1.name) }
       let isNamedTwice =
         facts.invoices.contains(other.asset.key)
         && !(other.counts && (claims(on: own) + claims(on: other)).contains { isFamily($0, $1) })
-      return own.mayReplace(other) && (other.anyPostedFen > known || isNamedTwice)
+      return own.mayReplace(other) && (other.anyPostedFen > postedByClaimsFen || isNamedTwice)
     }
-    found.pairs = try await records.pairs { own, other in
+    // First, choose the pairs of invoices that matter, and how closely each is compared.
+    comparison.pairs = try await records.pairs { own, other in
       if other.isExchanged(for: own) { return nil }
       if isUsedOtherwise(own, other) || !rivals(on: other).isEmpty { return .visit }
       let isClaimed =
@@ -109,25 +114,33 @@ extension Session {
       // A paper's e-invoice may still be claimed in a province that never sees the paper.
       return isClaimed || other.isSettled(unlike: own) || own.hasTyped ? .bill : nil
     }
-    var compared = records.naming
-    for (index, pair) in found.pairs.enumerated() {
-      let (own, other) = (pair.own.invoice, pair.other.invoice)
+    // Second, note the files that the reviewers need to repeat the comparison.
+    var compared = records.namingInvoices
+    for (index, pair) in comparison.pairs.enumerated() {
+      let own = pair.own.invoice
+      let other = pair.other.invoice
       let claims = claims(on: other)
-      found.pairs[index].other.bill = claims.flatMap { records.bills[$0.name] ?? [] }
+      comparison.pairs[index].other.bill = claims.flatMap { records.bills[$0.name] ?? [] }
         .first { $0.invoice == other.asset.key }
       guard Treatment(own).needsFiles(for: other, by: pair.scope) else { continue }
       // The reviewers of an open claim compare the other way round.
-      let isOpen = claims.contains { open.contains($1.status) }
+      let isOpen = claims.contains { openStatuses.contains($1.status) }
       compared += pair.needsFiles || isOpen ? [own, other] : [own]
     }
-    found.forReviewers = (compared.isEmpty ? [] : records.own + compared).map(\.asset)
-    found.closed =
-      found.pairs.flatMap(\.closed)
-      + records.naming.filter { $0.head.contents(readableBy: identity.member).isEmpty }
-    var (debts, order, seen) = ([String: Int64](), [String](), Set<AssetID>())
-    let same = found.pairs.filter { $0.verdict == .same }.map { ($0.own.invoice, $0.other.invoice) }
+    comparison.forReviewers = (compared.isEmpty ? [] : records.own + compared).map(\.asset)
+    comparison.closed =
+      comparison.pairs.flatMap(\.closed)
+      + records.namingInvoices.filter { $0.head.contents(readableBy: identity.member).isEmpty }
+    // Third, settle each pair of one visit. A rival claim's posting on the replaced invoice is set
+    // off, up to that claim's open debt. Money that cannot be set off refuses this claim.
+    var setOffFen: [String: Int64] = [:]
+    var debtors: [String] = []
+    var seen: Set<AssetID> = []
+    let same = comparison.pairs.filter { $0.verdict == .same }.map {
+      ($0.own.invoice, $0.other.invoice)
+    }
     for (own, other) in same {
-      // I40. An e-invoice shows the postings of its paper, whose own pair sets them off.
+      // An e-invoice shows the postings of its paper, whose own pair sets them off (I40).
       let showsPaper = same.contains { _, paper in
         other.isExchanged(for: paper) && paper.hasBill && other.postings.isEmpty
           && other.anyPostedFen == paper.postedFen
@@ -137,7 +150,7 @@ extension Session {
       guard seen.insert(other.asset).inserted else { continue }
       for (rival, claim) in rivals(on: other) where claim.hasMoney || claim.status == .reviewed {
         if !other.counts {
-          found.invoices[own.asset.key] = found.invoices[own.asset.key] ?? other.asset.key
+          comparison.invoices[own.asset.key] = comparison.invoices[own.asset.key] ?? other.asset.key
           guard claim.postedInvoices.contains(other.asset.key) else { continue }
         }
         let posted = other.postedFen(for: rival)
@@ -151,16 +164,17 @@ extension Session {
         guard claim.canBeSetOff(on: other), claim.facts.insurance == facts.insurance else {
           throw Self.sameVisit(own, as: Claims.asset(rival))
         }
-        if debts[rival] == nil { order.append(rival) }
-        debts[rival] = min(claim.openToSetOffFen, debts[rival, default: 0] + posted)
+        if setOffFen[rival] == nil { debtors.append(rival) }
+        setOffFen[rival] = min(claim.openToSetOffFen, setOffFen[rival, default: 0] + posted)
       }
     }
-    found.debts = order.map { claim in
+    comparison.debts = debtors.map { claim in
       var debt = ClaimSetOff()
-      (debt.claim, debt.fen) = (claim, debts[claim] ?? 0)
+      debt.claim = claim
+      debt.fen = setOffFen[claim] ?? 0
       return debt
     }.filter { $0.fen > 0 }
-    return found
+    return comparison
   }
 
   /// Refuses a reviewer's step with a claim that would pay a treatment again.
@@ -217,8 +231,10 @@ extension Session {
 }
 
 extension InvoiceState {
+  /// The postings as this chain or the origin has them, whichever sum is larger.
   fileprivate var anyPostedFen: Int64 { max(postedFen, postedAtOriginFen) }
 
+  /// Whether the typed paper was given for this e-invoice (换开).
   func isExchanged(for typed: InvoiceState) -> Bool {
     hasPaper && typed.hasTyped && typed.asset != asset
       && typed.asset.key == InvoiceContract.tenDigitSpelling(of: "\(paper.code):\(paper.number)")
@@ -226,11 +242,12 @@ extension InvoiceState {
 
   /// Whether it has a settlement, unless the other invoice states its own of another day.
   fileprivate func isSettled(unlike other: InvoiceState) -> Bool {
-    let (own, theirs) = (facts.settled, other.facts.settled)
-    let areTwo =
+    let own = facts.settled
+    let theirs = other.facts.settled
+    let areTwoSettlements =
       [own, theirs].allSatisfy { !$0.id.isEmpty && $0.date != 0 } && own.id != theirs.id
       && own.date != theirs.date
-    return (!lacksSettlement || hasCopyLink) && !areTwo
+    return (!lacksSettlement || hasCopyLink) && !areTwoSettlements
   }
 
   /// Whether it may be the other invoice issued again, and no further one of the same visit.
@@ -240,7 +257,7 @@ extension InvoiceState {
 }
 
 extension ClaimState {
-  fileprivate var hasMoney: Bool { isGranted && status != .recovered || isPaidWithoutGrant }
+  fileprivate var hasMoney: Bool { (isGranted && status != .recovered) || isPaidWithoutGrant }
 
   /// Whether the ledger has the money on an invoice as a debt.
   fileprivate func canBeSetOff(on invoice: InvoiceState) -> Bool {

@@ -24,7 +24,8 @@ package struct TreatmentDoubt: Sendable {
       isOfPaper ? BenefitCause.likePaper : BenefitCause.likeInvoice, invoice, "\(rival)")
   }
 
-  /// It is blinded, as the trail must not show that two records are one person's.
+  /// The rival's mark in an assessment's reason. It is blinded, as the trail must not show that two
+  /// records are one person's.
   fileprivate func mark(in claim: String, under index: BlindIndex) -> String {
     String(Digest(ofLines: [index.payeeBlinding(ofClaim: claim).hex, "\(rival)"]).hex.prefix(8))
   }
@@ -38,7 +39,7 @@ extension [TreatmentDoubt] {
   package func check(distinct: String, typed: String? = nil) throws -> String {
     guard distinct.allSatisfy(\.isWhitespace) else { return distinct }
     let isTyped = typed?.allSatisfy(\.isWhitespace) == false
-    if let open = first(where: { !$0.isOfPaper || !isTyped }) { throw open.fault }
+    if let doubt = first(where: { !$0.isOfPaper || !isTyped }) { throw doubt.fault }
     return typed ?? ""
   }
 
@@ -95,9 +96,10 @@ extension Session {
   /// The handler's reason for a dry run, which opens no file and so finds no rival.
   package func statedReason(in claim: String) async throws -> [LedgerClientFault] {
     let asset = Claims.asset(claim)
-    let whole = try await ledger.reason(ofAssessment: claim)
-    return whole.ranges(of: Self.marksPrefix).suffix(1).map {
-      LedgerClientFault(BenefitCause.statedDistinct, "\(asset)", String(whole[..<$0.lowerBound]))
+    let storedReason = try await ledger.reason(ofAssessment: claim)
+    return storedReason.ranges(of: Self.marksPrefix).suffix(1).map {
+      LedgerClientFault(
+        BenefitCause.statedDistinct, "\(asset)", String(storedReason[..<$0.lowerBound]))
     }
   }
 
@@ -121,9 +123,10 @@ extension Session {
     if let withheld = closed.first(where: { $0.head.owner == event?.actor }) {
       throw notCompared(withheld)
     }
-    let whole = ClaimAssess(stored: event?.details)?.reason ?? ""
-    let end = whole.ranges(of: Self.marksPrefix).last?.lowerBound ?? whole.endIndex
-    let (reason, marks) = (String(whole[..<end]), whole[end...])
+    let storedReason = ClaimAssess(stored: event?.details)?.reason ?? ""
+    let end = storedReason.ranges(of: Self.marksPrefix).last?.lowerBound ?? storedReason.endIndex
+    let reason = String(storedReason[..<end])
+    let marks = storedReason[end...]
     let indexes = try await ledger.blindIndexes(for: identity)
     for doubt in doubts
     where !indexes.contains(where: { marks.contains(doubt.mark(in: claim, under: $0)) }) {

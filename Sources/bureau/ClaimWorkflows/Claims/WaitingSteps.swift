@@ -8,7 +8,7 @@ internal import Wire
 
 /// A step for two people of which one has done their half, and which no record's status shows.
 package struct WaitingStep: Encodable, Equatable, Sendable {
-  /// The operations that may leave one, by the namespace of their asset.
+  /// The operations that may leave a waiting step, by the namespace of their asset.
   package static let beginnings: [String: [String]] = [
     InvoiceContract.paperEntries: ["enterPaper"], InvoiceContract.name: ["matchPayer"],
     Accounts.name: ["setStanding"], Settlements.name: ["decide"], Claims.name: ["writeOff"],
@@ -25,40 +25,43 @@ package struct WaitingStep: Encodable, Equatable, Sendable {
 }
 
 extension Session {
-  /// Accounts whose trails one answer reads.
+  /// The limit on the accounts' trails that one answer reads.
   private static let trailsOfEntriesMax: Int = 50
 
   /// The steps with these assets for which the member can be the second person.
   package func waitingSteps(with assets: [AssetID]) async throws -> [WaitingStep] {
-    let (member, standing) = (try await member(), try await ledger.standing())
+    let member = try await member()
+    let standing = try await ledger.standing()
     let colleagues = Set(
       try await ledger.members().filter { $0.organisation == member.organisation }.map(\.id))
-    var (found, trails) = ([WaitingStep](), 0)
+    var waiting: [WaitingStep] = []
+    var trailsRead = 0
     for value in try await visible(assets).values {
       var steps = try await steps(waitingIn: value, for: member, standing)
       if steps.isEmpty, member.roles.contains(AccountContract.reviewer),
-        trails < Self.trailsOfEntriesMax,
+        trailsRead < Self.trailsOfEntriesMax,
         value.asset.namespace == Accounts.name,
         let entry = AccountState(stored: value.value)?.standings.last(where: \.kind.choosesRow)
       {
-        trails += 1
+        trailsRead += 1
         let events = try await ledger.trail(of: value.asset).fact?.events ?? []
         if Standings(trails: [events]).hasEntryOfOneAuthor {
           steps = [WaitingStep("confirmStanding", value.asset, by: entry.by)]
         }
       }
       // Only the bank completes another organisation's step.
-      found += steps.filter {
+      waiting += steps.filter {
         $0.by != member.id && ($0.step == "correct" || colleagues.contains($0.by))
       }
     }
-    return found
+    return waiting
   }
 
   private func steps(waitingIn value: ProvenValue, for member: Member, _ standing: Standing)
     async throws -> [WaitingStep]
   {
-    let (asset, reviews) = (value.asset, member.roles.contains(AccountContract.reviewer))
+    let asset = value.asset
+    let isReviewer = member.roles.contains(AccountContract.reviewer)
     if asset.namespace == InvoiceContract.paperEntries {
       let invoice = Invoices.asset(asset.key)
       guard member.roles.contains(AccountContract.handler),
@@ -69,22 +72,22 @@ extension Session {
       return [WaitingStep("putPaper", invoice, by: entry.member)]
     }
     switch BuiltinContracts.record(value.value, in: asset.namespace) {
-    case let account as AccountState where reviews && account.status == .open:
+    case let account as AccountState where isReviewer && account.status == .open:
       let entries = account.standings.filter { $0.status == .proposed } + account.changes
       let other = entries.first { $0.by != member.id }
       return other.map {
         [WaitingStep($0.isOfPayee ? "payee" : "confirmStanding", asset, by: $0.by)]
       } ?? []
-    case let settlement as SettlementState where reviews && settlement.pair.hasProposal:
+    case let settlement as SettlementState where isReviewer && settlement.pair.hasProposal:
       guard !settlement.head.hands.contains(member.id) else { return [] }
       return [WaitingStep("confirmDecision", asset, by: settlement.pair.proposer)]
-    case let claim as ClaimState where reviews && claim.waitingWriteOffFen > 0:
+    case let claim as ClaimState where isReviewer && claim.waitingWriteOffFen > 0:
       return [WaitingStep("writeOff", asset, by: claim.debt.proposer.member)]
     case let payment as FundPaymentState:
       return try await steps(waitingIn: payment, for: member, standing)
-    case is InvoiceState where reviews || member.roles.contains(AccountContract.registrar):
-      let own = InvoiceContract.match(asset.key)
-      guard let match = try await values(InvoicePhoneMatch.self, of: [own])[own],
+    case is InvoiceState where isReviewer || member.roles.contains(AccountContract.registrar):
+      let matchAsset = InvoiceContract.match(asset.key)
+      guard let match = try await values(InvoicePhoneMatch.self, of: [matchAsset])[matchAsset],
         match.confirmer.isEmpty, value.subjects?.encoded == match.former.encoded
       else { return [] }
       return [WaitingStep("confirmPayer", asset, by: match.payer.by)]
