@@ -22,7 +22,8 @@ package struct PayeeEntry: Sendable {
   /// The payee's bank and its city, which an order with a bank profile needs.
   package let bank: String?
   package let city: String?
-  /// The first entry only records it: the relation of the confirmation counts.
+  /// The holder's relation to the patient. The first entry only records it; the confirmation's
+  /// relation counts.
   package var relation: PayeeRelation?
   fileprivate var isFromTable: Bool = false
   /// The claim's version for which a standing payee was chosen.
@@ -39,17 +40,22 @@ package struct PayeeEntry: Sendable {
     self.claim = claim
     name = payee.name
     account = payee.account
-    (bank, city) = (payee.bank, payee.city)
+    bank = payee.bank
+    city = payee.city
   }
 
   init(claim: String, version: UInt32, _ payee: StandingPayee) {
-    (self.claim, self.version) = (claim, version)
-    (name, account, bank, city) = (payee.name, payee.account, payee.bank, payee.city)
+    self.claim = claim
+    self.version = version
+    name = payee.name
+    account = payee.account
+    bank = payee.bank
+    city = payee.city
   }
 
   /// The entries of a table with the columns claims, name and account.
   /// - Parameter region: The region code of claims whose names lack one.
-  /// - Parameter noted: Told which columns are read as what.
+  /// - Parameter noted: Receives notes on which columns are read as what.
   package static func all(
     in file: [UInt8], region: String?, choices: TableChoices = TableChoices(),
     noted: (Note) -> Void = { _ in }
@@ -98,11 +104,11 @@ extension Session {
       var planned = try await Array(zip(entries, claims)).mapOnAllCores { entry, claim in
         try clerk.plan(entry, claim ?? ClaimState())
       }
-      for (place, claim) in claims.enumerated() {
-        guard let claim, case .confirmed = planned[place].outcome,
-          let reason = try await missingRelation(of: entries[place], claim, by: decision.person)
+      for (index, claim) in claims.enumerated() {
+        guard let claim, case .confirmed = planned[index].outcome,
+          let reason = try await missingRelation(of: entries[index], claim, by: decision.person)
         else { continue }
-        planned[place] = (nil, .refused(reason))
+        planned[index] = (nil, .refused(reason))
       }
       let plans = planned.compactMap(\.plan)
       var receipts =
@@ -111,14 +117,17 @@ extension Session {
         : ledger.submit(
           plans.flatMap(\.calls), attachments: plans.flatMap(\.attachments), by: identity)[...]
       for (plan, outcome) in planned {
-        let receipt = plan.flatMap { _ in receipts.popFirst() }.map(ReceiptOutcome.init)
-        outcomes.append(receipt.flatMap { $0.done ? nil : .refused($0.sentence) } ?? outcome)
+        if plan != nil, let receipt = receipts.popFirst().map(ReceiptOutcome.init), !receipt.done {
+          outcomes.append(.refused(receipt.sentence))
+        } else {
+          outcomes.append(outcome)
+        }
       }
     }
     return outcomes
   }
 
-  /// The same for one claim, for a caller who submits or rehearses the plan.
+  /// The plan that enters or confirms one claim's payee, for a caller who submits or rehearses it.
   package func namePayee(
     _ entry: PayeeEntry, _ decision: Decision, replaces: Bool,
     parser: InvoiceParser = InvoiceParser()
@@ -183,7 +192,7 @@ extension Session {
     async throws -> [Payee]
   {
     let indexes =
-      try await member().wrappedIndexKey.isEmpty ? [] : ledger.blindIndexes(for: identity)
+      try await member().isKeeper ? ledger.blindIndexes(for: identity) : []
     var details: [String: ClaimPayeeDetails] = [:]
     var sealed: [String] = []
     for payee in payees {
@@ -201,16 +210,18 @@ extension Session {
     }
     return try payees.map { row in
       var payee = row
-      let own = row.claims.map { details[$0.inPlace(of: batch)] }
-      if payee.account.isEmpty, let first = own.compactMap(\.self).first {
+      let claimDetails = row.claims.map { details[$0.inPlace(of: batch)] }
+      if payee.account.isEmpty, let first = claimDetails.compactMap(\.self).first {
         payee.name = first.name
         payee.account = first.account
         if payee.bank == nil, !first.bank.isEmpty {
-          (payee.bank, payee.city) = (first.bank, first.city.isEmpty ? nil : first.city)
+          payee.bank = first.bank
+          payee.city = first.city.isEmpty ? nil : first.city
         }
       }
       if payee.account.isEmpty, payee.amount <= .zero, let payer {
-        (payee.name, payee.account) = (Self.fundAsPayee, payer)
+        payee.name = Self.fundAsPayee
+        payee.account = payer
       }
       guard !payee.account.isEmpty else {
         throw Objection(
@@ -218,8 +229,8 @@ extension Session {
             + "with 'claim payee'")
       }
       payee.blindings =
-        own.allSatisfy { $0 == nil }
-        ? [] : own.map { $0?.blinding.octets.hex ?? PayeeTable.noBlinding }
+        claimDetails.allSatisfy { $0 == nil }
+        ? [] : claimDetails.map { $0?.blinding.octets.hex ?? PayeeTable.noBlinding }
       try payee.check(of: batch, claims: claims, suite: ledger.suite)
       return payee
     }
@@ -232,7 +243,7 @@ private struct PayeeClerk: Sendable {
   private let identity: Identity
   private let member: Member
   private let treasurers: [Member]
-  /// The newest first.
+  /// The index keys, the newest first.
   private let indexes: [BlindIndex]
   private let decision: Decision
   private let replaces: Bool
@@ -255,6 +266,7 @@ private struct PayeeClerk: Sendable {
       + "\(entry.claim): compare them with the papers, then use --replace"
   }
 
+  /// Confirms the claim's payee if the entry matches its commitment, and otherwise seals a new one.
   func plan(_ entry: PayeeEntry, _ claim: ClaimState) throws -> (plan: Plan?, outcome: PayeeOutcome)
   {
     var call = ClaimNamePayee()
@@ -265,9 +277,10 @@ private struct PayeeClerk: Sendable {
     }
     if claim.details(entry.claim, entry.name, entry.account, indexes, ledger.suite) != nil {
       call.commitment = claim.payee.commitment
-      let isAlone = claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
+      let isOwnUnconfirmedEntry =
+        claim.payee.confirmedBy.isEmpty && claim.payee.enteredBy == member.id
       // The first member may have written a table, so none confirms a person's account.
-      if entry.isFromTable, !isAlone, claim.payee.confirmedBy.isEmpty,
+      if entry.isFromTable, !isOwnUnconfirmedEntry, claim.payee.confirmedBy.isEmpty,
         claim.facts.institution.isEmpty
       {
         let reason: Words =
@@ -275,14 +288,15 @@ private struct PayeeClerk: Sendable {
           + "papers with 'claim payee', or review the claim in the workbench"
         return (nil, .refused(reason))
       }
-      return (ClaimMethods.namePayee { $0 = call }, isAlone ? .entered : .confirmed)
+      return (ClaimMethods.namePayee { $0 = call }, isOwnUnconfirmedEntry ? .entered : .confirmed)
     }
     guard !claim.hasPayee || replaces, let index = indexes.first else {
       return (nil, .refused(Self.differs(entry, claim)))
     }
     var details = ClaimPayeeDetails(
       entry.name, entry.account, blinding: index.payeeBlinding(ofClaim: entry.claim))
-    (details.bank, details.city) = (entry.bank ?? "", entry.city ?? "")
+    details.bank = entry.bank ?? ""
+    details.city = entry.city ?? ""
     let suite = ledger.suite
     let sealed = try SealedContent(
       sealing: details.encoded, schema: ClaimContract.payeeSchema,
@@ -307,7 +321,7 @@ extension ClaimPayeeDetails {
 }
 
 extension ClaimState {
-  /// The details of its payee, if these are its name and account. Nothing is opened for that.
+  /// The details of the claim's payee, if it has this name and account. Nothing is opened for that.
   package func details(
     _ claim: String, _ name: String, _ account: String, _ indexes: [BlindIndex],
     _ suite: any CryptoSuite
@@ -325,8 +339,9 @@ extension Payee {
     for (index, claim) in claims.map({ $0.inPlace(of: batch) }).enumerated() {
       guard let known = all[claim], known.hasPayee else { continue }
       let blinding = blindings.dropFirst(index).first.flatMap { [UInt8](hex: $0) } ?? []
-      let own = ClaimPayeeDetails(name, account, blinding: blinding)
-      guard blinding.isEmpty || own.commitment(suite: suite) != known.payee.commitment.octets else {
+      let rowDetails = ClaimPayeeDetails(name, account, blinding: blinding)
+      guard blinding.isEmpty || rowDetails.commitment(suite: suite) != known.payee.commitment.octets
+      else {
         continue
       }
       throw Objection(

@@ -24,8 +24,9 @@ extension Application {
   /// Whether each invoice's own file has the applicant's identity number. Its link to a person is
   /// no evidence, because one handler can make that.
   package func isOfPayers(_ numbers: [String?]) -> Bool {
-    let own = BlindIndex.normalised(applicant.identityNumber)
-    return !numbers.isEmpty && numbers.allSatisfy { $0.map(BlindIndex.normalised) == own }
+    let applicantNumber = BlindIndex.normalised(applicant.identityNumber)
+    return !numbers.isEmpty
+      && numbers.allSatisfy { $0.map(BlindIndex.normalised) == applicantNumber }
   }
 
   /// The application as a claim at the counter keeps it: without the payee that the handler typed.
@@ -38,7 +39,7 @@ extension Application {
   /// The region of the insurance in a claim's content, with or without a payee.
   package static func region(in content: [UInt8]) -> String? { withAnyPayee(content)?.region }
 
-  /// The applicant in such a content.
+  /// The applicant in a claim's content, with or without a payee.
   package static func applicant(in content: [UInt8]) -> Applicant? {
     withAnyPayee(content)?.applicant
   }
@@ -97,15 +98,15 @@ extension Session {
   package func caution(on record: AssetID, _ content: [UInt8], by person: String? = nil)
     async throws -> Words?
   {
-    guard record.namespace == Claims.name, try await !member().wrappedIndexKey.isEmpty,
+    guard record.namespace == Claims.name, try await member().isKeeper,
       let claim = try await ledger.record(record).record as? ClaimState, !claim.head.hasOrigin,
       !claim.facts.application.isEmpty || (try? Application(json: content)) != nil
     else { return nil }
     var application = try await arrivedApplication(in: content, of: record.key)
     // The invoices are opened only for somebody who may yet confirm the payee.
-    if let found = application, claim.payee.confirmedBy.isEmpty,
+    if let arrived = application, claim.payee.confirmedBy.isEmpty,
       claim.payee.enteredBy != identity.member,
-      try await !found.isOfPayers(payerNumbers(of: claim, by: person))
+      try await !arrived.isOfPayers(payerNumbers(of: claim, by: person))
     {
       application = nil
     }

@@ -73,20 +73,21 @@ extension Session {
   package func withChangedAccount(
     _ rows: [(payee: Payee, payment: ProvenValue)], _ claims: [String: ClaimState]
   ) async throws -> Set<String> {
-    guard try await !member().wrappedIndexKey.isEmpty else { return [] }
-    var last = try await lastPaidMonths(before: claims)
+    guard try await member().isKeeper else { return [] }
+    var lastPaid = try await lastPaidMonths(before: claims)
     let names = rows.map { FundPaymentState(stored: $0.payment.value)?.facts.claims.first ?? "" }
-    let others = zip(names, rows).filter { name, _ in last[name] == nil }
-    let earlier = try await lastPaidClaims(before: others.map(\.1.payment), claims)
+    let withoutMonth = zip(names, rows).filter { name, _ in lastPaid[name] == nil }
+    let earlier = try await lastPaidClaims(
+      before: withoutMonth.map { _, row in row.payment }, claims)
     let states = try await values(ClaimState.self, of: earlier.compactMap(\.self))
-    for case ((let name, _), let asset?) in zip(others, earlier) {
-      last[name] = states[asset].map { (asset.key, $0) }
+    for case ((let name, _), let asset?) in zip(withoutMonth, earlier) {
+      lastPaid[name] = states[asset].map { (asset.key, $0) }
     }
-    guard !last.isEmpty else { return [] }
+    guard !lastPaid.isEmpty else { return [] }
     let indexes = try await ledger.blindIndexes(for: identity)
     return Set(
       zip(names, rows.map(\.payee)).filter { name, row in
-        guard let (key, paid) = last[name], paid.hasPayee else { return false }
+        guard let (key, paid) = lastPaid[name], paid.hasPayee else { return false }
         return paid.details(key, row.name, row.account, indexes, ledger.suite) == nil
       }.map(\.0))
   }
@@ -95,9 +96,9 @@ extension Session {
   private func lastPaidMonths(before claims: [String: ClaimState]) async throws
     -> [String: (String, ClaimState)]
   {
-    let own = claims.filter { !$1.facts.institution.isEmpty }.mapValues(\.facts.years)
-    let years = try await values(ClaimYear.self, of: own.values.flatMap(\.self))
-    let earlier = own.mapValues { assets in
+    let yearAssets = claims.filter { !$1.facts.institution.isEmpty }.mapValues(\.facts.years)
+    let years = try await values(ClaimYear.self, of: yearAssets.values.flatMap(\.self))
+    let earlier = yearAssets.mapValues { assets in
       assets.flatMap { years[$0]?.approved ?? [] }.suffix(Self.monthsBack)
         .map { Claims.asset($0.claim) }
     }
@@ -115,7 +116,7 @@ extension Session {
   {
     let facts = payments.map { FundPaymentState(stored: $0.value)?.facts ?? FundPayment() }
     let lists = zip(payments, facts).map { value, facts in
-      [facts.date / 10_000, facts.date / 10_000 - 1].map { year in
+      [facts.day.year, facts.day.year - 1].map { year in
         value.subjects?.subjects.first.map {
           Records.list(of: Payments.name, tag: $0.tag.octets, year: year)
         } ?? Payments.list(of: "institution", facts.institution, "\(year)")
@@ -127,7 +128,9 @@ extension Session {
       let (facts, lists) = payment
       let evened = facts.claims.compactMap { claims[$0]?.facts.basisPayment }
       var last = try await session.visible(evened).values.first
-      for list in lists where last == nil && totals[list]?.records ?? 0 > inBatch[list] ?? 0 {
+      for list in lists where last == nil {
+        let hasOtherPayments = (totals[list]?.records ?? 0) > (inBatch[list] ?? 0)
+        guard hasOtherPayments else { continue }
         last = try await session.ledger.records(of: Payments.name, in: [list]).records.last {
           FundPaymentState(stored: $0.value).map { $0.status == .paid && $0.facts.amountFen > 0 }
             ?? false
@@ -139,13 +142,20 @@ extension Session {
 }
 
 extension ClaimFacts {
-  /// Its institution's year before its period, and that of its period. Those of its own fund come
-  /// before the pooled fund's, whose months are the most.
+  /// The institution's totals for the year before the claim's period, and for that period's year.
+  /// The claim's own fund comes before the pooled fund, which has the most months.
   fileprivate var years: [AssetID] {
     (fund == .pooled ? [.pooled] : [fund, .pooled]).flatMap { fund in
-      [period &- 100, period].map { month(of: fund, in: $0).year }
+      [periodMonth.twelveMonthsEarlier, periodMonth].map { month(of: fund, in: $0.number).year }
     }
   }
+}
+
+extension LedgerMonth {
+  private static let oneYear: UInt32 = LedgerMonth(year: 1, ordinal: 0).number
+
+  /// The same month of the year before. The subtraction wraps, because a claim may name no month.
+  fileprivate var twelveMonthsEarlier: LedgerMonth { LedgerMonth(number &- Self.oneYear) }
 }
 
 extension RemoteLedger {
@@ -158,11 +168,12 @@ extension RemoteLedger {
       among: claims.filter { $1.hasPayee && $1.head.version > Self.plainVersion }.keys.sorted())
   }
 
-  /// The same for claims of any version.
+  /// The named claims, of any version, whose trails show more than one payee.
   func withSeveralPayees(among names: [String]) async throws -> Set<String> {
     var changed: Set<String> = []
     for case let value? in try await allValues(of: names.map(ClaimContract.payee)) {
-      // Its events are entries and openings. Few claims have a second entry, and need their trail.
+      // A payee's events are entries and openings. Only a claim with a second entry needs its
+      // trail.
       let openings = Records.head(of: value.value)?.openings.map { UInt64($0.count) } ?? []
       guard value.leaf.sequence > openings.reduce(0, +) else { continue }
       let commitments = try await payeeSteps(of: value.asset.key).map(\.commitment)

@@ -9,6 +9,8 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
+// Comparing the holder of an account with the patient whom the papers name.
+
 extension RecordSubjects {
   /// Whether a claim has no other subject than its patient, in whatever parts.
   package var namesOnlyPatient: Bool {
@@ -39,8 +41,8 @@ extension String {
   package func isSameName(as other: String) -> Bool {
     let letters = { (name: Substring) in name.lowercased().filter(\.isLetter) }
     let parts = split(omittingEmptySubsequences: false, whereSeparator: \.isMask).map(letters)
-    let whole = letters(other[...])
-    guard parts.count > 1 else { return parts == [whole] }
-    return whole.hasPrefix(parts.first ?? "") && whole.hasSuffix(parts.last ?? "")
+    let otherLetters = letters(other[...])
+    guard parts.count > 1 else { return parts == [otherLetters] }
+    return otherLetters.hasPrefix(parts.first ?? "") && otherLetters.hasSuffix(parts.last ?? "")
   }
 }

@@ -10,7 +10,8 @@ package import RecordWorkflows
 internal import Wire
 internal import Wording
 
-// CL11 from a standing payee. Its entry has two authors, so neither member types it again.
+// A claim can take its payee from a standing payee. That entry has two authors, so neither member
+// types it again (CL11).
 
 extension Session {
   /// The entry that a claim gets from its standing payee, for `namePayee`.
@@ -25,7 +26,7 @@ extension Session {
       .get()
   }
 
-  /// The same for many claims.
+  /// For each claim, the entry that it gets from its standing payee, or why it gets none.
   package func standingPayees(
     ofClaims names: [String], for owner: AccountOwner? = nil, by person: String?, replaces: Bool
   ) async throws -> [Result<PayeeEntry, Objection>] {
@@ -33,22 +34,26 @@ extension Session {
     let indexes = try await ledger.blindIndexes(for: identity)
     let claims = try await ledger.allValues(of: names.map(Claims.asset))
     let states = claims.map { ClaimState(stored: $0?.value) ?? ClaimState() }
-    let wanted = zip(names, zip(claims, states)).map { name, claim in
+    let beneficiaries = names.indices.map { index in
       Result { () throws(Objection) in
-        try Beneficiary(of: claim.1.facts, claim.0?.subjects, named: name, owner, indexes)
+        try Beneficiary(
+          of: states[index].facts, claims[index]?.subjects, named: names[index], owner, indexes)
       }
     }
     let uses = try await payeeUses(of: states.map(\.facts))
-    let needs = zip(wanted, uses).map { one, use in one.map { PayeeNeeded(of: $0, use: use) } }
+    let needs = zip(beneficiaries, uses).map { beneficiary, use in
+      beneficiary.map { PayeeNeeded(of: $0, use: use) }
+    }
     let payees = try await open(needs.compactMap { try? $0.get() }, by: person, indexes)
     let changed = replaces ? [] : try await ledger.withSeveralPayees(among: names)
-    return names.indices.map { place in
-      needs[place].flatMap { payees[$0] ?? .failure($0.lack) }.flatMap { payee in
-        let (name, claim) = (names[place], states[place])
+    return names.indices.map { index in
+      needs[index].flatMap { payees[$0] ?? .failure($0.lack) }.flatMap { payee in
+        let name = names[index]
+        let claim = states[index]
         let isSame = claim.details(name, payee.name, payee.account, indexes, ledger.suite) != nil
         // One member's --replace must not have the next one confirm that unawares.
         let awaitsSecond = claim.payee.confirmedBy.isEmpty && changed.contains(name)
-        guard replaces || !claim.hasPayee || isSame && !awaitsSecond else {
+        guard replaces || !claim.hasPayee || (isSame && !awaitsSecond) else {
           return .failure(
             Objection(
               "claim.other_payee: \(name) has or had another payee, typed or standing: type that "
@@ -59,7 +64,7 @@ extension Session {
     }
   }
 
-  /// A correction has the use of the claim that it corrects.
+  /// Each claim's use. A correction has the use of the claim that it corrects.
   private func payeeUses(of claims: [ClaimFacts]) async throws -> [PayeeUse] {
     let corrected = try await values(
       ClaimState.self, of: claims.filter { !$0.corrects.isEmpty }.map { Claims.asset($0.corrects) })
@@ -93,8 +98,9 @@ extension Session {
       }
     }
     let results = try await each(of: current) {
-      [sealed] session, one -> Result<StandingPayee, Objection> in
-      let (typing, asset) = (one.payee.typing, Archives.asset(one.payee.typing.archive))
+      [sealed] session, entry -> Result<StandingPayee, Objection> in
+      let typing = entry.payee.typing
+      let asset = Archives.asset(typing.archive)
       if let head = heads[asset], readable[asset] == nil {
         return .failure(
           Objection(
@@ -102,7 +108,7 @@ extension Session {
               + "\(asset): \(head.owner) must run this command first, or 'archive add-reader'"))
       }
       guard let payee = sealed[typing.archive],
-        typing.proof(of: payee, by: one.payee.confirmer, indexes) == one.payee.proof
+        typing.proof(of: payee, by: entry.payee.confirmer, indexes) == entry.payee.proof
       else {
         return .failure(
           Objection(
@@ -111,7 +117,7 @@ extension Session {
       }
       guard
         let bounced = try await session.bounce(
-          after: one.payee, of: one.need.beneficiary, paying: (payee.name, payee.account))
+          after: entry.payee, of: entry.need.beneficiary, paying: (payee.name, payee.account))
       else { return .success(payee) }
       return .failure(
         Objection(
@@ -124,12 +130,14 @@ extension Session {
   private static let readersAtOnce: Int = 512
 }
 
+/// The standing payee that a claim needs: whose it is, and for which use.
 private struct PayeeNeeded: Hashable, Sendable {
   let beneficiary: Beneficiary
   let use: PayeeUse
 
   init(of beneficiary: Beneficiary, use: PayeeUse) {
-    (self.beneficiary, self.use) = (beneficiary, use)
+    self.beneficiary = beneficiary
+    self.use = use
   }
 
   var lack: Objection {
@@ -146,9 +154,10 @@ extension Beneficiary {
     of facts: ClaimFacts, _ subjects: RecordSubjects?, named name: String, _ owner: AccountOwner?,
     _ indexes: [BlindIndex]
   ) throws(Objection) {
-    let (tags, stated) = (subjects?.tags ?? [], owner?.ownTags(indexes))
-    let own = facts.institution.isEmpty ? tags : indexes.map { $0.unit(facts.institution) }
-    if let stated, !own.contains(where: stated.contains) {
+    let tags = subjects?.tags ?? []
+    let stated = owner?.ownTags(indexes)
+    let claimantTags = facts.institution.isEmpty ? tags : indexes.map { $0.unit(facts.institution) }
+    if let stated, !claimantTags.contains(where: stated.contains) {
       throw Objection(
         "claim.other_payee: \(name) is not the claim of this person or unit: check the number, or "
           + "return the claim")

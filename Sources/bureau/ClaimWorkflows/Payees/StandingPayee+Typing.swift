@@ -10,6 +10,8 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
+// Two members type a standing payee, one after the other, and its sealed archive is filed.
+
 extension Session {
   /// Types the standing payee of a person or unit (发放账户维护). The first member's typing seals
   /// it, and the same from a second member confirms it.
@@ -39,8 +41,10 @@ extension Session {
     if let waiting, let proof = waiting.typing.proof(of: payee, by: identity.member, indexes) {
       guard waiting.by != identity.member else { return (nil, false) }
       let plan = AccountMethods.confirmStanding {
-        ($0.record, $0.kind) = (waiting.typing.owner, .benefit)
-        ($0.number, $0.reason) = (waiting.number, proof)
+        $0.record = waiting.typing.owner
+        $0.kind = .benefit
+        $0.number = waiting.number
+        $0.reason = proof
       }
       return (try await naming(decision.person, in: plan), true)
     }
@@ -54,13 +58,13 @@ extension Session {
     {
       return (nil, true)
     }
-    let open = account.standings.last { entry in
+    let existing = account.standings.last { entry in
       let numbers = [waiting?.number, book.current(payee.use)?.number]
       return entry.isOfPayee && entry.status != .ended && numbers.contains(entry.number)
     }
     let plan = try await propose(
-      payee, of: owner, in: asset.key, at: open?.place ?? account.facts.place,
-      changing: open?.number, by: decision.person, index)
+      payee, of: owner, in: asset.key, at: existing?.place ?? account.facts.place,
+      changing: existing?.number, by: decision.person, index)
     return (try await naming(decision.person, in: plan), false)
   }
 
@@ -77,8 +81,10 @@ extension Session {
     if case .unit(let code) = owner {
       beneficiaries.append(.institution(BlindIndex.normalised(code)))
     }
-    for one in beneficiaries
-    where try await bounce(after: current, of: one, paying: (payee.name, payee.account)) != nil {
+    for beneficiary in beneficiaries
+    where try await bounce(after: current, of: beneficiary, paying: (payee.name, payee.account))
+      != nil
+    {
       return false
     }
     return true
@@ -89,13 +95,17 @@ extension Session {
     _ payee: StandingPayee, of owner: AccountOwner, in account: String, at region: String,
     changing number: String?, by person: String?, _ index: BlindIndex
   ) async throws -> Plan {
-    let (member, new) = (try await member(), PayeeNumber.new())
+    let member = try await member()
+    let new = PayeeNumber.new()
     var put = ArchivePut()
-    (put.draft.name, put.draft.operator) = ("\(region):\(new)", person ?? "")
+    put.draft.name = "\(region):\(new)"
+    put.draft.operator = person ?? ""
     put.draft.subjects = RecordSubjects(
       Digest(hex: account) ?? .zero, part: owner.isUnit ? .unit : .person)
-    (put.facts.category, put.facts.date) = (.matter, today.number)
-    (put.facts.institution, put.facts.matter.outcome) = (member.organisation, "发放账户维护")
+    put.facts.category = .matter
+    put.facts.date = today.number
+    put.facts.institution = member.organisation
+    put.facts.matter.outcome = "发放账户维护"
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys
     let content = PlainContent(schema: 30, Array(try encoder.encode(payee)))
@@ -110,8 +120,11 @@ extension Session {
     }
     let readers = try await payeeReaders(of: [Archives.asset(put.draft.name): head])
     let entry = AccountMethods.setStanding {
-      ($0.record, $0.standing.kind, $0.standing.number) = (account, .benefit, number ?? new)
-      ($0.standing.place, $0.standing.fromDate) = (region, today.number)
+      $0.record = account
+      $0.standing.kind = .benefit
+      $0.standing.number = number ?? new
+      $0.standing.place = region
+      $0.standing.fromDate = today.number
       $0.standing.scope = PayeeTyping(payee, of: account, in: put.draft.name, index).scope
     }
     return readers.reduce(Plan(sealed), +) + entry
@@ -119,16 +132,17 @@ extension Session {
 
   /// The calls by which the member lets those who name claims' payees read its payees' archives.
   func payeeReaders(of archives: [AssetID: RecordHead]) async throws -> [Plan] {
-    let own = archives.filter { $1.owner == identity.member }.sorted { $0.key.key < $1.key.key }
-    guard !own.isEmpty else { return [] }
-    let (organisation, standing) = (try await member().organisation, try await ledger.standing())
+    let owned = archives.filter { $1.owner == identity.member }.sorted { $0.key.key < $1.key.key }
+    guard !owned.isEmpty else { return [] }
+    let organisation = try await member().organisation
+    let standing = try await ledger.standing()
     let handlers = try await ledger.members(
       with: AccountContract.handler, for: organisation, standing)
     let reviewers = try await ledger.members(
       with: AccountContract.reviewer, for: organisation, standing)
     let colleagues = (handlers + reviewers.filter { !$0.roles.contains(AccountContract.handler) })
-      .filter { !$0.wrappedIndexKey.isEmpty }
-    return try own.flatMap { asset, head in
+      .filter(\.isKeeper)
+    return try owned.flatMap { asset, head in
       let missing = colleagues.filter { head.contents(readableBy: $0.id).isEmpty }
       return try ledger.readers(missing, of: asset, head, by: identity)
         .map { Plan(Archives.name, "addReader", $0) }

@@ -11,7 +11,7 @@ internal import SwiftProtobuf
 internal import Wire
 internal import Wording
 
-// Standing payees (发放账户), as the trail of an account proves them. accounts.A13
+// Standing payees (发放账户), as the trail of an account proves them (accounts.A13).
 
 /// The claims for which a standing payee is meant.
 package enum PayeeUse: String, CaseIterable, Codable, Sendable {
@@ -44,8 +44,11 @@ package struct StandingPayee: Codable, Equatable, Sendable {
     for use: PayeeUse, name: String, account: String, bank: String? = nil, city: String? = nil
   ) throws {
     let payee = try PayeeTable.holder(name, account, bank: bank, city: city, ofClaim: "1")
-    (self.use, self.name, self.account) = (use, payee.name, payee.account)
-    (self.bank, self.city) = (payee.bank, payee.city)
+    self.use = use
+    self.name = payee.name
+    self.account = payee.account
+    self.bank = payee.bank
+    self.city = payee.city
   }
 }
 
@@ -62,7 +65,9 @@ package struct PayeeTyping: Sendable {
   private var commitments: [String] = []
 
   init(_ payee: StandingPayee, of owner: String, in archive: String, _ index: BlindIndex) {
-    (self.owner, use, self.archive) = (owner, payee.use, archive)
+    self.owner = owner
+    use = payee.use
+    self.archive = archive
     commitments = [mark([payee.name, payee.account], index), mark(payee.fields, index)]
   }
 
@@ -73,7 +78,9 @@ package struct PayeeTyping: Sendable {
       let use = PayeeUse(rawValue: String(parts[1])),
       AssetID(named: "\(Archives.name)/\(parts[2])") != nil
     else { return nil }
-    (self.owner, self.use, archive) = (owner, use, String(parts[2]))
+    self.owner = owner
+    self.use = use
+    archive = String(parts[2])
     commitments = parts[3...].map(String.init)
   }
 
@@ -128,17 +135,19 @@ package struct ConfirmedPayee: Sendable {
 ///
 /// An entry's value does not show how it was confirmed, so they are taken from the trail.
 package struct PayeeBook: Sendable {
-  /// The oldest first.
+  /// The confirmed payees, the oldest first.
   package private(set) var confirmed: [ConfirmedPayee] = []
   private(set) var proposed: [ProposedPayee] = []
 
   package init() {}
 
-  /// Only the newest counts, so that nobody brings an older one back by ending it.
+  /// The payee in force. Only the newest counts, so that nobody brings an older one back by ending
+  /// it.
   package func current(_ use: PayeeUse) -> ConfirmedPayee? {
     confirmed.last { $0.typing.use == use }.flatMap { $0.hasEnded ? nil : $0 }
   }
 
+  /// Applies one event of the account's trail.
   /// - Parameter isAuthor: Whether the word of a member with an operator counts.
   fileprivate mutating func take(_ event: AssetEvent, isAuthor: (String, String) -> Bool) {
     switch event.operation {
@@ -158,18 +167,18 @@ package struct PayeeBook: Sendable {
       guard let step = AccountStandingStep(stored: event.details), step.kind == .benefit else {
         return
       }
-      let first = proposed.first { $0.number == step.number }
+      let proposal = proposed.first { $0.number == step.number }
       proposed.removeAll { $0.number == step.number }
-      for place in confirmed.indices where confirmed[place].number == step.number {
-        confirmed[place].hasEnded = true
+      for index in confirmed.indices where confirmed[index].number == step.number {
+        confirmed[index].hasEnded = true
       }
-      guard let first, event.operation == AccountMethods.confirmStanding.name,
+      guard let proposal, event.operation == AccountMethods.confirmStanding.name,
         isAuthor(event.actor, step.operator), PayeeTyping.isProof(step.reason)
       else { return }
       confirmed.append(
         ConfirmedPayee(
-          typing: first.typing, number: step.number, confirmer: event.actor, proof: step.reason,
-          height: event.height, year: CalendarDate(atMs: event.timeMs).number / 10_000))
+          typing: proposal.typing, number: step.number, confirmer: event.actor, proof: step.reason,
+          height: event.height, year: LedgerDay(atMs: event.timeMs).year))
     case Annulment.method: self = PayeeBook()
     default: break
     }
@@ -181,7 +190,7 @@ package enum Beneficiary: Hashable, Sendable {
   case institution(String)
   case tagged([Digest])
 
-  /// Its own accounts only. A further tag leads wherever one registrar says.
+  /// The recipient's own accounts only. A further tag leads wherever one registrar says.
   func accounts(_ indexes: [BlindIndex]) -> [AssetID] {
     switch self {
     case .institution(let code): indexes.map { AccountContract.asset(of: $0.unit(code)) }
@@ -205,17 +214,22 @@ extension Session {
     var seen: Set<Beneficiary> = []
     let all = all.filter { seen.insert($0).inserted }
     let states = try await values(AccountState.self, of: all.flatMap { $0.accounts(indexes) })
-    let owners = all.map { one in
-      let accounts = one.accounts(indexes)
-      return (one, accounts.filter { states[$0]?.standings.contains(where: \.isOfPayee) == true })
-    }.filter { !$1.isEmpty }
+    let owners = all.map { beneficiary in
+      let accounts = beneficiary.accounts(indexes).filter {
+        states[$0]?.standings.contains(where: \.isOfPayee) == true
+      }
+      return (beneficiary: beneficiary, accounts: accounts)
+    }.filter { !$0.accounts.isEmpty }
     guard !owners.isEmpty else { return [:] }
-    let (own, standing) = (try await member().organisation, try await ledger.standing())
+    let organisation = try await member().organisation
+    let standing = try await ledger.standing()
     let colleagues = Set(
-      try await ledger.members().filter { standing.registers.speaks(own, for: $0.organisation) }
-        .map(\.id))
+      try await ledger.members().filter {
+        standing.registers.speaks(organisation, for: $0.organisation)
+      }
+      .map(\.id))
     let needsStaff = standing.settings.safeguards.contains(.staff)
-    let books = try await each(of: owners.map(\.1)) { session, accounts in
+    let books = try await each(of: owners.map(\.accounts)) { session, accounts in
       var events: [AssetEvent] = []
       for account in accounts { events += try await session.ledger.events(of: account, since: 0) }
       var book = PayeeBook()
@@ -226,7 +240,7 @@ extension Session {
       }
       return book
     }
-    return Dictionary(uniqueKeysWithValues: zip(owners.map(\.0), books))
+    return Dictionary(uniqueKeysWithValues: zip(owners.map(\.beneficiary), books))
   }
 
   /// A payment to this payee that the bank has returned (退票) since its confirmation.
@@ -235,7 +249,7 @@ extension Session {
   )
     async throws -> String?
   {
-    let years = (payee.year - 1)...max(payee.year, today.number / 10_000)
+    let years = (payee.year - 1)...max(payee.year, thisYear)
     let lists = try await visible(years.flatMap(beneficiary.payments)).values.map(\.asset)
     for value in try await ledger.records(of: Payments.name, in: lists).records {
       guard let payment = FundPaymentState(stored: value.value), payment.facts.amountFen > 0,
@@ -262,4 +276,5 @@ extension Session {
   }
 }
 
+/// A bank account with its holder's name.
 package typealias NamedAccount = (name: String, account: String)
