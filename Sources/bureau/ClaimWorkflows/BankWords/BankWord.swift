@@ -47,13 +47,18 @@ package struct BankWord: Sendable {
     guard let state = try await session.values(FundPaymentState.self, of: [asset])[asset],
       let events = try await ledger.trail(of: asset).fact?.events
     else { return nil }
-    let words = events.count { $0.operation == FundMethods.correct.name }
-    guard state.hasUnapplied || words > (state.status == .bounced ? 1 : 0) else { return nil }
+    let correctionCount = events.count { $0.operation == FundMethods.correct.name }
+    guard state.hasUnapplied || correctionCount > (state.status == .bounced ? 1 : 0) else {
+      return nil
+    }
     let claims = try await ledger.read(ClaimState.self, state.facts.claims.map(Claims.asset))
     guard let first = claims.first else { return nil }
-    let twice = claims.map(\.value).filter { $0.overpaid.contains(asset.key) }.map(\.grantedFen)
-    let isDebt = twice.contains { $0 > 0 }
-    (payment, claim, isEarly, self.isDebt) = (asset, first, state.status == .waiting, isDebt)
+    let paidTwice = claims.map(\.value).filter { $0.overpaid.contains(asset.key) }.map(\.grantedFen)
+    let isDebt = paidTwice.contains { $0 > 0 }
+    payment = asset
+    claim = first
+    isEarly = state.status == .waiting
+    self.isDebt = isDebt
     corrections = try await ledger.claims(basedOn: asset.key)
       .filter { !isDebt || $1.grantedFen >= 0 }
     let bouncedFen = state.unapplied.status == .bounced ? state.facts.amountFen : 0
@@ -61,7 +66,10 @@ package struct BankWord: Sendable {
       .map { Claims.asset($1.facts.corrects) }
     let debtors = try await claims + ledger.read(ClaimState.self, corrected)
     owedFen = debtors.map(\.value.owedFen).sum
-    fen = debtors.lessWriteOffs(bouncedFen - twice.filter { $0 < 0 }.sum - corrections.movedFen)
+    // The fund owes a bounce that the ledger has not applied, and a repayment that it got twice.
+    // Money that corrections have moved lowers that sum, and so do the debts that it wrote off.
+    let repaidTwiceFen = paidTwice.filter { $0 < 0 }.sum  // A repayment is negative.
+    fen = debtors.lessWriteOffs(bouncedFen - repaidTwiceFen - corrections.movedFen)
   }
 
   /// The first word that stops a claim's treatment.
@@ -88,8 +96,8 @@ package struct BankWord: Sendable {
     return payments.map(Payments.asset)
   }
 
-  /// Whether people have yet to close it.
-  var isOpen: Bool { isEarly || fen != 0 && !corrections.hasWaiver }
+  /// Whether people have yet to settle the difference.
+  var isOpen: Bool { isEarly || (fen != 0 && !corrections.hasWaiver) }
 
   /// A payee who keeps the money is not paid for the treatment again, as after a write-off.
   private var stopsTreatment: Bool { isOpen || fen < 0 }
@@ -115,8 +123,10 @@ package struct BankWord: Sendable {
   func admits(_ other: ClaimState, named name: String) -> Bool {
     guard other.grantedFen <= 0 || debtRefusal == nil else { return false }
     let waiting = corrections.filter { $0 != name && $1.status != .paid }
-    let left = fen - waiting.map(\.value.grantedFen).sum
-    return min(0, left)...max(0, left) ~= other.grantedFen || isDebt && other.grantedFen < 0
+    let openFen = fen - waiting.map(\.value.grantedFen).sum
+    let staysWithinOpenSum = (min(0, openFen)...max(0, openFen)).contains(other.grantedFen)
+    let repaysDebt = isDebt && other.grantedFen < 0
+    return staysWithinOpenSum || repaysDebt
   }
 }
 

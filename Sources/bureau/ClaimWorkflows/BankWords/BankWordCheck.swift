@@ -10,6 +10,7 @@ internal import Wire
 
 /// Finds the claims whose treatment, month or basis a later word of the bank stops (FU20).
 package struct BankWordCheck {
+  /// The record that stops a claim, with the refusal.
   package typealias Stop = (record: AssetID, refusal: LedgerClientFault)
 
   /// The years before this one in which a claimant's other claims are looked for.
@@ -19,20 +20,19 @@ package struct BankWordCheck {
   private let person: String?
 
   package init(in session: Session, by person: String?) {
-    (self.session, self.person) = (session, person)
+    self.session = session
+    self.person = person
   }
 
   /// The stops of some claims, by their names. A list is read only if it has a further claim.
   package func stops(among names: [String]) async throws -> [String: Stop] {
-    let claims = try await session.ledger.allValues(of: names.map(Claims.asset)).compactMap {
-      value in value.flatMap { value in ClaimState(own: value.value).map { (value, $0) } }
+    let values = try await session.ledger.allValues(of: names.map(Claims.asset)).compactMap(\.self)
+    let claims = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
+    let totalAssets = claims.flatMap { value, claim in
+      claim.facts.isMonthly ? [claim.facts.year] : self.lists(of: value, claim)
     }
-    let sums = try await Dictionary(
-      session.visible(
-        claims.flatMap { $1.facts.isMonthly ? [$1.facts.year] : self.lists(of: $0, $1) }
-      )
-      .values.map { ($0.asset, $0.value) }
-    ) { $1 }
+    let totals = try await session.visible(totalAssets).values
+    let sums = Dictionary(totals.map { ($0.asset, $0.value) }) { _, last in last }
     let lists = claims.map { value, claim in
       let facts = claim.facts
       let lists = self.lists(of: value, claim).filter { facts.isMonthly || sums[$0] != nil }
@@ -77,12 +77,14 @@ package struct BankWordCheck {
       let stop = try await named.contains(key) ? nil : stop(of: claim, from: key)
       // An approval may have counted on a repayment, and set nothing off in its place.
       let keptFen = other.hasRecovery ? max(other.owedFen, other.openToSetOffFen) : 0
-      guard stop != nil || keptFen > 0 && claim.isGranted && claim.grantedFen > 0 else { continue }
-      let isNews = try await hasWord(on: key, sinceApprovalOf: name)
-      guard stop != nil || isNews,
-        try await repeats((name, claim.facts), (key, other.facts), isWary: isNews)
+      let paysDebtor = keptFen > 0 && claim.isGranted && claim.grantedFen > 0
+      guard stop != nil || paysDebtor else { continue }
+      let hasNewWord = try await hasWord(on: key, sinceApprovalOf: name)
+      guard stop != nil || hasNewWord,
+        try await repeats((name, claim.facts), (key, other.facts), isWary: hasNewWord)
       else { continue }
-      let (asset, yuan) = (Claims.asset(key), Fen(rawValue: keptFen))
+      let asset = Claims.asset(key)
+      let yuan = Fen(rawValue: keptFen)
       return stop ?? (asset, .foreseen("claim.other_debt", "\(asset)", "\(yuan)"))
     }
     return nil
@@ -119,13 +121,15 @@ package struct BankWordCheck {
     guard !root.isEmpty, !claim.facts.invoices.isEmpty, claim.isGranted else { return nil }
     let family = [root] + others.filter { $1.facts.corrects == root }.map(\.name)
     for (key, other) in others where other.grantedFen < 0 && family.contains(other.facts.corrects) {
-      let (own, asset) = (Claims.asset(name), Claims.asset(key))
+      let makeUp = Claims.asset(name)
+      let asset = Claims.asset(key)
       var isMissing = false
       if other.status == .withdrawn {
-        isMissing = try await !session.dueLess(among: session.visible([own]).values).isEmpty
+        isMissing = try await !session.dueLess(among: session.visible([makeUp]).values).isEmpty
       } else if [.approved, .paying].contains(other.status) {
-        let asked = try await height(of: Array(ClaimStep.approvals), in: asset) ?? 0
-        isMissing = try await asked <= height(of: Array(ClaimStep.approvals), in: own) ?? .max
+        let recoveryApproval = try await height(of: Array(ClaimStep.approvals), in: asset) ?? 0
+        isMissing =
+          try await recoveryApproval <= height(of: Array(ClaimStep.approvals), in: makeUp) ?? .max
       }
       let yuan = Fen(rawValue: -other.grantedFen)
       if isMissing { return (asset, .foreseen("claim.other_debt", "\(asset)", "\(yuan)")) }
@@ -151,8 +155,8 @@ package struct BankWordCheck {
     let approved = try await height(
       of: ClaimStep.lastReviews.map(\.rawValue), in: Claims.asset(name))
     for payment in try await BankWord.payments(of: claim, on: session.ledger) {
-      let said = try await height(of: [FundMethods.correct.name], in: payment)
-      if let said, said >= approved ?? 0 { return true }
+      let corrected = try await height(of: [FundMethods.correct.name], in: payment)
+      if let corrected, corrected >= approved ?? 0 { return true }
     }
     return false
   }
@@ -164,7 +168,8 @@ package struct BankWordCheck {
     _ own: (name: String, facts: ClaimFacts), _ other: (name: String, facts: ClaimFacts),
     isWary: Bool
   ) async throws -> Bool {
-    let (facts, theirs) = (own.facts, other.facts)
+    let facts = own.facts
+    let theirs = other.facts
     if facts.isMonthly {
       return theirs.isMonthly && (facts.year, facts.period) == (theirs.year, theirs.period)
     }
@@ -175,12 +180,12 @@ package struct BankWordCheck {
     return try await records.pairs { theirs.invoices.contains($1.asset.key) ? .visit : nil }
       .contains { pair in
         guard !pair.closed.isEmpty else { return pair.verdict != .different }
-        let days = [(own.name, pair.own), (other.name, pair.other)].compactMap { claim, side in
+        let careDays = [(own.name, pair.own), (other.name, pair.other)].compactMap { claim, side in
           records.bills[claim]?.first {
             $0.invoice == side.invoice.asset.key && $0.source != .issue
           }
         }.map(\.careDate)
-        return Set(days).count < 2 && (isWary || pair.verdict != .different)
+        return Set(careDays).count < 2 && (isWary || pair.verdict != .different)
       }
   }
 
@@ -189,14 +194,17 @@ package struct BankWordCheck {
     let facts = claim.facts
     guard facts.institution.isEmpty else {
       return [
-        ClaimContract.list(facts.period / 100, of: facts.institution, insurance: facts.insurance)
+        ClaimContract.list(
+          facts.periodMonth.year, of: facts.institution, insurance: facts.insurance)
       ]
     }
     let tags = Set(
       (value.subjects?.subjects ?? []).map(\.tag.octets) + value.patientTags.map(\.bytes))
-    let last = session.today.number / 10_000
+    let thisYear = session.thisYear
     return tags.sorted { $0.hex < $1.hex }.flatMap { tag in
-      (last - Self.yearsBack...last).map { Records.list(of: Claims.name, tag: tag, year: $0) }
+      (thisYear - Self.yearsBack...thisYear).map {
+        Records.list(of: Claims.name, tag: tag, year: $0)
+      }
     }
   }
 }
