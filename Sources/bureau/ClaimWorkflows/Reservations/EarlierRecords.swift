@@ -7,7 +7,8 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
-// I46. Other chains compare a bill only with the papers and shares that they were told of.
+// Other chains compare a bill only with the papers and shares that were reported to them, so a
+// chain reports those that it recorded under earlier rules (I46).
 
 extension Session {
   /// Sends the reports that this chain's papers and shares lack, as the flow `postings` does after
@@ -52,14 +53,13 @@ extension Session {
     else { return nil }
     // A channel gets its types when its other chain has moved, and reports are due from then on.
     let decided = [ChainSettings.asset] + channels.map { Channel.asset($0.id) }
-    guard
-      let move = try await ledger.allValues(of: decided).compactMap({ $0?.leaf.position }).max(),
-      try await !hasOrdered(after: move)
+    let positions = try await ledger.allValues(of: decided).compactMap { $0?.leaf.position }
+    guard let upgradePosition = positions.max(), try await !hasOrdered(after: upgradePosition)
     else { return nil }
     try await keeper()
     let earlier = EarlierRecords(in: self)
     var unreported: [String] = []
-    try await earlier.read(before: move) { page in
+    try await earlier.read(before: upgradePosition) { page in
       unreported += try await earlier.unreported(papers: page.papers, standing, channels)
       unreported += try await earlier.unreported(shares: page.settlements, standing, channels)
       return unreported.isEmpty
@@ -111,11 +111,11 @@ extension RemoteLedger {
 private struct EarlierRecords {
   struct Page {
     let papers: [InvoiceState]
-    /// Those in force.
+    /// The settlements in force.
     let settlements: Named<SettlementState>
   }
 
-  /// Records that a refusal names.
+  /// The limit on the records that a refusal names.
   static let namedMax: Int = 20
 
   private let session: Session
@@ -128,8 +128,8 @@ private struct EarlierRecords {
     let terms: Set = [Settlements.name, InvoiceContract.paperEntries]
     var position = try await ledger.firstHeldPosition(in: 0..<end)
     while position < end {
-      let found = try await ledger.events(in: position..<end, matching: terms, most: .max)
-      let events = found.events.map(\.event)
+      let logPage = try await ledger.events(in: position..<end, matching: terms, most: .max)
+      let events = logPage.events.map(\.event)
       let typed = events.filter { $0.operation == "enterPaper" }
         .compactMap { InvoiceEnterPaper(stored: $0.details)?.name }
       let papers = try await ledger.read(InvoiceState.self, typed.map(Invoices.asset))
@@ -139,10 +139,11 @@ private struct EarlierRecords {
         papers: papers.map(\.value).filter { !$0.isAnnulled },
         settlements: settlements.filter { $1.isInForce && !$1.head.hasOrigin })
       guard try await take(page) else { return }
-      position = found.next
+      position = logPage.next
     }
   }
 
+  /// The posted papers whose first report to a neighbour is due.
   func unreported(papers: [InvoiceState], _ standing: Standing, _ channels: [WireChannelRecord])
     async throws -> [String]
   {
@@ -157,6 +158,7 @@ private struct EarlierRecords {
     }.map { paper, _ in "\(paper.asset)" }
   }
 
+  /// The settlements that were never compared, or whose reservation is due and was never sent.
   func unreported(
     shares: Named<SettlementState>, _ standing: Standing, _ channels: [WireChannelRecord]
   ) async throws -> [String] {

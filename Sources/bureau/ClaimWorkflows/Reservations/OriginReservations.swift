@@ -7,17 +7,17 @@ internal import RecordWorkflows
 internal import Wire
 package import Wording
 
-/// A reservation that an invoice's origin still needs, or its end. Z14
+/// A reservation that an invoice's origin still needs, or its end (Z14).
 package struct DueReservation: Sendable {
   package let settlement: String
-  /// Empty if only the settlement's number is reserved.
+  /// The invoice; empty if only the settlement's number is reserved.
   package let invoice: String
   package let channel: String
-  /// `nil` while it must not be sent.
+  /// The plan that sends the packet; `nil` while it must not be sent.
   package let plan: Plan?
   /// Why the same reservation had no effect last time; `nil` if it is new, or was only late.
   package let failure: LedgerClientFault?
-  /// Whether that was the origin's own refusal, and no fault of the way there.
+  /// Whether the failure was the origin's own refusal, and no fault of the way there.
   package let isRefused: Bool
   /// Whether it has yet to reach an origin that may take it.
   package let isStuck: Bool
@@ -39,21 +39,21 @@ extension Session {
     let states = try await ledger.messages(
       SettlementReservationState.self,
       of: settlements.map { SettlementContract.reservation(of: $0.asset.key) })
-    var open = try zip(settlements, states).compactMap { value, state in
+    var unrouted = try zip(settlements, states).compactMap { value, state in
       let sent = state ?? SettlementReservationState()
       return try SettlementState(strict: value.value, limit: Limits.valueBytes)
         .dueReservation(named: value.asset.key, after: sent, standing)
         .map { (share: $0, sent: sent, next: standing.registers.neighbour(towards: $0)) }
     }
     var due: [DueReservation] = []
-    for way in ways where !open.isEmpty {
+    for way in ways where !unrouted.isEmpty {
       guard let terms = try await ledger.terms(way.channel).terms, terms.carriesReservations
       else { continue }
       let maker = try await PacketMaker(self, over: way)
-      for (share, sent, next) in open where next == terms.remoteChain.octets {
+      for (share, sent, next) in unrouted where next == terms.remoteChain.octets {
         due.append(try await reservation(share, after: sent, maker, over: way.channel))
       }
-      open.removeAll { $0.next == terms.remoteChain.octets }
+      unrouted.removeAll { $0.next == terms.remoteChain.octets }
     }
     return due
   }
@@ -90,18 +90,21 @@ extension Session {
     let facts = state.facts
     do {
       // The province of care returns a visitor's share to the home that has cleared it.
-      let own = facts.months.filter { $0.business == .month || !$0.paysMonth }
-      let (period, settings) = (facts.date / 100, try await ledger.standing().settings)
-      let claims = try await ledger.claims(of: own.map(\.debtor), inYears: [period / 100])
-      let isUncollected = claims.map(\.value).contains {
-        let returns =
-          $0.facts.business == .between
-          ? !$0.facts.isAtHome && $0.grantedFen > 0 : $0.grantedFen < 0
-        return ($0.facts.period == period || $0.facts.business == .clearing) && returns
-          && [.approved, .paying].contains($0.status)
+      let ownMonths = facts.months.filter { $0.business == .month || !$0.paysMonth }
+      let settledMonth = facts.day.month
+      let settings = try await ledger.standing().settings
+      let claims = try await ledger.claims(
+        of: ownMonths.map(\.debtor), inYears: [settledMonth.year])
+      let isUncollected = claims.map(\.value).contains { claim in
+        let returnsMoney =
+          claim.facts.business == .between
+          ? !claim.facts.isAtHome && claim.grantedFen > 0 : claim.grantedFen < 0
+        let coversMonth =
+          claim.facts.periodMonth == settledMonth || claim.facts.business == .clearing
+        return coversMonth && returnsMoney && [.approved, .paying].contains(claim.status)
       }
       let months = try await ledger.months(
-        own.filter { $0.paysMonth || state.between }.flatMap { $0.months(under: settings) })
+        ownMonths.filter { $0.paysMonth || state.between }.flatMap { $0.months(under: settings) })
       return isUncollected || months.contains { $0.excessFen > 0 }
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       return false
@@ -145,7 +148,10 @@ extension Session {
     for (way, known) in zip(routes.map(\.way), known) {
       guard known?.channel != way.channel || known?.recipient != way.recipient else { continue }
       try await submit(
-        SettlementMethods.route { ($0.channel, $0.recipient) = (way.channel, way.recipient) })
+        SettlementMethods.route {
+          $0.channel = way.channel
+          $0.recipient = way.recipient
+        })
     }
   }
 }
@@ -159,7 +165,7 @@ extension LedgerClientFault {
 }
 
 extension SettlementState {
-  /// The cause and the next step, while it awaits its reservation.
+  /// The cause and the next step, while the settlement awaits its reservation.
   package func wait(named name: String) -> Words? {
     guard pair.awaitsOrigin else { return nil }
     return "settlement \(name) counts in no month until the origin of invoice \(paidInvoice) has "

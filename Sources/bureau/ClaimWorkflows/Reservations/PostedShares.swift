@@ -6,8 +6,10 @@ internal import LightVerifier
 internal import RecordWorkflows
 internal import Wire
 
+// Where no reservation can reach an invoice's origin, a settlement's share is posted there instead.
+
 extension Session {
-  /// Z15. The postings of shares, and their ends, for the copies that came over a channel.
+  /// The postings of shares, and their ends, for the copies that came over a channel (Z15).
   package func postingSteps(forSharesOf invoices: [AssetID], over crossing: Crossing) async throws
     -> [(invoice: AssetID, step: SyncStep)]
   {
@@ -33,6 +35,7 @@ extension Session {
     return steps
   }
 
+  /// The posting or revocation that a copy's share needs; `nil` if it needs none.
   private func dueAct(on copy: InvoiceState, _ terms: WireChannelRecord) async throws -> InvoiceAct?
   {
     if copy.hasPostedShare {

@@ -8,6 +8,7 @@ internal import Wire
 internal import Wording
 
 extension Session {
+  /// Has the ledger compare these settlements with their invoices again.
   package func compareAgain(_ pairs: [SettlementPairing]) async throws {
     // Pairs that agreed come first, so that they keep their numbers.
     let sorted = pairs.filter(\.isLinked) + pairs.filter { !$0.isLinked }

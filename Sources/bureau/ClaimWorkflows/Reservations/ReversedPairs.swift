@@ -6,16 +6,16 @@ package import LightVerifier
 internal import RecordWorkflows
 package import Wording
 
-// Z13. A settlement is held back once its invoice's origin has reversed that invoice.
+// A settlement is held back once its invoice's origin has reversed that invoice (Z13).
 
 extension SettlementPairing {
-  /// Whether it counts only because nobody has had it compared since.
+  /// Whether the settlement counts only because nobody has had it compared since the reversal.
   package var countsDespiteReversal: Bool {
     settlement.pair.needsOrigin && !settlement.isHeld && invoice?.head.hasOrigin == true
       && invoice?.status == .reversed
   }
 
-  /// The same as a cause with its next step.
+  /// The cause and the next step, if the settlement counts despite a reversal.
   package var reversal: Words? {
     guard countsDespiteReversal else { return nil }
     return "invoice \(invoiceName) is reversed: run 'settlement reserve \(name)', and claim the "
@@ -53,7 +53,7 @@ extension Session {
       let held = try await ledger.months(months(of: own.filter(\.isHeld)))
       try await checkDebts(in: held.filter { $0.unclaimedFen < 0 })
     } catch let fault as LedgerClientFault where fault.isNotPermitted {}
-    var seen = Set<Debtor>()
+    var seen: Set<Debtor> = []
     let debtors = months(of: own).map(\.debtor)
     _ = try await checkDebts(of: debtors.filter { seen.insert($0).inserted })
   }

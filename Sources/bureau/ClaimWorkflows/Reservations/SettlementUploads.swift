@@ -7,6 +7,8 @@ internal import RecordWorkflows
 internal import SwiftProtobuf
 internal import Wording
 
+// Sends a settlement's share to its invoice's origin, as a posting, a reservation or an upload.
+
 extension Session {
   /// Reserves a settlement's share of the fund at its invoice's origin (结算信息上传), or frees it.
   package func upload(settlement name: String, revokes: Bool, over crossing: Crossing) async throws
