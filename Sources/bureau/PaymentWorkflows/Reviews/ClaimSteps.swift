@@ -9,9 +9,9 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
-extension Session {
-  /// Calls under one signature: those of monthly claims fit an organisation's share of a block.
+// A hospital's monthly claim, steps with many claims at once, and the feedback to finance.
 
+extension Session {
   /// Claims what an institution has settled in a month and not claimed yet (月结).
   /// - Parameters:
   ///   - updates: Replaces the figures of a claim that was returned.
@@ -32,6 +32,7 @@ extension Session {
     )
   }
 
+  /// The call that claims a month. It asks for the amount that earlier claims have left unclaimed.
   /// - Parameter known: The claim that the ledger has under this name.
   func plan(
     claiming month: InstitutionMonth, as name: String, of agency: String, _ known: ClaimState?,
@@ -108,7 +109,8 @@ extension Session {
     let status = Claims.contract.method(step)?.newStatus
     guard step == "assess" else {
       return claims.map { name, claim in
-        let (asset, isTaken) = (Claims.asset(name), claim.statusName == status)
+        let asset = Claims.asset(name)
+        let isTaken = claim.statusName == status
         return (name, self.step(step, with: asset, claim.head, decision, isTaken: isTaken))
       }
     }

@@ -30,7 +30,7 @@ extension Counter {
     if keepsPayee { application.payee = try await formerPayee() }
     var entry = try application.payee.entry(for: name)
     entry.relation = intake.stated.relation
-    let moved = LedgerClientFault.foreseen(
+    let newerVersion = LedgerClientFault.foreseen(
       "record.newer_version", "version", "\(claim.head.version)")
     if claim.head.version == version {
       if entry.relation == .proxy {
@@ -40,26 +40,26 @@ extension Counter {
         try await session.checkProxy(entry, by: intake.person)
       }
       let papers = try await calculate(application, keeping: claim.facts)
-      _ = try await own(grant, by: papers)
+      _ = try await typedAmount(grant, by: papers)
       try await update(claim, to: papers.facts)
       claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     }
     // A repeated correction finds its own update.
     guard claim.head.hands.first == session.identity.member,
       claim.facts.invoices == application.invoices, claim.facts.insurance == application.insurance
-    else { throw moved }
+    else { throw newerVersion }
     let indexes = try await ledger.blindIndexes(for: session.identity)
     let hasPayee = claim.details(name, entry.name, entry.account, indexes, ledger.suite) != nil
     guard !claim.facts.hasAssessment else {
-      guard hasPayee, claim.grantedFen == grant.fen else { throw moved }
+      guard hasPayee, claim.grantedFen == grant.fen else { throw newerVersion }
       return
     }
     if claim.hasPayee, !hasPayee {
       let decision = Decision(by: intake.person, basedOn: claim.head.version)
       try await session.submit(session.namePayee(entry, decision, replaces: true).plan)
     }
-    let own = grant.reason.map { (fen: grant.fen, reason: $0) }
-    try await intake.finish(claim, named: name, application, own: own)
+    let typed = grant.reason.map { (fen: grant.fen, reason: $0) }
+    try await intake.finish(claim, named: name, application, own: typed)
   }
 
   /// The claim, if the applicant is its patient.
@@ -72,7 +72,7 @@ extension Counter {
     return claim
   }
 
-  /// The claim's settlements stay, unless their invoices go.
+  /// The application with the claim's settlements added, except those whose invoices it drops.
   private func withSettlements(of claim: ClaimState, _ application: Application) async throws
     -> Application
   {
@@ -116,7 +116,7 @@ extension Counter {
       contents = zip(claim.head.contents, opened.files).map {
         PlainContent(schema: $0.schema, $1.bytes)
       }
-      // CL11. The contract itself keeps an application that came from another chain.
+      // The contract itself keeps an application that came from another chain (CL11).
       if !facts.application.isEmpty, opened.value.subjects?.elements.isEmpty == false,
         try await ledger.standing().settings.has(.persons)
       {
@@ -124,8 +124,10 @@ extension Counter {
       }
     }
     var call = ClaimSubmit()
-    (call.draft.name, call.draft.version) = (name, claim.head.version)
-    (call.draft.operator, call.facts) = (intake.person ?? "", facts)
+    call.draft.name = name
+    call.draft.version = claim.head.version
+    call.draft.operator = intake.person ?? ""
+    call.facts = facts
     let prepared = try await ledger.prepare(
       "update", of: Claims.name, call, sealing: contents, owner: session.member(),
       by: session.identity)

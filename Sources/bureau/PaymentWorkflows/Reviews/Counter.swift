@@ -23,22 +23,22 @@ package struct Counter: Sendable {
     var payerNumbers: [String?] = []
     /// The basic insurance that the invoices state, if any does.
     package var insurance: String?
-    /// Only of a checked application from another chain. Otherwise the reviewer types the payee.
+    /// The payee of a checked application from another chain. Otherwise the reviewer types it.
     package var payee: (name: String, account: String)?
     package var calculation: AssessedClaim?
     /// The reason why there is no calculation, or why the calculated claim is stopped.
     package var obstacle: LedgerClientFault?
-    /// Only of a claim that can be corrected.
+    /// The applicant, if the claim can be corrected.
     package var applicant: (name: String, identityNumber: String, region: String)?
     /// The holder's relation to the patient, as it was stated last.
     package var relation: PayeeRelation?
     /// Whether the ledger says that the handler typed the amount.
     package var isTyped: Bool = false
-    /// `nil` if the invoices cannot be opened.
-    var work: AssessClaim?
+    /// The request that calculates and assesses the claim; `nil` if the invoices cannot be opened.
+    var assessor: AssessClaim?
   }
 
-  /// An amount in the place of the calculated one needs a reason.
+  /// The amount that a handler grants. One that differs from the calculation needs a reason.
   package typealias Grant = (fen: Int64, reason: String?)
 
   let intake: ApplicationIntake
@@ -49,7 +49,8 @@ package struct Counter: Sendable {
     stating stated: StatedFacts = StatedFacts()
   ) {
     var intake = intake
-    (intake.person, intake.stated) = (person, stated)
+    intake.person = person
+    intake.stated = stated
     self.intake = intake
     self.name = name
   }
@@ -74,16 +75,16 @@ package struct Counter: Sendable {
     name: String?, insurance: String?
   ) {
     let indexes = try await ledger.blindIndexes(for: session.identity)
-    let own = try await session.visible(names.map(Invoices.asset)).values.filter {
+    let payersInvoices = try await session.visible(names.map(Invoices.asset)).values.filter {
       $0.subjects?.names(identityNumber, under: indexes) == true
         && Records.head(of: $0.value)?.contents(readableBy: session.identity.member).isEmpty
           == false
     }.map(\.asset)
-    guard let first = own.first else { return (nil, nil) }
+    guard let first = payersInvoices.first else { return (nil, nil) }
     let (file, visit) = try await session.visit(
-      first, under: open(own), readBy: intake.release.parser)
-    let isWhole = file.payer.type == .person && !file.payer.name.contains(where: \.isMask)
-    return (isWhole ? file.payer.name : nil, visit.insurance)
+      first, under: open(payersInvoices), readBy: intake.release.parser)
+    let isFullName = file.payer.type == .person && !file.payer.name.contains(where: \.isMask)
+    return (isFullName ? file.payer.name : nil, visit.insurance)
   }
 
   /// Fetches the invoices and vouchers that the chain lacks, and calculates without a claim.
@@ -114,10 +115,11 @@ package struct Counter: Sendable {
     facts.business = earlier?.business ?? .scattered
     facts.date = earlier?.date ?? session.today.number
     if let earlier {
-      (facts.agency, facts.application) = (earlier.agency, earlier.application)
-      (facts.basis, facts.corrects, facts.period) = (
-        earlier.basis, earlier.corrects, earlier.period
-      )
+      facts.agency = earlier.agency
+      facts.application = earlier.application
+      facts.basis = earlier.basis
+      facts.corrects = earlier.corrects
+      facts.period = earlier.period
     }
     let use = try await open(invoices.map(\.asset))
     return try await papers(facts, in: summary.region, under: use)
@@ -133,7 +135,7 @@ package struct Counter: Sendable {
         throw Self.noProxy
       }
       let papers = try await calculate(application)
-      _ = try await own(grant, by: papers)
+      _ = try await typedAmount(grant, by: papers)
       try await intake.submit(application, application.jsonWithoutPayee(), as: name, papers.facts)
       (state, digest) = try await intake.claim(name)
     }
@@ -147,10 +149,10 @@ package struct Counter: Sendable {
       guard ![.refused, .withdrawn].contains(state.status) else {
         throw LedgerClientFault.foreseen("record.wrong_status", "status", state.statusName)
       }
-      if !state.facts.hasAssessment { _ = try await own(grant, by: inspect(state)) }
+      if !state.facts.hasAssessment { _ = try await typedAmount(grant, by: inspect(state)) }
     }
-    let own = grant.reason.map { (fen: grant.fen, reason: $0) }
-    try await intake.finish(state, named: name, application, own: own)
+    let typed = grant.reason.map { (fen: grant.fen, reason: $0) }
+    try await intake.finish(state, named: name, application, own: typed)
   }
 
   /// Opens the papers of the recorded claim, and calculates it again.
@@ -162,8 +164,8 @@ package struct Counter: Sendable {
   package func assess(granting grant: Grant, basedOn version: UInt32?) async throws {
     var claim = try await current(version)
     let papers = try await inspect(claim)
-    let own = try await own(grant, by: papers)
-    guard var work = papers.work else { return }
+    let typed = try await typedAmount(grant, by: papers)
+    guard var assessor = papers.assessor else { return }
     let assets = [Claims.asset(name)] + claim.facts.invoices.map(Invoices.asset)
     try await ledger.letReviewersRead(assets, by: session.identity)
     if claim.status == .submitted {
@@ -171,8 +173,8 @@ package struct Counter: Sendable {
       try await session.submit(session.step("accept", with: assets[0], claim.head, decision))
       claim = try await current(nil)
     }
-    work.decide(by: intake.person, basedOn: claim.head.version, own: own)
-    try await session.submit(work.prepare(in: session).plan)
+    assessor.decide(by: intake.person, basedOn: claim.head.version, own: typed)
+    try await session.submit(assessor.prepare(in: session).plan)
   }
 
   /// Confirms the payee that the reviewer read in the papers, and takes the first review.
@@ -215,18 +217,22 @@ package struct Counter: Sendable {
   }
 
   /// The handler's own amount; `nil` for the calculated one.
+  ///
+  /// An amount with a reason may reach the least of the invoices' room, the requested amount and
+  /// the eligible costs. An amount without a reason must equal the calculated grant.
   /// - Throws: If another amount than the calculated one has no reason, or is too high.
-  func own(_ grant: Grant, by papers: Papers) async throws -> (fen: Int64, reason: String)? {
+  func typedAmount(_ grant: Grant, by papers: Papers) async throws -> (fen: Int64, reason: String)?
+  {
     var result = papers.calculation
     let tooHigh = LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(grant.fen)")
-    if grant.reason != nil, papers.work != nil {
+    if grant.reason != nil, papers.assessor != nil {
       let invoices = try await ledger.invoices(of: .with { $0.facts = papers.facts })
       let roomFen = invoices.map { InvoiceRoom($0).fen(for: [name]) }.sum
       guard 0...max(0, min(roomFen, papers.facts.askedFen)) ~= grant.fen else { throw tooHigh }
     }
-    if result == nil, var work = papers.work, let reason = grant.reason {
-      work.decide(by: intake.person, basedOn: 0, own: (grant.fen, reason))
-      result = try await work.withFallbacks {
+    if result == nil, var assessor = papers.assessor, let reason = grant.reason {
+      assessor.decide(by: intake.person, basedOn: 0, own: (grant.fen, reason))
+      result = try await assessor.withFallbacks {
         try await $0.calculate(papers.facts, in: session)
       }
     }
@@ -248,6 +254,7 @@ package struct Counter: Sendable {
     return (grant.fen, reason)
   }
 
+  /// The recorded claim. It must still have the version, if one is given.
   private func current(_ version: UInt32?) async throws -> ClaimState {
     let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
     guard version ?? claim.head.version == claim.head.version else {
@@ -257,12 +264,12 @@ package struct Counter: Sendable {
   }
 
   private func inspect(_ claim: ClaimState) async throws -> Papers {
-    let own = Claims.asset(name)
+    let asset = Claims.asset(name)
     let invoices = try await ledger.invoices(of: claim)
     func isReadable(_ head: RecordHead) -> Bool {
       !head.contents(readableBy: session.identity.member).isEmpty
     }
-    let readable = (isReadable(claim.head) ? [own] : [])
+    let readable = (isReadable(claim.head) ? [asset] : [])
     let files = invoices.allSatisfy { isReadable($0.head) } ? invoices.map(\.asset) : []
     var papers = Papers(facts: claim.facts)
     if files.isEmpty {
@@ -270,7 +277,7 @@ package struct Counter: Sendable {
     }
     guard !(readable + files).isEmpty else { return papers }
     let use = try await open(readable + files, sealed: claim.head.contents)
-    let content = readable.isEmpty ? [] : try await session.content(of: own, under: use)
+    let content = readable.isEmpty ? [] : try await session.content(of: asset, under: use)
     let region = Application.region(in: content) ?? String(name.prefix(6))
     if !files.isEmpty { papers = try await self.papers(claim.facts, in: region, under: use) }
     if papers.calculation != nil, papers.obstacle != nil, !claim.awaitsAssessment {
@@ -327,16 +334,16 @@ package struct Counter: Sendable {
       papers.payerNumbers.append(file.payer.identifier)
     }
     do {
-      var work = try await intake.assessing(name, facts, in: region, under: use)
+      var assessor = try await intake.assessing(name, facts, in: region, under: use)
       // Reviewers see the calculation with the handler's statements.
       if facts.hasAssessment, let value = try await ledger.value(of: Claims.asset(name)).fact,
         ClaimState(stored: value.value)?.awaitsAssessment == false
       {
-        work.repeatStatements(of: value.calculation)
+        assessor.repeatStatements(of: value.calculation)
         papers.isTyped = value.calculation.typed
       }
-      papers.work = work
-      papers.calculation = try await work.calculate(facts, in: session)
+      papers.assessor = assessor
+      papers.calculation = try await assessor.calculate(facts, in: session)
       papers.obstacle =
         papers.calculation?.openFacts.first?.fault ?? papers.calculation?.doubts.first?.fault
     } catch let fault as LedgerClientFault where fault.refusalCode != nil {
@@ -355,8 +362,10 @@ extension ClaimState {
 }
 
 extension AssessClaim {
+  /// Takes over what the handler stated for a recorded calculation, so that it can be repeated.
   fileprivate mutating func repeatStatements(of calculation: ClaimCalculation) {
-    (care, grade) = (calculation.care, calculation.grade)
+    care = calculation.care
+    grade = calculation.grade
     careDate = calculation.bills.first { $0.source == .handler }?.careDate ?? 0
     for bill in calculation.bills { admissions[bill.invoice] = bill.admissionDate }
     // A policy that the handler chose among equals is still one of those in force.

@@ -160,16 +160,16 @@ package struct DecidedClaim: Sendable {
 
   private func post(_ claim: ClaimState, refusedSince: UInt64) async throws -> [Plan] {
     let invoices = try await session.ledger.invoices(of: claim)
-    let open = invoices.filter {
+    let unposted = invoices.filter {
       $0.postings(for: name).isEmpty && claim.postedInvoices.contains($0.asset.key)
     }
     if let plans = try await session.reservations(
-      ofPapers: open, over: ways, insists: refusedSince == .max)
+      ofPapers: unposted, over: ways, insists: refusedSince == .max)
     {
       return plans
     }
-    if claim.isDecided { try await session.checkComparable(open) }
-    if let flushed = open.first(where: { $0.status == .reversed }) {
+    if claim.isDecided { try await session.checkComparable(unposted) }
+    if let flushed = unposted.first(where: { $0.status == .reversed }) {
       throw Self.stopped("invoice.red_flushed", flushed.asset.key)
     }
     let linked = invoices.compactMap { $0.uncountedLink?.settlement }
@@ -183,7 +183,7 @@ package struct DecidedClaim: Sendable {
     do {
       shares = try await session.shares(of: claim, named: name, among: invoices)
     } catch is Objection {
-      let counted = try await session.countingFunds(open, settledBy: claim.facts.settlements)
+      let counted = try await session.countingFunds(unposted, settledBy: claim.facts.settlements)
       let left = counted.map {
         "\($0.invoice.asset.key) has \(Fen(rawValue: $0.postableFen)) yuan left"
       }
@@ -260,19 +260,23 @@ package struct DecidedClaim: Sendable {
 }
 
 extension ClaimState {
-  /// Whether it has ended without money, has repaid its debt, or has changed since a decision.
+  /// Whether the claim has ended without money, has repaid its debt, or has changed since a
+  /// decision.
   fileprivate var needsNoPostings: Bool {
-    [.refused, .withdrawn, .annulled].contains(status) || hasDecision && !isGranted && !isDecided
-      || status == .recovered && hasDebt
+    let hasEnded = [.refused, .withdrawn, .annulled].contains(status)
+    let hasChangedSinceDecision = hasDecision && !isGranted && !isDecided
+    let hasRepaidDebt = status == .recovered && hasDebt
+    return hasEnded || hasChangedSinceDecision || hasRepaidDebt
   }
 
   /// Whether these postings are the granted amount, or a part of it that this decision began.
   fileprivate func keeps(_ postings: [(invoice: InvoiceState, posting: InvoicePosting)]) -> Bool {
     let posted = Set(postings.map(\.invoice.asset.key))
     guard posted.count == postings.count, posted.isSubset(of: postedInvoices) else { return false }
-    let left = coveredFen - postings.reduce(0) { $0 + $1.posting.amountFen }
-    let open = postedInvoices.count - posted.count
-    guard open > 0 else { return left == 0 || facts.invoices.isEmpty }
-    return left >= open && postings.allSatisfy { $0.posting.timeMs >= decision.timeMs }
+    let unpostedFen = coveredFen - postings.reduce(0) { $0 + $1.posting.amountFen }
+    let unpostedCount = postedInvoices.count - posted.count
+    guard unpostedCount > 0 else { return unpostedFen == 0 || facts.invoices.isEmpty }
+    return unpostedFen >= unpostedCount
+      && postings.allSatisfy { $0.posting.timeMs >= decision.timeMs }
   }
 }

@@ -9,6 +9,8 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
+// The two forms of a claim's last review: approval, and a decision that waits for the postings.
+
 extension Session {
   /// Approves a reviewed claim (终审). A reviewer who may post also posts this chain's invoices, in
   /// the same transaction.
