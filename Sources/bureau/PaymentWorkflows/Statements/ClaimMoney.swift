@@ -10,6 +10,7 @@ internal import Wording
 
 /// A claim's money by the region of the insured, and by item of the budget.
 struct ClaimMoney: Sendable {
+  /// The money of one budget item for the insured of one region code.
   struct Part: Sendable {
     let code: String
     let item: String
@@ -20,7 +21,7 @@ struct ClaimMoney: Sendable {
   /// The province of the claim's name. Money for other provinces is only advanced.
   let province: String
   let agency: String
-  /// Its line in a report, such as `expenditure.month`.
+  /// The claim's line in a report, such as `expenditure.month`.
   var line: String
   var parts: [Part]
 
@@ -51,13 +52,15 @@ extension ClaimFacts.Business {
 }
 
 extension Session {
-  /// Divides a granted claim. Its parts make its grant.
+  /// Divides a granted claim by budget item, and each item in proportion to the claim's regions.
+  /// The first item gets what the others leave of each region, so the parts add up to the grant.
   func money(of claim: ClaimState, _ value: ProvenValue) async throws -> ClaimMoney {
-    let (name, facts) = (value.asset.key, claim.facts)
-    let known =
+    let name = value.asset.key
+    let facts = claim.facts
+    let statedRegions =
       claim.regions.isEmpty ? try await regions(of: claim, named: name) ?? [] : claim.regions
-    let lines =
-      RegionSums(known).dividing(claim.grantedFen)
+    let grantByRegion =
+      RegionSums(statedRegions).dividing(claim.grantedFen)
       ?? [ClaimRegion(name.placeOfRecord, fen: claim.grantedFen)]
     var items = claim.items
     if facts.institution.isEmpty, items.funds == nil, !value.calculation.granted.isPooled {
@@ -65,20 +68,21 @@ extension Session {
       let funds = value.calculation.granted.making(claim.grantedFen)
       items = funds.items(of: facts.business, covering: funds)
     }
-    var (left, parts) = (RegionSums(lines), [ClaimMoney.Part]())
-    for (place, item) in items.enumerated().reversed() {
-      let named = ClaimAmounts.funds.first { facts.institution.isEmpty && "\($0)" == item.item }
+    var undivided = RegionSums(grantByRegion)
+    var parts: [ClaimMoney.Part] = []
+    for (index, item) in items.enumerated().reversed() {
+      let itemFund = ClaimAmounts.funds.first { facts.institution.isEmpty && "\($0)" == item.item }
       // The first item takes the odd fen of each region.
       let shares =
-        place == 0
-        ? left.dividing(left.total) ?? []
-        : RegionSums(lines).dividing(item.fen)
-          ?? [ClaimRegion(known.first?.code ?? name.placeOfRecord, fen: item.fen)]
+        index == 0
+        ? undivided.dividing(undivided.total) ?? []
+        : RegionSums(grantByRegion).dividing(item.fen)
+          ?? [ClaimRegion(statedRegions.first?.code ?? name.placeOfRecord, fen: item.fen)]
       for share in shares {
-        left.add(0 &- share.fen, to: share.code)
+        undivided.add(0 &- share.fen, to: share.code)
         parts.append(
           ClaimMoney.Part(
-            code: share.code, item: item.item, fund: named ?? facts.fund, fen: share.fen))
+            code: share.code, item: item.item, fund: itemFund ?? facts.fund, fen: share.fen))
       }
     }
     return ClaimMoney(
@@ -87,7 +91,8 @@ extension Session {
   }
 
   /// Divides a payment by its claims. Their parts make its amount.
-  /// - Parameter added: Its first event. A claim that it no longer holds counts as it was then.
+  /// - Parameter added: The payment's first event. A claim that has left the payment counts as it
+  ///   was then.
   func money(of payment: FundPaymentState, named name: String, added: AssetEvent? = nil)
     async throws -> [ClaimMoney]
   {

@@ -57,9 +57,12 @@ struct DerivedStatement: Sendable {
   private let content: Data
 
   init(_ name: String, _ facts: StatementFacts, content: [UInt8]) throws {
-    (self.name, self.facts, self.content) = (name, facts, Data(content))
+    self.name = name
+    self.facts = facts
+    self.content = Data(content)
     let head: Derivation<AnyInputs> = try Self.decode(self.content, of: name)
-    (kind, upTo) = (head.kind, head.upTo)
+    kind = head.kind
+    upTo = head.upTo
   }
 
   func inputs<Inputs: Codable & Sendable>(_ type: Inputs.Type) throws -> Inputs {
@@ -79,7 +82,7 @@ extension StatementState {
   /// Schema 41: a `Derivation` in JSON.
   static let derivationSchema: UInt32 = 41
 
-  /// Whether its figures were calculated from the ledger. Those of all others were typed.
+  /// Whether the statement's figures were calculated from the ledger, and not typed.
   package var isDerived: Bool { head.contents.first?.schema == Self.derivationSchema }
 }
 
@@ -91,7 +94,9 @@ extension Session {
   ) async throws -> Plan {
     try check(due: facts)
     var call = StatementIssue()
-    (call.draft.name, call.draft.operator, call.facts) = (name, person, facts)
+    call.draft.name = name
+    call.draft.operator = person
+    call.facts = facts
     call.facts.date = today.number
     let content = PlainContent(schema: StatementState.derivationSchema, try derivation.sortedJSON())
     guard content.bytes.count <= SealedContent.bytesMax else {
@@ -104,15 +109,18 @@ extension Session {
 
   /// Lets the members of a recipient, and colleagues with some roles, read the member's statements.
   func share(statements names: [String], with recipient: String, and roles: [String]) async throws {
-    let (standing, own) = (try await ledger.standing(), try await member().organisation)
+    let standing = try await ledger.standing()
+    let organisation = try await member().organisation
     let registers = standing.registers
     let addressed =
       standing.roster.contains(recipient)
       ? recipient : registers.register("institution", for: recipient)?.organisation ?? recipient
     let members = try await ledger.members().filter { member in
-      !member.isSuspended && !standing.roster.isSuspended(member.organisation)
-        && (registers.speaks(member.organisation, for: addressed)
-          || member.organisation == own && member.roles.contains(where: roles.contains))
+      let isActive = !member.isSuspended && !standing.roster.isSuspended(member.organisation)
+      let isRecipient = registers.speaks(member.organisation, for: addressed)
+      let isColleague =
+        member.organisation == organisation && member.roles.contains(where: roles.contains)
+      return isActive && (isRecipient || isColleague)
     }
     let statements = try await ledger.read(StatementState.self, names.map(Statements.asset))
     try await ledger.addReaders(to: statements, by: identity) { _ in members }

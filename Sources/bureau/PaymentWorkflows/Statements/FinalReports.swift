@@ -10,15 +10,15 @@ internal import Wire
 struct StatementSeries: Sendable {
   private static let numbersMax: Int = 999
 
-  /// Their names without the number.
+  /// The statements' name without the number.
   let stem: String
-  /// Those that are not withdrawn, the oldest first.
+  /// The statements that are neither withdrawn nor annulled, the oldest first.
   private(set) var inForce: Named<StatementState> = []
   private(set) var hasAnnulled: Bool = false
   private var count: Int = 0
 
   init(
-    _ sort: StatementFacts.Sort, of region: String, _ period: UInt32, _ insurance: String,
+    _ sort: StatementFacts.Sort, of region: String, _ period: LedgerMonth, _ insurance: String,
     on ledger: RemoteLedger
   ) async throws {
     stem = Self.stem(sort, region, period, insurance)
@@ -35,7 +35,7 @@ struct StatementSeries: Sendable {
   }
 
   static func stem(
-    _ sort: StatementFacts.Sort, _ region: String, _ period: UInt32, _ insurance: String
+    _ sort: StatementFacts.Sort, _ region: String, _ period: LedgerMonth, _ insurance: String
   ) -> String {
     "\(region):\(sort == .fundReport ? "SZ" : "ZF")-\(period)-\(insurance)-"
   }
@@ -48,7 +48,8 @@ struct StatementSeries: Sendable {
 extension StatementState {
   /// Whether it has a name that `statement report` gives.
   func isOfSeries(named name: String) -> Bool {
-    let stem = StatementSeries.stem(facts.sort, name.placeOfRecord, facts.period, facts.insurance)
+    let stem = StatementSeries.stem(
+      facts.sort, name.placeOfRecord, facts.periodMonth, facts.insurance)
     return [.fundReport, .paymentForm].contains(facts.sort) && name.hasPrefix(stem)
       && Int(name.dropFirst(stem.count)) != nil
   }
@@ -56,15 +57,16 @@ extension StatementState {
 
 /// A region's final reports of the months right before one. Each takes no event after its height.
 struct FinalReports: Sendable {
-  /// The newest first. Each stands for the months from `since` up to the one before its successor.
-  fileprivate(set) var reports: [(name: String, since: UInt32, upTo: LedgerCut)] = []
+  /// The reports, the newest first. Each stands for the months from `since` up to the one before
+  /// its successor.
+  fileprivate(set) var reports: [(name: String, since: LedgerMonth, upTo: LedgerCut)] = []
 
   var cuts: [LedgerCut] { reports.map(\.upTo) }
-  /// The first month whose late events they pass on.
-  var since: UInt32? { reports.last?.since }
+  /// The first month whose late events the reports pass on.
+  var since: LedgerMonth? { reports.last?.since }
 
-  /// Whether none of them has counted an event of one of their months.
-  func passOn(_ event: AssetEvent, of month: UInt32, on ledger: RemoteLedger) -> Bool {
+  /// Whether an event of a month came too late for the report that stands for that month.
+  func passOn(_ event: AssetEvent, of month: LedgerMonth, on ledger: RemoteLedger) -> Bool {
     reports.first { $0.since <= month }?.upTo.has(event, on: ledger) == false
   }
 }
@@ -72,11 +74,12 @@ struct FinalReports: Sendable {
 extension CashFold {
   /// Goes back from a month for as long as each month had a final report at the fold's height. A
   /// report that took over the late events of earlier months stands for those too.
-  func finalReports(of regions: [String], before month: UInt32, from first: UInt32) async throws
+  func finalReports(of regions: [String], before month: LedgerMonth, from first: LedgerMonth)
+    async throws
     -> [String: FinalReports]
   {
-    var found: [String: FinalReports] = [:]
-    var waiting = regions.map { (region: $0, period: month.previousMonth) }
+    var byRegion: [String: FinalReports] = [:]
+    var waiting = regions.map { (region: $0, period: month.previous) }
     while !waiting.isEmpty {
       let reports = try await session.each(of: waiting) { session, wanted in
         try await finalReport(of: wanted.region, wanted.period, on: session.ledger)
@@ -85,16 +88,16 @@ extension CashFold {
       waiting = []
       for report in try await session.open(derived: reports.compactMap(\.self), by: person) {
         let region = report.name.placeOfRecord
-        let stated = try report.inputs(FundMonth.Inputs.self).since
+        let stated = LedgerMonth(try report.inputs(FundMonth.Inputs.self).since)
         let since = max(first, min(stated, periods[region] ?? first))
-        found[region, default: FinalReports()].reports.append((report.name, since, report.upTo))
-        if since > first { waiting.append((region, since.previousMonth)) }
+        byRegion[region, default: FinalReports()].reports.append((report.name, since, report.upTo))
+        if since > first { waiting.append((region, since.previous)) }
       }
     }
-    return found
+    return byRegion
   }
 
-  private func finalReport(of region: String, _ period: UInt32, on ledger: RemoteLedger)
+  private func finalReport(of region: String, _ period: LedgerMonth, on ledger: RemoteLedger)
     async throws -> (name: String, value: StatementState)?
   {
     let series = try await StatementSeries(.fundReport, of: region, period, insurance, on: ledger)

@@ -10,15 +10,19 @@ internal import Wording
 struct FundMonth: Sendable {
   /// The inputs that a report or a form names. Its month and insurance are among its facts.
   struct Inputs: Codable, Equatable, Sendable {
-    /// The first month of which it takes over late events, or else its own.
+    /// The first month whose late events the statement takes over, or else its own month.
     let since: UInt32
-    /// The final reports that did not count those.
+    /// The final reports that did not count those events.
     let reports: [String]
   }
 
+  /// One region's money of the month.
   struct Region: Sendable {
+    /// The report's figures, by item.
     fileprivate var spent: [String: FundTally] = [:]
+    /// The payment form's figures, by item.
     fileprivate var ordered: [String: FundTally] = [:]
+    /// The final reports right before the month.
     fileprivate(set) var before: FinalReports?
     /// Money of funds that are not the insurance's, such as medical aid.
     fileprivate(set) var otherFundsFen: Int64 = 0
@@ -44,7 +48,7 @@ struct FundMonth: Sendable {
 
   private static let headings: [String] = ["total", "paid", "failed", "bounced"]
 
-  let period: UInt32
+  let period: LedgerMonth
   private(set) var regions: [String: Region] = [:]
 
   init(_ fold: CashFold) async throws {
@@ -56,29 +60,33 @@ struct FundMonth: Sendable {
           regions[claim.region(of: part), default: Region()].lateFen &+= part.fen
         }
       }
-      if payment.facts.date / 100 == period, payment.facts.amountFen > 0 { order(payment) }
+      if payment.facts.day.month == period, payment.facts.amountFen > 0 { order(payment) }
     }
     for (region, reports) in before { regions[region, default: Region()].before = reports }
   }
 
   func inputs(of sort: StatementFacts.Sort, in region: String) -> Inputs {
     let before = sort == .fundReport ? regions[region]?.before : nil
-    return Inputs(since: before?.since ?? period, reports: before?.reports.map(\.name) ?? [])
+    let since = before?.since ?? period
+    return Inputs(since: since.number, reports: before?.reports.map(\.name) ?? [])
   }
 
+  /// Adds a claim to its regions. Only the money of the insurance's own funds for the province's
+  /// own insured is expenditure: the rest is advanced, or belongs to other funds.
   private mutating func spend(_ claim: ClaimMoney) {
     for (code, parts) in Dictionary(grouping: claim.parts, by: claim.region(of:)) {
       var region = regions[code] ?? Region()
-      let own = parts.filter { !claim.isAdvanced($0) }
+      let forOwnInsured = parts.filter { !claim.isAdvanced($0) }
       region.advancedFen &+= parts.filter(claim.isAdvanced).map(\.fen).sum
-      region.otherFundsFen &+= own.filter { !$0.fund.isOfInsurance }.map(\.fen).sum
-      let spent = own.filter(\.fund.isOfInsurance).map(\.fen)
+      region.otherFundsFen &+= forOwnInsured.filter { !$0.fund.isOfInsurance }.map(\.fen).sum
+      let spent = forOwnInsured.filter(\.fund.isOfInsurance).map(\.fen)
       if !spent.isEmpty { region.spent[claim.line, default: FundTally()].add(spent.sum) }
       regions[code] = region
     }
   }
 
-  /// A form has no amount below 0 (ST1), so it leaves out a fund that gets money back.
+  /// Adds a payment to its regions' forms, by fund. A form has no amount below 0, so it leaves out
+  /// a fund that gets money back (ST1).
   private mutating func order(_ payment: CashFold.Payment) {
     var shares: [String: [String: Int64]] = [:]
     for claim in payment.claims {
@@ -105,18 +113,23 @@ struct FundMonth: Sendable {
 }
 
 extension FundTally {
-  fileprivate mutating func add(_ amount: Int64) { (count, fen) = (count + 1, fen &+ amount) }
+  fileprivate mutating func add(_ amount: Int64) {
+    count += 1
+    fen &+= amount
+  }
 }
 
 extension Session {
   func recalculate(fundMonth statement: DerivedStatement, by person: String?) async throws
     -> Recalculated
   {
-    let (facts, region) = (statement.facts, statement.name.placeOfRecord)
+    let facts = statement.facts
+    let region = statement.name.placeOfRecord
+    let period = facts.periodMonth
     let series = try await StatementSeries(
-      facts.sort, of: region, facts.period, facts.insurance, on: ledger)
+      facts.sort, of: region, period, facts.insurance, on: ledger)
     guard [.fundReport, .paymentForm].contains(facts.sort), statement.name.hasPrefix(series.stem),
-      facts.period >= FundReports.months.lowerBound,
+      period >= FundReports.months.lowerBound,
       series.inForce.contains(where: { $0.name == statement.name })
     else {
       return .differs("it is withdrawn, or is not named as its sort, month and insurance" as Words)
@@ -126,7 +139,7 @@ extension Session {
     }
     let month = try await FundMonth(
       CashFold(
-        session: self, insurance: facts.insurance, months: facts.period...facts.period,
+        session: self, insurance: facts.insurance, months: period...period,
         upTo: statement.upTo, region: region, person: person))
     guard try statement.inputs(FundMonth.Inputs.self) == month.inputs(of: facts.sort, in: region)
     else { return .differs("it does not name the final reports before it" as Words) }

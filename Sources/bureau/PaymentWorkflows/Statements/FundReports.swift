@@ -40,7 +40,10 @@ package struct FundReports: Sendable {
     package var bankFen: Int64 = 0
   }
 
-  static let months: ClosedRange<UInt32> = 200_001...299_912
+  static let months: ClosedRange<LedgerMonth> =
+    LedgerMonth.january(of: 2_000)...LedgerMonth.december(of: 2_999)
+  /// The days from today that a recipient has for its answer, unless `due` is set.
+  private static let answerDays: Int = 10
   private static let colleagues: [String] = [
     AccountContract.handler, AccountContract.reviewer, FundContract.treasurer,
   ]
@@ -61,11 +64,13 @@ package struct FundReports: Sendable {
   private let session: Session
 
   package init(_ first: CalendarDate, by person: String?, in session: Session) {
-    (self.first, self.person, self.session) = (first, person, session)
-    due = CalendarDate(daysSince1970: session.today.daysSince1970 + 10)
+    self.first = first
+    self.person = person
+    self.session = session
+    due = CalendarDate(daysSince1970: session.today.daysSince1970 + Self.answerDays)
   }
 
-  private var period: UInt32 { first.number / 100 }
+  private var period: LedgerMonth { LedgerMonth(first) }
   private var ledger: RemoteLedger { session.ledger }
 
   package func issue() async throws -> [Insurance] {
@@ -92,7 +97,8 @@ package struct FundReports: Sendable {
     return all
   }
 
-  /// The two main ones, and those of all batches that anybody worked on since the month before.
+  /// The insurances to report: the two main ones, and that of each batch that anybody worked on
+  /// since the month before.
   private func insurances() async throws -> [String] {
     if let insurance { return [insurance] }
     var names: Set<String> = []
@@ -120,8 +126,11 @@ package struct FundReports: Sendable {
       guard region ?? code == code else { continue }
       for sort in [StatementFacts.Sort.fundReport, .paymentForm] {
         var facts = StatementFacts()
-        (facts.sort, facts.period, facts.insurance) = (sort, period, insurance)
-        (facts.lines, facts.dueMs) = (money.lines(of: sort), due.endMs)
+        facts.sort = sort
+        facts.period = period.number
+        facts.insurance = insurance
+        facts.lines = money.lines(of: sort)
+        facts.dueMs = due.endMs
         let derivation = Derivation(
           kind: .fundMonth, upTo: upTo, inputs: month.inputs(of: sort, in: code))
         if let statement = try await issue(facts, in: code, from: derivation) {
@@ -143,17 +152,17 @@ package struct FundReports: Sendable {
     var facts = calculated
     let series = try await StatementSeries(
       facts.sort, of: region, period, facts.insurance, on: ledger)
-    let closing = facts.sort == .fundReport ? series.firstFinal : nil
-    let known = closing ?? series.inForce.last
+    let finalReport = facts.sort == .fundReport ? series.firstFinal : nil
+    let known = finalReport ?? series.inForce.last
     guard known != nil || !facts.lines.isEmpty else { return nil }
     facts.recipient = try await recipient(of: series.next, known: known?.value)
-    if let (name, state) = known,
-      closing != nil || facts.lines.isEmpty
-        || state.facts.lines == facts.lines
-          && (state.isFinal || state.facts.recipient == facts.recipient)
-    {
-      try await share(name, with: state.facts.recipient, derivation)
-      return Statement(name, state.facts, .unchanged)
+    if let (name, state) = known {
+      let keepsRecipient = state.isFinal || state.facts.recipient == facts.recipient
+      let isSame = state.facts.lines == facts.lines && keepsRecipient
+      if finalReport != nil || facts.lines.isEmpty || isSame {
+        try await share(name, with: state.facts.recipient, derivation)
+        return Statement(name, state.facts, .unchanged)
+      }
     }
     if facts.sort == .fundReport, series.hasAnnulled { try await checkIsLast(facts, in: region) }
     var plan = try await session.issue(series.next, facts, from: derivation, by: person ?? "")
@@ -177,7 +186,7 @@ package struct FundReports: Sendable {
     return try await session.member().organisation
   }
 
-  /// Its recipient needs the reports before it too, to calculate it again.
+  /// Lets the recipient read a statement, and the earlier reports that it needs to check it.
   private func share(
     _ name: String, with recipient: String, _ derivation: Derivation<FundMonth.Inputs>
   ) async throws {
@@ -189,7 +198,7 @@ package struct FundReports: Sendable {
   /// The next month's report has the late events of an annulled one, which a new one would repeat.
   private func checkIsLast(_ facts: StatementFacts, in region: String) async throws {
     let next = try await StatementSeries(
-      .fundReport, of: region, period.nextMonth, facts.insurance, on: ledger)
+      .fundReport, of: region, period.next, facts.insurance, on: ledger)
     guard let name = next.inForce.first?.name else { return }
     throw Objection("\(name) may rest on an annulled report: withdraw or annul it first")
   }

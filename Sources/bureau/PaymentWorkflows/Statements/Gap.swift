@@ -93,10 +93,13 @@ package struct Gap: Sendable {
       throw LedgerClientFault(refused)
     }
     var figures = statements.map { StatedFigures($0, $1) }
-    (figures[0].unassignedFen, figures[0].advancedFen) = (claims.unassignedFen, claims.advancedFen)
+    figures[0].unassignedFen = claims.unassignedFen
+    figures[0].advancedFen = claims.advancedFen
     return figures
   }
 
+  /// The gap is the revenue less the expenditure, so a deficit is below 0. The fund's own gap
+  /// counts only premiums and interest as revenue.
   private func statements(
     named name: String, _ claims: [StatementLine], to recipient: String, due: CalendarDate,
     in session: Session
@@ -104,22 +107,28 @@ package struct Gap: Sendable {
     var facts = StatementFacts()
     facts.sort = .gap
     facts.recipient = recipient
-    facts.period = last.number / 100
+    facts.period = LedgerMonth(last).number
     facts.insurance = insurance
     facts.dueMs = due.endMs
     facts.lines = try await reported(in: session) + claims
     facts.lines = Self.merged(facts.lines)
     let spent = facts.lines.filter { $0.isUnder("expenditure") }.fen
-    let own = facts.lines.filter { ["revenue.premium", "revenue.interest"].contains($0.item) }.fen
+    let ownRevenue = facts.lines.filter {
+      ["revenue.premium", "revenue.interest"].contains($0.item)
+    }.fen
     let gap = facts.lines.filter { $0.isUnder("revenue") }.fen - spent
-    facts.lines += [StatementLine("gap", fen: gap), StatementLine("ownGap", fen: own - spent)]
+    facts.lines += [
+      StatementLine("gap", fen: gap), StatementLine("ownGap", fen: ownRevenue - spent),
+    ]
     guard let sharing else { return [(name, facts)] }
     var shared = facts
     shared.sort = .gapShare
-    shared.lines = try await shares(of: sharing.isOwn ? spent - own : -gap, sharing, session)
+    shared.lines = try await shares(of: sharing.isOwn ? spent - ownRevenue : -gap, sharing, session)
     return [(name, facts)] + (shared.lines.isEmpty ? [] : [("\(name)-FD", shared)])
   }
 
+  /// Takes the base off the deficit, and then the government's part. The plan's ratios divide the
+  /// rest.
   private func shares(of deficit: Int64, _ sharing: Sharing, _ session: Session) async throws
     -> [StatementLine]
   {
@@ -156,7 +165,7 @@ package struct Gap: Sendable {
         throw Objection("\(name) is \(report.statusName): wait until it is confirmed or upheld")
       }
       guard [.collection, .fundReport].contains(facts.sort), facts.insurance == insurance,
-        facts.period / 100 == year
+        facts.periodMonth.year == year
       else {
         throw Objection(
           "\(name) is no collection or fund report of insurance \(insurance) in \(year): "
@@ -194,7 +203,7 @@ package struct Gap: Sendable {
 
   /// The expenditure of the claims that the member's agency granted.
   private struct Claimed {
-    /// One for each business.
+    /// One line for each business.
     var lines: [StatementLine] = []
     var unassignedFen: Int64 = 0
     var advancedFen: Int64 = 0
@@ -203,11 +212,13 @@ package struct Gap: Sendable {
   private func claimed(by person: String, in session: Session) async throws -> Claimed {
     var claimed = Claimed()
     guard basis != .reported else { return claimed }
-    let (ledger, agency) = (session.ledger, try await session.member().organisation)
+    let ledger = session.ledger
+    let agency = try await session.member().organisation
     guard basis == .accrual else {
       try await session.keeper()
       let fold = CashFold(
-        session: session, insurance: insurance, months: year * 100 + 1...year * 100 + 12,
+        session: session, insurance: insurance,
+        months: LedgerMonth.january(of: year)...LedgerMonth.december(of: year),
         upTo: try await LedgerCut(nowOn: ledger), person: person.isEmpty ? nil : person)
       try await fold.run { payment in
         for claim in payment.counted where claim.agency == agency { count(claim, into: &claimed) }
@@ -220,30 +231,39 @@ package struct Gap: Sendable {
     let names = try await ledger.listed(in: lists).filter { $0.hasPrefix(region.prefix(2)) }
     for names in names.chunks(of: Self.claimsAtOnce) {
       let values = try await ledger.allValues(of: names.map(Claims.asset)).compactMap(\.self)
-      let claims = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
-        .filter { _, claim in
-          let facts = claim.facts
-          return claim.isGranted && facts.insurance == insurance && facts.fund.isOfInsurance
-            && (facts.period > 0 ? facts.period : facts.date / 100) / 100 == year
-        }
-      let money = try await session.each(of: claims) { try await $0.money(of: $1.1, $1.0) }
+      let claims: [(value: ProvenValue, state: ClaimState)] = values.compactMap { value in
+        ClaimState(own: value.value).map { (value, $0) }
+      }
+      .filter { _, claim in
+        let facts = claim.facts
+        let month = facts.period > 0 ? facts.periodMonth : facts.day.month
+        return claim.isGranted && facts.insurance == insurance && facts.fund.isOfInsurance
+          && month.year == year
+      }
+      let money = try await session.each(of: claims) { session, claim in
+        try await session.money(of: claim.state, claim.value)
+      }
       for claim in money { count(claim, into: &claimed) }
     }
     return claimed
   }
 
+  /// Adds the money of the insurance's own funds for the region's insured. Money for visitors, and
+  /// money of which only a larger region is known, are summed beside it.
   private func count(_ claim: ClaimMoney, into claimed: inout Claimed) {
     guard claim.province.hasPrefix(region.prefix(2)) else { return }
     let parts = claim.parts.filter(\.fund.isOfInsurance)
-    let own = parts.filter { !claim.isAdvanced($0) }
-    if region.utf8.count <= 2 { claimed.advancedFen &+= parts.map(\.fen).sum &- own.map(\.fen).sum }
+    let forOwnInsured = parts.filter { !claim.isAdvanced($0) }
+    if region.utf8.count <= 2 {
+      claimed.advancedFen &+= parts.map(\.fen).sum &- forOwnInsured.map(\.fen).sum
+    }
     claimed.unassignedFen &+=
-      own.filter { part in
+      forOwnInsured.filter { part in
         region.utf8.count > 2
           ? !part.code.hasPrefix(region) && part.code.regionContains(region)
           : part.code == claim.province
       }.map(\.fen).sum
-    let counted = own.filter { $0.code.hasPrefix(region) }
+    let counted = forOwnInsured.filter { $0.code.hasPrefix(region) }
     guard !counted.isEmpty else { return }
     let line = StatementLine(claim.line, fen: counted.map(\.fen).sum, count: 1)
     claimed.lines = Self.merged(claimed.lines + [line])

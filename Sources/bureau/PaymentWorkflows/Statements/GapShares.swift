@@ -13,7 +13,7 @@ internal import Wording
 package struct GapShares: Codable, Sendable {
   package struct Share: Codable, Sendable {
     let source: String
-    /// In 0.01 %.
+    /// The source's ratio in basis points (0.01 %).
     let ratioBp: UInt32
 
     package init(source: String, ratioBp: UInt32) {
@@ -22,11 +22,13 @@ package struct GapShares: Codable, Sendable {
     }
   }
 
-  /// Each is a line of a statement, beside those of the gap and of the government.
+  /// 100 % in basis points.
+  private static let wholeBp: Int64 = 10_000
+  /// Each share is a line of a statement, beside the lines of the gap and of the government.
   private static let sharesMax: Int = StatementContract.Limit.lines - 2
   private static let heading: String = "share."
 
-  /// The last one takes the fen that rounding leaves.
+  /// The last share takes the fen that rounding leaves.
   let shares: [Share]
 
   /// - Throws: Unless the sources are codes, each named once, and the ratios make 100 %.
@@ -41,7 +43,7 @@ package struct GapShares: Codable, Sendable {
       }
     }
     let sum = shares.reduce(0) { $0 + Int64($1.ratioBp) }
-    guard sum == 10_000, shares.count <= Self.sharesMax else {
+    guard sum == Self.wholeBp, shares.count <= Self.sharesMax else {
       throw Objection.usage(
         "\(shares.count) ratios make \(Fen(rawValue: sum)) percent: give at most \(Self.sharesMax) "
           + "that make 100")
@@ -55,7 +57,8 @@ package struct GapShares: Codable, Sendable {
     guard plan.facts.sort == .plan, plan.status == .inForce else {
       throw Objection("\(name) is no plan in force: a second publisher runs 'publication approve'")
     }
-    let (from, until) = (plan.facts.fromDate, plan.facts.untilDate)
+    let from = plan.facts.fromDate
+    let until = plan.facts.untilDate
     guard from <= day.number, until == 0 || day.number <= until else {
       throw Objection("\(name) does not hold on \(day): name the plan of that day")
     }
@@ -67,8 +70,8 @@ package struct GapShares: Codable, Sendable {
     guard areOriginal || !plan.head.hasOrigin else {
       throw Objection("\(name) lacks the documents of its origin: have it forwarded again")
     }
-    let found = documents.compactMap { try? JSONDecoder().decode(Self.self, from: Data($0)) }
-    guard found.count == 1, let shares = found.first?.shares else {
+    let decoded = documents.compactMap { try? JSONDecoder().decode(Self.self, from: Data($0)) }
+    guard decoded.count == 1, let shares = decoded.first?.shares else {
       throw Objection("\(name) has no single list of shares: publish one with 'publication shares'")
     }
     try self.init(shares)

@@ -8,6 +8,8 @@ internal import LedgerModel
 internal import RecordWorkflows
 internal import Wording
 
+// Issues statements from figures that the caller gives, and checks the day for their answer.
+
 extension CalendarDate {
   /// A day as `yyyymmdd` or `yyyy-mm-dd`.
   package init?(written text: String) {
@@ -33,10 +35,11 @@ extension Statements: RewritingFacts {
 }
 
 extension Session {
-  /// Issues statements together (下发). Those that the ledger has with the same facts are left out.
+  /// Issues statements together (下发). A statement that the ledger has with the same facts is left
+  /// out.
   /// - Parameters:
   ///   - statements: Their facts; without a date, that of today or of the known statement.
-  ///   - updates: Replaces the figures of those that are disputed.
+  ///   - updates: Replaces the figures of disputed statements.
   /// - Returns: If the ledger has them all, the call of the first, which it takes for a repetition.
   package func issue(
     _ statements: [(name: String, facts: StatementFacts)], updates: Bool, by person: String
@@ -68,10 +71,12 @@ extension Session {
     return due.dropFirst().reduce(first, +)
   }
 
-  /// The contract names milliseconds; people gave a day.
+  /// Refuses a due date that the contract would refuse. People gave a day, so this refusal names
+  /// the day; the contract would name milliseconds.
   func check(due facts: StatementFacts) throws {
     guard facts.sort != .ledger else { return }
-    let (now, limit) = (clock.nowMs(), StatementContract.Limit.answerMs)
+    let now = clock.nowMs()
+    let limit = StatementContract.Limit.answerMs
     guard facts.dueMs < now + limit.lowerBound || facts.dueMs > now + limit.upperBound else {
       return
     }

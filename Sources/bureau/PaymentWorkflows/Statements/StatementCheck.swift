@@ -72,7 +72,7 @@ extension Session {
     guard state.isDerived else {
       return .differs("it is typed, and has a name that only 'statement report' gives" as Words)
     }
-    let isKeeper = try await !member().wrappedIndexKey.isEmpty
+    let isKeeper = try await member().isKeeper
     guard isKeeper || !state.head.contents(readableBy: identity.member).isEmpty,
       let statement = try await open(derived: [(name, state)], by: person).first
     else { return .unreadable }
@@ -141,8 +141,11 @@ extension Session {
   /// An organisation may be its own recipient, and the contract then lets any member confirm.
   private func checkIsNotIssuer(of name: String, _ head: RecordHead, _ person: String) async throws
   {
-    let (standing, own) = (try await ledger.standing(), try await member().organisation)
-    let issuers = head.persons.filter { standing.registers.speaks(own, for: $0.organisation) }
+    let standing = try await ledger.standing()
+    let organisation = try await member().organisation
+    let issuers = head.persons.filter {
+      standing.registers.speaks(organisation, for: $0.organisation)
+    }
     let number = RecordPerson.staff(person)
     guard !head.hands.contains(identity.member),
       number == nil || !issuers.contains(where: { RecordPerson.staff($0.staff) == number })
@@ -182,13 +185,14 @@ extension Statements {
 }
 
 extension [StatementLine] {
-  /// The first item in which they differ from calculated lines; `nil` if they are the same.
+  /// The first item in which these lines differ from calculated lines; `nil` if they are the same.
   func difference(fromCalculated lines: [StatementLine]) -> Words? {
     for item in (self + lines).map(\.item) {
-      let (stated, made) = (filter { $0.item == item }, lines.filter { $0.item == item })
-      guard (stated.fen, stated.counted) != (made.fen, made.counted) else { continue }
+      let stated = filter { $0.item == item }
+      let calculated = lines.filter { $0.item == item }
+      guard (stated.fen, stated.counted) != (calculated.fen, calculated.counted) else { continue }
       return "'\(item)' is \(stated.counted) for \(Fen(rawValue: stated.fen)) yuan; the ledger "
-        + "gives \(made.counted) for \(Fen(rawValue: made.fen))"
+        + "gives \(calculated.counted) for \(Fen(rawValue: calculated.fen))"
     }
     return nil
   }
