@@ -10,6 +10,8 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
+// The order of an approved batch: its last checks, the bank's file, and the packet that carries it.
+
 extension Session {
   /// Orders an approved batch (下达), and makes the bank's file. Until the bank answers, repeating it
   /// makes the same file, but for the time that a profile adds.
@@ -52,7 +54,7 @@ extension Session {
       throw Objection.usage("the order is too large for a packet: use --format text")
     }
     if try await orderAsMissing(batch, decision) { return }
-    let before = batch.state.status == .ordered ? try await copies(of: name) : nil
+    let earlierCopies = batch.state.status == .ordered ? try await copies(of: name) : nil
     var plans: [Plan] = []
     if batch.state.status == .approved {
       try await checkPayees(of: batch, decision, overrides: !checksPayees)
@@ -65,7 +67,7 @@ extension Session {
     if let first = plans.first { try await submit(plans.dropFirst().reduce(first, +)) }
     if !order.payees.isEmpty {
       try write(file, order)
-      if let before { notify(before.warning(of: name)) }
+      if let earlierCopies { notify(earlierCopies.warning(of: name)) }
       if profile == nil { notify(format.warningWithoutProfile) }
       if let crossing { try await send(order: content, of: name, isTied: isTied, over: crossing) }
     }
@@ -187,15 +189,16 @@ extension Session {
         "fund.payee_suspended: the payees of \(names.joined(separator: " ")) are suspended: use "
           + "'fund stop' for them, or --despite-suspensions")
     }
-    let alone = barred.filter(\.state.overrideReviewer.isEmpty).map(\.value.asset.key)
-    guard alone.isEmpty else {
+    let unreviewed = barred.filter(\.state.overrideReviewer.isEmpty).map(\.value.asset.key)
+    guard unreviewed.isEmpty else {
       throw Objection(
-        "fund.payee_suspended: the payees of \(alone.joined(separator: " ")) are suspended: a "
+        "fund.payee_suspended: the payees of \(unreviewed.joined(separator: " ")) are suspended: a "
           + "reviewer must agree with 'fund override' first")
     }
     try await override(names, of: batch.name, decision)
   }
 
+  /// The payments to persons who are suspended today.
   /// - Returns: `nil` if the member cannot tell whom the payments concern.
   private func suspendedPayments(of batch: WholeBatch) async throws -> [(
     value: ProvenValue, state: FundPaymentState
@@ -203,16 +206,16 @@ extension Session {
     let persons = batch.ordered.filter { $0.state.facts.institution.isEmpty }
     let tags = persons.compactMap { $0.value.subjects?.subjects.first?.tag.octets.hex }
     guard tags.count == persons.count else { return nil }
-    let led = try await ledger.messages(AccountTagged.self, of: tags.map(AccountContract.tagged))
-    let accounts = Set(tags + led.compactMap { $0?.account }).subtracting([""]).sorted()
+    let tagged = try await ledger.messages(AccountTagged.self, of: tags.map(AccountContract.tagged))
+    let accounts = Set(tags + tagged.compactMap { $0?.account }).subtracting([""]).sorted()
     let states = try await ledger.messages(AccountState.self, of: accounts.map(Accounts.asset))
     let standings = Dictionary(
       uniqueKeysWithValues: zip(accounts, states.map { $0?.standings ?? [] }))
     let day = today.number
     return persons.indices.filter { index in
-      let place = persons[index].state.facts.claims.first?.placeOfRecord ?? ""
-      return [tags[index], led[index]?.account ?? ""].flatMap { standings[$0] ?? [] }
-        .contains { $0.bars(in: place, on: day) }
+      let region = persons[index].state.facts.claims.first?.placeOfRecord ?? ""
+      return [tags[index], tagged[index]?.account ?? ""].flatMap { standings[$0] ?? [] }
+        .contains { $0.bars(in: region, on: day) }
     }.map { persons[$0] }
   }
 }

@@ -83,7 +83,8 @@ extension Session {
         if review.lines.contains(where: { $0.payee.amount > .zero }) { try await keeper() }
         try review.checkMarks()
       }
-      (batch, claims) = (review.state, review.claims)
+      batch = review.state
+      claims = review.claims
       show(review)
     }
     var plan = self.step(step, with: asset, batch.head, decision)
@@ -103,8 +104,9 @@ extension Session {
         "fund.other_table: the sealed table has \(table.payees.count) rows for \(rows.count) "
           + "payments: return the batch")
     }
-    let live = zip(rows, batch.payments).filter { $1.state.status != .stopped }
-    let names = live.flatMap(\.1.state.facts.claims)
+    let live: [(row: Payee, payment: (value: ProvenValue, state: FundPaymentState))] =
+      zip(rows, batch.payments).filter { $1.state.status != .stopped }
+    let names = live.flatMap(\.payment.state.facts.claims)
     let values = try await ledger.allValues(of: names.map(Claims.asset)).compactMap(\.self)
     var claims: [String: ClaimState] = [:]
     for value in values {
@@ -119,8 +121,8 @@ extension Session {
     }
     // The fund itself is the payee of incoming money, unless the claim names who repays it.
     let outward = live.filter { row, _ in row.amount > .zero || row.account != batch.state.account }
-    let (others, compared) = try await checkNames(
-      of: outward.map(\.0), in: name, values, claims, for: purpose, by: person)
+    let (paidToOthers, compared) = try await checkNames(
+      of: outward.map(\.row), in: name, values, claims, for: purpose, by: person)
 
     // A member without the index key tells persons apart by their names.
     var holders: [String: Set<String>] = [:]
@@ -130,7 +132,7 @@ extension Session {
     }
     let overclaimed = try await ledger.overclaimed(among: claims)
     let dueLess = try await dueLess(among: values)
-    let paid = Set(live.filter { $0.0.amount > .zero }.flatMap(\.1.state.facts.claims))
+    let paid = Set(live.filter { $0.row.amount > .zero }.flatMap(\.payment.state.facts.claims))
     let overpayments = try await Overpayments(
       among: claims.filter { paid.contains($0.key) }, by: person, in: self)
     let changed = try await ledger.withChangedPayee(among: claims)
@@ -139,9 +141,10 @@ extension Session {
     // An invoice's owner can shut the reviewers out, so the safeguard shows what they missed.
     let isStrict = try await ledger.standing().settings.safeguards.contains(.staff)
     let uncompared = Set(claims.filter { isStrict && !$1.facts.invoices.isEmpty }.keys)
-      .subtracting(others).subtracting(compared)
+      .subtracting(paidToOthers).subtracting(compared)
     let lines = live.map { row, payment in
-      let (state, isOutward) = (payment.state, holders[row.account] != nil)
+      let state = payment.state
+      let isOutward = holders[row.account] != nil
       let marks: KeyValuePairs<BatchReview.Mark, Bool> = [
         .unconfirmed: isOutward
           && state.facts.claims.contains { claims[$0]?.payee.confirmedBy.isEmpty ?? true },
@@ -155,7 +158,7 @@ extension Session {
         .changedPayee: state.facts.claims.contains(where: changed.contains),
         .formerPayee: outdated[row.payment] == .formerPayee,
         .bouncedPayee: outdated[row.payment] == .bouncedPayee,
-        .otherHolder: state.facts.claims.contains(where: others.contains),
+        .otherHolder: state.facts.claims.contains(where: paidToOthers.contains),
         .uncomparedHolder: isOutward && state.facts.claims.contains(where: uncompared.contains),
       ]
       return BatchReview.Line(payee: row, marks: marks.filter(\.value).map(\.key))
@@ -173,16 +176,16 @@ extension Session {
   private func checkNames(
     of rows: [Payee], in batch: String, _ values: [ProvenValue], _ claims: [String: ClaimState],
     for purpose: String, by person: String?
-  ) async throws -> (others: Set<String>, compared: Set<String>) {
-    var others = Set(values.filter { $0.subjects?.paysAnother == true }.map(\.asset.key))
+  ) async throws -> (paidToOthers: Set<String>, compared: Set<String>) {
+    var paidToOthers = Set(values.filter { $0.subjects?.paysAnother == true }.map(\.asset.key))
     // Only a treatment has a patient: an allowance, for one, usually goes to the employer.
-    others = others.filter { claims[$0]?.facts.records.isEmpty == false }
-    let own = Set(values.filter { $0.subjects?.namesOnlyPatient == true }.map(\.asset.key))
+    paidToOthers = paidToOthers.filter { claims[$0]?.facts.records.isEmpty == false }
+    let patientOnly = Set(values.filter { $0.subjects?.namesOnlyPatient == true }.map(\.asset.key))
     var compared: Set<String> = []
     var payees: [AssetID: (row: Payee, claim: String)] = [:]
     var records: [AssetID] = []
     for row in rows {
-      for name in row.claims.map({ $0.inPlace(of: batch) }) where !others.contains(name) {
+      for name in row.claims.map({ $0.inPlace(of: batch) }) where !paidToOthers.contains(name) {
         for record in claims[name]?.facts.records ?? []
         where payees.updateValue((row, name), forKey: record) == nil { records.append(record) }
       }
@@ -197,7 +200,8 @@ extension Session {
           let (row, name) = payees[record]
         else { return }
         if !holder.contains(where: \.isMask) { compared.insert(name) }
-        guard !holder.isSameName(as: row.name), others.insert(name).inserted, own.contains(name),
+        guard !holder.isSameName(as: row.name), paidToOthers.insert(name).inserted,
+          patientOnly.contains(name),
           let claim = claims[name],
           try await ledger.relation(ofPayee: claim, named: name) == nil
         else { return }
@@ -207,7 +211,7 @@ extension Session {
             + "annulReview', make the claim again, and confirm its payee with --relation")
       }
     }
-    return (others, compared)
+    return (paidToOthers, compared)
   }
 
   private func show(_ batch: FundState, named name: String) {
@@ -217,7 +221,7 @@ extension Session {
     notify(
       batch.account.isEmpty
         ? "the batch names no paying account" : "the paying account is \(batch.account)")
-    if batch.facts.date / 100 != today.number / 100 {
+    if batch.facts.day.month != thisMonth {
       notify(
         "the batch is dated \(batch.facts.date), so budgets and reports count it in that month")
     }
@@ -232,8 +236,8 @@ extension Session {
       let marks = line.marks.map { "  [\($0.words)]" }.joined()
       notify(Words(finished: cells.compactMap(\.self).joined(separator: "  ") + marks))
     }
-    let rest = review.lines.count - marked - Self.linesShown
-    if rest > 0 { notify("\(rest) more confirmed payees: 'fund show' lists all") }
+    let unshown = review.lines.count - marked - Self.linesShown
+    if unshown > 0 { notify("\(unshown) more confirmed payees: 'fund show' lists all") }
     showBanks(of: review.lines.dropFirst(marked + Self.linesShown).map(\.payee))
     if review.unnumbered > 0 {
       notify("\(review.unnumbered) claims were reviewed without a staff number")

@@ -33,7 +33,8 @@ extension Session {
     batch name: String, of table: PayeeTable, file: [UInt8], _ terms: BatchTerms,
     _ standing: Standing
   ) async throws {
-    let (bank, payer) = (terms.bank, terms.payer)
+    let bank = terms.bank
+    let payer = terms.payer
     let isTied = standing.settings.rulesVersion > 1
     let entries = table.payees.map { payee in
       FundAdd.Entry.with {
@@ -135,7 +136,7 @@ extension Session {
     try await take(payments.map { $0.inPlace(of: batch) }, from: batch, FundMethods.stop, decision)
   }
 
-  /// The same in one call. A payment's name may lack the batch's region code.
+  /// The one call that takes payments out of a batch. Their names may lack the region code.
   package func stopping(_ payments: [String], of batch: String, _ decision: Decision) -> Plan {
     FundMethods.stop {
       decision.explain(&$0)
@@ -200,12 +201,12 @@ extension Session {
     _ entries: [FundAdd.Entry], _ claims: [String: ClaimState], underPayees: Bool
   ) async throws -> ClaimFacts {
     let taken = try await ledger.allValues(of: entries.map { Payments.asset($0.name) })
-    if let other = zip(entries, taken).first(where: { $0.1 != nil }) {
-      throw LedgerClientFault.foreseen("record.conflict", "payments.name", other.0.name)
+    if let (entry, _) = zip(entries, taken).first(where: { $1 != nil }) {
+      throw LedgerClientFault.foreseen("record.conflict", "payments.name", entry.name)
     }
     let first = entries.first?.claims.first.flatMap { claims[$0] }?.facts ?? ClaimFacts()
     for entry in entries {
-      var granted: Int64 = 0
+      var grantedFen: Int64 = 0
       for name in entry.claims {
         guard let claim = claims[name] else {
           throw LedgerClientFault.foreseen("record.not_found", Claims.name, name)
@@ -222,12 +223,12 @@ extension Session {
         } catch {
           throw LedgerClientFault(Receipt.Refused(error))
         }
-        granted += claim.grantedFen
+        grantedFen += claim.grantedFen
       }
-      guard granted == entry.amountFen else {
+      guard grantedFen == entry.amountFen else {
         throw LedgerClientFault.foreseen(
           "fund.other_amount", entry.name,
-          "\(Fen(rawValue: entry.amountFen)) ≠ \(Fen(rawValue: granted))")
+          "\(Fen(rawValue: entry.amountFen)) ≠ \(Fen(rawValue: grantedFen))")
       }
     }
     return first

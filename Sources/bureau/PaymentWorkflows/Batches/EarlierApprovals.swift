@@ -14,7 +14,7 @@ internal import Wire
 struct EarlierApprovals {
   private static let code: String = "fund.earlier_approval"
   private static let namedMax: Int = 5
-  private static let unopened: [String?] = [
+  private static let unopenedCodes: [String?] = [
     BenefitCause.otherPayer.name, BenefitCause.notOpened.name,
   ]
 
@@ -80,7 +80,7 @@ struct EarlierApprovals {
         }
         // A treasurer can rarely open the invoices. The reviewers of a new batch can.
         let code = (cause as? LedgerClientFault)?.refusalCode
-        if asTreasurer, Self.unopened.contains(code) { throw olderBatch }
+        if asTreasurer, Self.unopenedCodes.contains(code) { throw olderBatch }
         stopped.append("\(name) (\(cause))")
       }
     }
@@ -121,7 +121,8 @@ extension RemoteLedger {
     return move?.timeMs ?? (genesis.settings.needsUpgrade ? 0 : nil)
   }
 
-  /// CL10. Version 1 of the rules let a maker review a claim that had been returned.
+  /// The refusal of a claim that one of its makers reviewed. Version 1 of the rules allowed that
+  /// for a claim that had been returned (CL10).
   fileprivate func selfReview(of claim: String) async throws -> LedgerClientFault? {
     guard genesis.settings.rulesVersion == 1,
       let events = try await unlessLost({ try await events(of: Claims.asset(claim), since: 0) })
@@ -134,22 +135,23 @@ extension RemoteLedger {
     return review.map { .foreseen("record.same_member", "member", $0.actor) }
   }
 
-  /// 0 if the trail of the claim or batch has none.
+  /// The time of the last review of a claim or batch; 0 if its trail has none.
   fileprivate func timeOfLastReview(of record: AssetID) async throws -> UInt64 {
     let steps = ClaimStep.lastReviews.map(\.rawValue)
     return try await newestEvent(of: record) { steps.contains($0.operation) }?.timeMs ?? 0
   }
 
-  /// Reads no more of the trail than it must, and ends at history that no node has.
+  /// The newest matching event of an asset. The search reads no more of the trail than it must, and
+  /// ends at history that no node has.
   private func newestEvent(of asset: AssetID, where matches: (AssetEvent) -> Bool) async throws
     -> AssetEvent?
   {
     var read = 0
     var further = 4
     while further > 0 {
-      let most = read + further
+      let limit = read + further
       guard
-        let events = try await unlessLost({ try await trail(of: asset, most: most).fact?.events })
+        let events = try await unlessLost({ try await trail(of: asset, most: limit).fact?.events })
       else {
         further /= 2
         continue

@@ -15,13 +15,16 @@ extension Session {
 
   /// Refuses approved claims whose patients have since lost the right for a day of their care.
   func checkEntitlements(among values: [ProvenValue]) async throws {
-    let granted = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
-      .filter { $1.grantedFen > 0 && $1.facts.corrects.isEmpty && !$0.calculation.bills.isEmpty }
+    let granted: [(value: ProvenValue, state: ClaimState)] = values.compactMap { value in
+      ClaimState(own: value.value).map { (value, $0) }
+    }.filter { value, claim in
+      claim.grantedFen > 0 && claim.facts.corrects.isEmpty && !value.calculation.bills.isEmpty
+    }
     let causes = try await each(of: granted) { session, claim in
-      try await unlessLost { try await session.lossOfRight(of: claim.1, storedIn: claim.0) }
+      try await unlessLost { try await session.lossOfRight(of: claim.state, storedIn: claim.value) }
     }
     let stopped = zip(granted, causes).compactMap { claim, cause in
-      cause.map { "\(claim.0.asset.key) (\($0))" }
+      cause.map { "\(claim.value.asset.key) (\($0))" }
     }
     guard !stopped.isEmpty else { return }
     let names = stopped.prefix(Self.namedMax).joined(separator: " ")
@@ -37,12 +40,12 @@ extension Session {
       insurance: claim.facts.insurance, region: name.placeOfRecord)
     guard !value.calculation.bills.allSatisfy(right.coversEachDay) else { return nil }
     // The handler's reason may have answered that already, which only the calculation knows.
-    var work = AssessClaim(repeating: value.calculation, of: name)
-    work.policies = []
-    work.costs = .whole
-    work.typedFen = claim.coveredFen
+    var assessment = AssessClaim(repeating: value.calculation, of: name)
+    assessment.policies = []
+    assessment.costs = .whole
+    assessment.typedFen = claim.coveredFen
     do {
-      return try await work.calculate(claim.facts, in: self).openFacts
+      return try await assessment.calculate(claim.facts, in: self).openFacts
         .first { $0.cause.name == OpenFact.partOfStay.name }.map { "\($0.fault)" }
     } catch  where error.stopsCalculation {
       return "\(error)"

@@ -76,15 +76,17 @@ extension Session {
   /// The record that forbids each claim's payment, by the claim's name.
   private func stopCauses(in batch: WholeBatch) async throws -> [String: String] {
     // After the order only the bank ends a payment, and what it pays too much is a debt.
-    let (listed, isOpen) = (try await ledger.debtList(), batch.state.status == .approved)
+    let listed = try await ledger.debtList()
+    let awaitsOrder = batch.state.status == .approved
     let indebted = try await ledger.read(
-      ClaimState.self, listed.filter { isOpen && $0.namespace == Claims.name })
-    let owing = try await isOpen ? debts(of: indebted, batch) : []
-    let (marked, payees) = (Set(listed), Set(owing.map(\.facts.institution)))
-    let since = try await firstPositionOfStops()
+      ClaimState.self, listed.filter { awaitsOrder && $0.namespace == Claims.name })
+    let owing = try await awaitsOrder ? debts(of: indebted, batch) : []
+    let onDebtList = Set(listed)
+    let owingPayees = Set(owing.map(\.facts.institution))
+    let stopsSince = try await firstPositionOfStops()
     let names = batch.ordered.filter { value, payment in
-      value.leaf.position < since || payees.contains(payment.facts.institution)
-        || payment.facts.claims.contains { marked.contains(Claims.asset($0)) }
+      value.leaf.position < stopsSince || owingPayees.contains(payment.facts.institution)
+        || payment.facts.claims.contains { onDebtList.contains(Claims.asset($0)) }
     }.flatMap(\.state.facts.claims)
     let claims = try await ledger.read(ClaimState.self, names.map(Claims.asset))
     let records = try await ledger.values { _ in claims.flatMap(\.value.facts.records) }
@@ -97,20 +99,20 @@ extension Session {
         let invoice = InvoiceState(stored: records[Invoices.asset(name)]) ?? InvoiceState()
         return invoice.turns.reduce(0) { $0 + $1.count } > 1
       }
-      guard since > 0, hadOthers else { continue }
+      guard stopsSince > 0, hadOthers else { continue }
       try await PersonRecords(around: claim.facts.invoices, for: "fund order", by: nil, in: self)
         .checkNotPaid(except: name)
     }
-    let all = Set(batch.ordered.flatMap(\.state.facts.claims))
-    for part in all.sorted().chunks(of: Plan.claimsAtOnce) where isOpen {
+    let orderedClaims = Set(batch.ordered.flatMap(\.state.facts.claims))
+    for part in orderedClaims.sorted().chunks(of: Plan.claimsAtOnce) where awaitsOrder {
       for (name, stop) in try await BankWordCheck(in: self, by: nil).stops(among: part) {
         causes[name] = causes[name] ?? "\(stop.record)"
       }
       try await causes.merge(lateSettlements(besidePapersOf: part)) { first, _ in first }
     }
-    if isOpen { try await causes.merge(endedDebts(in: batch)) { first, _ in first } }
+    if awaitsOrder { try await causes.merge(endedDebts(in: batch)) { first, _ in first } }
     guard !indebted.isEmpty else { return causes }
-    return try await self.claims(among: all, repeating: indebted).merging(causes) { $1 }
+    return try await self.claims(among: orderedClaims, repeating: indebted).merging(causes) { $1 }
   }
 
   /// The payments for which a claim asks money back that the payee no longer keeps, by claim.
@@ -134,7 +136,8 @@ extension Session {
     return try await ledger.value(of: ChainSettings.asset).fact?.leaf.position ?? .max
   }
 
-  /// Their sums are read anew: a settlement may be held back before any desk has noted its debt.
+  /// The institutions' months that a batch pays. Their sums are read again, because a settlement
+  /// may be held back before any desk has noted its debt.
   private func months(paidBy batch: WholeBatch) async throws -> [InstitutionMonth] {
     let names = batch.ordered.map(\.state.facts).filter {
       !$0.institution.isEmpty && $0.amountFen > 0
@@ -153,13 +156,13 @@ extension Session {
   {
     let paid = try await months(paidBy: batch)
     let provinces = Array(Set(paid.map(\.debtor)).filter { $0.isProvince && $0.facts.paysMonth })
-    let period = paid.map(\.period).reduce(today.number / 100, max)
-    let unlisted = try await ledger.unlistedClaims(of: provinces, upTo: period / 100)
+    let latestMonth = paid.map(\.facts.periodMonth).reduce(thisMonth, max)
+    let unlisted = try await ledger.unlistedClaims(of: provinces, upTo: latestMonth.year)
     let claims = (claims + unlisted).filter { _, claim in
-      claim.facts.invoices.isEmpty
-        && (claim.isPaidWithoutGrant || claim.status == .approved && claim.owedFen > 0)
+      guard claim.facts.invoices.isEmpty else { return false }
+      return claim.isPaidWithoutGrant || (claim.status == .approved && claim.owedFen > 0)
     }
-    let others = try await ledger.months(owedBy: provinces, before: period)
+    let others = try await ledger.months(owedBy: provinces, before: latestMonth.number)
     let months = (paid + others.map(\.month)).filter { $0.unclaimedFen < 0 }
     return claims.map { Owing(record: "claim/\($0)", facts: $1.facts) }
       + months.map { Owing(record: "\($0.debtor.asset)", facts: $0.facts) }

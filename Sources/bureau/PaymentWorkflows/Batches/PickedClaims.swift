@@ -59,14 +59,15 @@ extension Session {
     let payments = try await Dictionary(
       uniqueKeysWithValues: ledger.read(FundPaymentState.self, earlier.map(Payments.asset)))
     let rows = try zip(Self.netted(names, claims), 1...).map { group, line in
-      let (claim, fen) = (group[0], group.reduce(0) { $0 + (claims[$1]?.grantedFen ?? 0) })
+      let claim = group[0]
+      let fen = group.reduce(0) { $0 + (claims[$1]?.grantedFen ?? 0) }
       guard let state = claims[claim] else {
         throw LedgerClientFault.foreseen("record.not_found", Claims.name, claim)
       }
-      let own = "\(name)-\(line)"
-      let replaces = payments[state.payment]?.replaced(by: own, named: state.payment)
+      let payment = "\(name)-\(line)"
+      let replaces = payments[state.payment]?.replaced(by: payment, named: state.payment)
       // Without the region code, so that it fits into the reference that banks repeat.
-      return (own.withoutRegion, group, Fen(rawValue: fen), replaces)
+      return (payment.withoutRegion, group, Fen(rawValue: fen), replaces)
     }
     let table = try PayeeTable(paying: rows, banks: terms.payeeBanks)
     try await generate(batch: name, of: table, file: [], terms, standing)
@@ -76,23 +77,25 @@ extension Session {
   /// that the bank gets only the balance. So do a month and its adjustment. All months of a
   /// province or an adjusted institution share one, if money goes both ways.
   private static func netted(_ names: [String], _ claims: [String: ClaimState]) -> [[String]] {
-    let joined = Dictionary(grouping: claims.values, by: \.facts.debtor).filter { debtor, own in
-      (debtor.isProvince || own.contains(where: \.facts.isAdjustment))
-        && Set(own.map { $0.grantedFen < 0 }).count > 1
+    let nettedDebtors = Dictionary(grouping: claims.values, by: \.facts.debtor).filter {
+      debtor, group in
+      let netsAllMonths = debtor.isProvince || group.contains(where: \.facts.isAdjustment)
+      let goesBothWays = Set(group.map { $0.grantedFen < 0 }).count > 1
+      return netsAllMonths && goesBothWays
     }
     func month(_ name: String) -> ClaimFacts? {
       guard let facts = claims[name]?.facts, facts.isMonthly || facts.isAdjustment else {
         return nil
       }
-      return facts.debtor.month(joined[facts.debtor] == nil ? facts.period : 0)
+      return facts.debtor.month(nettedDebtors[facts.debtor] == nil ? facts.period : 0)
     }
-    let months = Dictionary(grouping: names, by: month).filter { month, own in
+    let months = Dictionary(grouping: names, by: month).filter { month, group in
       month != nil
-        && own.compactMap { claims[$0] }.contains { $0.grantedFen < 0 || $0.facts.isAdjustment }
+        && group.compactMap { claims[$0] }.contains { $0.grantedFen < 0 || $0.facts.isAdjustment }
     }
     return names.flatMap { name -> [[String]] in
-      guard let own = months[month(name)] else { return [[name]] }
-      return own.first == name ? Array(own.chunks(of: FundContract.Limit.claims)) : []
+      guard let group = months[month(name)] else { return [[name]] }
+      return group.first == name ? Array(group.chunks(of: FundContract.Limit.claims)) : []
     }
   }
 }

@@ -7,13 +7,13 @@ internal import LightVerifier
 internal import RecordWorkflows
 internal import Wording
 
-// FU9. The contract books a batch on the budgets of its own name. A city's or county's budget is
-// for its insured, whoever makes the batch.
+// The contract books a batch on the budgets of its own name. A city's or county's budget is for its
+// insured, whoever makes the batch (FU9).
 extension Session {
   private typealias RegionBudget = (name: String, code: String, item: String, fen: Int64)
 
   /// Warns of each budget of the batch's regions that the year's payments exceed.
-  /// - Parameter claims: Those of the batch, if the caller has read them.
+  /// - Parameter claims: The claims of the batch, if the caller has read them.
   func budgetWarnings(of batch: FundState, named name: String, claims: [ProvenValue]? = nil)
     async throws -> [StepWarning]
   {
@@ -51,13 +51,13 @@ extension Session {
       for code in codes + codes.map({ $0.prefix(4) + "00" }) where code != code.province {
         for item in claim.items.map(\.item) {
           let budget = FundContract.budgetName(
-            place: code, year: batch.facts.date / 10_000, insurance: batch.facts.insurance,
+            place: code, year: batch.facts.day.year, insurance: batch.facts.insurance,
             item: item)
           wanted[budget] = (code, item)
         }
       }
     }
-    let quarters = Int(batch.facts.date / 100 % 100 + 2) / 3
+    let quarters = Int(batch.facts.day.month.quarter)
     return try await ledger.read(FundBudgetState.self, wanted.keys.sorted().map(Budgets.asset))
       .compactMap { name, budget in
         guard budget.status == .inForce, let (code, item) = wanted[name] else { return nil }
@@ -71,8 +71,10 @@ extension Session {
     async throws -> [Int64]
   {
     guard !budgets.isEmpty else { return [] }
-    let (year, items) = (batch.facts.date / 10_000, Set(budgets.map(\.item)))
-    let batches = try await batches(of: batch.facts.insurance, in: year * 100 + 1...year * 100 + 12)
+    let year = batch.facts.day.year
+    let months = LedgerMonth.january(of: year)...LedgerMonth.december(of: year)
+    let items = Set(budgets.map(\.item))
+    let batches = try await batches(of: batch.facts.insurance, in: months)
       .filter { $1.items.contains { items.contains($0.item) } }
     let reserving = Set(batches.filter(\.value.reserves).map(\.name) + [name])
     let names = try await ledger.listed(
@@ -85,9 +87,9 @@ extension Session {
       }
       let money = try await each(of: payments) { try await $0.money(of: $1.value, named: $1.name) }
       let parts = money.joined().flatMap(\.parts)
-      for (place, budget) in budgets.enumerated() {
-        let own = parts.filter { $0.item == budget.item && budget.code.regionContains($0.code) }
-        sums[place] &+= own.map(\.fen).sum
+      for (index, budget) in budgets.enumerated() {
+        let booked = parts.filter { $0.item == budget.item && budget.code.regionContains($0.code) }
+        sums[index] &+= booked.map(\.fen).sum
       }
     }
     return sums
