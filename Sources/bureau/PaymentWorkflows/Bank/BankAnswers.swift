@@ -83,7 +83,8 @@ extension Session {
     }
     try await checkReplaced(in: batch)
     let table = try await batch.table(for: "fund receive", by: decision.person, in: self)
-    let (order, payer) = (try batch.order(by: table, today: today), batch.state.account)
+    let order = try batch.order(by: table, today: today)
+    let payer = batch.state.account
     let profile = BankProfile(inOrder: file)
     let format = BankOrder.Format.allCases.first {
       (try? order.file($0, from: payer, profile: profile)) == file
@@ -103,7 +104,7 @@ extension Session {
   /// Whether a correction by this member only waits for the bank's.
   package func proposesCorrections() async throws -> Bool {
     guard try await member().roles.contains(FundContract.treasurer) else { return false }
-    return try await ledger.standing().settings.rulesVersion > 1
+    return try await ledger.standing().settings.has(.bankCorrections)
   }
 
   /// Records that a paid payment bounced (退票), or that a failed one was paid.
@@ -177,15 +178,16 @@ extension Session {
     var notes: [Words] = []
     let payer = batch.state.account
     // A text file has no headings, so the number that was found may be another one.
-    if let found = answer.account, !payer.isEmpty, found != payer {
-      notes.append("the answer names the paying account \(found), not \(payer): ask the bank")
+    if let account = answer.account, !payer.isEmpty, account != payer {
+      notes.append("the answer names the paying account \(account), not \(payer): ask the bank")
     }
     let lines = try order.answers(in: answer, needsNumber: needsNumber).failing(for: final)
     if needsNumber, lines.contains(where: { ordered[$0.index].state.status == .waiting }) {
       try await checkOnly(batch, fits: answer, at: lines)
     }
     for line in lines {
-      let (payment, known) = (ordered[line.index].value.asset.key, ordered[line.index].state)
+      let payment = ordered[line.index].value.asset.key
+      let known = ordered[line.index].state
       guard known.status == .waiting else {
         guard line.status.agrees(with: known.status) else {
           throw LedgerClientFault.foreseen("fund.contradicts", payment, known.statusName)
@@ -218,7 +220,7 @@ extension Session {
 }
 
 extension Payment.Status {
-  /// Whether a line repeats what the ledger has. What bounced had been paid.
+  /// Whether a line repeats what the ledger has. A payment that bounced had been paid.
   fileprivate func agrees(with status: FundPaymentState.Status) -> Bool {
     switch self {
     case .paid: status == .paid || status == .bounced

@@ -9,7 +9,7 @@ internal import Wording
 
 // A bank's files name batches and payments without their region code (funds.FU16).
 extension Session {
-  /// Days before and after a batch in which those of earlier rules are looked for.
+  /// Days before and after a batch in which batches of earlier rules are looked for.
   private static let daysAround: Int = 31
 
   /// Refuses a new batch whose file the bank could not tell from that of another region's batch.
@@ -32,14 +32,15 @@ extension Session {
   func checkOnly(_ batch: WholeBatch, fits answer: PaymentBatch, at lines: [BankOrder.Answer])
     async throws
   {
-    let (facts, ordered) = (batch.state.facts, batch.ordered)
+    let facts = batch.state.facts
+    let ordered = batch.ordered
     // Another chain's batch shows only by its account. A text file may have other long numbers.
-    if let found = answer.account, found != batch.state.account,
-      found.count == batch.state.account.count,
+    if let named = answer.account, named != batch.state.account,
+      named.count == batch.state.account.count,
       lines.contains(where: { ![.paid, .pending].contains($0.status) })
     {
       throw Objection(
-        "fund.other_account: the file names the paying account \(found): if the bank's books show "
+        "fund.other_account: the file names the paying account \(named): if the bank's books show "
           + "that it answers \(batch.name), use --without-number")
     }
     let regions = try await regions(around: facts).subtracting([batch.name.placeOfRecord])

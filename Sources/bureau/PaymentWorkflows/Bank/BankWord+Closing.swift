@@ -10,6 +10,8 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
+// Corrects a claim with a further claim, which pays the difference or asks it back.
+
 extension Session {
   /// Makes the claim that moves a claim's difference: first that of the bank's latest word, then a
   /// second payment that the payee keeps, else the difference of a new calculation.
@@ -23,7 +25,8 @@ extension Session {
     try await keeper()
     guard let balance = try await paymentBalance(of: name, isForInvoice: invoice != nil) else {
       var correction = try await ClaimCorrection(of: name, in: self)
-      (correction.assessing, correction.invoice) = (assessing, invoice)
+      correction.assessing = assessing
+      correction.invoice = invoice
       correction.confirmedFen = confirmedFen
       return try await rehearses ? correction.preview() : correction.make()
     }
@@ -60,7 +63,7 @@ private struct PaymentBalance {
   let payment: AssetID
   /// A claim of the payment.
   let claim: (name: String, value: ClaimState)
-  /// Below 0 the payee owes.
+  /// The open amount. Below 0 the payee owes.
   let fen: Int64
   /// The approved claims that move it, paid or not.
   let claims: Named<ClaimState>
@@ -89,9 +92,9 @@ private struct PaymentBalance {
       try await session.submit(
         session.step("accept", with: asset, state.head, Decision(by: decision.person)))
     }
-    var work = AssessClaim(asset.key)
-    work.decision = decision
-    try await session.submit(work.prepare(in: session).plan)
+    var assessment = AssessClaim(asset.key)
+    assessment.decision = decision
+    try await session.submit(assessment.prepare(in: session).plan)
     return (asset.key, state.facts.askedFen)
   }
 
@@ -103,16 +106,17 @@ private struct PaymentBalance {
   }
 
   private func subjects(in session: Session) async throws -> RecordSubjects {
-    let (ledger, institution) = (session.ledger, claim.value.facts.institution)
+    let ledger = session.ledger
+    let institution = claim.value.facts.institution
     guard institution.isEmpty else {
       // The institution is named as a unit. Else its year's clearing would undo this claim (CL9).
       let index = try await ledger.blindIndex(for: session.identity)
       return RecordSubjects(index.unit(institution), part: .unit)
     }
-    var own = RecordSubjects()
-    own.subjects =
+    var claimSubjects = RecordSubjects()
+    claimSubjects.subjects =
       try await ledger.value(of: Claims.asset(claim.name)).fact?.subjects?.subjects ?? []
-    return own
+    return claimSubjects
   }
 
   private func submit(
@@ -121,10 +125,13 @@ private struct PaymentBalance {
   ) async throws {
     let facts = claim.value.facts
     var call = ClaimSubmit()
-    (call.draft.name, call.draft.operator) = (name, decision.person ?? "")
+    call.draft.name = name
+    call.draft.operator = decision.person ?? ""
     call.draft.subjects = subjects
-    (call.facts.business, call.facts.askedFen) = (fen > 0 ? .manual : .recovery, fen)
-    (call.facts.agency, call.facts.insurance) = (facts.agency, facts.insurance)
+    call.facts.business = fen > 0 ? .manual : .recovery
+    call.facts.askedFen = fen
+    call.facts.agency = facts.agency
+    call.facts.insurance = facts.insurance
     call.facts.date = session.today.number
     call.facts.basis = basis.key.replacing(":", with: "/", maxReplacements: 1)
     try await session.submit(ClaimMethods.submit { $0 = call })

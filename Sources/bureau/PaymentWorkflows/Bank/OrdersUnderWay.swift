@@ -27,7 +27,7 @@ extension Session {
     }
     guard let packet else { return try await report(results) }
     try await report(results.filter { !$0.freesClaims })
-    // These rules keep the bank's word without effect.
+    // With live orders, the ledger keeps an early failure without effect.
     if try await ledger.settings().has(.liveOrders) {
       try await report(failures)
       let kept = try await ledger.read(

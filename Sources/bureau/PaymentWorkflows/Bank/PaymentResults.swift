@@ -67,8 +67,8 @@ package struct PaymentResults: Sendable {
   /// - Parameter insists: Sends again at once what the other chain has refused.
   /// - Throws: The first refusal, after the other documents are sent.
   package func send(insists: Bool = false) async throws {
-    let whole = try await WholeBatch(batch, on: session.ledger)
-    let lines: [Line] = whole.payments.map { ($0.value.asset.key, $0.state) }
+    let payments = try await WholeBatch(batch, on: session.ledger).payments
+    let lines: [Line] = payments.map { ($0.value.asset.key, $0.state) }
       .filter { [.paid, .failed, .bounced].contains($0.state.status) }
     let names = [.finance, .national].contains(reader) ? lines.flatMap(\.state.facts.claims) : []
     let claims = try await Dictionary(
@@ -107,30 +107,31 @@ package struct PaymentResults: Sendable {
       first
     }
     return lines.flatMap { line in
-      let own = line.state.facts.claims
-      return Set(own.flatMap { claims[$0]?.facts.invoices ?? [] }).sorted().map { name in
+      let claimNames = line.state.facts.claims
+      return Set(claimNames.flatMap { claims[$0]?.facts.invoices ?? [] }).sorted().map { name in
         let invoice = invoices[name] ?? InvoiceState()
-        let shares = own.filter { claims[$0]?.facts.invoices.contains(name) == true }
+        let shares = claimNames.filter { claims[$0]?.facts.invoices.contains(name) == true }
           .map { Feedback.OfPayment.Share(claim: $0, amountFen: invoice.postedFen(for: $0)) }
-        let whole = Told(line.name, line.state)
-        let told = Feedback.OfPayment(
+        let report = PaymentReport(line.name, line.state)
+        let content = Feedback.OfPayment(
           invoice: name, claims: shares, amountFen: shares.reduce(0) { $0 + $1.amountFen },
-          payment: whole.payment, status: whole.status, entry: whole.entry, timeMs: whole.timeMs)
+          payment: report.payment, status: report.status, entry: report.entry, timeMs: report.timeMs
+        )
         let channel = invoice.head.origin.channel
         let way = channel != crossing.channel && channel == hub?.channel ? hub : nil
         return Letter(
           type: Feedback.messageType, key: "\(digest(of: line.name).prefix(8)):\(name)",
-          version: UInt64(line.state.head.version), content: told, crossing: way ?? crossing)
+          version: UInt64(line.state.head.version), content: content, crossing: way ?? crossing)
       }
     }
   }
 
   /// One document for each page of the batch on which a result concerns the reader.
   private func pages(_ lines: [Line], _ claims: [String: ClaimState]) -> [Letter] {
-    let told = lines.compactMap { line in
-      self.told(line, claims).map { (state: line.state, told: $0) }
+    let reported = lines.compactMap { line in
+      report(of: line, claims).map { (state: line.state, report: $0) }
     }
-    let pages = Dictionary(grouping: told) { ($0.state.facts.line - 1) / Self.linesPerPage + 1 }
+    let pages = Dictionary(grouping: reported) { ($0.state.facts.line - 1) / Self.linesPerPage + 1 }
     return pages.sorted { $0.key < $1.key }.map { page, lines in
       // Two digits name each of the 50 pages.
       let fits = "\(reader):\(batch):00".utf8.count <= RelayContract.Limit.documentKeyBytes
@@ -138,33 +139,35 @@ package struct PaymentResults: Sendable {
         type: "payment.result",
         key: "\(reader):\(fits ? batch : String(digest(of: batch).prefix(32))):\(page)",
         version: lines.reduce(0) { $0 + UInt64($1.state.head.version) },
-        content: Page(batch: batch, page: page, payments: lines.map(\.told)), crossing: crossing)
+        content: Page(batch: batch, page: page, payments: lines.map(\.report)), crossing: crossing)
     }
   }
 
+  /// The part of a payment's result that the reader learns.
   /// - Returns: `nil` if the payment does not concern the reader.
-  private func told(_ line: Line, _ claims: [String: ClaimState]) -> Told? {
+  private func report(of line: Line, _ claims: [String: ClaimState]) -> PaymentReport? {
     let facts = line.state.facts
-    var told = Told(line.name, line.state)
+    var report = PaymentReport(line.name, line.state)
     switch reader {
     case .finance: return nil
     case .national:
-      let remote = facts.claims.compactMap { name -> Told.Claim? in
+      let remote = facts.claims.compactMap { name -> PaymentReport.Claim? in
         guard let claim = claims[name], claim.facts.business == .remote else { return nil }
         let application = claim.facts.application.isEmpty ? nil : claim.facts.application
-        return Told.Claim(claim: name, application: application, amountFen: claim.grantedFen)
+        return PaymentReport.Claim(
+          claim: name, application: application, amountFen: claim.grantedFen)
       }
       guard !remote.isEmpty else { return nil }
-      told.claims = remote
-      told.amountFen = remote.reduce(0) { $0 + $1.amountFen }
-      told.entry = nil
+      report.claims = remote
+      report.amountFen = remote.reduce(0) { $0 + $1.amountFen }
+      report.entry = nil
     case .trading, .centre:
-      told.institution = facts.institution.isEmpty ? nil : facts.institution
-      told.code = line.state.result.code.isEmpty ? nil : line.state.result.code
-      told.replaces = facts.replaces.isEmpty ? nil : facts.replaces
-      if reader == .centre { told.claimNames = facts.claims }
+      report.institution = facts.institution.isEmpty ? nil : facts.institution
+      report.code = line.state.result.code.isEmpty ? nil : line.state.result.code
+      report.replaces = facts.replaces.isEmpty ? nil : facts.replaces
+      if reader == .centre { report.claimNames = facts.claims }
     }
-    return told
+    return report
   }
 
   /// Sends letters of one channel.
@@ -179,7 +182,8 @@ package struct PaymentResults: Sendable {
     blank.sourceChain = terms.localChain
     blank.destinationChain = terms.remoteChain
     let packets = letters.map { letter in
-      var (packet, document) = (blank, RelayDocument())
+      var packet = blank
+      var document = RelayDocument()
       document.key = letter.key
       document.version = letter.version
       packet.messageType = letter.type
@@ -189,7 +193,7 @@ package struct PaymentResults: Sendable {
     let fates = try await ledger.messages(
       RelaySentMessage.self, of: packets.compactMap(RelayContract.origin(named:)))
     var refusal: LedgerClientFault?
-    let due = zip(letters.indices, fates).filter { place, fate in
+    let due = zip(letters.indices, fates).filter { index, fate in
       guard let fate else { return true }
       guard fate.status == .undelivered else { return false }
       guard !insists, fate.recipient == crossing.recipient, fate.channel == crossing.channel,
@@ -199,11 +203,12 @@ package struct PaymentResults: Sendable {
         refusal
         ?? .refused(
           code: code, field: "packet", value: "\(fate.channel):\(fate.sequence)",
-          remedy: "the other chain refused \(letters[place].key): correct the partner in the "
+          remedy: "the other chain refused \(letters[index].key): correct the partner in the "
             + "automation settings or the channel's terms, then retry this entry")
       return false
     }
-    try await submit(due.map { (packets[$0.0], letters[$0.0].content) }, over: crossing.channel)
+    try await submit(
+      due.map { index, _ in (packets[index], letters[index].content) }, over: crossing.channel)
     return refusal
   }
 
@@ -211,7 +216,8 @@ package struct PaymentResults: Sendable {
     async throws
   {
     guard !documents.isEmpty else { return }
-    let (ledger, identity) = (session.ledger, session.identity)
+    let ledger = session.ledger
+    let identity = session.identity
     let way = try await ledger.way(over: channel)
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys
@@ -227,7 +233,7 @@ package struct PaymentResults: Sendable {
     }
   }
 
-  /// The chain's id makes it differ from the same name of another province.
+  /// The hash of a name with the chain's id, so that the same name of another province differs.
   private func digest(of name: String) -> String {
     let bytes = session.ledger.genesis.lineageID.bytes + Array(name.utf8)
     return session.ledger.suite.hash(bytes.span).hex
@@ -238,11 +244,11 @@ package struct PaymentResults: Sendable {
 private struct Page: Encodable {
   let batch: String
   let page: UInt64
-  let payments: [Told]
+  let payments: [PaymentReport]
 }
 
 /// One payment as a partner is told of it. It names no person and no account.
-private struct Told: Encodable {
+private struct PaymentReport: Encodable {
   struct Claim: Encodable {
     var claim: String
     var application: String?

@@ -12,8 +12,8 @@ package struct WaitingLines: Encodable, Equatable, Sendable {
   /// Groups pending lines, those that may be called final first.
   static func all(_ lines: [BankOrder.Answer], of order: BankOrder) -> [WaitingLines] {
     [true, false].flatMap { mayBeFinal -> [WaitingLines] in
-      let own = lines.filter { ($0.unknownReason != nil) == mayBeFinal }
-      let groups = Dictionary(grouping: own) { $0.unknownReason ?? $0.reason ?? $0.code ?? "" }
+      let matching = lines.filter { ($0.unknownReason != nil) == mayBeFinal }
+      let groups = Dictionary(grouping: matching) { $0.unknownReason ?? $0.reason ?? $0.code ?? "" }
       return groups.sorted { $0.key < $1.key }.map { reason, lines in
         WaitingLines(
           reason: reason, mayBeFinal: mayBeFinal, count: lines.count,
