@@ -44,7 +44,8 @@ extension MoneyCheck {
   /// A payment besides the claim's own differs until a claim with it as basis has the money back.
   mutating func check(overpaid name: String, _ claim: ClaimState, by payment: String) async throws {
     guard claim.debt.writtenOffFen == 0 || claim.owedFen > 0 else { return }
-    let (record, yuan) = ("claim/\(name)", Fen(rawValue: claim.grantedFen))
+    let record = "claim/\(name)"
+    let yuan = Fen(rawValue: claim.grantedFen)
     let basis = try await books.read(ClaimBasis.self, [ClaimContract.basis(payment: payment)])
     let recovery = try await books.read(
       ClaimState.self, basis.map(\.value.claim).filter { !$0.isEmpty }.map(Claims.asset)

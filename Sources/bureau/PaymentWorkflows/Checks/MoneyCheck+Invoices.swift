@@ -8,7 +8,8 @@ internal import Wording
 
 // Each settlement of a month with its invoice (票实核对).
 extension MoneyCheck {
-  /// - Parameter read: The settlements that were read. Those held back are read in any case.
+  /// Compares a month's settlements with their invoices, and counts the outcomes.
+  /// - Parameter read: The settlements that were read. Held-back ones are read in any case.
   mutating func checkInvoices(of read: Named<SettlementState>, in month: InstitutionMonth)
     async throws
   {
@@ -20,9 +21,10 @@ extension MoneyCheck {
     ).filter { _, settlement in
       let facts = settlement.facts
       return settlement.isLeftOut && facts.institution == month.institution
-        && facts.insurance == insurance && facts.date / 100 == period
+        && facts.insurance == insurance && facts.day.month == LedgerMonth(period)
     }
-    var (counts, taken) = (ComparisonCounts(), Set<String>())
+    var counts = ComparisonCounts()
+    var namedInvoices: Set<String> = []
     let all = try await books.pairs(of: read + held)
     let linked = Set(all.map(\.settlement.invoice))
     for pair in all {
@@ -30,7 +32,7 @@ extension MoneyCheck {
       // Version 1 of the rules lets two settlements name one invoice.
       let name = InvoiceContract.tenDigitSpelling(of: pair.invoiceName)
       if !name.isEmpty, differing.isEmpty, pair.settlement.invoice.isEmpty,
-        !taken.insert(name).inserted || linked.contains(pair.invoiceName)
+        !namedInvoices.insert(name).inserted || linked.contains(pair.invoiceName)
       {
         differing = [PairFault.otherSettlement.rawValue]
       }
@@ -63,7 +65,8 @@ extension MoneyCheck {
   }
 
   private mutating func note(_ pair: SettlementPairing, differing: [String]) {
-    let (settlement, facts) = ("settlement/\(pair.name)", pair.settlement.facts)
+    let settlement = "settlement/\(pair.name)"
+    let facts = pair.settlement.facts
     let record = pair.invoiceName.isEmpty ? settlement : "invoice/\(pair.invoiceName)"
     let labels = SettlementFacts.labels(of: differing).listed
     note(
@@ -103,7 +106,8 @@ extension MoneyCheck {
   mutating func checkTransfers(of invoices: [InvoiceState], for claim: String) {
     for invoice in invoices {
       for posting in invoice.postings(for: claim) {
-        let (record, yuan) = ("claim/\(claim)", Fen(rawValue: posting.amountFen))
+        let record = "claim/\(claim)"
+        let yuan = Fen(rawValue: posting.amountFen)
         if posting.transfer == .overpaid {
           note(
             .differ, record, words: "the origin of \(invoice.asset) refused \(yuan) yuan: overpaid")

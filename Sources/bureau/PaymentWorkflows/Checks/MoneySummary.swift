@@ -12,7 +12,7 @@ package import Wording
 /// The checker's `money.js` says the same.
 package struct MoneySummary: Encodable, Sendable {
   package struct Figure: Encodable, Sendable {
-    /// For programs.
+    /// The figure's name for programs.
     package let name: String
     package let label: Words
     package let fen: Int64
@@ -65,12 +65,11 @@ package struct MoneySummary: Encodable, Sendable {
       lines.append("The funds' share is not recorded, so the remaining amount is unknown.")
     }
     for posting in invoice.postings {
-      let (day, yuan) = (
-        "\(CalendarDate(atMs: posting.timeMs))", "\(Fen(rawValue: posting.amountFen))"
-      )
-      let own = organisations[posting.unit] ?? posting.unit
+      let day = "\(CalendarDate(atMs: posting.timeMs))"
+      let yuan = "\(Fen(rawValue: posting.amountFen))"
+      let unitName = organisations[posting.unit] ?? posting.unit
       let chain = posting.chain.octets.prefix(4).hex
-      let unit: Words = chain.isEmpty ? "\(own)" : "\(posting.unit) of chain \(chain)"
+      let unit: Words = chain.isEmpty ? "\(unitName)" : "\(posting.unit) of chain \(chain)"
       lines.append("\(day): \(unit) reimbursed \(yuan) yuan, as \(posting.postingID).")
     }
     let elsewhere = invoice.reimbursedFen - invoice.postedFen
@@ -139,8 +138,8 @@ extension InvoiceState {
 
   /// The amount that can still be reimbursed; nothing of an invoice that has ended.
   package var openFen: Int64 {
-    hasEnded || awaitsReport || hasBill && bill.limitFen == 0 && hasTyped
-      ? 0 : InvoiceRoom(self).postableFen
+    let isTypedWithZeroLimit = hasBill && bill.limitFen == 0 && hasTyped
+    return hasEnded || awaitsReport || isTypedWithZeroLimit ? 0 : InvoiceRoom(self).postableFen
   }
 
   fileprivate var hasEnded: Bool { !counts || isRed || use.annulled || !use.redNumber.isEmpty }

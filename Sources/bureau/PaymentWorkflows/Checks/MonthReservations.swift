@@ -8,6 +8,8 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
+// Brings the settlements of an institution's month up to date before a claim counts them.
+
 extension Session {
   /// An institution's month as a claim counts it.
   /// - Parameter reserving: First makes the reservations that version 1 of the rules did not, and
@@ -28,7 +30,7 @@ extension Session {
       }
       month = try await read()
     }
-    if reserving, month.clearing != nil, try await !member().wrappedIndexKey.isEmpty {
+    if reserving, month.clearing != nil, try await member().isKeeper {
       month = try await leaveOut(ClearedMonth(month, on: ledger), of: month)
     }
     if let count = month.held?.totals.records, count > 0 {
@@ -82,11 +84,12 @@ extension RemoteLedger {
 }
 
 extension SettlementPairing {
-  /// Whether a reservation may change how it stands.
+  /// Whether a reservation may change the result of comparing the settlement with its invoice.
   var isComparedAgain: Bool {
     // A waiver of its channel may cover it.
     let mayBeWaived = settlement.pair.olderOrigin || invoice?.originReserves == false
-    return !settlement.hasPair || !isLinked && (settlement.isHeld || invoice != nil)
-      || isUnknownAtOrigin && mayBeWaived || countsDespiteReversal
+    let mayBeLinked = !isLinked && (settlement.isHeld || invoice != nil)
+    return !settlement.hasPair || mayBeLinked || (isUnknownAtOrigin && mayBeWaived)
+      || countsDespiteReversal
   }
 }
