@@ -58,7 +58,7 @@ package struct AidCheck: Sendable {
     var person: Person
     let tags: [Digest]
     /// Whether they have an aid identity, or are the province's own and had a visit.
-    let counts: Bool
+    let isInScope: Bool
     /// A settlement or invoice that names them.
     let paper: AssetID?
   }
@@ -71,7 +71,7 @@ package struct AidCheck: Sendable {
   /// Only these persons, by identity number; without any, all for whom there is a threshold.
   package var persons: [String] = []
   package var measure: Measure = .selfPaid
-  /// Told how far the work has come.
+  /// Receives reports of the check's progress.
   package var progress: @Sendable (Words) -> Void = { _ in }
 
   let session: Session
@@ -102,7 +102,7 @@ package struct AidCheck: Sendable {
   package func run() async throws -> Report { report(of: try await everybody()) }
 
   func report(of compared: [Compared]) -> Report {
-    let all = compared.filter(\.counts).map(\.person)
+    let all = compared.filter(\.isInScope).map(\.person)
     let listed = all.filter { $0.verdict != .within || !persons.isEmpty }
     return Report(
       date: day.number, over: all.count { $0.verdict == .over },
@@ -115,19 +115,19 @@ package struct AidCheck: Sendable {
     try await session.keeper()
     _ = try await ledger.existingRecord(Publications.asset(thresholds))
     let common = try await lines(of: [Self.everybody])
-    let others = try await accounts(ofEverybody: !common.isEmpty)
-    let names = others.keys.sorted()
+    let furtherTags = try await accounts(ofEverybody: !common.isEmpty)
+    let names = furtherTags.keys.sorted()
     // A tag under one index key does not lead to the person's tag under another.
     let isPartial =
       try await ledger.blindIndexes(for: session.identity).count > 1 && persons.isEmpty
     var all: [Compared] = []
     for (batch, number) in zip(names.chunks(of: Self.accountsAtOnce), 1...) {
-      all += try await compare(batch, tags: others, common: common)
+      all += try await compare(batch, tags: furtherTags, common: common)
       progress("\(min(names.count, number * Self.accountsAtOnce)) of \(names.count) accounts")
     }
-    for place in all.indices where isPartial && all[place].person.verdict == .within {
-      all[place].person.verdict = .notCompared
-      all[place].person.reason =
+    for index in all.indices where isPartial && all[index].person.verdict == .within {
+      all[index].person.verdict = .notCompared
+      all[index].person.reason =
         "the chain's index key was replaced: name the person to see all settlements"
     }
     return all
@@ -161,8 +161,8 @@ package struct AidCheck: Sendable {
         names[event.asset.key] = []
       })
     let tags = treated.sorted()
-    let led = try await ledger.messages(AccountTagged.self, of: tags.map(AccountContract.tagged))
-    for (tag, account) in zip(tags, led.map { $0?.account ?? "" }) {
+    let tagged = try await ledger.messages(AccountTagged.self, of: tags.map(AccountContract.tagged))
+    for (tag, account) in zip(tags, tagged.map { $0?.account ?? "" }) {
       names[account.isEmpty ? tag : account, default: []].append(tag)
     }
     return names
@@ -180,13 +180,15 @@ package struct AidCheck: Sendable {
     return lines
   }
 
-  private func compare(_ names: [String], tags others: [String: [String]], common: [String: Int64])
+  private func compare(
+    _ names: [String], tags furtherTags: [String: [String]], common: [String: Int64]
+  )
     async throws -> [Compared]
   {
     let accounts = try await ledger.messages(AccountState.self, of: names.map(Accounts.asset))
     let all = zip(names, accounts.map { $0 ?? AccountState() }).map { name, account in
       let former = account.tags.filter { $0.kind == .former }.map(\.tag)
-      let tags = Set([name] + former + others[name, default: []]).sorted().compactMap {
+      let tags = Set([name] + former + furtherTags[name, default: []]).sorted().compactMap {
         [UInt8](hex: $0).flatMap { Digest($0) }
       }
       return (name: name, tags: tags, entries: entries(of: account))
@@ -203,14 +205,17 @@ package struct AidCheck: Sendable {
       {
         try await books.readYears(from: UInt32(day.year), in: session)
       }
-      let visits = books.year.visits.filter { !$0.isEnded && $0.careDate / 10_000 == day.year }
+      let visits = books.year.visits.filter {
+        !$0.isEnded && LedgerDay($0.careDate).year == day.year
+      }
       return Compared(
         person: verdict(name, entries, visits, lines: lines), tags: tags,
-        counts: isNamed || visits.contains { !$0.isOfVisitor }, paper: visits.last?.paper)
+        isInScope: isNamed || visits.contains { !$0.isOfVisitor }, paper: visits.last?.paper)
     }
   }
 
-  /// The own share, and the money of which the settlements do not say whether it is 个人自付.
+  /// The own share, and the money of which the settlements do not say whether it is 个人自付. Each
+  /// treatment adds what the patient bore less what claims granted for it, and never less than 0.
   private func shares(of visits: [PersonYear.Visit]) -> (ownFen: Int64, openFen: Int64) {
     // Claims of two insurances make two visits of one treatment.
     let treatments = Dictionary(grouping: visits) { visit in
@@ -227,13 +232,16 @@ package struct AidCheck: Sendable {
     }
   }
 
+  /// Compares a person's own share with the line of their aid identity. The person is not compared
+  /// if the money of unknown kind alone would decide the verdict.
   private func verdict(
     _ name: String, _ entries: [AccountStanding], _ visits: [PersonYear.Visit],
     lines: [String: Int64]
   ) -> Person {
     var person = Person(account: name)
-    let (own, open) = shares(of: visits)
-    (person.settlements, person.ownFen) = (visits.count { $0.settlement != nil }, own)
+    let (ownFen, openFen) = shares(of: visits)
+    person.settlements = visits.count { $0.settlement != nil }
+    person.ownFen = ownFen
     let chosen = entries.count == 1 ? entries : entries.filter(\.chosen)
     person.number = (chosen.first ?? entries.first)?.number ?? ""
     person.place = (chosen.first ?? entries.first)?.place ?? ""
@@ -252,9 +260,9 @@ package struct AidCheck: Sendable {
     }
     person.lineFen = line
     person.overFen = max(0, person.ownFen &- line)
-    guard person.overFen > 0 || person.ownFen &+ open <= line else {
+    guard person.overFen > 0 || person.ownFen &+ openFen <= line else {
       person.reason =
-        "the person paid \(Fen(rawValue: open)) yuan in settlements that state no 个人自付: "
+        "the person paid \(Fen(rawValue: openFen)) yuan in settlements that state no 个人自付: "
         + "use the measure 'paid'"
       return person
     }
@@ -264,9 +272,11 @@ package struct AidCheck: Sendable {
 
   /// The aid entries that hold on the day. An entry that ends today has ended.
   private func entries(of account: AccountState) -> [AccountStanding] {
-    account.standings.filter {
-      $0.kind == .aid && ($0.status == .inForce || $0.status == .ended && day < checkedOn)
-        && $0.fromDate <= day.number && ($0.untilDate == 0 || day.number <= $0.untilDate)
+    account.standings.filter { entry in
+      let isValid = entry.status == .inForce || (entry.status == .ended && day < checkedOn)
+      let hasBegun = entry.fromDate <= day.number
+      let hasExpired = entry.untilDate != 0 && entry.untilDate < day.number
+      return entry.kind == .aid && isValid && hasBegun && !hasExpired
     }
   }
 

@@ -26,8 +26,11 @@ struct AidList: Codable, Sendable {
 
     fileprivate init(_ person: AidCheck.Person, in statement: String) {
       key = Self.key(of: person.account, in: statement)
-      (number, place, identity) = (person.number, person.place, person.identity)
-      (ownFen, lineFen) = (person.ownFen, person.lineFen ?? 0)
+      number = person.number
+      place = person.place
+      identity = person.identity
+      ownFen = person.ownFen
+      lineFen = person.lineFen ?? 0
     }
 
     fileprivate static func key(of account: String, in statement: String) -> String {
@@ -36,7 +39,8 @@ struct AidList: Codable, Sendable {
 
     fileprivate var figures: Row {
       var row = self
-      (row.name, row.person) = (nil, nil)
+      row.name = nil
+      row.person = nil
       return row
     }
   }
@@ -51,7 +55,7 @@ struct AidList: Codable, Sendable {
 
   var outline: Outline {
     let persons = rows.map { row in
-      let fields: [(String, String, String?)] = [
+      let fields: [(key: String, label: String, text: String?)] = [
         ("name", "姓名", row.name), ("person", "证件号码", row.person), ("place", "区划代码", row.place),
         ("number", "救助编号", row.number), ("identity", "救助身份", row.identity),
         ("own", "个人自付", "\(Fen(rawValue: row.ownFen))"),
@@ -88,7 +92,7 @@ extension AidCheck {
     }
     let upTo = try await LedgerCut(nowOn: session.ledger)
     let all = try await everybody()
-    let over = all.filter { $0.counts && $0.person.verdict == .over }
+    let over = all.filter { $0.isInScope && $0.person.verdict == .over }
       .sorted { ($1.person.overFen, $0.person.account) < ($0.person.overFen, $1.person.account) }
     let known = try await session.ledger.record(Statements.asset(name)).record as? StatementState
     if let known {
@@ -102,8 +106,12 @@ extension AidCheck {
       let list = AidList(
         thresholds: thresholds, measure: measure, rows: try await rows(over, in: name, by: person))
       var facts = StatementFacts()
-      (facts.sort, facts.recipient, facts.insurance) = (.list, recipient, "all")
-      (facts.period, facts.dueMs, facts.lines) = (day.number / 100, due.endMs, list.lines)
+      facts.sort = .list
+      facts.recipient = recipient
+      facts.insurance = "all"
+      facts.period = LedgerMonth(day).number
+      facts.dueMs = due.endMs
+      facts.lines = list.lines
       let derivation = Derivation(kind: .aidList, upTo: upTo, inputs: list)
       try await session.submit(session.issue(name, facts, from: derivation, by: person ?? ""))
     }
@@ -118,22 +126,23 @@ extension AidCheck {
     var rows = over.map { AidList.Row($0.person, in: name) }
     let indexes = try await session.ledger.blindIndexes(for: session.identity)
     for records in [over.map { Accounts.asset($0.person.account) }, over.map(\.paper)] {
-      let wanted = zip(records, rows.indices).compactMap { record, place in
-        rows[place].name != nil && rows[place].person != nil ? nil : record.map { ($0, place) }
+      let wanted = zip(records, rows.indices).compactMap { record, row in
+        rows[row].name != nil && rows[row].person != nil
+          ? nil : record.map { (record: $0, row: row) }
       }
-      let places = Dictionary(wanted) { first, _ in first }
-      let readable = try await session.ledger.allValues(of: wanted.map(\.0)).compactMap(\.self)
+      let rowOfRecord = Dictionary(wanted.map { ($0.record, $0.row) }) { first, _ in first }
+      let readable = try await session.ledger.allValues(of: wanted.map(\.record)).compactMap(\.self)
         .filter {
           Records.head(of: $0.value)?.contents(readableBy: session.identity.member).isEmpty == false
         }
       for assets in readable.map(\.asset).chunks(of: AuthorisationContract.Limit.records) {
         let use = try await session.open(assets, for: "account aid \(name)", by: person)
         try await session.contents(of: assets, under: use) { asset, file in
-          guard let place = places[asset] else { return }
-          let found = await onThread { Self.person(in: file, of: asset) }
-          rows[place].name = rows[place].name ?? found.name
-          if let number = found.number, over[place].isOf(number, indexes) {
-            rows[place].person = number
+          guard let row = rowOfRecord[asset] else { return }
+          let holder = await onThread { Self.person(in: file, of: asset) }
+          rows[row].name = rows[row].name ?? holder.name
+          if let number = holder.number, over[row].isOf(number, indexes) {
+            rows[row].person = number
           }
         }
       }
@@ -180,25 +189,27 @@ extension FileContent {
 extension Session {
   /// A person's year cannot be read as it was, so a row may differ if the person changed later.
   func recalculate(aidList statement: DerivedStatement) async throws -> Recalculated {
-    let (list, facts) = (try statement.inputs(AidList.self), statement.facts)
+    let list = try statement.inputs(AidList.self)
+    let facts = statement.facts
     guard facts.sort == .list, let issued = CalendarDate(number: facts.date) else {
       return .differs("it is no LIST" as Words)
     }
     var check = try AidCheck(
-      year: Int(facts.period / 100), thresholds: list.thresholds, on: issued, in: self)
+      year: Int(facts.periodMonth.year), thresholds: list.thresholds, on: issued, in: self)
     check.measure = list.measure
     var stated = Dictionary(list.rows.map { ($0.key, $0) }) { first, _ in first }
     let indexes = try await ledger.blindIndexes(for: identity)
-    var (wrong, differing) = (list.rows.count - stated.count, [AidCheck.Compared]())
-    for one in try await check.everybody() {
-      let made = AidList.Row(one.person, in: statement.name)
-      let row = stated.removeValue(forKey: made.key)
-      if let number = row?.person, !one.isOf(number, indexes) { wrong += 1 }
-      let isOver = one.counts && one.person.verdict == .over
-      if row?.figures != (isOver ? made : nil) { differing.append(one) }
+    var wrong = list.rows.count - stated.count
+    var differing: [AidCheck.Compared] = []
+    for compared in try await check.everybody() {
+      let calculated = AidList.Row(compared.person, in: statement.name)
+      let row = stated.removeValue(forKey: calculated.key)
+      if let number = row?.person, !compared.isOf(number, indexes) { wrong += 1 }
+      let isOver = compared.isInScope && compared.person.verdict == .over
+      if row?.figures != (isOver ? calculated : nil) { differing.append(compared) }
     }
-    let changed = try await each(of: differing) { [check] session, one in
-      for asset in check.lists(of: one.tags) + [Accounts.asset(one.person.account)] {
+    let changed = try await each(of: differing) { [check] session, compared in
+      for asset in check.lists(of: compared.tags) + [Accounts.asset(compared.person.account)] {
         // Issuing the list opens the accounts, and an opening changes no figure.
         let later = try await statement.upTo.laterEvents(of: asset, on: session.ledger)
         if later.contains(where: { !AidList.readings.contains($0.operation) }) { return true }
