@@ -20,7 +20,8 @@ extension Session {
 
   /// Holds all orders if the member is a treasurer or a bank, and has seen the chain lose records.
   package func holdOrdersAfterLoss() async throws {
-    let (standing, member) = (try await ledger.standing(), try await member())
+    let standing = try await ledger.standing()
+    let member = try await member()
     guard standing.settings.has(.successorChecks) else { return }
     if member.roles.contains(FundContract.bank) {
       try await hold([member.organisation], as: \.banks)
@@ -86,8 +87,10 @@ extension Session {
   private func batch(of file: PaymentBatch, numbered number: String, or remade: [String])
     async throws -> String?
   {
-    var (facts, regions) = (FundFacts(), Set<String>())
-    (facts.bank, facts.date) = (try await member().organisation, (file.date ?? today).number)
+    var facts = FundFacts()
+    facts.bank = try await member().organisation
+    facts.date = (file.date ?? today).number
+    var regions: Set<String> = []
     for insurance in Self.mainInsurances {
       facts.insurance = insurance
       regions.formUnion(try await self.regions(around: facts))

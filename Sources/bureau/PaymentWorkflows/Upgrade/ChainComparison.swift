@@ -23,7 +23,9 @@ package struct ChainComparison {
     guard let identity = try (holder ?? governors.first)?.identity() else {
       throw Objection.usage("no governor's key is here: name one with --as")
     }
-    (self.decision, self.governors, self.hours) = (decision, governors, hours)
+    self.decision = decision
+    self.governors = governors
+    self.hours = hours
     let asker = Asker(nowMs: decision.clock.nowMs) { identity }
     session = Session(decision.ledger.asked(by: asker), as: identity, clock: decision.clock)
   }

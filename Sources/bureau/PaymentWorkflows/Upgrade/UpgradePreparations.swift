@@ -79,7 +79,7 @@ package struct UpgradePreparations {
       let checksMoney = [AccountContract.reviewer, FundContract.treasurer].contains {
         member.roles.contains($0)
       }
-      return checksMoney && member.wrappedIndexKey.isEmpty
+      return checksMoney && !member.isKeeper
     }
     guard !lacking.isEmpty else { return [] }
     return [
@@ -129,34 +129,34 @@ package struct UpgradePreparations {
 // The consents and applications that rest on no act of the patient (U17).
 extension UpgradePreparations {
   private struct Lapsing {
-    /// Their numbers.
+    /// The consents' numbers.
     let consents: [String]
-    /// The times of their checks.
+    /// The times of the applications' checks.
     let applications: [String]
   }
 
   private func lapsing() async throws -> [Words] {
-    let found = try await unlessRefused {
+    let lapses = try await unlessRefused {
       guard let keeper else { return Lapsing?.none }
       return try await unlessLost { try await lapsing(seenBy: keeper) }
     }
-    guard let found else {
+    guard let lapses else {
       return [
         "consents and applications: those without the patient's SMS check stop counting. Listing "
           + "them needs a node with all history, and a folder with a key that holds the index key"
       ]
     }
     var lines: [Words] = []
-    if !found.consents.isEmpty {
+    if !lapses.consents.isEmpty {
       lines.append(
-        "consents: \(found.consents.count) stop counting, unless a unit gave them. Ask the "
-          + "patients again: \(found.consents.prefix(Self.namedMax).joined(separator: " "))")
+        "consents: \(lapses.consents.count) stop counting, unless a unit gave them. Ask the "
+          + "patients again: \(lapses.consents.prefix(Self.namedMax).joined(separator: " "))")
     }
-    if !found.applications.isEmpty {
+    if !lapses.applications.isEmpty {
       lines.append(
-        "applications: \(found.applications.count) stop counting, unless they have their claims. "
+        "applications: \(lapses.applications.count) stop counting, unless they have their claims. "
           + "Check the patients again by SMS. The checks were made at "
-          + "\(found.applications.prefix(Self.namedMax).joined(separator: " "))")
+          + "\(lapses.applications.prefix(Self.namedMax).joined(separator: " "))")
     }
     return lines
   }
