@@ -16,8 +16,8 @@ extension ImportTable {
   /// Reads a file as its import would.
   /// - Parameters:
   ///   - known: The outcome of `FileReader` for the file.
-  ///   - assumed: Told what the import would assume or ask for.
-  /// - Returns: `nil` for a file of which that outcome tells all.
+  ///   - assumed: Receives each thing that the import would assume or ask for.
+  /// - Returns: `nil` if that outcome already describes the whole file.
   /// - Throws: The import's refusal.
   package init?(
     _ source: ByteSource, named name: String, today: CalendarDate,
@@ -26,7 +26,8 @@ extension ImportTable {
     guard let kind = try TableKind(source, known: known) else { return nil }
     var options = TableReading.Options(today: today)
     // The import takes these from its options, so they refuse nothing here.
-    (options.region, options.grade) = ("000000", "A")
+    options.region = "000000"
+    options.grade = "A"
     let reading: TableReading
     do {
       reading = try kind.read(source, named: name, options)

@@ -34,7 +34,8 @@ extension Session {
   package func layoutSource(of asset: AssetID, under use: AssetID) async throws -> LayoutSource {
     let opened = try await ledger.contents(
       of: asset, under: use, by: identity, timeMs: clock.nowMs())
-    let (status, region): (String, String)
+    let status: String
+    let region: String
     if asset.namespace == InvoiceContract.name {
       let invoice = try ledger.invoiceState(opened.value.value)
       status = Schema.label(ofStatus: "\(invoice.status)", of: InvoiceState.protoMessageName)
@@ -59,8 +60,8 @@ extension Session {
     let assets = [region, region.prefix(4) + "00", region.prefix(2) + "0000"].map {
       Publications.asset("\($0):STYLE-\(kind)")
     }
-    for asset in assets.indices.filter({ !assets[..<$0].contains(assets[$0]) }).map({ assets[$0] })
-    {
+    var seen: Set<AssetID> = []
+    for asset in assets where seen.insert(asset).inserted {
       guard let state = try await ledger.record(asset).record as? PublicationState,
         state.status == .inForce, state.facts.sort == .style, state.facts.fromDate <= today.number,
         state.facts.untilDate == 0 || today.number <= state.facts.untilDate,

@@ -6,6 +6,8 @@ internal import LedgerModel
 internal import RecordWorkflows
 package import Wording
 
+// Publications as a kind of record: their steps, and how documents are published.
+
 extension Publications: RecordDomain {
   package static let recorder = "insurance"
 
@@ -19,8 +21,9 @@ extension Publications: RecordDomain {
     if let state = record as? PublicationState {
       try await session.checkProposedPlan(name, state, by: decision.person)
     }
-    let most = session.asks(about: decision) ? .max : ProposedChanges.pageCodes
-    for line in try await ProposedChanges(of: name, most: most, on: session.ledger)?.lines ?? [] {
+    let codesMax = session.asks(about: decision) ? .max : ProposedChanges.pageCodes
+    for line in try await ProposedChanges(of: name, most: codesMax, on: session.ledger)?.lines ?? []
+    {
       session.notify(line)
     }
     return nil
