@@ -153,8 +153,8 @@ extension ClaimGate.Candidate {
     }
   }
 
-  /// The proven values of some assets, among others. Those that the comparison of treatments has
-  /// read are not read again.
+  /// The proven values of some assets, among others. A value that the comparison of treatments has
+  /// read is not read again.
   mutating func values(including assets: [AssetID]) async throws -> [ProvenValue] {
     let linked = try await treatments().compared.linked
     let unread = assets.filter { asset in !linked.contains { $0.asset == asset } }
@@ -163,11 +163,11 @@ extension ClaimGate.Candidate {
 
   /// The invoices that were compared with another person's records than the patient's.
   fileprivate mutating func unlinkedInvoices() async throws -> [LedgerClientFault] {
-    let own = Claims.asset(name)
+    let claimAsset = Claims.asset(name)
     let invoices = claim.facts.invoices.map(Invoices.asset)
     guard !invoices.isEmpty else { return [] }
-    let values = try await values(including: [own] + invoices)
-    guard let patient = values.first(where: { $0.asset == own })?.patient else { return [] }
+    let values = try await values(including: [claimAsset] + invoices)
+    guard let patient = values.first(where: { $0.asset == claimAsset })?.patient else { return [] }
     return values.filter { invoices.contains($0.asset) && $0.patient != patient }.map {
       .refused(
         code: "claim.other_person", field: "invoice", value: $0.asset.key,
@@ -210,7 +210,7 @@ extension ClaimGate.Candidate {
     else { return [] }
     try await session.keeper()
     let year = try await session.ledger.grantedClaims(
-      of: facts.debtor, inYears: [facts.period / 100])
+      of: facts.debtor, inYears: [facts.periodMonth.year])
     return year.compactMap { name, claim -> Words? in
       let fen = claim.grantedFen - RegionSums(claim.regions).visitors(of: province).total
       guard claim.facts.business == .recovery, fen != 0 else { return nil }

@@ -58,8 +58,8 @@ struct ClaimGate {
     self.decision = decision
     isWholeMonth = false
     let due = claims.filter { $1.facts.isMonthly && step != .complete && step.isDue(for: $1) }
-    for (period, claims) in Dictionary(grouping: due, by: \.value.facts.period) {
-      guard let first = CalendarDate(number: period * 100 + 1) else { continue }
+    for (period, claims) in Dictionary(grouping: due, by: \.value.facts.periodMonth) {
+      guard let first = period.firstDate else { continue }
       let parties = Dictionary(grouping: claims) { $1.facts.month(of: .pooled) }
         .map { WholeMonth.Party(month: $0, claims: $1.map(\.name)) }
       do {
@@ -75,8 +75,11 @@ struct ClaimGate {
   /// The first claim of a month has no earlier payment, and needs no request.
   private mutating func readBankStops(of claims: Named<ClaimState>) async throws {
     let names = claims.filter { _, claim in
-      step != .complete && step.isDue(for: claim) && claim.facts.invoices.isEmpty
-        && (!claim.facts.isMonthly || month(of: claim.facts)?.month.claimedFen ?? 0 != 0)
+      guard step != .complete, step.isDue(for: claim), claim.facts.invoices.isEmpty else {
+        return false
+      }
+      let claimedFen = month(of: claim.facts)?.month.claimedFen ?? 0
+      return !claim.facts.isMonthly || claimedFen != 0
     }.map(\.name)
     guard !names.isEmpty else { return }
     bankStops = try await BankWordCheck(in: session, by: decision.person).stops(among: names)
