@@ -6,7 +6,7 @@ internal import LedgerModel
 internal import RecordWorkflows
 internal import SwiftProtobuf
 
-// CL25. The publications in force count for every assessment, whichever front end makes it.
+// The publications in force count for every assessment, whichever front end makes it (CL25).
 
 extension AssessClaim {
   /// Fills in the catalogues and the policies that the handler has not named.
@@ -25,21 +25,21 @@ extension AssessClaim {
     withoutPolicy = LedgerClientFault(ApplicationCause.noPolicy, "policy", facts.insurance)
   }
 
-  /// The same for a caller that has not chosen yet. A correction keeps its claim's publications,
-  /// and an amount that is typed for closed invoices needs none.
+  /// The assessment with the publications in force, if its caller has not chosen yet. A correction
+  /// keeps its claim's publications, and an amount that is typed for closed invoices needs none.
   func choosing(for facts: ClaimFacts, in session: Session) async throws -> AssessClaim {
     guard choice == nil, !facts.invoices.isEmpty, facts.corrects.isEmpty else { return self }
     let invoices = try await session.ledger.invoices(of: .with { $0.facts = facts })
     let closed = invoices.first { $0.head.contents(readableBy: session.identity.member).isEmpty }
     if closed != nil, typedFen != nil { return self }
-    var work = self
+    var assessing = self
     let choice = try await PublicationChoice(in: claim.placeOfRecord, on: session.ledger)
     try checkNothingMissing(in: choice)
-    work.choose(by: choice, for: invoices, of: facts)
-    if let closed, work.choosesCatalogues {
+    assessing.choose(by: choice, for: invoices, of: facts)
+    if let closed, assessing.choosesCatalogues {
       throw LedgerClientFault(BenefitCause.notOpened, "invoice", closed.asset.key)
     }
-    return work
+    return assessing
   }
 
   /// Refuses a calculation that would leave out a publication which the handler has not named.
@@ -98,24 +98,24 @@ extension AssessClaim {
       inForce.catalogues, codes: codes, isNamed: false, on: session.ledger)
     catalogues.isChosen = true
     let isTyped = typedFen != nil && !wasCalculated
-    var mostFen: Int64 = 0
-    var isWhole = true
+    var inForceFen: Int64 = 0
+    var dividesAllBills = true
     for bill in papers.bills {
-      if !papers.isOpen(bill), used.isEmpty, !isTyped, stored != nil, catalogues.hold(for: bill) {
+      if !papers.isOpen(bill), used.isEmpty, !isTyped, isRepeated, catalogues.hold(for: bill) {
         throw LedgerClientFault(BenefitCause.notOpened, "invoice", bill.stored.invoice)
       }
       guard let parts = try await catalogues.parts(of: bill, in: papers) else {
-        mostFen += bill.invoice.facts.amountFen
-        isWhole = false
+        inForceFen += bill.invoice.facts.amountFen
+        dividesAllBills = false
         continue
       }
       // A policy may pay for the patient's share of class B.
-      mostFen += parts.eligibleFen + (isTyped ? parts.firstSelfPaidFen : 0)
+      inForceFen += parts.eligibleFen + (isTyped ? parts.firstSelfPaidFen : 0)
     }
-    let ownFen = isTyped ? typedFen ?? 0 : papers.bills.map(\.stored.eligibleFen).sum
+    let assessedFen = isTyped ? typedFen ?? 0 : papers.bills.map(\.stored.eligibleFen).sum
     // A catalogue that is left out makes its codes uncovered. Figures may deduct more on purpose.
-    let lacksCodes = isWhole && !used.isEmpty && !isTyped && ownFen < mostFen
-    guard ownFen > mostFen || lacksCodes else { return nil }
-    return OpenFact(OpenFact.otherCatalogue, first.stored.invoice, "\(Fen(rawValue: mostFen))")
+    let lacksCodes = dividesAllBills && !used.isEmpty && !isTyped && assessedFen < inForceFen
+    guard assessedFen > inForceFen || lacksCodes else { return nil }
+    return OpenFact(OpenFact.otherCatalogue, first.stored.invoice, "\(Fen(rawValue: inForceFen))")
   }
 }

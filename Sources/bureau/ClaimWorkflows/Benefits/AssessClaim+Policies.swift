@@ -12,50 +12,54 @@ internal import Wording
 // The policies' grant for a claim's visits, at their place in the patient's year.
 
 extension AssessClaim {
+  /// Reads all that the policies' tables ask for: the patient's year, the institutions' licences
+  /// and the invoices' rooms. `VisitGrants` then calculates, and its outcome goes into the result.
   func applyPolicies(
-    to papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: inout Setting,
+    to papers: inout BilledInvoices, _ facts: ClaimFacts, _ history: inout History,
     into result: inout AssessedClaim, in session: Session
   ) async throws {
-    var read = try await Policies(policies, at: policyVersions, on: session.ledger)
+    var published = try await Policies(policies, at: policyVersions, on: session.ledger)
     try checkPolicies(fit: facts.insurance)
-    try await chooseAmong(read, for: &papers, setting, on: session.ledger)
-    if stored == nil { try checkDischarges(of: papers.bills, under: read) }
+    try await offerPolicies(published, for: &papers, history, on: session.ledger)
+    if !isRepeated { try checkDischarges(of: papers.bills, under: published) }
     let tables = papers.bills.flatMap { bill in
-      bill.policies.compactMap { read[$0, on: bill.stored.careDate]?.table }
+      bill.policies.compactMap { published[$0, on: bill.stored.careDate]?.table }
     }
     let hasSchemes = tables.contains { !$0.isSingle }
     if hasSchemes, let invoice = papers.withUnknownFunds {
       throw LedgerClientFault(BenefitCause.yearOpen, "record", "\(Invoices.asset(invoice))")
     }
-    let asksSettlements = setting.books.isKnown && tables.contains(where: \.asksSettlements)
-    if tables.contains(where: \.isYearly) || asksSettlements || setting.root != nil {
-      try await readYear(of: papers, into: &setting, isDetailed: hasSchemes, in: session)
-      if hasSchemes, opens, stored == nil {
-        try await setting.books.inspect(
+    let asksSettlements = history.books.isKnown && tables.contains(where: \.asksSettlements)
+    if tables.contains(where: \.isYearly) || asksSettlements || history.isCorrection {
+      try await readYear(of: papers, into: &history, isDetailed: hasSchemes, in: session)
+      if hasSchemes, opens, !isRepeated {
+        try await history.books.inspect(
           withNewest: tables.flatMap(\.rows).contains { !$0.groups.isEmpty },
           for: "claim/\(claim)", in: session)
       }
     }
     var institutions = papers.bills.map(\.invoice.facts.institution)
-    let isGranted = setting.root != nil || setting.books.newPlace != .last
+    let isGranted = history.isCorrection || history.books.newPlace != .last
     if isGranted || tables.contains(where: \.needsFourthRules) {
-      let visits = setting.books.year.visits.filter { $0.insurance == facts.insurance }
+      let visits = history.books.year.visits.filter { $0.insurance == facts.insurance }
       institutions += visits.map(\.institution)
-      try await read.add(thoseOf: visits.flatMap(\.lines), on: session.ledger)
+      try await published.add(thoseOf: visits.flatMap(\.lines), on: session.ledger)
     }
-    let graded = tables.flatMap(\.rows).contains { !$0.grade.isEmpty }
-    let units = try await session.standings(ofUnits: graded ? institutions : [])
+    let asksGrades = tables.flatMap(\.rows).contains { !$0.grade.isEmpty }
+    let units = try await session.standings(ofUnits: asksGrades ? institutions : [])
     let grants = VisitGrants(
-      claim: claim, insurance: facts.insurance, root: setting.root, books: setting.books,
-      facts: VisitFacts(standings: setting.books.standings, units: units, policies: read),
-      grade: result.calculation.grade, isRepeated: stored != nil)
-    setRooms(of: &papers, facts, setting)
-    let outcome = try grants.divide(papers.bills)
+      claim: claim, insurance: facts.insurance, root: history.root, books: history.books,
+      facts: VisitFacts(standings: history.books.standings, units: units, policies: published),
+      grade: result.calculation.grade, isRepeated: isRepeated)
+    setRooms(of: &papers, facts, history)
+    let outcome = try grants.calculate(papers.bills)
     try checkParts(outcome, result, papers)
-    (result.visits, result.calculatedFen) = (outcome.visits, outcome.fen)
-    (result.calculation.bills, result.calculation.policies) = (outcome.bills, outcome.policies)
-    result.isYearly = outcome.isYearly || setting.root != nil
-    result.lists = setting.books.lists
+    result.visits = outcome.visits
+    result.calculatedFen = outcome.fen
+    result.calculation.bills = outcome.bills
+    result.calculation.policies = outcome.policies
+    result.isYearly = outcome.isYearly || history.isCorrection
+    result.lists = history.books.lists
     result.calculation.yearFen = result.lists.fen
     if !result.calculation.grade.isEmpty {
       let cause = outcome.usesGrade ? BenefitCause.statedFact : BenefitCause.unusedOption
@@ -68,22 +72,22 @@ extension AssessClaim {
       let yuan = "\(Fen(rawValue: outcome.fen))"
       result.openFacts.append(OpenFact(OpenFact.abovePolicy, "calculated", yuan))
     }
-    if result.calculation.catalogues.isEmpty, setting.root == nil, typedFen == nil {
+    if result.calculation.catalogues.isEmpty, !history.isCorrection, typedFen == nil {
       let yuan = "\(Fen(rawValue: result.assessment.eligibleFen))"
       result.notes.append(LedgerClientFault(BenefitCause.undivided, "eligible", yuan))
     }
     guard typedFen == nil else { return }
-    try result.place(
-      outcome.fen, of: facts,
-      corrected: setting.books.year.claims.first {
-        $0.name == facts.corrects
-      }?.state, isRepeated: stored != nil || claim == facts.corrects + Self.probeEnding)
+    let corrected = history.books.year.claims.first { $0.name == facts.corrects }?.state
+    let isProbe = claim == facts.corrects + Self.probeEnding
+    try result.assignShares(
+      outcome.fen, of: facts, corrected: corrected, isRepeated: isRepeated || isProbe)
   }
 
   /// The end of the name of a claim that is only calculated, to learn a correction's amount.
   static let probeEnding: String = "-C"
 
-  /// The year is kept by the claim's insurance, so another one's rows would escape their caps.
+  /// Refuses a policy of another insurance. The year is kept by the claim's insurance, so that
+  /// policy's rows would escape their caps.
   private func checkPolicies(fit insurance: String) throws {
     for policy in policies {
       guard let code = policy.firstMatch(of: /\/([0-9]{3})$/)?.1, !insurance.hasPrefix(code) else {
@@ -94,28 +98,33 @@ extension AssessClaim {
   }
 
   /// The day of issue stands for a missing discharge only in the year and rows of the admission.
-  private func checkDischarges(of bills: [VisitGrants.Bill], under read: Policies) throws {
+  private func checkDischarges(of bills: [VisitGrants.Bill], under published: Policies) throws {
     for bill in bills where bill.stored.source == .issue && bill.stored.admissionDate > 0 {
-      let (first, last) = (bill.stored.admissionDate, bill.stored.careDate)
-      guard first / 10_000 == last / 10_000,
-        bill.policies.allSatisfy({ read[$0, on: first]?.table == read[$0, on: last]?.table })
-      else { throw LedgerClientFault(BenefitCause.noDay, bill.stored.invoice, first.dayWords) }
+      let admitted = bill.stored.admissionDate
+      let issued = bill.stored.careDate
+      guard LedgerDay(admitted).year == LedgerDay(issued).year,
+        bill.policies.allSatisfy({
+          published[$0, on: admitted]?.table == published[$0, on: issued]?.table
+        })
+      else { throw LedgerClientFault(BenefitCause.noDay, bill.stored.invoice, admitted.dayWords) }
     }
   }
 
-  private func chooseAmong(
-    _ read: Policies, for papers: inout BilledInvoices, _ setting: Setting, on ledger: RemoteLedger
+  /// Gives each bill the policies among which its visit chooses.
+  private func offerPolicies(
+    _ published: Policies, for papers: inout BilledInvoices, _ history: History,
+    on ledger: RemoteLedger
   ) async throws {
-    for place in papers.bills.indices {
-      let bill = papers.bills[place].stored
+    for index in papers.bills.indices {
+      let bill = papers.bills[index].stored
       // Each visit keeps the policy that it had, as long as that is among those named.
-      let before =
+      let earlierPolicy =
         stored.flatMap { $0.policies.dropFirst(max(1, Int(bill.policy)) - 1).first?.name }
-        ?? setting.books.year.line(of: bill.invoice)?.policy ?? ""
-      let isKept = !choosesPolicies && policies.contains(before)
-      papers.bills[place].policies = isKept ? [before] : policies
-      papers.bills[place].isPolicyNamed = !choosesPolicies
-      if !choosesPolicies, policies.count == 1, read[policies[0], on: bill.careDate] == nil,
+        ?? history.books.year.line(of: bill.invoice)?.policy ?? ""
+      let isKept = !choosesPolicies && policies.contains(earlierPolicy)
+      papers.bills[index].policies = isKept ? [earlierPolicy] : policies
+      papers.bills[index].isPolicyNamed = !choosesPolicies
+      if !choosesPolicies, policies.count == 1, published[policies[0], on: bill.careDate] == nil,
         let day = CalendarDate(number: bill.careDate)
       {
         throw try await ledger.absence(of: policies[0], on: day)
@@ -123,49 +132,56 @@ extension AssessClaim {
     }
   }
 
+  /// Reads the patient's settlements and claims from the first year of care on, without this claim.
   /// - Parameter isDetailed: The policy may need the settlements' kinds of care and funds.
   private func readYear(
-    of papers: BilledInvoices, into setting: inout Setting, isDetailed: Bool, in session: Session
+    of papers: BilledInvoices, into history: inout History, isDetailed: Bool, in session: Session
   ) async throws {
-    guard setting.books.isKnown else {
+    guard history.books.isKnown else {
       try await session.keeper()
       throw LedgerClientFault.foreseen("record.no_subject", "record", claim)
     }
-    let first = (papers.bills.map(\.stored.careDate).min() ?? 0) / 10_000
-    let from = setting.books.lists.map(\.year).min()
-    if first < from ?? .max { try await setting.books.readYears(from: first, in: session) }
-    if stored == nil,
-      try await setting.books.supply(
+    let firstYear = papers.bills.map(\.stored.careDay.year).min() ?? 0
+    let firstYearRead = history.books.lists.map(\.year).min()
+    if firstYear < firstYearRead ?? .max {
+      try await history.books.readYears(from: firstYear, in: session)
+    }
+    if !isRepeated,
+      try await history.books.supply(
         isDetailed: isDetailed, besides: papers.bills.map(\.stored), for: "claim/\(claim)",
         in: session)
     {
-      try await setting.books.readYears(from: min(first, from ?? first), in: session)
+      try await history.books.readYears(
+        from: min(firstYear, firstYearRead ?? firstYear), in: session)
     }
-    setting.books.leaveOut(claim)
+    history.books.leaveOut(claim)
   }
 
-  private func setRooms(of papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting) {
-    let family = setting.root.map { setting.books.year.family(of: $0).map(\.name) } ?? []
-    for (place, room) in papers.counted.enumerated() {
-      let bill = papers.bills[place].stored
-      guard stored == nil else {
-        let line = setting.root == nil ? nil : setting.books.year.line(of: bill.invoice)
-        let own = stored?.bills.first { $0.invoice == bill.invoice }
-        let held = (line?.bill.granted.fen ?? 0) + (own?.granted.fen ?? 0)
+  /// Gives each bill the most that the claim and its corrections can hold of its invoice. In a
+  /// repeated calculation only a bill whose room limited the stored one has a limit.
+  private func setRooms(of papers: inout BilledInvoices, _ facts: ClaimFacts, _ history: History) {
+    let family = history.root.map { history.books.year.family(of: $0).map(\.name) } ?? []
+    for (index, room) in papers.counted.enumerated() {
+      let bill = papers.bills[index].stored
+      guard !isRepeated else {
+        let line = history.isCorrection ? history.books.year.line(of: bill.invoice) : nil
+        let recorded = stored?.bills.first { $0.invoice == bill.invoice }
+        let held = (line?.bill.granted.fen ?? 0) + (recorded?.granted.fen ?? 0)
         // The posting that limited the assessment may have been revoked since.
-        let free = setting.root == nil ? papers.certainRoomFen(at: place, for: claim) : 0
-        papers.bills[place].roomFen = own?.limited == true ? max(held, free) : nil
+        let free = history.isCorrection ? 0 : papers.certainRoomFen(at: index, for: claim)
+        papers.bills[index].roomFen = recorded?.limited == true ? max(held, free) : nil
         continue
       }
-      papers.bills[place].roomFen = room.fen(for: Set(family + [claim]))
+      papers.bills[index].roomFen = room.fen(for: Set(family + [claim]))
     }
   }
 
-  /// Typed deductions are divided among the invoices by their amounts, which may not decide money.
+  /// Refuses typed deductions for visits that are paid on different terms. The deductions are
+  /// divided among the invoices by their amounts, and that guess must not decide money.
   private func checkParts(
     _ outcome: VisitGrants.Outcome, _ result: AssessedClaim, _ papers: BilledInvoices
   ) throws {
-    guard case .figures = costs, stored == nil, typedFen == nil,
+    guard case .figures = costs, !isRepeated, typedFen == nil,
       outcome.bills.map(\.eligibleFen).sum != papers.bills.map(\.invoice.facts.amountFen).sum
     else { return }
     let terms = Set(outcome.visits.map { $0.steps.map { "\($0.conditions) \($0.bands)" } })
@@ -179,7 +195,7 @@ extension AssessClaim {
 extension AssessedClaim {
   /// Says on which invoices the net amount is posted, or from which it comes back.
   /// - Parameter isRepeated: An amount of the wrong sign is only compared.
-  fileprivate mutating func place(
+  fileprivate mutating func assignShares(
     _ fen: Int64, of facts: ClaimFacts, corrected: ClaimState?, isRepeated: Bool
   ) throws {
     func added(to invoice: String) -> Int64 {
@@ -198,14 +214,14 @@ extension AssessedClaim {
     }
     // The rest comes back by a further RECOVERY, of another claim of the family.
     if -fen > corrected.recoverableFen {
-      let back = calculation.bills.map { ClaimAmounts() - $0.granted }
-      for (place, part) in corrected.recoverableFen.filling(back.map(\.fen)).enumerated() {
-        calculation.bills[place].granted = ClaimAmounts() - back[place].prefix(part)
+      let overpaid = calculation.bills.map(\.granted.negated)
+      for (index, part) in corrected.recoverableFen.filling(overpaid.map(\.fen)).enumerated() {
+        calculation.bills[index].granted = overpaid[index].prefix(part).negated
       }
     }
-    let back = min(-fen, corrected.recoverableFen)
-    let parts = back.filling(corrected.facts.invoices.map { -added(to: $0) })
-    if parts.sum == back { shares = parts.map(-) }
+    let recoveredFen = min(-fen, corrected.recoverableFen)
+    let parts = recoveredFen.filling(corrected.facts.invoices.map { -added(to: $0) })
+    if parts.sum == recoveredFen { shares = parts.map(-) }
   }
 }
 

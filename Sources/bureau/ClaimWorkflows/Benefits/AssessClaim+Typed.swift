@@ -5,7 +5,7 @@ internal import LedgerClient
 internal import LedgerModel
 internal import RecordWorkflows
 
-// CL26. A typed amount is divided among funds and invoices, as a calculated one is.
+// A typed amount is divided among funds and invoices, as a calculated one is (CL26).
 
 extension AssessClaim {
   /// The handler's items, in which a fund may have its Chinese name. If they name only 大病 and 救助,
@@ -25,15 +25,17 @@ extension AssessClaim {
         lines.append(StatementLine(name, fen: fen))
       }
     }
-    let rest = fen - lines.fen
-    guard lines.funds?.pooledFen == 0, rest != 0, rest.signum() == fen.signum() else {
+    let pooledFen = fen - lines.fen
+    guard lines.funds?.pooledFen == 0, pooledFen != 0, pooledFen.signum() == fen.signum() else {
       return lines
     }
-    return [StatementLine("\(facts.business)", fen: rest)] + lines
+    return [StatementLine("\(facts.business)", fen: pooledFen)] + lines
   }
 
-  /// Gives the assessment its items.
-  func book(_ result: inout AssessedClaim, _ facts: ClaimFacts, in session: Session) async throws {
+  /// Gives the assessment its budget items: the handler's, or else one for each fund that pays.
+  func assignBudgetItems(_ result: inout AssessedClaim, _ facts: ClaimFacts, in session: Session)
+    async throws
+  {
     var claim = ClaimState()
     result.assessment.items = statedItems(of: facts, making: result.coveredFen)
     // These items have divided the typed amount, from which debts are still to be taken.
@@ -42,7 +44,8 @@ extension AssessClaim {
     {
       result.assessment.items = []
     }
-    (claim.facts, claim.setOffs) = (facts, result.setOffs)
+    claim.facts = facts
+    claim.setOffs = result.setOffs
     claim.facts.assessment = result.assessment
     let funds = ClaimFunds(claim: claim, calculation: result.calculation, session: session)
     if result.assessment.items.isEmpty {
@@ -57,37 +60,46 @@ extension AssessClaim {
     }
   }
 
-  /// Puts a typed amount on the claim's own invoices: first as they are due, then by their rooms.
-  func type(
-    _ fen: Int64, on own: [InvoiceRoom], _ facts: ClaimFacts, into result: inout AssessedClaim,
-    in session: Session
+  /// Puts a typed amount on the claim's own invoices, fund by fund.
+  ///
+  /// Each invoice first gets what the policies make it due, as far as the amount reaches. The
+  /// excess is divided in proportion to the room that the invoices have left, or else evenly.
+  func distribute(
+    typed fen: Int64, on invoices: [InvoiceRoom], _ facts: ClaimFacts,
+    into result: inout AssessedClaim, in session: Session
   ) async throws {
-    var bills = own.compactMap { room in
+    var bills = invoices.compactMap { room in
       result.calculation.bills.first { $0.invoice == room.invoice.asset.key }
     }
-    let rooms = own.map { $0.fen(for: [claim]) }
-    let dues = zip(bills, rooms).map { $0.granted.prefix(policies.isEmpty ? 0 : $1) }
+    let rooms = invoices.map { $0.fen(for: [claim]) }
+    let dues = zip(bills, rooms).map { bill, room in
+      bill.granted.prefix(policies.isEmpty ? 0 : room)
+    }
     let due = dues.reduce(ClaimAmounts(), +)
     let funds = try await funds(typed: fen, due: due, facts, result, in: session)
     let byFund = funds.within(due).parts.enumerated().map { fund, part in
       part.filling(dues.map { $0.parts[fund] })
     }
-    let parts = bills.indices.map { bill in ClaimAmounts(byFund.map { $0[bill] }) }
-    var rest = funds - funds.within(due)
-    let free = zip(rooms, parts).map { $0 - $1.fen }
-    let more = rest.fen.apportioned(by: free) ?? rest.fen.apportioned(by: free.map { _ in 1 })
-    for (index, extra) in (more ?? []).enumerated() {
-      let taken = rest.prefix(extra).making(extra)
-      (bills[index].granted, bills[index].limited) = (parts[index] + taken, false)
-      rest = rest - taken
+    let byBill = bills.indices.map { bill in ClaimAmounts(byFund.map { $0[bill] }) }
+    var excess = funds - funds.within(due)
+    let roomsLeft = zip(rooms, byBill).map { room, part in room - part.fen }
+    let extras =
+      excess.fen.apportioned(by: roomsLeft) ?? excess.fen.apportioned(by: roomsLeft.map { _ in 1 })
+    for (index, extra) in (extras ?? []).enumerated() {
+      let taken = excess.prefix(extra).making(extra)
+      bills[index].granted = byBill[index] + taken
+      bills[index].limited = false
+      excess = excess - taken
     }
-    (result.calculation.bills, result.calculation.typed) = (bills, true)
+    result.calculation.bills = bills
+    result.calculation.typed = true
     let shares = bills.map(\.granted.fen)
-    result.shares = fen == 0 || due.fen > 0 && zip(shares, rooms).allSatisfy(<=) ? shares : []
-    let isDivided =
+    let fitsRooms = zip(shares, rooms).allSatisfy(<=)
+    result.shares = fen == 0 || (due.fen > 0 && fitsRooms) ? shares : []
+    let namesFunds =
       stored.map { $0.bills.isEmpty || !$0.policies.isEmpty || !facts.assessment.items.isEmpty }
       ?? (!policies.isEmpty || !items.isEmpty)
-    if !isDivided, fen > 0, facts.corrects.isEmpty, bills.map(\.care).contains(.inpatient) {
+    if !namesFunds, fen > 0, facts.corrects.isEmpty, bills.map(\.care).contains(.inpatient) {
       result.notes.append(
         LedgerClientFault(ClaimFunds.allPooled, "granted", "\(Fen(rawValue: fen))"))
     }
@@ -96,6 +108,9 @@ extension AssessClaim {
     result.notes.append(LedgerClientFault(BenefitCause.typed, "calculated", yuan))
   }
 
+  /// The funds that pay a typed amount. The first of these decides: the stored calculation, the
+  /// handler's items, the policies' dues, the corrected claim's proportions. Otherwise it is
+  /// pooled.
   private func funds(
     typed fen: Int64, due: ClaimAmounts, _ facts: ClaimFacts, _ result: AssessedClaim,
     in session: Session
@@ -118,8 +133,8 @@ extension AssessClaim {
     // More than is due comes from the first funds whose yearly caps leave room.
     let steps = result.visits.flatMap(\.steps)
     let rooms = ClaimAmounts.funds.map { fund -> Int64 in
-      let own = steps.filter { $0.fund == "\(fund)" }
-      return own.last.map { $0.capFen == 0 ? fen : $0.capFen - $0.usedFen - $0.dueFen } ?? 0
+      guard let step = steps.last(where: { $0.fund == "\(fund)" }) else { return 0 }
+      return step.capFen == 0 ? fen : step.capFen - step.usedFen - step.dueFen
     }
     return (due.prefix(fen) + ClaimAmounts(rooms).prefix(fen - due.fen)).making(fen)
   }

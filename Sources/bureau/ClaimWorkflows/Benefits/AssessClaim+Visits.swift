@@ -12,33 +12,40 @@ internal import Wording
 // A claim with invoices: its visits, their eligible amounts, and the patient's entitlement.
 
 extension AssessClaim {
-  /// The patient, and the claims that this one corrects.
-  struct Setting {
+  /// What the ledger has of the patient, and of the claims that this one corrects.
+  struct History {
     var books: PatientBooks
     var patient: Digest?
+    /// The patient's tags under other index keys.
     var otherTags: [Digest] = []
     var replacements: Replacements = Replacements()
+    /// The claim that is corrected under a policy; `nil` for a first calculation.
     var root: String?
-    /// The earlier results for the invoices, and the publications by which they came about.
-    var known: [ClaimBill] = []
+    /// The earlier results for the invoices.
+    var knownBills: [ClaimBill] = []
+    /// The newest calculation of the corrected claim and its corrections.
     var earlier: ClaimCalculation = ClaimCalculation()
+
+    var isCorrection: Bool { root != nil }
   }
 
+  /// Calculates a claim from its invoices, in the steps that `AssessClaim` lists.
   func calculateVisits(_ facts: ClaimFacts, in session: Session) async throws -> AssessedClaim {
     guard typedFen != nil || !policies.isEmpty else {
       if let withoutPolicy { throw withoutPolicy }
       throw Objection.usage("give the granted amount with --policy or --granted")
     }
-    var setting = try await setting(of: facts, in: session)
-    let further = setting.known.map(\.invoice).filter { !facts.invoices.contains($0) }
+    var history = try await history(of: facts, in: session)
+    // A correction calculates all invoices of the corrected claim again. Its own come first.
+    let further = history.knownBills.map(\.invoice).filter { !facts.invoices.contains($0) }
     var papers = try await BilledInvoices(
       facts.invoices + further,
-      settledBy: facts.settlements + setting.known.map(\.settlement).filter { !$0.isEmpty },
-      for: "claim/\(claim)", opens: stored == nil, in: session)
+      settledBy: facts.settlements + history.knownBills.map(\.settlement).filter { !$0.isEmpty },
+      for: "claim/\(claim)", opens: !isRepeated, in: session)
     try check(facts, against: papers.bills.prefix(facts.invoices.count).map(\.invoice))
     var result = AssessedClaim()
-    try await describe(&papers, facts, setting, into: &result, in: session)
-    try await divide(&papers, facts, setting, into: &result, in: session)
+    try await describeVisits(&papers, facts, history, into: &result, in: session)
+    try await findEligibleAmounts(&papers, facts, history, into: &result, in: session)
     for bill in papers.bills {
       guard let stated = papers.statedEligible(of: bill), stated.isSettled,
         stated.fen < bill.stored.eligibleFen
@@ -48,10 +55,10 @@ extension AssessClaim {
     }
     result.calculation.bills = papers.bills.map(\.stored)
     if !policies.isEmpty {
-      try await applyPolicies(to: &papers, facts, &setting, into: &result, in: session)
+      try await applyPolicies(to: &papers, facts, &history, into: &result, in: session)
     }
     // Nothing stops a correction that only brings money back.
-    let paysOut = setting.root == nil || result.calculatedFen > 0
+    let paysOut = !history.isCorrection || result.calculatedFen > 0
     if paysOut {
       if let fault = result.missingAdmission { throw fault }
       let used = result.calculation.catalogues
@@ -60,81 +67,87 @@ extension AssessClaim {
     } else {
       result.openFacts.removeAll(where: \.doubtsRow)
     }
-    try await closeFacts(of: &result, setting, in: session)
-    let own = Array(papers.counted.prefix(facts.invoices.count))
-    if let typedFen { try await type(typedFen, on: own, facts, into: &result, in: session) }
-    let fen = result.calculation.bills.map(\.granted.fen).sum
-    if stored == nil, !own.isEmpty { try own.check(granted: fen) }
+    try await closeFacts(of: &result, history, in: session)
+    let ownRooms = Array(papers.counted.prefix(facts.invoices.count))
+    if let typedFen {
+      try await distribute(typed: typedFen, on: ownRooms, facts, into: &result, in: session)
+    }
+    let coveredFen = result.calculation.bills.map(\.granted.fen).sum
+    if !isRepeated, !ownRooms.isEmpty { try ownRooms.check(granted: coveredFen) }
     if result.calculation.hasLayers {
-      // CL3. Under 含先行自付, the class B that a grant needs beyond the eligible part is eligible.
-      let above = max(0, min(result.assessment.classBFen, fen - result.assessment.eligibleFen))
-      result.assessment.classBFen -= above
-      result.assessment.eligibleFen += above
+      // Under 含先行自付, the class B that a grant needs beyond the eligible part is eligible (CL3).
+      let beyondEligibleFen = coveredFen - result.assessment.eligibleFen
+      let movedFen = max(0, min(result.assessment.classBFen, beyondEligibleFen))
+      result.assessment.classBFen -= movedFen
+      result.assessment.eligibleFen += movedFen
     }
     // No counter or flow lets reviewers read a correction's invoices.
     let isMakeUp = facts.business == .makeUp
     result.forReviewers =
       papers.bills.map(\.invoice).filter { $0.hasTyped || isMakeUp }.map(\.asset)
-      + setting.replacements.forReviewers
-    let others = try await session.ofOtherPayers(
-      among: opens ? facts.invoices : [], in: papers, than: setting.patient)
-    for invoice in others {
+      + history.replacements.forReviewers
+    let ofOtherPayers = try await session.ofOtherPayers(
+      among: opens ? facts.invoices : [], in: papers, than: history.patient)
+    for invoice in ofOtherPayers {
       result.notes.append(LedgerClientFault(BenefitCause.otherPayer, "invoice", invoice))
       result.forReviewers.append(Invoices.asset(invoice))
     }
-    result.doubts = setting.replacements.doubts(billed: papers.bills.map(\.stored))
-    result.setOffs = setting.replacements.debts.within(fen)
-    result.assessment.grantedFen = fen - result.setOffs.fen
+    result.doubts = history.replacements.doubts(billed: papers.bills.map(\.stored))
+    result.setOffs = history.replacements.debts.within(coveredFen)
+    result.assessment.grantedFen = coveredFen - result.setOffs.fen
     result.regions = result.calculation.regions(making: result.assessment.grantedFen)
     result.notes = papers.notes + result.notes
     return result
   }
 
-  private func setting(of facts: ClaimFacts, in session: Session) async throws -> Setting {
+  /// Reads the patient's entries. For a correction under a policy it also reads the patient's
+  /// years, and the results of the corrected claim.
+  private func history(of facts: ClaimFacts, in session: Session) async throws -> History {
     let ledger = session.ledger
     let anchors =
       [Claims.asset(claim)] + facts.invoices.prefix(1).map(Invoices.asset)
       + (facts.corrects.isEmpty ? [] : [Claims.asset(facts.corrects)])
     let values = try await session.visible(anchors.filter { AssetID(named: "\($0)") != nil }).values
     var replacements = Replacements()
-    if stored == nil {
+    if !isRepeated {
       replacements = try await session.replacements(
         by: facts, named: claim, by: decision.person, isAssessing: true)
     }
     let tags = Set(values.flatMap(\.patientTags) + replacements.otherTags).sorted {
       $0.hex < $1.hex
     }
-    var setting = Setting(books: try await PatientBooks(of: tags, on: ledger))
-    setting.patient = values.first?.patient
-    setting.otherTags = tags.filter { $0 != values.first?.patient }
-    (setting.replacements, setting.known) = (replacements, stored?.bills ?? [])
-    guard !policies.isEmpty, !facts.corrects.isEmpty else { return setting }
+    var history = History(books: try await PatientBooks(of: tags, on: ledger))
+    history.patient = values.first?.patient
+    history.otherTags = tags.filter { $0 != values.first?.patient }
+    history.replacements = replacements
+    history.knownBills = stored?.bills ?? []
+    guard !policies.isEmpty, !facts.corrects.isEmpty else { return history }
     try await session.keeper()
-    try await setting.books.readYears(
+    try await history.books.readYears(
       from: session.firstYear(ofFamily: facts.corrects), in: session)
-    setting.books.leaveOut(claim)
-    let year = setting.books.year
+    history.books.leaveOut(claim)
+    let year = history.books.year
     let root = year.root(of: facts.corrects)
     let lines = year.lines(of: root).map(\.bill)
     guard let first = year.family(of: root).first, first.state.facts.insurance == facts.insurance
     else { throw LedgerClientFault.foreseen("claim.no_basis", "facts.corrects", facts.corrects) }
-    setting.root = root
-    setting.known =
-      setting.known.filter { facts.invoices.contains($0.invoice) }
-      + lines.map { line in
-        stored?.bills.first { $0.invoice == line.invoice } ?? line
-      }.filter { line in stored == nil || !facts.invoices.contains(line.invoice) }
-    setting.earlier =
+    history.root = root
+    let ownBills = history.knownBills.filter { facts.invoices.contains($0.invoice) }
+    let familyBills = lines.map { line in stored?.bills.first { $0.invoice == line.invoice } ?? line
+    }
+    history.knownBills =
+      ownBills + familyBills.filter { !isRepeated || !facts.invoices.contains($0.invoice) }
+    history.earlier =
       year.family(of: root).last { !$0.calculation.bills.isEmpty }?.calculation ?? .init()
-    if setting.earlier.catalogues.isEmpty, case let name = first.state.facts.assessment.catalogue,
+    if history.earlier.catalogues.isEmpty, case let name = first.state.facts.assessment.catalogue,
       !name.isEmpty
     {
-      setting.earlier.catalogues = [name]
+      history.earlier.catalogues = [name]
     }
-    return setting
+    return history
   }
 
-  /// M12. A typed total above the invoices would make more eligible than they bill.
+  /// Refuses a total above the invoices' sum: it would make more eligible than they bill (M12).
   private func check(_ facts: ClaimFacts, against invoices: [InvoiceState]) throws {
     let billed = invoices.map(\.facts.amountFen).sum
     guard !invoices.isEmpty, facts.totalFen > billed else { return }
@@ -144,74 +157,78 @@ extension AssessClaim {
       remedy: "the total is above the invoices' sum: return the claim, and correct its 费用总额")
   }
 
-  private func catalogues(_ setting: Setting) -> (names: [String], codes: [String])? {
+  /// The catalogues that divide the costs: the assessment's, or else those of the corrected claim.
+  private func catalogues(_ history: History) -> (names: [String], codes: [String])? {
     switch costs {
     case .catalogues(let names, let codes): (names, codes)
     case .figures: nil
     case .whole:
-      setting.earlier.catalogues.isEmpty ? nil : (setting.earlier.catalogues, setting.earlier.codes)
+      history.earlier.catalogues.isEmpty ? nil : (history.earlier.catalogues, history.earlier.codes)
     }
   }
 
   /// Reads the papers, and checks the patient's entitlement on each day of each stay.
-  private func describe(
-    _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting,
+  private func describeVisits(
+    _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ history: History,
     into result: inout AssessedClaim, in session: Session
   ) async throws {
     if opens {
-      let isNeeded = if case .catalogues = costs { stored == nil } else { false }
+      let isNeeded = if case .catalogues = costs { !isRepeated } else { false }
       try await papers.open(
         by: { [use, claim, decision] invoices in
           if let use { return use }
           return try await session.open(invoices, for: "claim/\(claim)", by: decision.person)
         }, parser, isNeeded: isNeeded)
       if !papers.isOpen, !policies.isEmpty {
-        try checkClosed(papers, setting)
+        try checkClosed(papers, history)
         result.notes.append(
           LedgerClientFault(BenefitCause.notOpened, "member", session.identity.member))
       }
     }
-    let stated = care == .unstated ? setting.earlier.care : care
+    let statedCare = care == .unstated ? history.earlier.care : care
     try await papers.describe(
-      known: setting.known,
-      stated: .init(care: stated, isNew: stored == nil && care != .unstated, day: careDate),
-      supplies: stored == nil && !policies.isEmpty)
-    let right = Entitlement(
-      standings: setting.books.standings, insurance: facts.insurance, region: claim.placeOfRecord)
+      known: history.knownBills,
+      stated: .init(care: statedCare, isNew: !isRepeated && care != .unstated, day: careDate),
+      supplies: !isRepeated && !policies.isEmpty)
+    let entitlement = Entitlement(
+      standings: history.books.standings, insurance: facts.insurance, region: claim.placeOfRecord)
     try papers.applyAdmissions(stated: admissionDate, recorded: admissions)
-    for place in papers.bills.indices {
-      var bill = papers.bills[place].stored
+    for index in papers.bills.indices {
+      var bill = papers.bills[index].stored
       if !papers.isOpen, bill.admissionDate == 0 {
-        bill.admissionDate = try await right.admission(
-          of: bill, statedIn: answering(setting), session)
+        bill.admissionDate = try await entitlement.admission(
+          of: bill, statedIn: answering(history), session)
       }
-      if opens, bill.admissionDate == 0, papers.needsAdmission(papers.bills[place]),
-        let change = right.change(inYearBefore: bill)
+      if opens, bill.admissionDate == 0, papers.needsAdmission(papers.bills[index]),
+        let change = entitlement.change(inYearBefore: bill)
       {
         let fault = LedgerClientFault(BenefitCause.noAdmission, bill.invoice, change)
-        if setting.root == nil { throw fault }
+        if !history.isCorrection { throw fault }
         result.missingAdmission = fault
       }
-      let day = right.day(of: bill)
-      bill.region = right.home(on: day) ?? claim.placeOfRecord
-      (papers.bills[place].stored, papers.bills[place].entitledDay) = (bill, day)
-      papers.bills[place].homeRegion = right.home(on: day) ?? choice?.region ?? claim.placeOfRecord
-      result.openFacts += right.openFacts(of: bill)
-      if let old = setting.replacements.invoices[bill.invoice] {
-        papers.bills[place].stored.replaces = old
+      let day = entitlement.day(of: bill)
+      bill.region = entitlement.home(on: day) ?? claim.placeOfRecord
+      papers.bills[index].stored = bill
+      papers.bills[index].entitledDay = day
+      papers.bills[index].homeRegion =
+        entitlement.home(on: day) ?? choice?.region ?? claim.placeOfRecord
+      result.openFacts += entitlement.openFacts(of: bill)
+      if let old = history.replacements.invoices[bill.invoice] {
+        papers.bills[index].stored.replaces = old
       }
       guard facts.isDated(from: bill.careDate, to: session.today.number) || facts.date == 0 else {
         throw LedgerClientFault(ClaimContract.otherDate, "facts.date", "\(facts.date)")
       }
     }
     // A correction takes back what the patient was not entitled to.
-    let new = papers.bills.map(\.stored).filter { bill in
-      setting.root == nil || setting.books.year.line(of: bill.invoice) == nil
+    let newBills = papers.bills.map(\.stored).filter { bill in
+      !history.isCorrection || history.books.year.line(of: bill.invoice) == nil
     }
-    result.notes += try await right.check(new, on: session.ledger)
+    result.notes += try await entitlement.check(newBills, on: session.ledger)
     var calculation = ClaimCalculation()
-    calculation.tags = setting.otherTags.map(\.bytes.data)
-    (calculation.care, calculation.grade) = (stated, grade.isEmpty ? setting.earlier.grade : grade)
+    calculation.tags = history.otherTags.map(\.bytes.data)
+    calculation.care = statedCare
+    calculation.grade = grade.isEmpty ? history.earlier.grade : grade
     let paying = Standings.basicInsurance(of: facts.insurance)
     calculation.insurance =
       papers.insurances.first { Standings.basicInsurance(of: $0) != paying }
@@ -228,25 +245,26 @@ extension AssessClaim {
 
   /// Refuses a closed invoice that no calculation has read, or whose day of issue stood for its
   /// day of care. A typed amount rests on neither.
-  private func checkClosed(_ papers: BilledInvoices, _ setting: Setting) throws {
+  private func checkClosed(_ papers: BilledInvoices, _ history: History) throws {
     for bill in papers.bills where typedFen == nil && !papers.isOpen(bill) {
       let invoice = bill.invoice.asset.key
-      let known = setting.known.first { $0.invoice == invoice }
-      let isReviewed = stored != nil && setting.root == nil
-      guard known == nil || isReviewed && known?.source == .issue else { continue }
+      let known = history.knownBills.first { $0.invoice == invoice }
+      let isReviewed = isRepeated && !history.isCorrection
+      guard known == nil || (isReviewed && known?.source == .issue) else { continue }
       throw LedgerClientFault(BenefitCause.notOpened, "invoice", invoice)
     }
   }
 
   /// Gives each bill its eligible amount, and the assessment the parts of the claim's own invoices.
-  private func divide(
-    _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ setting: Setting,
+  /// Catalogues divide open files line by line. Otherwise the figures or the papers decide.
+  private func findEligibleAmounts(
+    _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ history: History,
     into result: inout AssessedClaim, in session: Session
   ) async throws {
     let own = 0..<facts.invoices.count
-    if let (names, codes) = catalogues(setting) {
+    if let (names, codes) = catalogues(history) {
       if papers.isOpen {
-        let isNamed = !choosesCatalogues && stored == nil && setting.root == nil
+        let isNamed = !choosesCatalogues && !isRepeated && !history.isCorrection
         var catalogues = try await Catalogues(
           names, codes: codes, isNamed: isNamed, on: session.ledger)
         catalogues.isChosen = choosesCatalogues
@@ -255,45 +273,67 @@ extension AssessClaim {
         let day = papers.bills.map(\.stored.careDate).min() ?? 0
         throw LedgerClientFault(ApplicationCause.noCatalogue, "catalogue", day.dayWords)
       }
-      (result.calculation.catalogues, result.calculation.codes) = (names, codes)
+      result.calculation.catalogues = names
+      result.calculation.codes = codes
     }
-    let known = Set(setting.known.map(\.invoice))
+    try await apportionCosts(&papers, facts, history, into: &result, in: session)
+  }
+
+  /// Finds the eligible amounts without reading the invoices' lines.
+  ///
+  /// The handler's figures, or else the exclusions that the papers state, give the parts of the
+  /// total. Those are divided among the bills in proportion. A bill that has an earlier result
+  /// keeps it, unless figures replace it.
+  private func apportionCosts(
+    _ papers: inout BilledInvoices, _ facts: ClaimFacts, _ history: History,
+    into result: inout AssessedClaim, in session: Session
+  ) async throws {
+    let own = 0..<facts.invoices.count
+    let known = Set(history.knownBills.map(\.invoice))
     let hasFigures = if case .figures = costs { true } else { false }
     let new = own.filter { !known.contains(papers.bills[$0].stored.invoice) }
-    let open = hasFigures && (setting.root == nil || new.isEmpty) ? Array(own) : new
-    if !open.isEmpty, !result.calculation.catalogues.isEmpty {
+    let undivided = hasFigures && (!history.isCorrection || new.isEmpty) ? Array(own) : new
+    if !undivided.isEmpty, !result.calculation.catalogues.isEmpty {
       throw LedgerClientFault(BenefitCause.notOpened, "member", session.identity.member)
     }
-    let amounts = open.map { max(1, papers.bills[$0].invoice.facts.amountFen) }
-    var parts = typedParts(of: open.count == own.count ? facts.totalFen : amounts.sum)
-    var eligible = zip(open, amounts).map { papers.statedEligible(of: papers.bills[$0])?.fen ?? $1 }
-    var classB = zip(open, zip(amounts, eligible)).map {
-      min($1.0 - $1.1, papers.bills[$0].settlement?.classBFen ?? 0)
+    // `amounts`, `eligible` and `classB` have one element for each undivided bill.
+    let amounts = undivided.map { max(1, papers.bills[$0].invoice.facts.amountFen) }
+    var parts = typedParts(of: undivided.count == own.count ? facts.totalFen : amounts.sum)
+    var eligible = zip(undivided, amounts).map { index, amountFen in
+      papers.statedEligible(of: papers.bills[index])?.fen ?? amountFen
+    }
+    let excluded = zip(amounts, eligible).map { amountFen, eligibleFen in amountFen - eligibleFen }
+    var classB = zip(undivided, excluded).map { index, excludedFen in
+      min(excludedFen, papers.bills[index].settlement?.classBFen ?? 0)
     }
     // Without figures the papers divide the costs, unless a typed amount goes beyond them.
     if !hasFigures, typedFen ?? 0 <= eligible.sum,
-      case let outside = parts.eligibleFen - eligible.sum, outside > 0
+      case let excludedFen = parts.eligibleFen - eligible.sum, excludedFen > 0
     {
-      (parts.eligibleFen, parts.classBFen) = (eligible.sum, min(outside, classB.sum))
-      parts.uncoveredFen = outside - parts.classBFen
+      parts.eligibleFen = eligible.sum
+      parts.classBFen = min(excludedFen, classB.sum)
+      parts.uncoveredFen = excludedFen - parts.classBFen
     }
     if parts.eligibleFen > eligible.sum { eligible = amounts }
     eligible = parts.eligibleFen.apportioned(by: eligible) ?? eligible
     classB = parts.classBFen.apportioned(by: classB.sum > 0 ? classB : amounts) ?? classB
-    let typed = hasFigures || open.isEmpty ? [] : try await typedLines(setting, in: session)
-    for (index, place) in open.enumerated() {
-      let kept = try papers.keptDeductions(at: place, of: typed)
-      papers.bills[place].stored.eligibleFen = kept?.eligibleFen ?? eligible[index]
-      papers.bills[place].stored.classBFen = kept?.classBFen ?? classB[index]
-      if !hasFigures, typedFen == nil, kept == nil, let own = papers.bills[place].settlement {
-        papers.bills[place].hasOpenClassB = own.classBFen == nil && eligible[index] < amounts[index]
+    let typed = hasFigures || undivided.isEmpty ? [] : try await typedLines(history, in: session)
+    for (position, index) in undivided.enumerated() {
+      let kept = try papers.keptDeductions(at: index, of: typed)
+      papers.bills[index].stored.eligibleFen = kept?.eligibleFen ?? eligible[position]
+      papers.bills[index].stored.classBFen = kept?.classBFen ?? classB[position]
+      if !hasFigures, typedFen == nil, kept == nil, let settlement = papers.bills[index].settlement
+      {
+        papers.bills[index].hasOpenClassB =
+          settlement.classBFen == nil && eligible[position] < amounts[position]
       }
     }
-    if open.count < own.count || setting.root != nil && !hasFigures {
+    // Where earlier results count, the parts of the total are added up from the bills.
+    if undivided.count < own.count || (history.isCorrection && !hasFigures) {
       parts.eligibleFen = min(facts.totalFen, own.map { papers.bills[$0].stored.eligibleFen }.sum)
       if !hasFigures {
-        let fen = own.map { papers.bills[$0].stored.classBFen }.sum
-        parts.classBFen = min(fen, facts.totalFen - parts.eligibleFen)
+        let classBFen = own.map { papers.bills[$0].stored.classBFen }.sum
+        parts.classBFen = min(classBFen, facts.totalFen - parts.eligibleFen)
       }
       parts.uncoveredFen = facts.totalFen - parts.eligibleFen - parts.overLimitFen - parts.classBFen
     }
@@ -301,28 +341,29 @@ extension AssessClaim {
   }
 
   /// The corrected claim's lines, if it has deductions that its papers do not state.
-  private func typedLines(_ setting: Setting, in session: Session) async throws -> [PersonYear.Line]
+  private func typedLines(_ history: History, in session: Session) async throws -> [PersonYear.Line]
   {
-    let lines = setting.books.year.visits.flatMap(\.lines).filter { $0.root == setting.root }
-    let cut = lines.filter { $0.bill.eligibleFen < $0.invoice.facts.amountFen }.map(\.bill)
-    guard !cut.isEmpty else { return [] }
+    let lines = history.books.year.visits.flatMap(\.lines).filter { $0.root == history.root }
+    let deducted = lines.filter { $0.bill.eligibleFen < $0.invoice.facts.amountFen }.map(\.bill)
+    guard !deducted.isEmpty else { return [] }
     guard opens else { return lines }
     let purpose = "claim/\(claim)"
     var old = try await BilledInvoices(
-      cut.map(\.invoice), settledBy: [], for: purpose, opens: false, in: session)
+      deducted.map(\.invoice), settledBy: [], for: purpose, opens: false, in: session)
     try await old.open(
       by: { [decision] in try await session.open($0, for: purpose, by: decision.person) }, parser,
       isNeeded: false)
-    return old.bills.map { old.statedEligible(of: $0)?.fen } == cut.map(\.eligibleFen) ? [] : lines
+    let stated = old.bills.map { old.statedEligible(of: $0)?.fen }
+    return stated == deducted.map(\.eligibleFen) ? [] : lines
   }
 }
 
 extension BilledInvoices {
   /// Typed deductions go on only to a reissued invoice of the same amount that excludes no more.
   /// - Returns: `nil` if the corrected claim had none.
-  fileprivate func keptDeductions(at place: Int, of lines: [PersonYear.Line]) throws -> ClaimBill? {
+  fileprivate func keptDeductions(at index: Int, of lines: [PersonYear.Line]) throws -> ClaimBill? {
     guard !lines.isEmpty else { return nil }
-    let bill = bills[place]
+    let bill = bills[index]
     guard let old = lines.first(where: { $0.bill.invoice == bill.stored.replaces }),
       old.invoice.facts.amountFen == bill.invoice.facts.amountFen,
       old.bill.eligibleFen <= statedEligible(of: bill)?.fen ?? .max
@@ -332,7 +373,8 @@ extension BilledInvoices {
 }
 
 extension ClaimCalculation {
-  /// Whether its table needs version 4 of the rules.
+  /// Whether its bills keep their dues by layer, as under a table that needs version 4 of the
+  /// rules.
   var hasLayers: Bool { bills.contains { !$0.dueFen.isEmpty } }
 }
 
@@ -349,6 +391,7 @@ extension Session {
     let days =
       try await ledger.invoices(of: claim).map(\.facts.issueDate) + [claim.facts.date]
       + value.calculation.bills.map(\.careDate)
-    return max(1, (days.min() ?? 0) / 10_000) - 1
+    let earliest = LedgerDay(days.min() ?? 0)
+    return max(1, earliest.year) - 1
   }
 }

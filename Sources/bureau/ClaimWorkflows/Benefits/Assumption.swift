@@ -12,14 +12,15 @@ struct Assumption {
   /// Whether an unknown insurance is the claim's.
   private var isSameInsurance: Bool = false
 
-  /// Each with the refusal of an amount that it changes. A fact comes alone before it is combined.
+  /// All assumptions, each with the refusal of an amount that it changes. A fact comes alone
+  /// before it is combined.
   /// - Parameters:
   ///   - own: The settlements of the claim's bills.
   ///   - care: Whether the other visits' kinds of care can change an amount.
   static func all(
     about visits: [PersonYear.Visit], _ own: [KeptSettlement], in insurance: String, care: Bool
-  ) -> [(Assumption, LedgerClientFault)] {
-    var all: [(Assumption, LedgerClientFault)] = []
+  ) -> [(assumption: Assumption, fault: LedgerClientFault)] {
+    var all: [(assumption: Assumption, fault: LedgerClientFault)] = []
     func vary<Value>(
       _ fact: WritableKeyPath<Assumption, Value>, over values: [Value], _ list: OwnCode.List,
       of settlement: KeptSettlement?, _ record: String
@@ -27,7 +28,7 @@ struct Assumption {
       let fault =
         settlement?.unknownCodes.first { $0.list == list }?.fault
         ?? LedgerClientFault(BenefitCause.yearOpen, "record", record)
-      for var assumption in [Assumption()] + all.map(\.0) {
+      for var assumption in [Assumption()] + all.map(\.assumption) {
         for value in values {
           assumption[keyPath: fact] = value
           all.append((assumption, fault))
@@ -48,6 +49,7 @@ struct Assumption {
     return all
   }
 
+  /// Whether a visit of an unknown insurance counts for the claim's.
   func joins(_ visit: PersonYear.Visit) -> Bool {
     isSameInsurance && visit.settlement?.hasOpenInsurance == true
   }

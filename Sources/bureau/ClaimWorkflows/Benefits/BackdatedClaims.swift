@@ -18,7 +18,7 @@ package struct BackdatedClaims {
     /// The approvals and arrivals that concern it.
     var changes: [AssetEvent] = []
 
-    /// Only the invoices' lines tell whether a change of this publication matters.
+    /// A changed catalogue or code table. Only the invoices' lines tell whether the change matters.
     var changedCatalogue: String? {
       changes.map(\.asset.key).first(where: (stored.catalogues + stored.codes).contains)
     }
@@ -31,12 +31,13 @@ package struct BackdatedClaims {
 
   package init(among values: [ProvenValue], in session: Session) async throws {
     self.session = session
-    let granted = values.compactMap { value in ClaimState(own: value.value).map { (value, $0) } }
-      .filter { $1.hasVisits && $1.grantedFen > 0 }
-    if granted.contains(where: { $0.0.closed == nil }) {
+    let granted = values.compactMap { value in
+      ClaimState(own: value.value).map { (value: value, claim: $0) }
+    }.filter { $0.claim.hasVisits && $0.claim.grantedFen > 0 }
+    if granted.contains(where: { $0.value.closed == nil }) {
       try await session.keeper()
     }
-    let names = Set(granted.flatMap(\.0.calculation.publications)).sorted()
+    let names = Set(granted.flatMap(\.value.calculation.publications)).sorted()
     let backdated = try await session.ledger
       .read(PublicationState.self, names.map(Publications.asset)).filter { $1.backdatedMs > 0 }
     var height = UInt64.max
@@ -46,7 +47,7 @@ package struct BackdatedClaims {
       guard
         let newestMs = backdated.filter({ stored.publications.contains($0.name) })
           .map(\.value.backdatedMs).max(),
-        claim.facts.date / 10_000 <= CalendarDate(atMs: newestMs).year,
+        claim.facts.day.year <= CalendarDate(atMs: newestMs).year,
         let assessed = try await session.ledger.events(of: value.asset, since: 0)
           .last(where: { $0.operation == "assess" }), assessed.timeMs <= newestMs
       else { continue }
@@ -84,12 +85,12 @@ package struct BackdatedClaims {
   package func checkAmounts(by person: String?) async throws {
     var stopped: [String] = []
     for claim in claims where stopped.count < Self.namedMax {
-      var work = AssessClaim(repeating: claim.stored, of: claim.name)
+      var assessing = AssessClaim(repeating: claim.stored, of: claim.name)
       if claim.changedCatalogue != nil {
-        try await session.letOpen(&work, claim.state, claim.stored, by: person)
+        try await session.letOpen(&assessing, claim.state, claim.stored, by: person)
       }
       let result: AssessedClaim
-      do { result = try await work.calculate(claim.state.facts, in: session) } catch {
+      do { result = try await assessing.calculate(claim.state.facts, in: session) } catch {
         guard error.stopsCalculation else { throw error }
         stopped.append("\(claim.name) (\(error))")
         continue
@@ -98,7 +99,8 @@ package struct BackdatedClaims {
         let invoices = claim.stored.bills.map(\.invoice).joined(separator: " ")
         throw LedgerClientFault(BenefitCause.notOpened, claim.name, invoices)
       }
-      let (old, new) = (claim.state.coveredFen, result.coveredFen)
+      let old = claim.state.coveredFen
+      let new = result.coveredFen
       if new < old {
         stopped.append("\(claim.name) (\(Fen(rawValue: old)) → \(Fen(rawValue: new)))")
       }

@@ -5,6 +5,8 @@ internal import LedgerClient
 internal import LedgerModel
 internal import RecordWorkflows
 
+// The handler states the kind of care and the days that the papers leave open.
+
 extension BilledInvoices {
   /// The handler's words on the visits.
   struct Statements {
@@ -15,7 +17,8 @@ extension BilledInvoices {
     let day: UInt32
   }
 
-  /// - Parameter visits: Those of the open files, by invoice.
+  /// Gives the bills the stated kind and day of care, and notes whether each statement was used.
+  /// - Parameter visits: The visits of the open files, by invoice.
   mutating func apply(
     _ stated: Statements, known: [ClaimBill], to visits: [String: InvoiceVisit], today: UInt32
   ) throws {
@@ -39,26 +42,26 @@ extension BilledInvoices {
   ///   - stated: For the stays whose files state none, if they end on one day; 0 for none.
   ///   - recorded: The days of the claim's recorded calculation, by invoice.
   mutating func applyAdmissions(stated: UInt32, recorded: [String: UInt32]) throws {
-    var open: [Int] = []
-    for (place, bill) in bills.enumerated() {
+    var undated: [Int] = []
+    for (index, bill) in bills.enumerated() {
       if let day = statedVisit(of: bill)?.beginning {
-        bills[place].stored.admissionDate = day
+        bills[index].stored.admissionDate = day
       } else if needsAdmission(bill) {
-        open.append(place)
+        undated.append(index)
       }
     }
-    if stated != 0, open.isEmpty {
+    if stated != 0, undated.isEmpty {
       notes.append(LedgerClientFault(BenefitCause.unusedOption, "admissionDate", stated.dayWords))
     }
-    let isOneStay = Set(open.map { bills[$0].stored.careDate }).count == 1
-    for place in open {
-      let bill = bills[place].stored
+    let isOneStay = Set(undated.map { bills[$0].stored.careDate }).count == 1
+    for index in undated {
+      let bill = bills[index].stored
       if stated != 0, !isOneStay || CalendarDate(number: stated) == nil || stated > bill.careDate {
         throw LedgerClientFault(BenefitCause.otherAdmission, bill.invoice, stated.dayWords)
       }
       let day = stated == 0 ? recorded[bill.invoice] ?? bill.admissionDate : stated
-      bills[place].stored.admissionDate = day
-      guard day != 0, stated != 0 || isOpen(bills[place]) else { continue }
+      bills[index].stored.admissionDate = day
+      guard day != 0, stated != 0 || isOpen(bills[index]) else { continue }
       notes.append(LedgerClientFault(BenefitCause.statedFact, "admissionDate", day.dayWords))
     }
   }
@@ -67,15 +70,15 @@ extension BilledInvoices {
   /// bills have none, it is meant for those.
   private mutating func applyCare(_ stated: Statements, known: [ClaimBill]) {
     let isForAll = stated.isNew && bills.allSatisfy { $0.stored.care != .unstated }
-    let places = bills.indices.filter { place in
-      let bill = bills[place].stored
+    let indices = bills.indices.filter { index in
+      let bill = bills[index].stored
       let hadIt = known.contains { $0.invoice == bill.invoice && $0.care == stated.care }
-      return stated.care != .unstated && bills[place].settlement?.statedCare == nil
+      return stated.care != .unstated && bills[index].settlement?.statedCare == nil
         && (isForAll || hadIt || bill.care == .unstated)
     }
-    for place in places { bills[place].stored.care = stated.care }
+    for index in indices { bills[index].stored.care = stated.care }
     if stated.care != .unstated {
-      let cause = places.isEmpty ? BenefitCause.unusedOption : BenefitCause.statedFact
+      let cause = indices.isEmpty ? BenefitCause.unusedOption : BenefitCause.statedFact
       notes.append(LedgerClientFault(cause, "care", stated.care.label))
     }
   }
@@ -90,15 +93,16 @@ extension BilledInvoices {
     }
     let meant = unread.contains { $0 != nil } ? unread : missing
     let isClear = stated != 0 && Set(meant.compactMap(\.self)).count == 1
-    for (place, bill) in bills.map(\.stored).enumerated() {
-      guard let text = unread[place] ?? missing[place] else { continue }
+    for (index, bill) in bills.map(\.stored).enumerated() {
+      guard let text = unread[index] ?? missing[index] else { continue }
       let earlier = known.first { $0.invoice == bill.invoice && $0.source == .handler }
-      let day = isClear && meant[place] != nil ? stated : earlier?.careDate ?? 0
-      if day == 0, unread[place] == nil { continue }
+      let day = isClear && meant[index] != nil ? stated : earlier?.careDate ?? 0
+      if day == 0, unread[index] == nil { continue }
       guard CalendarDate(number: day) != nil, visits[bill.invoice]?.admitted ?? 0 <= day,
-        day <= (unread[place] == nil ? bill.careDate : today)
+        day <= (unread[index] == nil ? bill.careDate : today)
       else { throw LedgerClientFault(BenefitCause.noDay, bill.invoice, text) }
-      (bills[place].stored.careDate, bills[place].stored.source) = (day, .handler)
+      bills[index].stored.careDate = day
+      bills[index].stored.source = .handler
     }
   }
 }

@@ -12,7 +12,7 @@ internal import Wire
 
 /// The invoices of a calculation, with what their files and settlements say of their visits.
 struct BilledInvoices: Sendable {
-  /// Gives the use under which invoices are opened.
+  /// Declares that invoices are opened, and returns that use.
   typealias Opening = @Sendable ([AssetID]) async throws -> AssetID
 
   var bills: [VisitGrants.Bill] = []
@@ -24,55 +24,61 @@ struct BilledInvoices: Sendable {
   private var files: [String: (invoice: Invoice, visit: InvoiceVisit)] = [:]
   /// The parts of 大病 and 救助 in a paper's sum of the funds.
   private var typedParts: [String: ClaimAmounts] = [:]
+  /// For each bill, the names of the settlements that pay it.
   private var paying: [[String]] = []
   private let session: Session
   private let purpose: String
 
   /// - Parameters:
-  ///   - settlements: Those that the claim names.
+  ///   - settlements: The settlements that the claim names.
   ///   - opens: Also opens the settlements whose facts leave the funds' sum open.
   init(
     _ names: [String], settledBy settlements: [String], for purpose: String, opens: Bool,
     in session: Session
   ) async throws {
-    (self.session, self.purpose) = (session, purpose)
+    self.session = session
+    self.purpose = purpose
     let recorded = try await session.ledger.invoices(of: .with { $0.facts.invoices = names })
-    let found = try await session.settlements(paying: recorded, among: settlements)
+    let settled = try await session.settlements(paying: recorded, among: settlements)
     counted = try await session.countingFunds(
-      recorded, paidBy: found, openingFor: opens ? purpose : nil)
-    paying = found.map { $0.map(\.name) }
+      recorded, paidBy: settled, openingFor: opens ? purpose : nil)
+    paying = settled.map { $0.map(\.name) }
     bills = recorded.map { VisitGrants.Bill(stored: ClaimBill(), invoice: $0) }
   }
 
   /// Opens the files that the member may read.
   /// - Parameter isNeeded: Opens all, and throws for one that cannot be read.
   mutating func open(by opening: Opening, _ parser: InvoiceParser, isNeeded: Bool) async throws {
-    let (ledger, identity) = (session.ledger, session.identity)
-    let places = bills.indices.filter {
+    let ledger = session.ledger
+    let identity = session.identity
+    let indices = bills.indices.filter {
       isNeeded || !bills[$0].invoice.head.contents(readableBy: identity.member).isEmpty
     }
-    for part in places.chunks(of: ClaimContract.Limit.records) {
+    for part in indices.chunks(of: ClaimContract.Limit.records) {
       let use = try await opening(part.map { bills[$0].invoice.asset })
-      for place in part {
-        let asset = bills[place].invoice.asset
+      for index in part {
+        let asset = bills[index].invoice.asset
         let sealed = try await ledger.invoiceFiles(
           of: asset, under: use, by: identity, timeMs: session.clock.nowMs())
-        if bills[place].invoice.hasTyped {
+        if bills[index].invoice.hasTyped {
           try await session.check(typed: sealed.original, of: asset)
         }
         let read = await onThread {
           Result {
-            (try sealed.invoice(readBy: parser), InvoiceVisit(of: sealed.original, readBy: parser))
+            (
+              invoice: try sealed.invoice(readBy: parser),
+              visit: InvoiceVisit(of: sealed.original, readBy: parser)
+            )
           }
         }
         guard let file = isNeeded ? try read.get() : try? read.get() else { continue }
         files[asset.key] = file
-        if bills[place].invoice.hasTyped {
+        if bills[index].invoice.hasTyped {
           typedParts[asset.key] = PaperInvoice.parts(in: sealed.original)
         }
         // A link has the settlement's own word on the other funds.
-        if isNeeded || !bills[place].invoice.hasLink {
-          counted[place].count(fundsOf: file.0)
+        if isNeeded || !bills[index].invoice.hasLink {
+          counted[index].count(fundsOf: file.invoice)
         }
       }
     }
@@ -89,6 +95,9 @@ struct BilledInvoices: Sendable {
   }
 
   /// The eligible amount that a bill's papers state, if they exclude anything (CL25).
+  ///
+  /// It is the settlement's eligible amount, plus what the invoice bills beyond the settlement.
+  /// Otherwise it is the invoice's amount less its 自费.
   func statedEligible(of bill: VisitGrants.Bill) -> (fen: Int64, isSettled: Bool)? {
     let amount = bill.invoice.facts.amountFen
     if let total = bill.settlement?.state.facts.totalFen, let fen = bill.settlement?.eligibleFen,
@@ -97,11 +106,11 @@ struct BilledInvoices: Sendable {
       return (fen + max(0, amount - total), true)
     }
     guard let payment = files[bill.invoice.asset.key]?.invoice.payment,
-      let own = payment.selfFunded?.rawValue, own > 0
+      let selfFundedFen = payment.selfFunded?.rawValue, selfFundedFen > 0
     else { return nil }
     // A hospital that settles nothing calls everything 自费.
     let isSettled = payment.settlementID != nil || payment.pooledFund > .zero
-    return isSettled || own < amount ? (max(0, amount - own), isSettled) : nil
+    return isSettled || selfFundedFen < amount ? (max(0, amount - selfFundedFen), isSettled) : nil
   }
 
   /// Whether every invoice's file is at hand.
@@ -110,8 +119,8 @@ struct BilledInvoices: Sendable {
   func isOpen(_ bill: VisitGrants.Bill) -> Bool { files[bill.invoice.asset.key] != nil }
 
   /// The least that a claim can get of an invoice; 0 if its file, which may state funds, is closed.
-  func certainRoomFen(at place: Int, for claim: String) -> Int64 {
-    var room = counted[place]
+  func certainRoomFen(at index: Int, for claim: String) -> Int64 {
+    var room = counted[index]
     guard let file = files[room.invoice.asset.key] else { return 0 }
     room.count(fundsOf: file.invoice)
     return room.fen(for: [claim])
@@ -130,28 +139,32 @@ struct BilledInvoices: Sendable {
     kept = try await session.ledger.applyingMeanings(to: kept)
     if supplies, !files.isEmpty { kept = try await session.inspect(kept, for: purpose) }
     let meanings = try await session.ledger.meanings(of: bills.compactMap(careCode))
-    for place in bills.indices {
-      let (invoice, name) = (bills[place].invoice, bills[place].invoice.asset.key)
-      let own = kept.filter { paying[place].contains($0.name) }
-      let settlement = own.max { $0.state.fundsFen < $1.state.fundsFen }
+    for index in bills.indices {
+      let invoice = bills[index].invoice
+      let name = invoice.asset.key
+      let candidates = kept.filter { paying[index].contains($0.name) }
+      let settlement = candidates.max { $0.state.fundsFen < $1.state.fundsFen }
       var bill = known.first { $0.invoice == name } ?? ClaimBill()
       if let file = files[name] {
         bill.setDay(of: file.invoice, file.visit, settlement)
-        bills[place].isRetired = file.visit.isRetired
-        let meant = careCode(of: bills[place]).flatMap { meanings[$0] }
+        bills[index].isRetired = file.visit.isRetired
+        let meant = careCode(of: bills[index]).flatMap { meanings[$0] }
         bill.care = RecordCare(written: meant ?? file.invoice.medicalType)
         bill.takeFunds(of: file.invoice)
       } else if bill.invoice.isEmpty || bill.source == .issue {
         bill.setDay(of: settlement, else: invoice.facts.issueDate)
       }
-      (bill.invoice, bill.settlement) = (name, settlement?.name ?? "")
+      bill.invoice = name
+      bill.settlement = settlement?.name ?? ""
       bill.care = settlement?.care(billedAs: bill.care) ?? bill.care
       if settlement != nil { bill.otherFundsFen = 0 }
       bill.stated = typedParts[name] ?? bill.stated
-      let within = invoice.hasTyped ? bill.stated.seriousFen + bill.stated.aidFen : 0
-      bill.stated.pooledFen = max(bill.stated.pooledFen, counted[place].pooledFen - within)
+      // A typed paper has one sum of the funds, which includes 大病 and 救助.
+      let otherLayersFen = invoice.hasTyped ? bill.stated.seriousFen + bill.stated.aidFen : 0
+      bill.stated.pooledFen = max(bill.stated.pooledFen, counted[index].pooledFen - otherLayersFen)
       if settlement != nil || bill.stated.fen == 0 { bill.clearStated() }
-      (bills[place].stored, bills[place].settlement) = (bill, settlement)
+      bills[index].stored = bill
+      bills[index].settlement = settlement
       let settled = settlement.map { $0.meantInsurance ?? $0.state.facts.insurance }
       insurances += [files[name]?.visit.insurance, settled].compactMap(\.self)
       if invoice.hasTyped, invoice.head.contents.count < 2 {
@@ -159,8 +172,8 @@ struct BilledInvoices: Sendable {
       }
     }
     try apply(stated, known: known, to: files.mapValues(\.visit), today: session.today.number)
-    for (place, bill) in bills.map(\.stored).enumerated() where files[bill.invoice] != nil {
-      bills[place].stored.visit = visit(of: bill, before: place) ?? (isOpen ? "" : bill.visit)
+    for (index, bill) in bills.map(\.stored).enumerated() where files[bill.invoice] != nil {
+      bills[index].stored.visit = visit(of: bill, before: index) ?? (isOpen ? "" : bill.visit)
     }
   }
 
@@ -173,15 +186,17 @@ struct BilledInvoices: Sendable {
 
   /// An invoice on which other funds paid, if neither a settlement nor its file says which.
   var withUnknownFunds: String? {
-    zip(bills, counted).first { bill, room in
+    let unexplained = zip(bills, counted).first { bill, room in
       let stated = bill.stored.stated.fen + bill.stored.otherFundsFen
       return bill.settlement == nil && files[bill.stored.invoice] != nil && room.fundFen > stated
-    }?.0.stored.invoice
+    }
+    return unexplained.map { bill, _ in bill.stored.invoice }
   }
 
   /// The lines of an invoice's own breakdown, or else of its settlement's fee details.
   func charges(of bill: VisitGrants.Bill) async throws -> [HospitalCharge] {
-    let (name, total) = (bill.stored.invoice, bill.invoice.facts.amountFen)
+    let name = bill.stored.invoice
+    let total = bill.invoice.facts.amountFen
     guard let invoice = files[name]?.invoice else { return [] }
     guard let item = invoice.itemsWithoutLines.first else {
       return try BillLine.charges(of: invoice.billLines, making: total, in: name)
@@ -195,16 +210,15 @@ struct BilledInvoices: Sendable {
   }
 
   /// The first of the earlier invoices that bill the same visit.
-  private func visit(of bill: ClaimBill, before place: Int) -> String? {
-    let (own, institution) = (
-      bills[place].invoice.asset.key, bills[place].invoice.facts.institution
-    )
-    return bills.prefix(place).first { other in
-      guard other.invoice.facts.institution == institution, let visit = files[own]?.visit else {
+  private func visit(of bill: ClaimBill, before index: Int) -> String? {
+    let name = bills[index].invoice.asset.key
+    let institution = bills[index].invoice.facts.institution
+    return bills.prefix(index).first { other in
+      guard other.invoice.facts.institution == institution, let visit = files[name]?.visit else {
         return false
       }
       // A typed paper has no number of its stay.
-      if other.invoice.hasTyped || bills[place].invoice.hasTyped,
+      if other.invoice.hasTyped || bills[index].invoice.hasTyped,
         bill.isOfOneStay(with: other.stored)
       {
         return true
@@ -215,11 +229,15 @@ struct BilledInvoices: Sendable {
 }
 
 extension ClaimBill {
+  /// Takes the first known of these as the day of care: the discharge, the visit, the settlement's
+  /// day, the invoice's day of issue.
   mutating func setDay(of file: Invoice, _ visit: InvoiceVisit, _ settlement: KeptSettlement?) {
     if let day = visit.discharged ?? visit.day {
-      (careDate, source) = (day, visit.discharged == nil ? .visit : .discharge)
+      careDate = day
+      source = visit.discharged == nil ? .visit : .discharge
     } else if settlement == nil, let day = file.payment?.settlementDate {
-      (careDate, source) = (day.number, .settlement)
+      careDate = day.number
+      source = .settlement
     } else {
       setDay(of: settlement, else: file.issueDate.number)
     }
@@ -231,7 +249,8 @@ extension ClaimBill {
   }
 
   fileprivate mutating func setDay(of settlement: KeptSettlement?, else issued: UInt32) {
-    (careDate, source) = settlement.map { ($0.careDate, .settlement) } ?? (issued, .issue)
+    careDate = settlement?.careDate ?? issued
+    source = settlement == nil ? .issue : .settlement
   }
 }
 

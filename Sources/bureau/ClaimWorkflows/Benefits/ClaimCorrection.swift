@@ -12,6 +12,9 @@ internal import Wording
 
 /// Calculates a paid claim again, at its place in the patient's year. Only the difference moves, by
 /// one MAKE_UP (补差) or RECOVERY (追回).
+///
+/// The difference is what the claim's invoices are due today, less what the claim and its earlier
+/// corrections hold of them. `AssessClaim` calculates it, as for a MAKE_UP that is never submitted.
 package struct ClaimCorrection: Sendable {
   package struct Outcome: Encodable, Sendable {
     /// The claim that is corrected.
@@ -84,7 +87,10 @@ package struct ClaimCorrection: Sendable {
 
   init(_ root: PersonYear.Claim, subjects: RecordSubjects, _ year: PersonYear, in session: Session)
   {
-    (self.root, self.subjects, self.year, self.session) = (root, subjects, year, session)
+    self.root = root
+    self.subjects = subjects
+    self.year = year
+    self.session = session
   }
 
   /// Makes, accepts and assesses the correction. Repeating it resumes it.
@@ -108,7 +114,7 @@ package struct ClaimCorrection: Sendable {
         return Outcome(claim: root.name, differenceFen: facts.askedFen, visits: visits)
       case .assess(let open):
         let facts = open.state.facts
-        let result = try await work(assessing: open.name, facts).calculate(facts, in: session)
+        let result = try await assessment(of: open.name, facts).calculate(facts, in: session)
         return Outcome(
           claim: root.name, differenceFen: result.assessment.grantedFen, visits: result.visits)
       }
@@ -126,6 +132,8 @@ package struct ClaimCorrection: Sendable {
         + "calculate it again")
   }
 
+  /// An open correction goes first, then a debt for ended invoices, and then the calculated
+  /// difference.
   private func nextMove(fitsPostings: Bool) async throws -> Move {
     let owing = invoice == nil ? year.family(of: root.name).first { $0.lapsedFen > 0 } : nil
     if root.state.status == .recovered, owing == nil,
@@ -167,8 +175,9 @@ package struct ClaimCorrection: Sendable {
     }
     let result = try await calculate()
     try assessing.check(result.openFacts)
-    let own = Outcome(claim: root.name, differenceFen: result.calculatedFen, visits: result.visits)
-    if invoice == nil, let next = try await session.nextDifference(in: year, knowing: own),
+    let outcome = Outcome(
+      claim: root.name, differenceFen: result.calculatedFen, visits: result.visits)
+    if invoice == nil, let next = try await session.nextDifference(in: year, knowing: outcome),
       next.claim != root.name
     {
       throw LedgerClientFault(BenefitCause.correctsFirst, "claim", next.claim)
@@ -194,35 +203,39 @@ package struct ClaimCorrection: Sendable {
     return !lines.isEmpty && !lines.contains(where: \.policy.isEmpty)
   }
 
-  private func work(for name: String) throws -> AssessClaim {
-    var work = AssessClaim(name)
-    (work.costs, work.parser, work.policies) = (
-      assessing.costs, assessing.parser, assessing.policies
-    )
-    (work.care, work.grade, work.decision) = (assessing.care, assessing.grade, assessing.decision)
-    work.careDate = assessing.careDate
-    work.admissionDate = assessing.admissionDate
-    (work.opens, work.distinct) = (assessing.opens, assessing.distinct)
-    guard work.policies.isEmpty else { return work }
+  /// The assessment of a correction: under the handler's policies, or else the corrected claim's.
+  private func assessment(for name: String) throws -> AssessClaim {
+    var assessment = AssessClaim(name)
+    assessment.costs = assessing.costs
+    assessment.parser = assessing.parser
+    assessment.policies = assessing.policies
+    assessment.care = assessing.care
+    assessment.grade = assessing.grade
+    assessment.decision = assessing.decision
+    assessment.careDate = assessing.careDate
+    assessment.admissionDate = assessing.admissionDate
+    assessment.opens = assessing.opens
+    assessment.distinct = assessing.distinct
+    guard assessment.policies.isEmpty else { return assessment }
     let lines = year.visits.flatMap(\.lines).filter { $0.root == root.name }
     guard !lines.isEmpty, !lines.contains(where: \.policy.isEmpty) else {
       throw Objection.usage(
         "the ledger has no policy of \(root.name), as its amount was typed or predates "
           + "calculations: name one with --policy")
     }
-    work.policies = Set(lines.map(\.policy)).sorted()
-    return work
+    assessment.policies = Set(lines.map(\.policy)).sorted()
+    return assessment
   }
 
-  private func work(assessing name: String, _ facts: ClaimFacts) throws -> AssessClaim {
+  private func assessment(of name: String, _ facts: ClaimFacts) throws -> AssessClaim {
     let corrected = year.claims.first { $0.name == facts.corrects }
     // The debt of an ended invoice is on the ledger, and needs no policy.
     guard facts.business == .recovery, corrected?.lapsedFen ?? 0 != 0 else {
-      return try work(for: name)
+      return try assessment(for: name)
     }
-    var work = AssessClaim(name)
-    work.decision = assessing.decision
-    return work
+    var assessment = AssessClaim(name)
+    assessment.decision = assessing.decision
+    return assessment
   }
 
   private func calculate() async throws -> AssessedClaim {
@@ -230,7 +243,7 @@ package struct ClaimCorrection: Sendable {
     facts.invoices = invoice.map { [$0] } ?? []
     facts.totalFen = try await session.ledger.invoices(of: .with { $0.facts = facts })
       .map(\.facts.amountFen).sum
-    let result = try await work(for: root.name + AssessClaim.probeEnding).calculateVisits(
+    let result = try await assessment(for: root.name + AssessClaim.probeEnding).calculateVisits(
       facts, in: session)
     try result.doubts.check(distinct: assessing.distinct)
     return result
@@ -240,12 +253,17 @@ package struct ClaimCorrection: Sendable {
     -> ClaimFacts
   {
     var facts = ClaimFacts()
-    (facts.business, facts.corrects, facts.askedFen) = (business, corrected, fen)
-    (facts.agency, facts.insurance) = (root.state.facts.agency, root.state.facts.insurance)
+    facts.business = business
+    facts.corrects = corrected
+    facts.askedFen = fen
+    facts.agency = root.state.facts.agency
+    facts.insurance = root.state.facts.insurance
     facts.date = session.today.number
     return facts
   }
 
+  /// The claim that moves a difference. A RECOVERY asks back of the corrected claim, or, if that
+  /// holds too little, as much as it can of the newest paid claim of the family.
   private func facts(moving result: AssessedClaim) async throws -> ClaimFacts {
     let fen = result.calculatedFen
     guard fen >= 0 else {
@@ -263,11 +281,11 @@ package struct ClaimCorrection: Sendable {
     facts.invoices = bills.map(\.invoice)
     let invoices = try await session.ledger.invoices(of: .with { $0.facts = facts })
     let named = year.family(of: root.name).flatMap(\.state.facts.settlements)
-    facts.settlements = zip(bills.map(\.settlement), invoices).filter { settlement, invoice in
-      !settlement.isEmpty
-        && (named.contains(settlement) || invoice.link.settlement == settlement
-          || invoice.names(settlement))
-    }.map(\.0)
+    facts.settlements = zip(bills.map(\.settlement), invoices).compactMap { settlement, invoice in
+      guard !settlement.isEmpty else { return nil }
+      let isLinked = invoice.link.settlement == settlement || invoice.names(settlement)
+      return named.contains(settlement) || isLinked ? settlement : nil
+    }
     facts.totalFen = invoices.map(\.facts.amountFen).sum
     return facts
   }
@@ -278,20 +296,23 @@ package struct ClaimCorrection: Sendable {
     let name = names.first { !taken.contains($0) } ?? ""
     try await session.submit(
       ClaimMethods.submit {
-        ($0.draft.name, $0.draft.operator) = (name, assessing.decision.person ?? "")
-        ($0.draft.subjects.subjects, $0.facts) = (subjects.subjects, facts)
+        $0.draft.name = name
+        $0.draft.operator = assessing.decision.person ?? ""
+        $0.draft.subjects.subjects = subjects.subjects
+        $0.facts = facts
       })
     return try await assess(name, facts)
   }
 
   private func assess(_ name: String, _ facts: ClaimFacts) async throws -> Outcome {
-    let (asset, person) = (Claims.asset(name), assessing.decision.person)
+    let asset = Claims.asset(name)
+    let person = assessing.decision.person
     let claim = try await session.ledger.existing(ClaimState.self, asset)
     if claim.status == .submitted {
       try await session.submit(
         session.step("accept", with: asset, claim.head, Decision(by: person)))
     }
-    let (plan, result) = try await work(assessing: name, facts).prepare(in: session)
+    let (plan, result) = try await assessment(of: name, facts).prepare(in: session)
     try Self.check(result.assessment.grantedFen, isConfirmed: confirmedFen)
     try await session.submit(plan)
     return Outcome(

@@ -27,7 +27,7 @@ package struct ClaimFunds {
     package let isTolerated: Bool
   }
 
-  /// With its assessment and set-offs.
+  /// The claim, with its assessment and set-offs.
   package let claim: ClaimState
   package let calculation: ClaimCalculation
   package let session: Session
@@ -39,9 +39,14 @@ package struct ClaimFunds {
   }
 
   /// The money that each fund pays, or gets back.
+  ///
+  /// With a calculation it is each fund's grant, less the debts that the fund holds and the claim
+  /// sets off. Without one, a RECOVERY goes back to the funds that hold the corrected claim's
+  /// money. Any other claim follows its items, or else the payment or claim on which it rests.
   /// - Returns: `nil` if only the claim's own items can tell.
   func moved() async throws -> ClaimAmounts? {
-    let (facts, stated) = (claim.facts, claim.facts.assessment.items.funds)
+    let facts = claim.facts
+    let stated = facts.assessment.items.funds
     guard facts.institution.isEmpty else { return nil }
     guard calculation.bills.isEmpty else {
       let covered = calculation.granted
@@ -116,7 +121,7 @@ extension ClaimAmounts {
   package var isPooled: Bool { seriousFen == 0 && aidFen == 0 }
   var negated: ClaimAmounts { ClaimAmounts() - self }
 
-  /// The pooled fund takes the rest of an amount.
+  /// These amounts, with the pooled fund changed so that they add up to `fen`.
   package func making(_ fen: Int64) -> ClaimAmounts { self + ClaimAmounts([fen - self.fen]) }
 
   /// Another amount in the same proportions; pooled if there are none.
@@ -124,12 +129,12 @@ extension ClaimAmounts {
     fen == self.fen ? self : ClaimAmounts(fen.apportioned(by: parts) ?? [fen])
   }
 
-  /// At most so much of each fund.
-  func within(_ most: ClaimAmounts) -> ClaimAmounts {
-    ClaimAmounts(zip(parts, most.parts).map { max(0, min($0, $1)) })
+  /// These amounts, each between 0 and its limit.
+  func within(_ limits: ClaimAmounts) -> ClaimAmounts {
+    ClaimAmounts(zip(parts, limits.parts).map { max(0, min($0, $1)) })
   }
 
-  /// Pooled money has the item of its business, and needs no line if it is alone.
+  /// The budget items. Pooled money has the item of its business, and needs no line if it is alone.
   /// - Parameter covered: The funds before any set-off. Each keeps its line.
   package func items(of business: ClaimFacts.Business, covering covered: ClaimAmounts)
     -> [StatementLine]

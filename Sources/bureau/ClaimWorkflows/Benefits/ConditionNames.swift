@@ -20,7 +20,8 @@ extension String {
 
   /// Whether it is a kind of institution without a grade, such as 社区, 县级 or 乡镇卫生院.
   var namesInstitutions: Bool {
-    let (word, levels) = (plainWord, "部省市县区乡镇村")
+    let word = plainWord
+    let levels = "部省市县区乡镇村"
     let hasGrade = word.indices.contains { HospitalGrade(String(word[$0...])) != nil }
     let isKind =
       word.contains(where: levels.contains)
@@ -29,14 +30,15 @@ extension String {
       && !["以上", "以下", "内", "外", "本地", "异地"].contains { word.contains($0) }
   }
 
-  /// Without a general noun at its end, and with a grade spelt out: 3级医院 is 三级, and 三甲 is 三级甲等.
-  /// Stored rows are matched by it, so a change would change their amounts.
+  /// The word without a general noun at its end, and with a grade spelt out: 3级医院 is 三级, and 三甲 is
+  /// 三级甲等. Stored rows are matched by it, so a change would change their amounts.
   var plainWord: String {
     let numerals: [Character] = ["一", "二", "三", "1", "2", "3"]
     let noun = ["人员", "对象", "医院", "医疗机构"].first(where: hasSuffix) ?? ""
     let word = dropLast(noun.count)
     guard let digit = word.first.flatMap(numerals.firstIndex) else { return String(word) }
-    let (numeral, rest) = (numerals[digit % 3], word.dropFirst())
+    let numeral = numerals[digit % 3]
+    let rest = word.dropFirst()
     if ["甲", "乙", "丙"].contains(rest) { return "\(numeral)级\(rest)等" }
     return rest.hasPrefix("级") ? "\(numeral)\(rest)" : String(word)
   }

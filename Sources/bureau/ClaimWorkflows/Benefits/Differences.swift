@@ -35,30 +35,31 @@ extension Session {
       if known == nil, doubted == nil, outcome.openFact != nil { doubted = outcome }
       guard outcome.differenceFen != 0 else { continue }
       let steps = outcome.visits.flatMap(\.steps)
-      let follows = steps.contains { $0.fund != "pooled" && $0.beforeFen > 0 || !$0.terms.isEmpty }
-      if next == nil, !follows { return outcome }
+      let mayDependOnOlder = steps.contains { step in
+        (step.fund != "pooled" && step.beforeFen > 0) || !step.terms.isEmpty
+      }
+      if next == nil, !mayDependOnOlder { return outcome }
       let isOverCap = outcome.differenceFen < 0 && steps.contains { $0.dueFen < $0.bandedFen }
       if next == nil || !isOverCap { next = outcome }
     }
     return next ?? doubted
   }
 
-  /// The same for the patients of some records, if they have granted claims.
+  /// The next difference of each patient of some records, if the patient has granted claims.
   /// - Parameter values: Settlements, claims, invoices or accounts.
   package func differences(after values: [ProvenValue]) async throws -> [ClaimCorrection.Outcome] {
     let tags = values.compactMap { value in
       value.asset.namespace == Accounts.name
         ? [UInt8](hex: value.asset.key).flatMap { Digest($0) } : value.patient
     }
-    let last = today.number / 10_000
     let patients = Set(tags).sorted { $0.hex < $1.hex }
-    let years = last - Self.yearsCorrected...last
+    let years = thisYear - Self.yearsCorrected...thisYear
     let lists = patients.flatMap { tag in
       years.map { Records.list(of: Claims.name, tag: tag.bytes, year: $0) }
     }
     let granted = Set(
       try await ledger.read(RecordTotals.self, lists).filter { $1.records > 0 }.map(\.name))
-    var found: [ClaimCorrection.Outcome] = []
+    var differences: [ClaimCorrection.Outcome] = []
     for tag in patients where years.contains(where: { granted.contains("\(tag.hex):\($0)") }) {
       var books = try await PatientBooks(of: [tag], on: ledger)
       try await books.readYears(from: years.lowerBound, in: self)
@@ -67,9 +68,9 @@ extension Session {
       guard let next = try await nextDifference(in: books.year),
         !books.year.family(of: next.claim).contains(where: { $0.lapsedFen > 0 })
       else { continue }
-      found.append(next)
+      differences.append(next)
     }
-    return found
+    return differences
   }
 
   /// The claims whose amounts an invoice's room has limited.
@@ -89,9 +90,11 @@ extension Session {
     guard 2_000...today.year ~= year, let first = CalendarDate(year: year, month: 1, day: 1) else {
       throw Objection.usage("the year is \(year): give one from 2000 to \(today.year)")
     }
-    var (names, seen) = ([String](), Set<String>())
+    var names: [String] = []
+    var seen: Set<String> = []
     try await ledger.scan(
-      [Claims.list(of: "agency").namespace], sinceMs: UInt64(first.daysSince1970) * 86_400_000,
+      [Claims.list(of: "agency").namespace],
+      sinceMs: UInt64(first.daysSince1970) * ChainTrust.dayMs,
       progress: { progress("\($0) of \($1) entries of the log") },
       each: { event in
         guard event.asset.key.hasPrefix("\(agency):"),
@@ -100,29 +103,29 @@ extension Session {
         else { return }
         names.append(name)
       })
-    var found: [ClaimCorrection.Outcome] = []
+    var differences: [ClaimCorrection.Outcome] = []
     for (number, part) in names.reversed().chunks(of: Plan.claimsAtOnce).enumerated() {
       for case let value? in try await ledger.allValues(of: part.map(Claims.asset)) {
         guard let claim = ClaimState(own: value.value), claim.isGranted,
           claim.facts.corrects.isEmpty,
-          value.calculation.bills.contains(where: { $0.careDate / 10_000 == year })
+          value.calculation.bills.contains(where: { $0.careDay.year == year })
         else { continue }
         var correction = try await ClaimCorrection(of: value.asset.key, in: self)
         correction.assessing = assessing
         guard correction.isCalculated, let outcome = try await correction.knownDifference() else {
           continue
         }
-        if outcome.differenceFen != 0 { found.append(outcome) }
+        if outcome.differenceFen != 0 { differences.append(outcome) }
       }
       progress(
         "\(min(names.count, (number + 1) * Plan.claimsAtOnce)) of \(names.count) claims")
     }
-    return found
+    return differences
   }
 }
 
 extension ClaimCorrection {
-  /// `nil`, with a warning, for a claim whose calculation lacks a fact or its policy now.
+  /// The difference; `nil`, with a warning, if the calculation lacks a fact or its policy now.
   fileprivate func knownDifference() async throws -> Outcome? {
     do { return try await difference() } catch  where error.stopsCalculation {
       session.notify("warning: \(root.name) is not compared: \("\(error)")")

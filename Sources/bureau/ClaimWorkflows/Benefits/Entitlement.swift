@@ -50,6 +50,8 @@ package struct Entitlement {
     return openFacts(of: stay).last?.value
   }
 
+  /// A day that stands for the admission of a stay whose file is closed.
+  ///
   /// Version 3 of the rules keeps no day of admission. So without the file, a handler's reason for
   /// the end of the right shows that the stay began before it.
   /// - Returns: The last entitled day, or 0.
@@ -87,6 +89,7 @@ package struct Entitlement {
     return [unknown]
   }
 
+  /// The reason why the patient has no right on a day; `nil` if there is none.
   private func obstacle(on day: UInt32) -> Refusal.Code? {
     standings.obstacle(in: insurance, of: region, on: day)
   }

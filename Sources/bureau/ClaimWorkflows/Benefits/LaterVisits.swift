@@ -1,7 +1,7 @@
 internal import BuiltinContracts
 
-// P7. A later visit may have higher limits, as after a retirement or a change of the policy. Its
-// money then takes nothing from an earlier visit.
+// A later visit may have higher limits, as after a retirement or a change of the policy. Its money
+// then takes nothing from an earlier visit (P7).
 
 extension BenefitTable {
   /// A visit's steps without the year's later visits, if these are still due all that they hold.
@@ -9,27 +9,28 @@ extension BenefitTable {
   func stepsInOrder(for visit: BenefitVisit, beside others: [OtherVisit], claimedFen: Int64)
     throws(BenefitGap) -> [BenefitStep]
   {
-    let limited = try steps(for: visit, beside: others, claimedFen: claimedFen)
+    let withLater = try steps(for: visit, beside: others, claimedFen: claimedFen)
     var year = others.filter { !$0.isLater }
     guard year.count < others.count,
-      limited.contains(where: { $0.dueFen < $0.bandedFen || $0.row.layer == .large }),
-      let alone = try? steps(for: visit, beside: year, claimedFen: claimedFen),
-      alone.dues != limited.dues
-    else { return limited }
-    var own = OtherVisit(visit, paidBy: alone)
-    own.visit.holds = ClaimAmounts(zip(alone.dues.parts, visit.holds.parts).map { max($0, $1) })
-    own.table = self
-    year.append(own)
+      withLater.contains(where: { $0.dueFen < $0.bandedFen || $0.row.layer == .large }),
+      let withoutLater = try? steps(for: visit, beside: year, claimedFen: claimedFen),
+      withoutLater.dues != withLater.dues
+    else { return withLater }
+    var calculated = OtherVisit(visit, paidBy: withoutLater)
+    calculated.visit.holds = ClaimAmounts(
+      zip(withoutLater.dues.parts, visit.holds.parts).map { max($0, $1) })
+    calculated.table = self
+    year.append(calculated)
     for var later in others where later.isLater {
-      let held = later.money(counting: alone.map(\.row))
+      let held = later.money(counting: withoutLater.map(\.row))
       if held.fen > 0 {
         let due = try? (later.table ?? self).steps(for: later.visit, beside: year).dues
-        guard let due, held.within(due) == held else { return limited }
+        guard let due, held.within(due) == held else { return withLater }
       }
       later.isEarlier = true
       year.append(later)
     }
-    return alone
+    return withoutLater
   }
 }
 

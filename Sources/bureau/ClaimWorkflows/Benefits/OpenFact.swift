@@ -7,8 +7,8 @@ internal import LightVerifier
 internal import RecordWorkflows
 internal import Wire
 
-// CL25. An open fact stops a claim until its handler gives a reason. The assessment's reason ends
-// with a mark for each fact of that moment, so it covers no later one.
+// An open fact stops a claim until its handler gives a reason. The assessment's reason ends with a
+// mark for each fact of that moment, so it covers no later one (CL25).
 
 /// A fact of an invoice's stay that speaks against the calculated amount.
 package struct OpenFact: Sendable {
@@ -56,7 +56,9 @@ package struct OpenFact: Sendable {
   let value: String
 
   init(_ cause: Refusal.Code, _ invoice: String, _ value: String) {
-    (self.cause, self.invoice, self.value) = (cause, invoice, value)
+    self.cause = cause
+    self.invoice = invoice
+    self.value = value
   }
 
   package var fault: LedgerClientFault { LedgerClientFault(cause, invoice, value) }
@@ -67,8 +69,8 @@ package struct OpenFact: Sendable {
       .contains(cause.name)
   }
 
-  /// It is blinded, as the trail must not show the patient's entries. A handler without the index
-  /// key sees none of them.
+  /// The short digest by which a reason names the fact. It is blinded, as the trail must not show
+  /// the patient's entries. A handler without the index key sees none of them.
   fileprivate func mark(in claim: String, under index: BlindIndex?) -> String {
     let blinding = index?.payeeBlinding(ofClaim: claim).hex ?? ""
     return String(Digest(ofLines: [blinding, cause.name, invoice, value]).hex.prefix(8))
@@ -83,7 +85,7 @@ package struct StatedReasons {
   private let indexes: [BlindIndex]
 
   package init(in claims: [String], _ session: Session) async throws {
-    let isKeeper = try await !session.member().wrappedIndexKey.isEmpty
+    let isKeeper = try await session.member().isKeeper
     indexes = try await isKeeper ? session.ledger.blindIndexes(for: session.identity) : []
     for claim in claims {
       reasons.append((claim, try await session.ledger.reason(ofAssessment: claim)))
@@ -96,14 +98,15 @@ package struct StatedReasons {
     return Self.marksPrefix + marks.sorted().joined(separator: " ")
   }
 
+  /// The handler's reason that covers a fact; `nil` if there is none.
   /// - Parameter needsMark: `false` for an assessment that keeps no calculation.
   package func reason(for fact: OpenFact, needsMark: Bool = true) -> String? {
     for (claim, text) in reasons {
       let end = text.ranges(of: Self.marksPrefix).last?.lowerBound ?? text.endIndex
       let marks = (indexes + [nil]).map { fact.mark(in: claim, under: $0) }
-      let covers =
-        marks.contains { text[end...].contains($0) }
-        || !needsMark && !text.hasPrefix(AssessedClaim.reasonPrefix)
+      let isMarked = marks.contains { text[end...].contains($0) }
+      let countsUnmarked = !needsMark && !text.hasPrefix(AssessedClaim.reasonPrefix)
+      let covers = isMarked || countsUnmarked
       if covers, !text[..<end].allSatisfy(\.isWhitespace) { return String(text[..<end]) }
     }
     return nil
@@ -122,30 +125,31 @@ extension AssessClaim {
   func check(_ facts: [OpenFact]) throws {
     let hasReason = !decision.reason.allSatisfy(\.isWhitespace)
     let deducts = typedFen != nil || typedParts(of: 0).uncoveredFen > 0
-    for fact in facts where !hasReason || fact.cause.name == OpenFact.partOfStay.name && !deducts {
-      throw fact.fault
+    for fact in facts {
+      let lacksDeduction = fact.cause.name == OpenFact.partOfStay.name && !deducts
+      if !hasReason || lacksDeduction { throw fact.fault }
     }
   }
 
   /// The claims whose reasons count: a repeated one, and the calculated ones that it corrects.
-  func answering(_ setting: Setting) -> [String] {
-    let family = setting.root.map(setting.books.year.family) ?? []
-    return (stored == nil ? [] : [claim]) + family.filter { !$0.calculation.typed }.map(\.name)
+  func answering(_ history: History) -> [String] {
+    let family = history.root.map(history.books.year.family) ?? []
+    return (isRepeated ? [claim] : []) + family.filter { !$0.calculation.typed }.map(\.name)
   }
 
   /// Turns the facts that have a reason on the ledger into notes.
-  func closeFacts(of result: inout AssessedClaim, _ setting: Setting, in session: Session)
+  func closeFacts(of result: inout AssessedClaim, _ history: History, in session: Session)
     async throws
   {
-    let claims = answering(setting)
+    let claims = answering(history)
     guard !result.openFacts.isEmpty, !claims.isEmpty else { return }
     let stated = try await StatedReasons(in: claims, session)
     var open: [OpenFact] = []
     for fact in result.openFacts {
       // The corrected claim's reason was given for its own eligible amount.
-      let before = setting.known.first { $0.invoice == fact.invoice }?.eligibleFen ?? .max
+      let before = history.knownBills.first { $0.invoice == fact.invoice }?.eligibleFen ?? .max
       let now = result.calculation.bills.first { $0.invoice == fact.invoice }?.eligibleFen ?? 0
-      if stored != nil || now <= before,
+      if isRepeated || now <= before,
         let reason = stated.reason(for: fact, needsMark: stored?.bills.isEmpty != true)
       {
         result.notes += [fact].notes(reason: reason)

@@ -6,8 +6,8 @@ internal import LedgerModel
 internal import LightVerifier
 internal import RecordWorkflows
 
-// CL24. One member can link an invoice to any person, and the invoice is then compared with that
-// person's visits and year. So reviewers check the link against the file.
+// One member can link an invoice to any person, and the invoice is then compared with that person's
+// visits and year. So reviewers check the link against the file (CL24).
 
 extension Session {
   /// The invoices whose file has another identity card than the patient's. Also those that are the
@@ -40,7 +40,7 @@ extension Session {
   private func isVouched(_ invoice: String, isOpen: Bool) async throws -> Bool {
     let link = try await ledger.events(of: Invoices.asset(invoice), since: 0).map(\.operation)
       .last(where: ["putBlue", "putPaper", "confirmPayer", "attribute"].contains)
-    return link == "putBlue" || link == "putPaper" || link == "confirmPayer" && isOpen
+    return link == "putBlue" || link == "putPaper" || (link == "confirmPayer" && isOpen)
   }
 }
 

@@ -29,24 +29,26 @@ package struct PatientBooks: Sendable {
   /// Whether the member could tell who the patient is.
   var isKnown: Bool { !tags.isEmpty }
 
-  /// Reads the standings only.
+  /// Reads the patient's standings only. `readYears` adds the settlements and claims.
   init(of tags: [Digest], on ledger: RemoteLedger) async throws {
     (standings, self.tags) = try await ledger.standings(of: tags)
   }
 
-  /// Without the standings.
+  /// Books without the standings.
   package init(tags: [Digest]) { self.tags = tags }
 
   /// A patient's lists from a year on, without their totals.
   package static func lists(of tags: [Digest], from first: UInt32, to today: CalendarDate)
     -> [ClaimCheckYear.List]
   {
-    let last = today.number / 10_000
+    let last = LedgerDay(today).year
     return [Settlements.name, Claims.name].flatMap { kind in
       (min(last, max(first, last - yearsMax))...last).flatMap { year in
         tags.map { tag in
           var list = ClaimCheckYear.List()
-          (list.kind, list.tag, list.year) = (kind, tag.bytes.data, year)
+          list.kind = kind
+          list.tag = tag.bytes.data
+          list.year = year
           return list
         }
       }
@@ -105,9 +107,9 @@ package struct PatientBooks: Sendable {
 
   /// Has the ledger keep the facts that its settlements lack.
   /// - Parameters:
-  ///   - isDetailed: Also their kinds of care and funds.
-  ///   - bills: The claim's own, which have their days.
-  /// - Returns: Whether one has changed.
+  ///   - isDetailed: Also supplies their kinds of care and funds.
+  ///   - bills: The claim's own bills, which have their days.
+  /// - Returns: Whether a settlement has changed.
   func supply(
     isDetailed: Bool, besides bills: [ClaimBill], for purpose: String, in session: Session
   ) async throws -> Bool {
@@ -123,6 +125,7 @@ package struct PatientBooks: Sendable {
     return try await !session.supplyDays(of: undated, for: purpose).union(changed).isEmpty
   }
 
+  /// Fills in the details that the settlements lack.
   /// - Parameter withNewest: Also opens the newest, which says whether the patient is retired.
   mutating func inspect(withNewest: Bool, for purpose: String, in session: Session) async throws {
     let all = settlements.map(\.settlement)
@@ -135,10 +138,10 @@ package struct PatientBooks: Sendable {
   /// Takes the particulars that the ledger lacks from the messages that the member can open.
   mutating func openSettlements(for purpose: String, in session: Session) async throws {
     let bare = settlements.map(\.settlement).filter { $0.state.isInForce && $0.particulars == nil }
-    let found = try await session.particulars(of: bare, for: purpose)
-    guard !found.isEmpty else { return }
+    let opened = try await session.particulars(of: bare, for: purpose)
+    guard !opened.isEmpty else { return }
     for index in settlements.indices {
-      guard let particulars = found[settlements[index].settlement.name] else { continue }
+      guard let particulars = opened[settlements[index].settlement.name] else { continue }
       settlements[index].settlement.particulars = particulars
     }
     take(try await session.ledger.applyingMeanings(to: settlements.map(\.settlement)), year.claims)
@@ -149,24 +152,25 @@ package struct PatientBooks: Sendable {
     let present = try await session.visible(lists.map(\.asset))
     proofs = present.bundles
     let existing = Set(present.values.map(\.asset))
-    var found: [AssetID: AssetEvent] = [:]
-    let places = lists.indices.filter { existing.contains(lists[$0].asset) }
-    let answers = try await session.each(of: places.map { lists[$0].asset }) {
+    var events: [AssetID: AssetEvent] = [:]
+    let indices = lists.indices.filter { existing.contains(lists[$0].asset) }
+    let answers = try await session.each(of: indices.map { lists[$0].asset }) {
       try await $0.ledger.trail(of: $1)
     }
-    for (index, answer) in zip(places, answers) {
-      (header, proofs) = (answer.header, proofs + [answer.bundle])
+    for (index, answer) in zip(indices, answers) {
+      header = answer.header
+      proofs.append(answer.bundle)
       guard let trail = answer.fact else { continue }
       lists[index].totals = try RecordTotals(strict: trail.current.value, limit: Limits.valueBytes)
       for event in trail.events {
         let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
         let asset = AssetID(namespace: lists[index].kind, key: name)
-        if found[asset] == nil || ClaimStep.approvals.contains(event.operation) {
-          found[asset] = event
+        if events[asset] == nil || ClaimStep.approvals.contains(event.operation) {
+          events[asset] = event
         }
       }
     }
-    return found
+    return events
   }
 }
 

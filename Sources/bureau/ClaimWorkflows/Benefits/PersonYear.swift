@@ -1,4 +1,5 @@
 package import BuiltinContracts
+internal import ChainWorkflows
 internal import Documents
 internal import LedgerModel
 package import RecordWorkflows
@@ -25,7 +26,7 @@ package struct PersonYear: Sendable {
     let state: ClaimState
     /// Empty for a claim of earlier rules, or one that was assessed without its visits.
     let calculation: ClaimCalculation
-    /// That of its approval.
+    /// The place of its approval.
     let place: Place
   }
 
@@ -40,10 +41,11 @@ package struct PersonYear: Sendable {
     let place: Place
     package let invoice: InvoiceState
     var policyVersion: UInt64 = 0
-    /// As the handler stated it.
+    /// The institution's grade, as the handler stated it.
     var grade: String = ""
   }
 
+  /// One treatment: its settlement at the hospital, its invoices that claims have, or both.
   package struct Visit: Sendable {
     let insurance: String
     let place: Place
@@ -51,11 +53,23 @@ package struct PersonYear: Sendable {
     package var lines: [Line] = []
   }
 
+  /// Two chains may record one settlement, each under the institution's own number.
+  private struct SettlementKey: Hashable {
+    let institution: String
+    let number: String
+  }
+
+  private struct LineKey: Hashable {
+    let invoice: String
+    let insurance: String
+  }
+
   private(set) var claims: [Claim]
-  /// In their order.
+  /// The settled visits, and then those that only claims have.
   package private(set) var visits: [Visit] = []
-  /// The visits by their settlements' names, and by their invoices in ten digits.
+  /// The visits' indices by their settlements' names.
   private var settled: [String: Int] = [:]
+  /// The visits' indices by their invoices in ten digits.
   private var billed: [String: Int] = [:]
   /// The lines that `takeBack` changes.
   private var held: [Line] = []
@@ -65,17 +79,21 @@ package struct PersonYear: Sendable {
     invoices: [String: InvoiceState] = [:]
   ) {
     self.claims = claims.sorted { $0.place < $1.place }
-    var numbered: [[String]: Int] = [:]
-    // One that is held back may be the second record of another.
+    var numbered: [SettlementKey: Int] = [:]
+    // A settlement that is held back may be the second record of another.
     let inForce = settlements.filter(\.settlement.state.isInForce)
     for (settlement, place) in inForce.filter({ !$0.settlement.state.isHeld })
       + inForce.filter(\.settlement.state.isHeld)
     {
-      let (state, invoice) = (settlement.state, settlement.state.paidInvoice.tenDigits)
-      let number = [state.facts.institution, settlement.name.settlementNumber]
+      let state = settlement.state
+      let invoice = state.paidInvoice.tenDigits
+      let number = SettlementKey(
+        institution: state.facts.institution, number: settlement.name.settlementNumber)
       let twin = billed[invoice] ?? (state.pair.distinct ? nil : numbered[number])
-      (settled[settlement.name], numbered[number]) = (twin ?? visits.count, twin ?? visits.count)
-      if !invoice.isEmpty { billed[invoice] = twin ?? visits.count }
+      let index = twin ?? visits.count
+      settled[settlement.name] = index
+      numbered[number] = index
+      if !invoice.isEmpty { billed[invoice] = index }
       guard twin == nil else { continue }
       // A bureau may keep its claims under the province's own code too.
       let isClaimed = claims.contains { $0.state.facts.insurance == state.facts.insurance }
@@ -98,10 +116,10 @@ package struct PersonYear: Sendable {
   /// they hold any. A debt for a late share of the hospital's is taken from the first fund on.
   func owing(_ name: String) -> ClaimAmounts {
     guard let claim = claims.first(where: { $0.name == name })?.state else { return ClaimAmounts() }
-    let own = held.places(of: claim.facts).map { held[$0] }
+    let own = held.indices(ofClaim: claim.facts).map { held[$0] }
     let ended = own.filter { !$0.invoice.counts && $0.bill.granted.fen > 0 }
-    return (ended.isEmpty && claim.openToSetOffFen <= 0 ? own : ended).map(\.bill.granted).reduce(
-      ClaimAmounts(), +)
+    let lines = ended.isEmpty && claim.openToSetOffFen <= 0 ? own : ended
+    return lines.map(\.bill.granted).reduce(ClaimAmounts(), +)
   }
 
   /// The visit to which an invoice belongs, if the year has it.
@@ -159,48 +177,56 @@ package struct PersonYear: Sendable {
   private func lines(_ invoices: [String: InvoiceState]) -> [Line] {
     let granted = claims.filter(\.state.isGranted)
     let named = Dictionary(granted.map { ($0.name, $0) }) { first, _ in first }
-    let calculated = Set(
+    let recoveredByCalculation = Set(
       granted.filter { $0.state.grantedFen < 0 && !$0.calculation.bills.isEmpty }
         .map(\.state.facts.corrects))
-    let left = Set(
-      granted.filter { $0.state.status == .recovered && !calculated.contains($0.name) }.map(\.name))
-    var (lines, places) = ([Line](), [[String]: Int]())
+    // A claim that was paid back holds nothing. A calculated RECOVERY's own bills subtract it.
+    let paidBack = Set(
+      granted.filter { $0.state.status == .recovered && !recoveredByCalculation.contains($0.name) }
+        .map(\.name))
+    var lines: [Line] = []
+    var indices: [LineKey: Int] = [:]
     @discardableResult
     func take(_ fen: Int64, from name: String, _ wanted: ClaimAmounts, isDebt: Bool) -> ClaimAmounts
     {
-      guard let facts = named[name]?.state.facts, !left.contains(name) else {
+      guard let facts = named[name]?.state.facts, !paidBack.contains(name) else {
         return ClaimAmounts()
       }
       return lines.take(fen, of: facts, preferring: wanted, isDebt: isDebt)
     }
-    for claim in granted where !left.contains(claim.name) {
+    for claim in granted where !paidBack.contains(claim.name) {
       let facts = claim.state.facts
       let root = facts.corrects.isEmpty ? claim.name : root(of: claim.name)
       let isTyped = claim.calculation.bills.isEmpty
       if facts.business == .recovery, isTyped {
-        let (fen, debt) = (
-          -claim.state.grantedFen, named[facts.corrects]?.state.debt ?? ClaimDebt()
-        )
+        let fen = -claim.state.grantedFen
+        let debt = named[facts.corrects]?.state.debt ?? ClaimDebt()
         let wanted = facts.assessment.items.funds?.negated ?? ClaimAmounts()
         take(fen, from: facts.corrects, wanted, isDebt: fen >= debt.lapsedFen - debt.setOffFen)
       }
       for bill in claim.bills(invoices) {
-        let (key, used) = ([bill.invoice, facts.insurance], claim.calculation.policy(of: bill))
-        let (policy, index) = (used?.name ?? "", places[key] ?? lines.count)
+        let key = LineKey(invoice: bill.invoice, insurance: facts.insurance)
+        let used = claim.calculation.policy(of: bill)
+        let policy = used?.name ?? ""
+        let index = indices[key] ?? lines.count
         defer {
           lines[index].policyVersion = used?.version ?? 0
           if !claim.calculation.grade.isEmpty { lines[index].grade = claim.calculation.grade }
         }
-        guard places.updateValue(index, forKey: key) != nil else {
+        guard indices.updateValue(index, forKey: key) != nil else {
           lines.append(
             Line(
               bill: bill, insurance: facts.insurance, root: root, policy: policy,
               place: claim.place, invoice: invoices[bill.invoice] ?? InvoiceState()))
           continue
         }
-        let (before, held) = (lines[index].bill, lines[index].bill.granted + bill.granted)
+        // A later claim adds its money to the line. A calculated one also replaces the figures.
+        let before = lines[index].bill
+        let held = before.granted + bill.granted
         if !policy.isEmpty { lines[index].bill = bill }
-        (lines[index].bill.granted, lines[index].root, lines[index].policy) = (held, root, policy)
+        lines[index].bill.granted = held
+        lines[index].root = root
+        lines[index].policy = policy
         if bill.classBFen == 0, bill.eligibleFen == before.eligibleFen {
           lines[index].bill.classBFen = before.classBFen
         }
@@ -216,8 +242,8 @@ package struct PersonYear: Sendable {
 }
 
 extension [PersonYear.Line] {
-  /// The lines of a claim's invoices, the last first.
-  fileprivate func places(of facts: ClaimFacts) -> [Int] {
+  /// The indices of the lines of a claim's invoices, the last first.
+  fileprivate func indices(ofClaim facts: ClaimFacts) -> [Int] {
     facts.invoices.reversed().compactMap { invoice in
       firstIndex { $0.bill.invoice == invoice && $0.insurance == facts.insurance }
     }
@@ -230,10 +256,11 @@ extension [PersonYear.Line] {
   ) -> ClaimAmounts {
     var taken = ClaimAmounts()
     for (counts, isWanted) in [(false, true), (false, false), (true, true), (true, false)] {
-      for index in places(of: facts) where self[index].invoice.counts == counts {
+      for index in indices(ofClaim: facts) where self[index].invoice.counts == counts {
         let held = self[index].bill.granted
         let part = (isWanted ? held.within(wanted - taken) : held).prefix(fen - taken.fen)
-        (self[index].bill.granted, taken) = (held - part, taken + part)
+        self[index].bill.granted = held - part
+        taken = taken + part
         // No later calculation pays back what a person decided to recover.
         if part.fen > 0, counts || !isDebt { self[index].policy = "" }
       }
@@ -243,6 +270,7 @@ extension [PersonYear.Line] {
 }
 
 extension PersonYear.Claim {
+  /// The claim's bills, each with the patient's share of class B.
   /// Before version 4 of the rules, only the assessment has the first share of class B.
   fileprivate func bills(_ invoices: [String: InvoiceState]) -> [ClaimBill] {
     var bills = calculation.bills.isEmpty ? typedBills(invoices) : calculation.bills
@@ -252,13 +280,14 @@ extension PersonYear.Claim {
       guard state.facts.invoices.contains(bill.invoice) else { return 0 }
       return max(0, (invoices[bill.invoice]?.facts.amountFen ?? 0) - bill.eligibleFen)
     }
-    for (place, part) in (fen.apportioned(by: outside) ?? []).enumerated() {
-      bills[place].classBFen = part
+    for (index, part) in (fen.apportioned(by: outside) ?? []).enumerated() {
+      bills[index].classBFen = part
     }
     return bills
   }
 
-  /// Its money counts by its items, its invoices and their days of issue.
+  /// Bills for a claim without a calculation. Its items give the funds, its postings or else the
+  /// invoices' amounts give the shares, and the days of issue stand for the days of care.
   private func typedBills(_ invoices: [String: InvoiceState]) -> [ClaimBill] {
     let own = state.facts.invoices.map { invoices[$0] ?? InvoiceState() }
     let amounts = own.map { max(1, $0.facts.amountFen) }
@@ -267,10 +296,12 @@ extension PersonYear.Claim {
       state.coveredFen.apportioned(by: own.map { $0.postedFen(for: name) })
       ?? state.coveredFen.apportioned(by: amounts) ?? []
     var left = (state.facts.assessment.items.funds ?? ClaimAmounts()).making(state.coveredFen)
-    return own.enumerated().map { place, invoice in
+    return own.enumerated().map { index, invoice in
       var bill = ClaimBill()
-      (bill.invoice, bill.careDate) = (state.facts.invoices[place], invoice.facts.issueDate)
-      (bill.eligibleFen, bill.granted) = (eligible[place], left.scaled(to: granted[place]))
+      bill.invoice = state.facts.invoices[index]
+      bill.careDate = invoice.facts.issueDate
+      bill.eligibleFen = eligible[index]
+      bill.granted = left.scaled(to: granted[index])
       left = left - bill.granted
       bill.settlement =
         state.facts.settlements.first(where: invoice.names) ?? invoice.link.settlement
@@ -281,12 +312,15 @@ extension PersonYear.Claim {
 }
 
 extension PersonYear.Visit {
+  /// Whether the visit is reversed: it has no settlement, and none of its invoices counts.
   package var isEnded: Bool { settlement == nil && !lines.contains(where: \.invoice.counts) }
 
   package var careDate: UInt32 {
     let stored = lines.map(\.bill).filter { $0.source != .issue }.map(\.careDate).max()
     return stored ?? settlement?.careDate ?? lines.map(\.bill.careDate).max() ?? 0
   }
+
+  var careDay: LedgerDay { LedgerDay(careDate) }
 
   var care: RecordCare {
     (lines.map(\.bill.care) + [settlement?.particulars?.care ?? .unstated])
@@ -297,14 +331,14 @@ extension PersonYear.Visit {
     settlement?.state.facts.institution ?? lines.first?.invoice.facts.institution ?? ""
   }
 
-  /// `nil` for a reversed visit, which has no base.
+  /// The eligible costs; `nil` for a reversed visit, which has no base.
   package var eligibleFen: Int64? {
     guard !isEnded else { return nil }
     guard lines.isEmpty, let settlement else { return lines.map(\.bill.eligibleFen).sum }
     return settlement.eligibleFen ?? settlement.state.facts.totalFen
   }
 
-  /// `nil` if a settlement does not say which part of the patient's own costs it is.
+  /// The patient's share of class B; `nil` if a settlement excludes costs without stating it.
   var classBFen: Int64? {
     guard lines.isEmpty, let settlement else { return lines.map(\.bill.classBFen).sum }
     return settlement.classBFen ?? (eligibleFen == settlement.state.facts.totalFen ? 0 : nil)
@@ -324,7 +358,7 @@ extension PersonYear.Visit {
 
   package var granted: ClaimAmounts { lines.map(\.bill.granted).reduce(ClaimAmounts(), +) }
 
-  /// As `KIND/NAME`.
+  /// The visit's settlement, or else its claim, as `KIND/NAME`.
   var record: String {
     settlement.map { "\(Settlements.asset($0.name))" } ?? "\(Claims.asset(lines.first?.root ?? ""))"
   }
@@ -339,7 +373,7 @@ extension KeptSettlement {
 }
 
 extension ClaimCalculation {
-  /// `nil` for a typed amount.
+  /// The policy under which a bill was calculated; `nil` for a typed amount.
   func policy(of bill: ClaimBill) -> Policy? {
     typed || bill.policy == 0 ? nil : policies.dropFirst(Int(bill.policy) - 1).first
   }

@@ -9,15 +9,17 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
-// CL21. Each reviewer's client, and the flow that completes an approval, calculates a claim again.
+// Each reviewer's client, and the flow that completes an approval, calculates a claim again (CL21).
 
 extension AssessClaim {
-  /// The work that gave a stored calculation. It opens no invoice.
+  /// The assessment that gave a stored calculation. It opens no invoice.
   package init(repeating stored: ClaimCalculation, of claim: String) {
     self.init(claim)
-    (self.stored, opens) = (stored, false)
+    self.stored = stored
+    opens = false
     policies = Set(stored.policies.map(\.name)).sorted()
-    (care, grade) = (stored.care, stored.grade)
+    care = stored.care
+    grade = stored.grade
     if !stored.catalogues.isEmpty { costs = .catalogues(stored.catalogues, codes: stored.codes) }
   }
 }
@@ -56,18 +58,19 @@ extension Session {
       return try await checkUncalculated(
         claim, named: name, opens, by: person)
     }
-    var work = AssessClaim(repeating: stored, of: name)
-    if stored.typed || work.policies.isEmpty { work.typedFen = claim.coveredFen }
-    if opens { try await letOpen(&work, claim, stored, by: person) }
-    let result = try await calculateAgain(work, claim.facts)
-    var found = Recalculation(notes: result.notes, openFacts: result.openFacts, stored: stored)
-    guard work.typedFen == nil else { return found }
+    var assessing = AssessClaim(repeating: stored, of: name)
+    if stored.typed || assessing.policies.isEmpty { assessing.typedFen = claim.coveredFen }
+    if opens { try await letOpen(&assessing, claim, stored, by: person) }
+    let result = try await calculateAgain(assessing, claim.facts)
+    var recalculation = Recalculation(
+      notes: result.notes, openFacts: result.openFacts, stored: stored)
+    guard assessing.typedFen == nil else { return recalculation }
     try result.check(against: claim, stored)
     if result.isUnopened { try await BackdatedClaims(among: [value], in: self).checkCatalogues() }
     if claim.yearly || result.isYearly {
-      found.year = ClaimMethods.checkYear { $0.lists = result.lists }
+      recalculation.year = ClaimMethods.checkYear { $0.lists = result.lists }
     }
-    return found
+    return recalculation
   }
 
   /// The steps of a claim at its place in the patient's year. A granted claim has the versions of
@@ -78,24 +81,24 @@ extension Session {
       let claim = ClaimState(own: value.value), case let stored = value.calculation,
       !stored.policies.isEmpty, claim.isGranted || [.assessed, .reviewed].contains(claim.status)
     else { return nil }
-    var work = AssessClaim(repeating: stored, of: name)
-    if stored.typed { work.typedFen = claim.coveredFen }
+    var assessing = AssessClaim(repeating: stored, of: name)
+    if stored.typed { assessing.typedFen = claim.coveredFen }
     guard claim.isGranted else {
-      var result = try await work.calculate(claim.facts, in: self)
+      var result = try await assessing.calculate(claim.facts, in: self)
       if result.coveredFen != claim.coveredFen { result.notes.append(result.change(of: claim)) }
       result.notes += result.openFacts.map(\.fault)
       return result
     }
     var today: AssessedClaim?
-    do { today = try await work.calculate(claim.facts, in: self) } catch
+    do { today = try await assessing.calculate(claim.facts, in: self) } catch
       where error.stopsCalculation
     {
       notify("warning: \(name) is not compared: \("\(error)")")
     }
-    work.policyVersions = stored.policies
+    assessing.policyVersions = stored.policies
     var result =
       if let today, today.calculation.policies == stored.policies { today } else {
-        try await work.calculate(claim.facts, in: self)
+        try await assessing.calculate(claim.facts, in: self)
       }
     let fen = try await difference(of: claim, named: name, calculatedFen: today?.coveredFen)
     if fen != 0 {
@@ -105,8 +108,8 @@ extension Session {
     return result
   }
 
-  /// If the calculation has changed, what a correction moves. A calculation alone knows neither
-  /// debts nor earlier corrections.
+  /// The amount that a correction would move, if the calculation has changed. A calculation alone
+  /// knows neither debts nor earlier corrections.
   private func difference(of claim: ClaimState, named name: String, calculatedFen: Int64?)
     async throws -> Int64
   {
@@ -130,64 +133,70 @@ extension Session {
   package func dueLess(among values: [ProvenValue]) async throws -> Set<String> {
     var names: Set<String> = []
     for part in values.chunks(of: Plan.claimsAtOnce) {
-      let claims = part.compactMap { value -> (ProvenValue, ClaimState, [ClaimCheckYear.List])? in
+      let claims = part.compactMap {
+        value -> (value: ProvenValue, claim: ClaimState, lists: [ClaimCheckYear.List])? in
         guard let claim = ClaimState(own: value.value), claim.yearly, claim.grantedFen > 0,
-          !value.calculation.typed, let day = value.calculation.bills.map(\.careDate).min()
+          !value.calculation.typed, let day = value.calculation.bills.map(\.careDay).min()
         else { return nil }
-        let lists = PatientBooks.lists(of: value.patientTags, from: day / 10_000, to: today)
+        let lists = PatientBooks.lists(of: value.patientTags, from: day.year, to: today)
         return (value, claim, lists)
       }
       let totals = try await Dictionary(
-        visible(claims.flatMap(\.2).map(\.asset)).values.map { ($0.asset, $0.value) }
+        visible(claims.flatMap(\.lists).map(\.asset)).values.map { ($0.asset, $0.value) }
       ) { first, _ in first }
       for (value, claim, var lists) in claims {
         for index in lists.indices {
           lists[index].totals = RecordTotals(stored: totals[lists[index].asset]) ?? RecordTotals()
         }
         guard lists.fen != value.calculation.yearFen &+ claim.grantedFen else { continue }
-        let work = AssessClaim(repeating: value.calculation, of: value.asset.key)
+        let assessing = AssessClaim(repeating: value.calculation, of: value.asset.key)
         do {
-          let dueFen = try await work.calculate(claim.facts, in: self).coveredFen
-          if dueFen < claim.coveredFen { names.insert(work.claim) }
+          let dueFen = try await assessing.calculate(claim.facts, in: self).coveredFen
+          if dueFen < claim.coveredFen { names.insert(assessing.claim) }
         } catch  where error.stopsCalculation {
-          names.insert(work.claim)
+          names.insert(assessing.claim)
         }
       }
     }
     return names
   }
 
-  /// A typed amount needs no policy: one that gives no amount any more is only named.
-  private func calculateAgain(_ work: AssessClaim, _ facts: ClaimFacts) async throws
+  /// Repeats a calculation. A typed amount goes on without a policy that gives no amount any more.
+  private func calculateAgain(_ assessing: AssessClaim, _ facts: ClaimFacts) async throws
     -> AssessedClaim
   {
-    do { return try await work.calculate(facts, in: self) } catch {
-      guard error.stopsCalculation, work.typedFen != nil, !work.policies.isEmpty else {
+    do { return try await assessing.calculate(facts, in: self) } catch {
+      guard error.stopsCalculation, assessing.typedFen != nil, !assessing.policies.isEmpty else {
         throw error
       }
-      var plain = work
-      (plain.policies, plain.costs) = ([], .whole)
+      var plain = assessing
+      plain.policies = []
+      plain.costs = .whole
       return try await plain.calculate(facts, in: self)
     }
   }
 
-  /// A reviewer who looked at the claim's page has this reading already.
+  /// Lets a repeated calculation open the invoices. A reviewer who looked at the claim's page has
+  /// this reading already.
   func letOpen(
-    _ work: inout AssessClaim, _ claim: ClaimState, _ stored: ClaimCalculation, by person: String?
+    _ assessing: inout AssessClaim, _ claim: ClaimState, _ stored: ClaimCalculation,
+    by person: String?
   ) async throws {
     let names = claim.facts.invoices + stored.bills.map(\.invoice)
     let invoices = try await ledger.read(InvoiceState.self, names.map(Invoices.asset))
-    work.opens = true
+    assessing.opens = true
     guard invoices.count < AuthorisationContract.Limit.records,
       invoices.allSatisfy({ !$1.head.contents(readableBy: identity.member).isEmpty })
     else {
-      work.decision = Decision(by: person)
+      assessing.decision = Decision(by: person)
       return
     }
-    let own =
-      claim.head.contents(readableBy: identity.member).isEmpty ? [] : [Claims.asset(work.claim)]
-    work.use = try await open(
-      papers: own + invoices.map(\.value.asset), of: work.claim, sealed: claim.head.contents,
+    let claimPapers =
+      claim.head.contents(readableBy: identity.member).isEmpty
+      ? [] : [Claims.asset(assessing.claim)]
+    assessing.use = try await open(
+      papers: claimPapers + invoices.map(\.value.asset), of: assessing.claim,
+      sealed: claim.head.contents,
       by: person ?? identity.member)
   }
 
@@ -196,18 +205,21 @@ extension Session {
     _ claim: ClaimState, named name: String, _ opens: Bool, by person: String?
   ) async throws -> Recalculation {
     let parts = claim.facts.assessment
-    var work = AssessClaim(name)
-    work.costs = .figures(
+    var assessing = AssessClaim(name)
+    assessing.costs = .figures(
       overLimitFen: parts.overLimitFen, classBFen: parts.classBFen, uncoveredFen: parts.uncoveredFen
     )
-    (work.stored, work.decision) = (ClaimCalculation(), Decision(by: person))
+    assessing.stored = ClaimCalculation()
+    assessing.decision = Decision(by: person)
     let policies = try await policies(inReasonOf: name)
     let isCapped = try await Policies(policies, on: ledger).isYearly
-    work.opens = opens
-    work.wasCalculated = !policies.isEmpty
-    (work.policies, work.typedFen) = (isCapped ? policies : [], claim.coveredFen)
+    assessing.opens = opens
+    assessing.wasCalculated = !policies.isEmpty
+    assessing.policies = isCapped ? policies : []
+    assessing.typedFen = claim.coveredFen
     let result: AssessedClaim
-    do { result = try await calculateAgain(work, claim.facts) } catch let fault as LedgerClientFault
+    do { result = try await calculateAgain(assessing, claim.facts) } catch let fault
+      as LedgerClientFault
     {
       // Without the files, the day of issue stands in for the day of care.
       let causes = [BenefitCause.notEnrolled.name, BenefitCause.suspended.name]
@@ -224,6 +236,7 @@ extension Session {
     throw lower.change(of: claim)
   }
 
+  /// The policies that the reason of an assessment without a calculation names.
   private func policies(inReasonOf name: String) async throws -> [String] {
     let reason = try await ledger.reason(ofAssessment: name)
     guard let start = reason.ranges(of: AssessedClaim.reasonPrefix).last?.upperBound else {
@@ -252,11 +265,12 @@ extension AssessedClaim {
       "\(Fen(rawValue: claim.coveredFen)) → \(Fen(rawValue: assessment.grantedFen))")
   }
 
-  /// The ledger has the same money for each invoice and fund, and the same base for later visits.
+  /// Refuses a result unless the ledger has the same money for each invoice and fund, and the same
+  /// base for later visits.
   fileprivate func check(against claim: ClaimState, _ stored: ClaimCalculation) throws {
     func figures(_ calculation: ClaimCalculation) -> [String: [Int64]] {
       let all = calculation.bills.map { bill -> (String, [Int64]) in
-        let base = [bill.eligibleFen, Int64(bill.careDate / 10_000)]
+        let base = [bill.eligibleFen, Int64(bill.careDay.year)]
         let layers = [bill.deductedFen, bill.dueFen, [bill.classBFen, Int64(bill.careDate)]]
         return (bill.invoice, bill.granted.parts + base + (stored.hasLayers ? layers : []).joined())
       }

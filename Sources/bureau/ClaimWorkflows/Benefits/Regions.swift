@@ -6,7 +6,8 @@ internal import LedgerModel
 internal import LightVerifier
 package import RecordWorkflows
 
-// CL20. Every sum by region follows the insured: a claim's lines say whose insured cost its money.
+// Every sum by region follows the enrolment: a claim's lines say how much of its money was spent on
+// each region's insured (CL20).
 
 /// Amounts by region code.
 package struct RegionSums: Equatable, Sendable {
@@ -24,7 +25,7 @@ package struct RegionSums: Equatable, Sendable {
     add(settlement.fen(of: fund), to: settlement.state.facts.enrolmentPlace)
   }
 
-  /// Each other province is one line.
+  /// The sums with each other province as one line.
   package func seen(from province: String) -> RegionSums {
     RegionSums(fen.map { ClaimRegion($0.province == province ? $0 : $0.province, fen: $1) })
   }
@@ -34,9 +35,10 @@ package struct RegionSums: Equatable, Sendable {
   package func dividing(_ amount: Int64, period: UInt32 = 0) -> [ClaimRegion]? {
     let sorted = fen.filter { $1 != 0 }.sorted { $0.key < $1.key }
     let weights = sorted.map(\.value)
-    return (amount == total && !sorted.isEmpty ? weights : amount.apportioned(by: weights)).map {
-      parts in
-      zip(sorted, parts).filter { $1 != 0 }.map { ClaimRegion($0.key, fen: $1, period: period) }
+    let parts = amount == total && !sorted.isEmpty ? weights : amount.apportioned(by: weights)
+    guard let parts else { return nil }
+    return zip(sorted, parts).filter { $1 != 0 }.map {
+      ClaimRegion($0.key, fen: $1, period: period)
     }
   }
 
@@ -55,7 +57,9 @@ package struct RegionSums: Equatable, Sendable {
 extension ClaimRegion {
   package init(_ code: String, fen: Int64, period: UInt32 = 0) {
     self.init()
-    (self.code, self.fen, self.period) = (code, fen, period)
+    self.code = code
+    self.fen = fen
+    self.period = period
   }
 }
 
@@ -88,13 +92,14 @@ extension ClaimState {
   /// The claim as an assessment leaves it.
   package func assessed(by call: ClaimAssess) -> ClaimState {
     var claim = self
-    (claim.facts.assessment, claim.setOffs) = (call.assessment, call.setOffs)
+    claim.facts.assessment = call.assessment
+    claim.setOffs = call.setOffs
     return claim
   }
 }
 
 extension Session {
-  /// The lines of a claim that has no calculation. Those of a granted claim are by today's ledger.
+  /// The regions of a claim that has no calculation. A granted claim's are by today's ledger.
   /// - Returns: `nil` if the ledger does not tell yet, or the member may not read it.
   package func regions(of claim: ClaimState, named name: String) async throws -> [ClaimRegion]? {
     do {
@@ -108,6 +113,8 @@ extension Session {
     }
   }
 
+  /// A correction is divided as the corrected claim was. Any other claim is divided by its
+  /// invoices' amounts, among the enrolments of their days of issue.
   private func regions(ofPerson claim: ClaimState, named name: String) async throws
     -> [ClaimRegion]?
   {

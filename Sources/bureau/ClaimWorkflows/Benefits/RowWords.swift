@@ -20,24 +20,24 @@ extension BenefitTable {
   func spell(_ visit: VisitConditions, grade: String = "", isRepeated: Bool = false)
     -> VisitConditions
   {
-    var own = visit
-    let (licensed, stated) = (visit.grades ?? [], grade.isEmpty ? [] : [grade])
+    var spelt = visit
+    let licensed = visit.grades ?? []
+    let stated = grade.isEmpty ? [] : [grade]
     if takes(grade, beside: licensed) {
-      own.grades = grades(of: stated + licensed.filter { HospitalGrade($0) == nil })
+      spelt.grades = grades(of: stated + licensed.filter { HospitalGrade($0) == nil })
     } else {
-      own.grades = differ(licensed) && !isRepeated ? nil : grades(of: licensed)
+      spelt.grades = differ(licensed) && !isRepeated ? nil : grades(of: licensed)
     }
-    if own.grades == nil, !(licensed + stated).isEmpty {
+    if spelt.grades == nil, !(licensed + stated).isEmpty {
       // A kind of institution answers a table that asks only for kinds.
       let isOtherKind =
         (licensed + stated).contains(where: \.namesInstitutions)
         && rowGrades.allSatisfy(\.namesInstitutions)
-      if isOtherKind || isRepeated { own.grades = [] }
+      if isOtherKind || isRepeated { spelt.grades = [] }
     }
-    (own.groups, own.doubtfulGroups) = (
-      groups(among: visit.groups), groups(among: visit.doubtfulGroups)
-    )
-    return own
+    spelt.groups = groups(among: visit.groups)
+    spelt.doubtfulGroups = groups(among: visit.doubtfulGroups)
+    return spelt
   }
 
   /// Whether the handler's word counts: no licence has a grade, or it chooses between two grades,
@@ -84,17 +84,18 @@ extension BenefitTable {
 
   /// Whether no row names an entry, although one may mean it in other words.
   func misses(_ entry: AccountStanding) -> Bool {
-    let (scope, words) = (entry.scope.plainWord, entry.kind == .licence ? rowGrades : rowGroups)
+    let scope = entry.scope.plainWord
+    let words = entry.kind == .licence ? rowGrades : rowGroups
     guard !scope.isEmpty, !words.isEmpty else { return false }
     guard entry.kind != .licence else {
       let answers = words.map { $0.isGrade(of: entry.scope) }
-      return answers.contains(nil)
-        || !answers.contains(true) && (words + [scope]).contains { HospitalGrade($0) == nil }
+      let hasUnreadGrade = (words + [scope]).contains { HospitalGrade($0) == nil }
+      return answers.contains(nil) || (!answers.contains(true) && hasUnreadGrade)
     }
     let knowsAid = rows.contains { $0.fund == .aid } || !groups(among: String.aidGroups).isEmpty
-    return !asks(for: entry)
-      && (entry.kind == .aid && knowsAid
-        || words.map(\.plainWord).contains { $0.contains(scope) || scope.contains($0) })
+    let isAidUnderAidRows = entry.kind == .aid && knowsAid
+    let resemblesRow = words.map(\.plainWord).contains { $0.contains(scope) || scope.contains($0) }
+    return !asks(for: entry) && (isAidUnderAidRows || resemblesRow)
   }
 }
 
@@ -104,7 +105,8 @@ extension String {
     if let own = HospitalGrade(stored: self), let other = HospitalGrade(licence) {
       return own.includes(other)
     }
-    let (own, other) = (plainWord, licence.plainWord)
+    let own = plainWord
+    let other = licence.plainWord
     return !own.isEmpty && (own == other || own.hasSuffix("级") && other.hasPrefix(own))
   }
 }

@@ -3,9 +3,9 @@ internal import RecordWorkflows
 
 /// Turns the ledger's entries and a year's visits into the facts that a policy's table reads.
 struct VisitFacts: Sendable {
-  /// The patient's.
+  /// The patient's entries.
   var standings: Standings
-  /// The institutions', by their codes.
+  /// The institutions' entries, by their codes.
   var units: [String: Standings]
   let policies: Policies
 
@@ -33,19 +33,22 @@ struct VisitFacts: Sendable {
   func other(_ visit: PersonYear.Visit, isEarlier: Bool, under policy: Policy) -> OtherVisit {
     var facts = BenefitVisit(
       VisitConditions(), day: visit.careDate, eligibleFen: visit.eligibleFen ?? 0)
-    (facts.conditions.care, facts.holds) = (visit.care, visit.paid + visit.granted)
-    (facts.classBFen, facts.otherFundsFen) = (visit.classBFen, visit.otherFundsFen)
+    facts.conditions.care = visit.care
+    facts.holds = visit.paid + visit.granted
+    facts.classBFen = visit.classBFen
+    facts.otherFundsFen = visit.otherFundsFen
     var other = OtherVisit(facts, isEarlier: isEarlier && !visit.isEnded)
     guard policy.table.needsFourthRules || !isEarlier else { return other }
     let line = visit.lines.last { !$0.policy.isEmpty }
-    let own = policies[line?.policy ?? policy.name, on: visit.careDate] ?? policy
-    (other.name, other.table) = (visit.record, own.table)
-    other.visit.conditions = conditions(of: visit, under: own)
+    let ownPolicy = policies[line?.policy ?? policy.name, on: visit.careDate] ?? policy
+    other.name = visit.record
+    other.table = ownPolicy.table
+    other.visit.conditions = conditions(of: visit, under: ownPolicy)
     if visit.granted.fen == 0 { other.take(figuresOf: visit.settlement) }
     guard let line, !line.bill.dueFen.isEmpty else { return other }
     other.dueFen = line.bill.dueFen
     // After a change of its policy, a visit bears what its correction makes it bear.
-    if line.policyVersion == own.version { other.deductedFen = line.bill.deductedFen }
+    if line.policyVersion == ownPolicy.version { other.deductedFen = line.bill.deductedFen }
     return other
   }
 }

@@ -6,28 +6,18 @@ internal import LedgerModel
 internal import RecordWorkflows
 internal import SwiftProtobuf
 
-/// A visit's way from its eligible amount to its grant.
-package struct ExplainedVisit: Encodable, Sendable {
-  package let invoices: [String]
-  package let careDate: UInt32
-  /// Where that day comes from: discharge, visit, settlement or issue.
-  package let source: String
-  package let care: String
-  package let policy: String
-  package let eligibleFen: Int64
-  package let steps: [ExplainedStep]
-  /// The code of the reason why nothing is due; `nil` if the patient is entitled.
-  package let obstacle: String?
-  /// The money of the policy's funds that the hospital got.
-  package let paidFen: Int64
-  /// The part of the rest for which the invoices have no room.
-  package let cutFen: Int64
-  /// The amount that the corrected claim and its earlier corrections hold.
-  package let earlierFen: Int64
-  package let grantedFen: Int64
-}
-
-/// The grant of a claim's visits at their places in the patient's year. It reads nothing.
+/// Calculates the grant of a claim's visits at their places in the patient's year. It reads nothing
+/// from the ledger.
+///
+/// The bills are grouped into visits, and each visit gets its policy. The visits are calculated in
+/// the year's order, because earlier ones use up deductibles and caps. For each visit:
+///
+///     due     = what the policy's table gives for the eligible amount (`BenefitTable.steps`)
+///     unpaid  = due − what the hospital and other claims got for the visit, and at least 0
+///     target  = an invoice's share of unpaid, by its eligible amount and within its room
+///     granted = target − what the corrected claim and its corrections hold of that invoice
+///
+/// So only a correction can grant less than 0. A patient who was not entitled has a target of 0.
 struct VisitGrants {
   /// An invoice of the claim, or of the claim that it corrects.
   struct Bill: Sendable {
@@ -46,20 +36,22 @@ struct VisitGrants {
     var entitledDay: UInt32 = 0
     /// Whether only its settlement divides its costs, without stating 先行自付.
     var hasOpenClassB: Bool = false
-    /// As its open file says.
+    /// Whether the patient is retired, as its open file says.
     var isRetired: Bool?
   }
 
+  /// The grants, and what handler and reviewers should know about them.
   struct Outcome: Sendable {
-    /// With what this claim adds to each.
+    /// The bills, each with what this claim adds to it.
     var bills: [ClaimBill] = []
     var policies: [ClaimCalculation.Policy] = []
     var visits: [ExplainedVisit] = []
     var isYearly: Bool = false
     /// Whether the handler's grade stands for a licence.
     var usesGrade: Bool = false
-    /// Entries that one person made and a row depends on, and entries that no row names.
+    /// Entries that one person made and a row depends on.
     var unconfirmed: [AccountStanding] = []
+    /// Entries that no row names.
     var unmatched: [AccountStanding] = []
     /// The policies' conditions that may match nobody.
     var unreadWords: Set<String> = []
@@ -92,20 +84,23 @@ struct VisitGrants {
   /// Whether a stored calculation is made again.
   let isRepeated: Bool
 
+  /// Calculates the bills, and again under each assumption about what the year's records leave
+  /// open.
   /// - Throws: The fact that decides the amount, and is missing.
-  func divide(_ bills: [Bill]) throws -> Outcome {
-    let outcome = try divide(bills, assuming: Assumption())
-    let years = Set(bills.map { $0.stored.careDate / 10_000 })
-    let visits = books.year.visits.filter {
-      ($0.insurance == insurance || $0.settlement?.hasOpenInsurance == true)
-        && years.contains($0.careDate / 10_000)
+  func calculate(_ bills: [Bill]) throws -> Outcome {
+    let outcome = try calculate(bills, assuming: Assumption())
+    let years = Set(bills.map(\.stored.careDay.year))
+    let visits = books.year.visits.filter { visit in
+      let mayCount = visit.insurance == insurance || visit.settlement?.hasOpenInsurance == true
+      return mayCount && years.contains(visit.careDay.year)
     }
-    let own = bills.compactMap(\.settlement)
+    let settlements = bills.compactMap(\.settlement)
     let readsCare = outcome.visits.contains {
       facts.policies[$0.policy, on: $0.careDate]?.table.mayReadCare != false
     }
-    for (assumption, fault) in Assumption.all(about: visits, own, in: insurance, care: readsCare)
-    where (try? divide(bills, assuming: assumption))?.bills != outcome.bills {
+    let assumptions = Assumption.all(about: visits, settlements, in: insurance, care: readsCare)
+    for (assumption, fault) in assumptions
+    where (try? calculate(bills, assuming: assumption))?.bills != outcome.bills {
       throw fault
     }
     return outcome
@@ -117,21 +112,24 @@ struct VisitGrants {
   /// The bills of one visit, with the year's visit that it adds to.
   private struct Visit {
     var bills: [Bill]
+    /// Its index among the year's visits; `nil` if the year does not have it.
     var index: Int?
     var place: PersonYear.Place
     /// The money of the hospital and of other claims, and then also this calculation's.
     var holds: ClaimAmounts
     var settlements: [KeptSettlement] = []
-    /// As the claim's later visits see it.
+    /// The visit as the claim's later visits see it, once it is calculated.
     var calculated: OtherVisit?
     var care: RecordCare { bills.map(\.stored.care).first { $0 != .unstated } ?? .unstated }
     var day: UInt32 { bills.map(\.stored.careDate).max() ?? 0 }
+    var year: UInt32 { LedgerDay(day).year }
     var entitledDay: UInt32 { bills.map(\.entitledDay).max() ?? 0 }
     var eligibleFen: Int64 { bills.map(\.stored.eligibleFen).sum }
 
     func facts(_ conditions: VisitConditions) -> BenefitVisit {
       var facts = BenefitVisit(conditions, day: day, eligibleFen: eligibleFen)
-      (facts.classBFen, facts.holds) = (bills.map(\.stored.classBFen).sum, holds)
+      facts.classBFen = bills.map(\.stored.classBFen).sum
+      facts.holds = holds
       if bills.contains(where: \.hasOpenClassB) { facts.classBFen = nil }
       facts.otherFundsFen =
         (settlements.isEmpty ? bills.map(\.stored.otherFundsFen) : settlements.map(\.outsideFen))
@@ -140,30 +138,35 @@ struct VisitGrants {
     }
   }
 
-  private func divide(_ bills: [Bill], assuming: Assumption) throws -> Outcome {
-    var (visits, outcome) = (visits(of: bills, assuming: assuming), Outcome())
-    let taken = Set(visits.compactMap(\.index))
+  private func calculate(_ bills: [Bill], assuming: Assumption) throws -> Outcome {
+    var visits = visits(of: bills, assuming: assuming)
+    var outcome = Outcome()
+    let claimed = Set(visits.compactMap(\.index))
     let replaced = Set(bills.map(\.stored.replaces))
-    let rest = books.year.visits.enumerated().filter { index, visit in
-      (visit.insurance == insurance || assuming.joins(visit)) && !taken.contains(index)
-        && !(visit.isEnded && visit.lines.allSatisfy { replaced.contains($0.bill.invoice) })
+    let unclaimed = books.year.visits.enumerated().filter { index, visit in
+      let counts = visit.insurance == insurance || assuming.joins(visit)
+      let isReplaced =
+        visit.isEnded && visit.lines.allSatisfy { replaced.contains($0.bill.invoice) }
+      return counts && !claimed.contains(index) && !isReplaced
     }.map(\.element)
     let chosen = try visits.map(policy(for:))
     for turn in visits.indices {
-      let (own, year) = (visits[turn], visits[turn].day / 10_000)
-      var others = rest.filter { $0.careDate / 10_000 == year }.map { visit in
+      // Beside a visit stand the ledger's other visits of its year, and the claim's other ones.
+      let current = visits[turn]
+      var others = unclaimed.filter { $0.careDay.year == current.year }.map { visit in
         var visit = visit
         visit.settlement?.assumedPayer = assuming.payer
         var other = facts.other(
-          visit, isEarlier: visit.place < own.place, under: chosen[turn].policy)
+          visit, isEarlier: visit.place < current.place, under: chosen[turn].policy)
         other.visit.conditions.care = assuming.care(of: visit)
         return (place: visit.place, visit: other)
       }
-      for (index, visit) in visits.enumerated() where index != turn && visit.day / 10_000 == year {
+      for (index, visit) in visits.enumerated() where index != turn && visit.year == current.year {
         var later = OtherVisit(visit.facts(chosen[index].conditions), isEarlier: false)
         later.take(figuresOf: visit.settlements.first)
         var other = visit.calculated ?? later
-        (other.name, other.table) = ("claim/\(claim)", chosen[index].policy.table)
+        other.name = "claim/\(claim)"
+        other.table = chosen[index].policy.table
         others.append((visit.place, other))
       }
       // Visits are large values, so their indices are sorted.
@@ -176,6 +179,8 @@ struct VisitGrants {
     return outcome
   }
 
+  /// Groups the bills into visits, in the year's order. A visit that the year has keeps its place,
+  /// and a reissued invoice takes that of the one that it replaces.
   private func visits(of bills: [Bill], assuming: Assumption) -> [Visit] {
     var visits: [Visit] = []
     for bill in bills.sorted(by: { $0.order < $1.order }) {
@@ -183,37 +188,42 @@ struct VisitGrants {
       let index = year.index(of: bill.stored).flatMap {
         year.visits[$0].insurance == insurance ? $0 : nil
       }
-      let twin = visits.firstIndex { visit in
-        index != nil && visit.index == index || visit.bills.contains { $0.visit == bill.visit }
+      let same = visits.firstIndex { visit in
+        (index != nil && visit.index == index) || visit.bills.contains { $0.visit == bill.visit }
       }
-      let place = twin ?? visits.count
-      if twin == nil { visits.append(Visit(bills: [], place: .last, holds: ClaimAmounts())) }
-      visits[place].bills.append(bill)
-      visits[place].index = visits[place].index ?? index
+      let position = same ?? visits.count
+      if same == nil { visits.append(Visit(bills: [], place: .last, holds: ClaimAmounts())) }
+      visits[position].bills.append(bill)
+      visits[position].index = visits[position].index ?? index
       let known = index.map { year.visits[$0].place } ?? year.line(of: bill.stored.replaces)?.place
-      visits[place].place = min(visits[place].place, known ?? books.newPlace)
+      visits[position].place = min(visits[position].place, known ?? books.newPlace)
     }
-    for place in visits.indices { findMoney(of: &visits[place], assuming) }
+    for position in visits.indices { findMoney(of: &visits[position], assuming) }
     // Visits that stand at one place keep the order of their days.
-    return visits.enumerated().sorted { ($0.1.place, $0.0) < ($1.1.place, $1.0) }.map(\.1)
+    return visits.enumerated()
+      .sorted { ($0.element.place, $0.offset) < ($1.element.place, $1.offset) }.map(\.element)
   }
 
+  /// Finds what a visit holds already: the funds' payment by its settlements, or else by its
+  /// invoices, and the grants of other claims.
   private func findMoney(of visit: inout Visit, _ assuming: Assumption) {
     let known = visit.index.map { books.year.visits[$0] }
     var settlements: [String: KeptSettlement] = [:]
-    for case var one? in visit.bills.map(\.settlement) + [known?.settlement] {
-      one.assumedPayer = assuming.payer
+    for case var settlement? in visit.bills.map(\.settlement) + [known?.settlement] {
+      settlement.assumedPayer = assuming.payer
       // The year has one record of a settlement that two chains recorded.
-      settlements[one.name.settlementNumber] = one
+      settlements[settlement.name.settlementNumber] = settlement
     }
     let paid =
       settlements.values.map(\.paid)
       + (settlements.isEmpty ? visit.bills.map(\.stored.stated) : [])
-    let others = known?.lines.filter { $0.root != root }.map(\.bill.granted) ?? []
-    visit.holds = (paid + others).reduce(ClaimAmounts(), +)
+    let otherGrants = known?.lines.filter { $0.root != root }.map(\.bill.granted) ?? []
+    visit.holds = (paid + otherGrants).reduce(ClaimAmounts(), +)
     visit.settlements = settlements.values.sorted { $0.name < $1.name }
   }
 
+  /// Calculates one visit, and adds its bills and its explanation to the outcome.
+  /// - Parameter claimedFen: The eligible amount of the claim's earlier visits.
   private func grant(
     _ visit: inout Visit, by choice: Choice, beside others: [OtherVisit], claimedFen: Int64,
     into outcome: inout Outcome
@@ -229,25 +239,29 @@ struct VisitGrants {
     } catch { throw first.fault(error, under: policy.name) }
     // A single benefit says nothing of the other funds. The invoice's room bounds them.
     let held = policy.table.isSingle ? ClaimAmounts([visit.holds.pooledFen]) : visit.holds
-    var left =
+    // A fund that has paid more than it is due lowers what the others pay.
+    var unpaid =
       obstacle == nil ? (steps.dues - held).prefix((steps.dues - held).fen) : ClaimAmounts()
     let used = ClaimCalculation.Policy.with {
-      ($0.name, $0.version) = (policy.name, policy.version)
+      $0.name = policy.name
+      $0.version = policy.version
     }
     if !outcome.policies.contains(used) { outcome.policies.append(used) }
     let entries = entries(for: visit, conditions)
     note(entries, under: policy.table, in: &outcome)
     let licences = entries.filter { $0.kind == .licence }.map(\.scope)
     if policy.table.takes(grade, beside: licences) { outcome.usesGrade = true }
-    var (earlier, granted) = (Int64(0), Int64(0))
-    let parts = left.fen.spread(over: visit.bills)
+    var earlierFen: Int64 = 0
+    var grantedFen: Int64 = 0
+    let parts = unpaid.fen.spread(over: visit.bills)
     for (bill, fen) in zip(visit.bills, parts) {
       var stored = bill.stored
-      let target = left.prefix(fen)
-      let before = books.year.line(of: stored.invoice).flatMap { $0.root == root ? $0 : nil }
-      left = left - target
-      stored.granted = target - (before?.bill.granted ?? ClaimAmounts())
+      let target = unpaid.prefix(fen)
+      let corrected = books.year.line(of: stored.invoice).flatMap { $0.root == root ? $0 : nil }
+      unpaid = unpaid - target
+      stored.granted = target - (corrected?.bill.granted ?? ClaimAmounts())
       stored.limited = fen == bill.roomFen
+      // Policies and rows count from 1, as 0 stands for none.
       stored.policy = UInt32((outcome.policies.firstIndex(of: used) ?? 0) + 1)
       stored.rows = ClaimAmounts.funds.map { fund in
         UInt32(steps.first { $0.row.fund == fund }?.rowNumber ?? 0)
@@ -255,7 +269,8 @@ struct VisitGrants {
       let keepsLayers = policy.table.needsFourthRules
       stored.deductedFen = keepsLayers ? steps.byLayer(\.deductedFen) : []
       stored.dueFen = keepsLayers ? steps.byLayer(\.dueFen) : []
-      (earlier, granted) = (earlier + fen - stored.granted.fen, granted + stored.granted.fen)
+      earlierFen += fen - stored.granted.fen
+      grantedFen += stored.granted.fen
       visit.holds = visit.holds + target
       outcome.bills.append(stored)
     }
@@ -268,8 +283,8 @@ struct VisitGrants {
         invoices: visit.bills.map(\.stored.invoice), careDate: visit.day,
         source: "\(first.stored.source)", care: "\(visit.care)", policy: policy.name,
         eligibleFen: visit.eligibleFen, steps: steps.map(ExplainedStep.init),
-        obstacle: obstacle?.name, paidFen: held.fen, cutFen: left.fen, earlierFen: earlier,
-        grantedFen: granted))
+        obstacle: obstacle?.name, paidFen: held.fen, cutFen: unpaid.fen, earlierFen: earlierFen,
+        grantedFen: grantedFen))
   }
 
   /// The entries that the conditions of a visit come from.
@@ -295,9 +310,11 @@ struct VisitGrants {
     let enrolled = books.standings.enrolment(
       in: insurance, of: claim.placeOfRecord, on: visit.entitledDay)
     let institution = first.invoice.facts.institution
-    var (found, words) = ([Choice](), [String]())
-    for name in first.policies.sorted(by: { ($1.regionDepth, $0) < ($0.regionDepth, $1) }) {
-      guard name.regionDepth >= found.first?.0.name.regionDepth ?? 0,
+    var matching: [Choice] = []
+    var words: [String] = []
+    let smallestRegionFirst = first.policies.sorted { ($1.regionDepth, $0) < ($0.regionDepth, $1) }
+    for name in smallestRegionFirst {
+      guard name.regionDepth >= matching.first?.policy.name.regionDepth ?? 0,
         let policy = facts.policies[name, on: visit.day]
       else { continue }
       if first.isPolicyNamed, let region = enrolled?.place, !name.regionContains(region),
@@ -314,18 +331,19 @@ struct VisitGrants {
       conditions = policy.table.spell(conditions, grade: grade, isRepeated: isRepeated)
       do throws(BenefitGap) {
         if try policy.table.row(of: .pooled, for: conditions) != nil {
-          found.append((policy, conditions))
+          matching.append((policy, conditions))
         }
       } catch { throw first.fault(error, under: name) }
     }
-    guard let chosen = found.first else {
+    guard let chosen = matching.first else {
       let facts = [insurance, visit.day.dayWords] + words
       throw LedgerClientFault(
         ApplicationCause.noPolicy, "policy", facts.filter { !$0.isEmpty }.joined(separator: ", "))
     }
-    guard found.count == 1 else {
+    guard matching.count == 1 else {
       throw LedgerClientFault(
-        ApplicationCause.ambiguous, "policy", found.prefix(8).map(\.0.name).joined(separator: ", "))
+        ApplicationCause.ambiguous, "policy",
+        matching.prefix(8).map(\.policy.name).joined(separator: ", "))
     }
     return chosen
   }
@@ -356,9 +374,12 @@ extension Int64 {
   /// A visit's grant by its invoices: in proportion to their eligible amounts, within their rooms.
   fileprivate func spread(over bills: [VisitGrants.Bill]) -> [Int64] {
     let rooms = bills.map { Swift.max(0, $0.roomFen ?? self) }
-    let even = apportioned(by: bills.map(\.stored.eligibleFen)) ?? rooms.map { _ in 0 }
-    let parts = zip(even, rooms).map { Swift.min($0, $1) }
-    return zip(parts, (self - parts.sum).filling(zip(rooms, parts).map { $0 - $1 })).map { $0 + $1 }
+    let proportional = apportioned(by: bills.map(\.stored.eligibleFen)) ?? rooms.map { _ in 0 }
+    let parts = zip(proportional, rooms).map { Swift.min($0, $1) }
+    // What an invoice has no room for goes to the first ones that have.
+    let roomsLeft = zip(rooms, parts).map { room, part in room - part }
+    let extras = (self - parts.sum).filling(roomsLeft)
+    return zip(parts, extras).map { part, extra in part + extra }
   }
 }
 

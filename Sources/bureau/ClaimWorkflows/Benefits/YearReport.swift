@@ -50,6 +50,7 @@ package struct YearReport: Encodable, Sendable {
 }
 
 extension Session {
+  /// Reports a person's year.
   /// - Parameters:
   ///   - policies: Each as PLACE:NUMBER, beside those of the person's claims.
   ///   - opens: Opens the settlements whose particulars the ledger lacks.
@@ -63,15 +64,15 @@ extension Session {
     var books = try await PatientBooks(of: tags(of: owner), on: ledger)
     try await books.readYears(from: UInt32(year), in: self)
     if opens { try await books.openSettlements(for: "account year", in: self) }
-    let visits = books.year.visits.filter { $0.careDate / 10_000 == year }.sorted {
+    let visits = books.year.visits.filter { $0.careDay.year == year }.sorted {
       $0.place < $1.place
     }
     var report = YearReport(year: year, proofs: books.proofs, header: books.header)
     report.visits = visits.map(YearReport.Visit.init)
     report.pending = books.year.claims.filter { claim in
-      let days = claim.calculation.bills.map(\.careDate)
+      let days = claim.calculation.bills.map(\.careDay)
       return [.submitted, .accepted, .assessed, .reviewed].contains(claim.state.status)
-        && (days.isEmpty || days.contains { $0 / 10_000 == year })
+        && (days.isEmpty || days.contains { $0.year == year })
     }.map(\.name)
     for insurance in Set(visits.map(\.insurance)).sorted() {
       report.limits += try await limits(
@@ -93,12 +94,14 @@ extension Session {
     let policies = try await Policies(names, on: ledger)
     let units = try await self.standings(ofUnits: names.isEmpty ? [] : visits.map(\.institution))
     let facts = VisitFacts(standings: standings, units: units, policies: policies)
-    var (limits, kinds) = ([YearReport.Limit](), Set<RecordCare>())
+    var limits: [YearReport.Limit] = []
+    var kinds: Set<RecordCare> = []
     for visit in visits.reversed() where !visit.isEnded && kinds.insert(visit.care).inserted {
-      let (day, own) = (visit.careDate, visit.lines.map(\.policy).filter { !$0.isEmpty })
+      let day = visit.careDate
+      let ownPolicies = visit.lines.map(\.policy).filter { !$0.isEmpty }
       let home =
         visit.lines.first?.bill.region ?? visit.settlement?.state.facts.enrolmentPlace ?? ""
-      for name in own + names.filter({ $0.regionContains(home) }) {
+      for name in ownPolicies + names.filter({ $0.regionContains(home) }) {
         guard let policy = policies[name, on: day],
           let steps = try? policy.table.steps(
             for: BenefitVisit(facts.conditions(of: visit, under: policy), day: day, eligibleFen: 0),
@@ -130,9 +133,8 @@ extension YearReport.Visit {
 extension YearReport.Limit {
   fileprivate init?(_ step: BenefitStep, of policy: String) {
     let cap = step.row.benefit.capFen
-    let (deductible, borne) =
-      step.row.yearly
-      ? (step.deductibleFen, step.beforeFen) : (step.row.deductibleCapFen, step.borneFen)
+    let deductible = step.row.yearly ? step.deductibleFen : step.row.deductibleCapFen
+    let borne = step.row.yearly ? step.beforeFen : step.borneFen
     guard cap > 0 || deductible > 0 else { return nil }
     self.init(
       policy: policy, conditions: step.row.conditionWords, deductibleFen: deductible,

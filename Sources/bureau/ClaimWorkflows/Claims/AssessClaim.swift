@@ -15,19 +15,23 @@ package struct AssessedClaim: Sendable {
   package var lines: [DividedLine] = []
   /// Debts that the claim ends: it is granted so much less.
   package var setOffs: [ClaimSetOff] = []
-  /// None without a policy.
+  /// Each visit's way to its grant; empty without a policy.
   package var visits: [ExplainedVisit] = []
   /// The things that handler and reviewers should look at.
   package var notes: [LedgerClientFault] = []
+  /// The figures by invoice that the ledger keeps, so that reviewers can calculate them again.
   var calculation: ClaimCalculation = ClaimCalculation()
+  /// The fen that are posted on each invoice, or come back from it.
   var shares: [Int64] = []
+  /// The grant by the regions in which the patients are enrolled.
   var regions: [ClaimRegion] = []
+  /// Whether the amount depends on the patient's other visits of the year.
   var isYearly: Bool = false
   /// The invoices that its reviewers must be able to open.
   var forReviewers: [AssetID] = []
-  /// The records that stop it until the handler gives a reason.
+  /// The records that stop the claim until the handler gives a reason.
   package var doubts: [TreatmentDoubt] = []
-  /// The facts that do so too.
+  /// The facts that stop the claim until the handler gives a reason.
   package var openFacts: [OpenFact] = []
   /// The refusal of a correction's stay without a day of admission, should more be due.
   var missingAdmission: LedgerClientFault?
@@ -52,10 +56,26 @@ package struct AssessedClaim: Sendable {
   package var benefitFen: Int64 { visits.flatMap(\.steps).map(\.dueFen).sum }
   /// The funds' payment at the hospital.
   package var pooledFen: Int64 { visits.map(\.paidFen).sum }
+  /// The grant before debts are set off.
   var coveredFen: Int64 { assessment.grantedFen + setOffs.fen }
 }
 
 /// Says what the agency grants for a claim (核定).
+///
+/// A patient's amount comes about in these steps. `prepare` runs them all, and `calculateVisits`
+/// runs steps 2 to 6.
+///
+/// 1. `choosing` fills in the catalogues and policies in force, unless the handler named some.
+/// 2. `describeVisits` gives each invoice its day and kind of care, and checks the entitlement.
+/// 3. `findEligibleAmounts` deducts what is above a price limit, the patient's share of class B,
+///    and what is not covered. The rest of the costs is *eligible*.
+/// 4. `applyPolicies` has `VisitGrants` calculate what each visit is due, less what the funds have
+///    paid for it already, within the room that its invoices have left.
+/// 5. `distribute(typed:)` puts the handler's amount in the place of that result, if there is one.
+/// 6. The patient's debts are set off. The rest is *granted*.
+/// 7. `assignBudgetItems` says which funds pay the grant.
+///
+/// Reviews (`Session.recalculate`) and corrections (`ClaimCorrection`) use the same calculation.
 package struct AssessClaim: Sendable {
   /// The source of the part of the costs that is eligible.
   package enum Costs: Sendable {
@@ -91,7 +111,7 @@ package struct AssessClaim: Sendable {
   var choice: PublicationChoice?
   /// Whether `costs` has all catalogues in force, and not a person's choice.
   var choosesCatalogues: Bool = false
-  /// The same for `policies`.
+  /// Whether `policies` has those in force, and not a person's choice.
   var choosesPolicies: Bool = false
   /// The days of admission of a recorded calculation, by invoice.
   package var admissions: [String: UInt32] = [:]
@@ -108,26 +128,32 @@ package struct AssessClaim: Sendable {
   /// Whether invoices are opened.
   var opens: Bool = true
 
+  /// Whether a stored calculation is made again.
+  var isRepeated: Bool { stored != nil }
+
   package init(_ claim: String) { self.claim = claim }
 
+  /// Calculates the claim, and builds the call that records its assessment.
   package func prepare(in session: Session) async throws -> (plan: Plan, result: AssessedClaim) {
     let state = try await session.ledger.existing(ClaimState.self, Claims.asset(claim))
-    let (work, result) = try await choosing(for: state.facts, in: session).withFallbacks { work in
-      let result = try await work.calculate(state.facts, in: session)
-      if work.choosesCatalogues, let typedFen, typedFen > result.assessment.eligibleFen {
+    let chosen = try await choosing(for: state.facts, in: session)
+    let (assessing, result) = try await chosen.withFallbacks { attempt in
+      let result = try await attempt.calculate(state.facts, in: session)
+      if attempt.choosesCatalogues, let typedFen, typedFen > result.assessment.eligibleFen {
         throw LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(typedFen)")
       }
-      return (work, result)
+      return (attempt, result)
     }
-    return try await work.prepare(result, for: state, in: session)
+    return try await assessing.prepare(result, for: state, in: session)
   }
 
+  /// Refuses open facts and doubts that the handler has not answered, and builds the call.
   private func prepare(_ calculated: AssessedClaim, for state: ClaimState, in session: Session)
     async throws -> (plan: Plan, result: AssessedClaim)
   {
     var result = calculated
     try check(result.openFacts)
-    try await book(&result, state.facts, in: session)
+    try await assignBudgetItems(&result, state.facts, in: session)
     let distinct = try result.doubts.check(
       distinct: distinct, typed: typedFen == nil ? nil : decision.reason)
     var reason = try await session.reason(
@@ -142,7 +168,9 @@ package struct AssessClaim: Sendable {
     session.show(result.notes + result.doubts.notes(reason: distinct))
     var plan = ClaimMethods.assess {
       decision.fill(&$0, claim, state.head)
-      ($0.assessment, $0.setOffs, $0.reason) = (result.assessment, result.setOffs, reason)
+      $0.assessment = result.assessment
+      $0.setOffs = result.setOffs
+      $0.reason = reason
       // Earlier rules keep no calculation, so reviewers find the policy here.
       if typedFen == nil, !result.policy.isEmpty, $0.reason.isEmpty || !keepsVisits {
         $0.reason = result.reason(after: $0.reason)
@@ -152,20 +180,26 @@ package struct AssessClaim: Sendable {
         $0.calculation =
           settings.has(.cityPolicies) ? result.calculation : result.calculation.underThirdRules
       }
-      ($0.sharesFen, $0.regions, $0.yearly) = (result.shares, result.regions, result.isYearly)
+      $0.sharesFen = result.shares
+      $0.regions = result.regions
+      $0.yearly = result.isYearly
     }
     plan.forReviewers = state.forReviewers(beside: result.forReviewers)
     return (plan, result)
   }
 
-  /// The claim need not exist yet.
+  /// Calculates the grant. The claim need not exist yet.
   package func calculate(_ facts: ClaimFacts, in session: Session) async throws -> AssessedClaim {
-    guard !facts.invoices.isEmpty || !policies.isEmpty && facts.business == .recovery else {
+    // A RECOVERY under a policy is calculated from the invoices of the claim that it corrects.
+    let isCalculatedRecovery = !policies.isEmpty && facts.business == .recovery
+    guard !facts.invoices.isEmpty || isCalculatedRecovery else {
       return try await withoutInvoices(facts, in: session)
     }
     return try await calculateVisits(facts, in: session)
   }
 
+  /// A claim without invoices gets the typed amount, or else what it asks. A month of a cleared
+  /// year gets only what the clearing leaves. An institution's debts are set off against its month.
   private func withoutInvoices(_ facts: ClaimFacts, in session: Session) async throws
     -> AssessedClaim
   {
@@ -183,12 +217,14 @@ package struct AssessClaim: Sendable {
     result.assessment.grantedFen = fen - result.setOffs.fen
     guard try await session.ledger.standing().settings.has(.benefits) else { return result }
     var state = ClaimState()
-    (state.facts, state.setOffs) = (facts, result.setOffs)
+    state.facts = facts
+    state.setOffs = result.setOffs
     state.facts.assessment = result.assessment
     result.regions = try await session.regions(of: state, named: claim) ?? []
     return result
   }
 
+  /// Refuses an institution's correction that names another fund than the claim that it corrects.
   private func checkFund(of facts: ClaimFacts, in session: Session) async throws {
     guard !facts.institution.isEmpty, !facts.corrects.isEmpty,
       let value = try await session.visible([Claims.asset(facts.corrects)]).values.first,
@@ -198,11 +234,13 @@ package struct AssessClaim: Sendable {
       "\(facts.corrects) is of the fund \(fund.label): return this claim, and give it that 所属基金")
   }
 
-  /// The parts of a total by the handler's figures.
+  /// The parts of a total by the handler's figures: all that they do not deduct is eligible.
   func typedParts(of totalFen: Int64) -> ClaimAssessment {
     var parts = ClaimAssessment()
     if case .figures(let overLimit, let classB, let uncovered) = costs {
-      (parts.overLimitFen, parts.classBFen, parts.uncoveredFen) = (overLimit, classB, uncovered)
+      parts.overLimitFen = overLimit
+      parts.classBFen = classB
+      parts.uncoveredFen = uncovered
     }
     parts.eligibleFen = totalFen - parts.overLimitFen - parts.classBFen - parts.uncoveredFen
     return parts
@@ -213,8 +251,8 @@ extension AssessedClaim {
   static let reasonPrefix: String = "policy "
 
   /// The policies' names after the handler's reason, as far as there is room.
-  fileprivate func reason(after own: String) -> String {
-    let whole = (own.isEmpty ? "" : own + "; ") + Self.reasonPrefix + policy
-    return whole.utf8.count <= Records.Limit.reasonBytes ? whole : own
+  fileprivate func reason(after handlerReason: String) -> String {
+    let combined = (handlerReason.isEmpty ? "" : handlerReason + "; ") + Self.reasonPrefix + policy
+    return combined.utf8.count <= Records.Limit.reasonBytes ? combined : handlerReason
   }
 }
