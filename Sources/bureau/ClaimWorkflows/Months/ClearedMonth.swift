@@ -38,39 +38,47 @@ package struct ClearedMonth: Sendable {
 
   /// - Returns: `nil` unless the month's year is cleared.
   package init?(_ month: InstitutionMonth, on ledger: RemoteLedger) async throws {
-    guard let first = month.clearings.first, try await ledger.hasFunds() else { return nil }
-    let (facts, province) = (month.facts, first.province)
+    guard let firstClearing = month.clearings.first, try await ledger.hasFunds() else { return nil }
+    let facts = month.facts
+    let province = firstClearing.province
     let visitors = try await ledger.unclaimed(in: facts, province).visitors(of: province)
-    (self.month, hasVisitors) = (month, !visitors.isEmpty)
+    self.month = month
+    hasVisitors = !visitors.isEmpty
     openFen = month.unclaimedFen &- visitors.total
 
-    let year = try await Self.trails(of: [facts.year], since: Moment(), on: ledger)
+    // When the month was last paid before the first clearing, when later claims counted money that
+    // they did not grant, and when the year was last cleared.
+    let yearTrails = try await Self.trails(of: [facts.year], since: Moment(), on: ledger)
     func approval(_ name: String) -> Moment {
-      year[name]?.last { $0.operation == "claim" }?.at ?? Moment()
+      yearTrails[name]?.last { $0.operation == "claim" }?.at ?? Moment()
     }
     let claims = try await ledger.grantedClaims(of: month.debtor, in: [month.period])
-    let paid = claims.map { approval($0.name) }.filter { $0 < approval(first) }.max() ?? Moment()
-    let counted = claims.filter { $1.facts.askedFen > $1.coveredFen }.map { approval($0.name) }
-      .filter { $0 > paid }
-    let cleared = approval(month.clearing ?? first)
+    let paidAt =
+      claims.map { approval($0.name) }.filter { $0 < approval(firstClearing) }.max() ?? Moment()
+    let keptBack = claims.filter { $1.facts.askedFen > $1.coveredFen }
+    let countedUnpaidAt = keptBack.map { approval($0.name) }.filter { $0 > paidAt }
+    let clearedAt = approval(month.clearing ?? firstClearing)
 
-    let trails = try await Self.trails(of: month.lists, since: paid, on: ledger)
-    let own = try await ledger.settlements(named: trails.keys.sorted())
+    // A settlement is late if it began to count after that last payment.
+    let trails = try await Self.trails(of: month.lists, since: paidAt, on: ledger)
+    let ownInsured = try await ledger.settlements(named: trails.keys.sorted())
       .filter { $0.state.facts.enrolmentPlace.province == province }
     let starts = trails.compactMapValues { trail in
       trail.filter { Self.beginnings.contains($0.operation) }.map(\.at).min()
     }
-    if openFen > 0 || !counted.isEmpty || !month.leftOut.isEmpty {
-      late = own.filter { $0.counts(in: facts) && starts[$0.name] != nil }
-        .sorted { starts[$0.name] ?? paid > starts[$1.name] ?? paid }
+    if openFen > 0 || !countedUnpaidAt.isEmpty || !month.leftOut.isEmpty {
+      late = ownInsured.filter { $0.counts(in: facts) && starts[$0.name] != nil }
+        .sorted { starts[$0.name] ?? paidAt > starts[$1.name] ?? paidAt }
     }
     // The month's sums do not show what a clearing paid for late settlements.
-    let isPaidByClearing = own.contains { starts[$0.name].map { $0 < cleared } == true }
-    for name in own.filter({ !$0.counts(in: facts) }).map(\.name) {
-      guard let end = trails[name]?.map(\.at).max(), end > cleared else { continue }
-      let isCounted = starts[name].map { counted.contains(where: ($0...end).contains) } == true
+    let isPaidByClearing = ownInsured.contains { starts[$0.name].map { $0 < clearedAt } == true }
+    for name in ownInsured.filter({ !$0.counts(in: facts) }).map(\.name) {
+      guard let end = trails[name]?.map(\.at).max(), end > clearedAt else { continue }
+      let isCounted =
+        starts[name].map { countedUnpaidAt.contains(where: ($0...end).contains) } == true
       if isCounted { neverPaid.append(name) }
-      if isCounted || isPaidByClearing && starts[name] ?? paid < cleared { uncleared.append(name) }
+      let beganBeforeClearing = (starts[name] ?? paidAt) < clearedAt
+      if isCounted || (isPaidByClearing && beganBeforeClearing) { uncleared.append(name) }
     }
   }
 
@@ -82,15 +90,19 @@ package struct ClearedMonth: Sendable {
   /// The entries with which the ledger leaves the late settlements out of the visitors' claim.
   fileprivate var dueEntries: [ClaimLeftOut] {
     var entries = strays
-    var left = hasVisitors ? openFen &+ entries.map(\.fen).sum : 0
+    var remainingFen = hasVisitors ? openFen &+ entries.map(\.fen).sum : 0
     for index in entries.indices { entries[index].fen = 0 }
-    for settlement in late where left > 0 && entries.count < ClaimYear.leftOutMax {
-      let known = month.leftOut.first { $0.settlement == settlement.name }?.fen ?? 0
-      let fen = min(left, settlement.state.facts.pooledFen - known)
+    for settlement in late where remainingFen > 0 && entries.count < ClaimYear.leftOutMax {
+      let listedFen = month.leftOut.first { $0.settlement == settlement.name }?.fen ?? 0
+      let fen = min(remainingFen, settlement.state.facts.pooledFen - listedFen)
       guard fen > 0 else { continue }
       entries.append(
-        .with { ($0.settlement, $0.period, $0.fen) = (settlement.name, month.period, known + fen) })
-      left -= fen
+        .with {
+          $0.settlement = settlement.name
+          $0.period = month.period
+          $0.fen = listedFen + fen
+        })
+      remainingFen -= fen
     }
     return entries
   }
@@ -106,13 +118,13 @@ package struct ClearedMonth: Sendable {
     }
     guard let name = neverPaid.first, openFen < 0 else { return nil }
     let isOverridable = hasVisitors && !isSetOff
-    let way: Words =
+    let remedy: Words =
       isOverridable
       ? "approve the visitors' money despite differences, then a further CLEARING repays the rest"
       : "a further CLEARING ends that debt"
     let reason: Words =
       "claim.cleared: no month paid settlement \(name) of \(month.period), so none takes it back: "
-      + "\(way)"
+      + "\(remedy)"
     return (reason, isOverridable)
   }
 
@@ -132,15 +144,15 @@ package struct ClearedMonth: Sendable {
   private static func trails(of lists: [AssetID], since start: Moment, on ledger: RemoteLedger)
     async throws -> [String: [(operation: String, at: Moment)]]
   {
-    var found: [String: [(operation: String, at: Moment)]] = [:]
+    var byRecord: [String: [(operation: String, at: Moment)]] = [:]
     for list in lists {
       for event in try await ledger.events(of: list, since: start.height) {
         let moment = Moment(height: event.height, timeMs: event.timeMs)
         let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
-        if moment >= start { found[name, default: []].append((event.operation, moment)) }
+        if moment >= start { byRecord[name, default: []].append((event.operation, moment)) }
       }
     }
-    return found
+    return byRecord
   }
 }
 
@@ -165,8 +177,9 @@ extension Session {
   /// The cause of a to-do, while a settlement that has ended needs a further clearing.
   func openClearing(after settlement: AssetID) async throws -> LedgerClientFault? {
     let facts = try await ledger.message(SettlementState.self, of: settlement).message?.facts
-    let (member, registers) = (try await member(), try await ledger.standing().registers)
-    guard let facts, !member.wrappedIndexKey.isEmpty,
+    let member = try await member()
+    let registers = try await ledger.standing().registers
+    guard let facts, member.isKeeper,
       facts.month.debtor.isOf(member.organisation, registers) == true
     else { return nil }
     let month = try await InstitutionMonth(facts.month, in: ledger)
@@ -180,7 +193,7 @@ extension Session {
         + "right: make a further CLEARING")
   }
 
-  /// Those of the chain's own settlements whose years are cleared.
+  /// The settlements among these that are the chain's own, and whose years are cleared.
   func inClearedYears(_ settlements: Named<SettlementState>) async throws -> [AssetID] {
     let own = settlements.filter { !$1.head.hasOrigin }
     let years = try await visible(own.map(\.value.facts.month.year)).values

@@ -8,14 +8,18 @@ internal import Wire
 internal import Wording
 
 /// One fund's settled and claimed sums of a month, of an institution or between two provinces.
+///
+/// The ledger keeps the totals of each day's settlements. The month is due their sum, less the
+/// settlements that are held back or left out. A claim asks that due, less what approved claims
+/// have asked already: `unclaimedFen`.
 package struct InstitutionMonth: Sendable {
   /// The names of a list's sums, in their order.
   package static let sums: [String] =
     BuiltinContracts.assets(in: "settlement.institution")?.sums ?? []
 
-  /// The facts that name it.
+  /// The facts that name the month: institution, insurance, period and fund.
   package let facts: ClaimFacts
-  /// The lists of the days that have any.
+  /// The list and the totals of each day that has settlements.
   package let days: [(list: AssetID, totals: RecordTotals)]
   /// The sum that approved monthly claims have asked for.
   package var claimedFen: Int64
@@ -37,8 +41,13 @@ package struct InstitutionMonth: Sendable {
 
   /// A month without sums.
   package init(naming month: ClaimFacts) {
-    (facts, days, claimedFen, held) = (month, [], 0, nil)
-    (isClaimedWithoutFunds, clearings, leftOut) = (false, [], [])
+    facts = month
+    days = []
+    claimedFen = 0
+    held = nil
+    isClaimedWithoutFunds = false
+    clearings = []
+    leftOut = []
   }
 
   package init(_ claim: ClaimFacts, in books: some Books) async throws {
@@ -55,7 +64,8 @@ package struct InstitutionMonth: Sendable {
     facts = claim.month(of: claim.fund)
     held = try totals(heldLists, values.dropFirst()).first
     days = try totals(claim.days, values.dropFirst(1 + heldLists.count))
-    (claimedFen, clearings) = (year.claimed(in: claim.period), year.clearings)
+    claimedFen = year.claimed(in: claim.period)
+    clearings = year.clearings
     leftOut = year.leftOut(of: claim.period)
     isClaimedWithoutFunds =
       claim.business == .month && claimedFen != 0 && !year.withFunds.contains(claim.period)
@@ -64,15 +74,16 @@ package struct InstitutionMonth: Sendable {
   package var institution: String { facts.institution }
   package var insurance: String { facts.insurance }
   package var period: UInt32 { facts.period }
+  /// The name of its year's newest clearing; `nil` if the year is not cleared.
   package var clearing: String? { clearings.last }
 
-  /// Settlements in force.
+  /// The number of settlements in force.
   package var count: UInt64 { days.reduce(0) { $0 &+ $1.totals.records } }
 
   /// One of the month's sums, by its name in JSON.
   package func fen(_ sum: String) -> Int64 {
-    guard let place = Self.sums.firstIndex(of: sum) else { return 0 }
-    return days.reduce(0) { $0 &+ ($1.totals.fen.dropFirst(place).first ?? 0) }
+    guard let index = Self.sums.firstIndex(of: sum) else { return 0 }
+    return days.reduce(0) { $0 &+ ($1.totals.fen.dropFirst(index).first ?? 0) }
   }
 
   /// The part of a sum that is held back.
@@ -83,7 +94,8 @@ package struct InstitutionMonth: Sendable {
   /// A sum without the settlements that are held back.
   package func claimableFen(_ sum: String) -> Int64 { fen(sum) &- heldFen(sum) }
 
-  /// The fund's share of the settlements that count. The province of care gets it back.
+  /// The fund's share of the settlements that count. Between provinces it is negative for the
+  /// province of care, which gets the money back.
   package var dueFen: Int64 {
     let fen = facts.fund.sums.map(claimableFen).sum
     return facts.paysMonth ? fen &- leftOut.map(\.fen).sum : 0 &- fen
@@ -103,7 +115,7 @@ extension ClaimFacts {
     return business == .between ? month.between(care: careRegion, home: homeRegion) : month
   }
 
-  /// The same for each fund that a chain's rules know, the pooled one first.
+  /// The facts that name this month in each fund that a chain's rules know, the pooled one first.
   package func months(under settings: ChainSettings) -> [ClaimFacts] {
     (settings.has(.benefits) ? RecordFund.allCases : [.pooled]).map { month(of: $0) }
   }
@@ -117,6 +129,7 @@ extension ClaimFacts {
     return [month, month.otherSide]
   }
 
+  /// The same month between provinces, as the other province claims it.
   package var otherSide: ClaimFacts {
     var other = self
     other.institution = ownRegion
@@ -125,14 +138,15 @@ extension ClaimFacts {
 }
 
 extension SettlementFacts {
+  /// The pooled month of the settlement's institution.
   package var month: ClaimFacts {
-    ClaimFacts(month: date / 100, of: institution, insurance, .pooled)
+    ClaimFacts(month: day.month.number, of: institution, insurance, .pooled)
   }
 
-  /// The pooled months that may count it.
+  /// The pooled months that may count the settlement: a visitor's is also in both provinces'.
   package var months: [ClaimFacts] {
     guard isOfVisitor else { return [month] }
     return [month]
-      + ClaimFacts.sides(care: carePlace, home: enrolmentPlace, insurance, in: date / 100)
+      + ClaimFacts.sides(care: carePlace, home: enrolmentPlace, insurance, in: day.month.number)
   }
 }

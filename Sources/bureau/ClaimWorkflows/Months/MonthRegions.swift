@@ -7,50 +7,56 @@ internal import LightVerifier
 internal import RecordWorkflows
 package import Wording
 
-// CL9, CL20. The lines of institutions' claims. They also say which money is for visitors, and so
-// stays out of a year's clearing.
+// The lines that divide an institution's claim by the region of the insured. They also say which
+// money is for visitors, and so stays out of a year's clearing (CL9, CL20).
 
 extension RegionSums {
   /// These sums of a month's settlements, less the lines of the claims that have asked for them or
   /// have set their debt off.
   /// - Parameter claims: The institution's granted claims of one fund, in their order.
   package func less(_ claims: [ClaimState], in month: ClaimFacts) -> RegionSums {
-    var (open, isCleared) = (self, false)
+    var unclaimed = self
+    var isCleared = false
     for claim in claims {
       let facts = claim.facts
-      if facts.business == .clearing, facts.period / 100 == month.period / 100 { isCleared = true }
+      if facts.business == .clearing, facts.periodMonth.year == month.periodMonth.year {
+        isCleared = true
+      }
       guard facts.isMonthly, facts.month(of: month.fund, in: month.period) == month else {
         continue
       }
       var lines = claim.regions.filter { $0.period == month.period }
       if facts.period == month.period {
-        lines += isCleared ? claim.ownMonth : asked(by: claim, of: open)
+        lines += isCleared ? claim.ownMonth : asked(by: claim, of: unclaimed)
       }
-      for line in lines { open.add(0 &- line.fen, to: line.code) }
+      for line in lines { unclaimed.add(0 &- line.fen, to: line.code) }
     }
-    return open
+    return unclaimed
   }
 
-  /// An amount that was kept back counts as claimed.
-  private func asked(by claim: ClaimState, of open: RegionSums) -> [ClaimRegion] {
+  /// The lines of the amount that a claim has asked: a part that was kept back counts as claimed.
+  private func asked(by claim: ClaimState, of unclaimed: RegionSums) -> [ClaimRegion] {
     let fen = claim.facts.askedFen
     // Scaling a smaller grant up again would leave odd fen.
     let isWhole =
-      open.total == fen
-      && (claim.ownMonth.isEmpty || open.dividing(claim.coveredFen) == claim.ownMonth)
-    return (isWhole ? open : RegionSums(claim.ownMonth)).dividing(fen) ?? dividing(fen) ?? []
+      unclaimed.total == fen
+      && (claim.ownMonth.isEmpty || unclaimed.dividing(claim.coveredFen) == claim.ownMonth)
+    return (isWhole ? unclaimed : RegionSums(claim.ownMonth)).dividing(fen) ?? dividing(fen) ?? []
   }
 }
 
 extension ClaimState {
-  /// Its lines without those of its set-offs.
+  /// The claim's lines without those of its set-offs.
   fileprivate var ownMonth: [ClaimRegion] { regions.filter { $0.period == 0 } }
 }
 
 extension RemoteLedger {
+  /// The lines that an institution's claim is due. A monthly claim is divided as its month's
+  /// settlements are, and each set-off as those of the month that owes.
   /// - Parameter place: The region code of the claim's name.
   func regions(ofInstitution claim: ClaimState, in place: String) async throws -> [ClaimRegion]? {
-    let (facts, province) = (claim.facts, place.province)
+    let facts = claim.facts
+    let province = place.province
     guard facts.isMonthly else {
       if let lines = try await regions(ofCorrection: claim, in: province) { return lines }
       return try await proportions(of: facts, in: province)?.dividing(claim.grantedFen)
@@ -60,11 +66,14 @@ extension RemoteLedger {
     }
     func lines(_ fen: Int64, of period: UInt32?) async throws -> [ClaimRegion] {
       let month = facts.month(of: facts.fund, in: period)
-      let sums =
-        claim.isGranted
-        ? try await settled(in: month, province)
-        : try await period == nil
-          ? due(in: InstitutionMonth(month, in: self), province) : unclaimed(in: month, province)
+      let sums: RegionSums
+      if claim.isGranted {
+        sums = try await settled(in: month, province)
+      } else if period == nil {
+        sums = try await due(in: InstitutionMonth(month, in: self), province)
+      } else {
+        sums = try await unclaimed(in: month, province)
+      }
       return sums.dividing(fen, period: period ?? 0) ?? [
         ClaimRegion(place, fen: fen, period: period ?? 0)
       ]
@@ -74,8 +83,9 @@ extension RemoteLedger {
     return all
   }
 
-  /// The proportions of the claim that it corrects. A clearing has repaid the own insured's part of
-  /// a deposit, so a MAKE_UP after it is for the visitors' part, if that is large enough.
+  /// A correction's lines, in the proportions of the claim that it corrects. A clearing has repaid
+  /// the own insured's part of a deposit, so a MAKE_UP after it is for the visitors' part, if that
+  /// is large enough.
   private func regions(ofCorrection claim: ClaimState, in province: String) async throws
     -> [ClaimRegion]?
   {
@@ -83,20 +93,23 @@ extension RemoteLedger {
       let corrected = try await message(ClaimState.self, of: Claims.asset(claim.facts.corrects))
         .message
     else { return nil }
-    let (sums, year) = (RegionSums(corrected.ownMonth), corrected.facts.period / 100)
+    let sums = RegionSums(corrected.ownMonth)
+    let year = corrected.facts.periodMonth.year
     let others = try await grantedClaims(of: claim.facts.debtor, inYears: [year]).map(\.value)
     guard claim.grantedFen > 0, others.contains(where: { $0.facts.business == .clearing }) else {
       return sums.dividing(claim.grantedFen)
     }
     let repaid = others.filter { $0.facts.corrects == claim.facts.corrects }.flatMap(\.regions)
-    let asked = RegionSums(sums.dividing(corrected.facts.askedFen) ?? []).visitors(of: province)
-    let keptFen = asked.total - RegionSums(corrected.ownMonth + repaid).visitors(of: province).total
-    return (claim.grantedFen <= keptFen ? asked : sums).dividing(claim.grantedFen)
+    let asked = RegionSums(sums.dividing(corrected.facts.askedFen) ?? [])
+    let askedForVisitors = asked.visitors(of: province)
+    let keptFen =
+      askedForVisitors.total - RegionSums(corrected.ownMonth + repaid).visitors(of: province).total
+    return (claim.grantedFen <= keptFen ? askedForVisitors : sums).dividing(claim.grantedFen)
   }
 
   /// The own insured's money of a claim's month, or else of its year.
   private func proportions(of facts: ClaimFacts, in province: String) async throws -> RegionSums? {
-    let months = try await grantedClaims(of: facts.debtor, inYears: [facts.period / 100])
+    let months = try await grantedClaims(of: facts.debtor, inYears: [facts.periodMonth.year])
       .map(\.value).filter { $0.facts.business == .month }
     for claims in [months.filter { $0.facts.period == facts.period }, months] {
       var lines = claims.flatMap(\.regions)
@@ -121,15 +134,15 @@ extension RemoteLedger {
     return sums.seen(from: province)
   }
 
-  /// The same less the part that claims have asked for.
+  /// The fund's share of a month's settlements, less the part that claims have asked for.
   func unclaimed(in month: ClaimFacts, _ province: String) async throws -> RegionSums {
-    let years = [month.period / 100, month.period / 100 + 1]
-    let claims = try await grantedClaims(of: month.debtor, inYears: years)
+    let year = month.periodMonth.year
+    let claims = try await grantedClaims(of: month.debtor, inYears: [year, year + 1])
     return try await settled(in: month, province).less(claims.map(\.value), in: month)
   }
 
-  /// The part of that which a further claim is granted. A year's clearing leaves to its months
-  /// only visitors' money, and debts.
+  /// The part of a month's unclaimed money that a further claim is granted. A year's clearing
+  /// leaves to its months only visitors' money, and debts.
   package func due(in month: InstitutionMonth, _ province: String) async throws -> RegionSums {
     var open = try await unclaimed(in: month.facts, province)
     guard month.clearing != nil else { return open }
@@ -153,7 +166,8 @@ extension RemoteLedger {
     return sums.total
   }
 
-  /// The same for a claim of any business. A member who may not read the sums grants what it asks.
+  /// The amount that a claim of any business is granted, before set-offs. A member who may not read
+  /// the sums grants what the claim asks.
   package func dueFen(of facts: ClaimFacts, named name: String) async throws -> Int64 {
     guard facts.business == .month, facts.fund == .pooled else { return facts.askedFen }
     do {
@@ -169,7 +183,8 @@ extension RemoteLedger {
 extension Session {
   /// Why a reviewer's step with an institution's claim must wait; `nil` if it need not.
   package func objection(toRegionsOf claim: ClaimState, named name: String) async throws -> Words? {
-    let (facts, province) = (claim.facts, name.placeOfRecord.province)
+    let facts = claim.facts
+    let province = name.placeOfRecord.province
     guard !facts.institution.isEmpty, try await ledger.hasFunds() else { return nil }
     if facts.business == .clearing { return try await objection(toClearing: facts, in: province) }
     guard facts.isMonthly ? !claim.regions.isEmpty : !facts.corrects.isEmpty,
@@ -186,8 +201,8 @@ extension Session {
   }
 
   private func objection(toClearing facts: ClaimFacts, in province: String) async throws -> Words? {
-    guard try await !member().wrappedIndexKey.isEmpty else { return nil }
-    let claims = try await ledger.grantedClaims(of: facts.debtor, inYears: [facts.period / 100])
+    guard try await member().isKeeper else { return nil }
+    let claims = try await ledger.grantedClaims(of: facts.debtor, inYears: [facts.periodMonth.year])
     let months = claims.map(\.value.facts).filter { $0.business == .month }.map(\.period)
     for period in Set(months).sorted() {
       let open = try await ledger.unclaimed(in: facts.debtor.month(period), province)
@@ -207,11 +222,13 @@ extension Session {
     guard let value = try await visible(named.compactMap(AssetID.init(named:))).values.first else {
       return nil
     }
-    let period =
-      value.asset.namespace == Statements.name
-      ? StatementState(stored: value.value)?.facts.period
-      : value.asset.namespace == Claims.name ? ClaimState(stored: value.value)?.facts.period : nil
-    guard let period, period / 100 != facts.period / 100,
+    let period: UInt32? =
+      switch value.asset.namespace {
+      case Statements.name: StatementState(stored: value.value)?.facts.period
+      case Claims.name: ClaimState(stored: value.value)?.facts.period
+      default: nil
+      }
+    guard let period, LedgerMonth(period).year != facts.periodMonth.year,
       let year = try await visible([facts.debtor.month(period).year]).values.first,
       ClaimYear(stored: year.value)?.clearings.isEmpty == false
     else { return nil }
@@ -224,7 +241,7 @@ extension KeptSettlement {
   /// Whether it is in force in a month. An annulled settlement's name may have gone to another.
   package func belongs(to month: ClaimFacts) -> Bool {
     let facts = state.facts
-    guard state.isInForce, facts.insurance == month.insurance, facts.date / 100 == month.period
+    guard state.isInForce, facts.insurance == month.insurance, facts.day.month == month.periodMonth
     else { return false }
     guard month.business == .month else {
       return state.between && facts.carePlace.province == month.careRegion

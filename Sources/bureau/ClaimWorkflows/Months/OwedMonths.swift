@@ -33,11 +33,14 @@ package struct Debtor: Hashable, Sendable {
 extension Debtor {
   init?(_ asset: AssetID) {
     let parts = asset.key.split(separator: ":").map(String.init)
-    guard parts.count > 1, let own = parts.last else { return nil }
-    let all = RecordFund.allCases.map { ClaimFacts(month: 0, of: parts[0], parts[1], $0) }.flatMap {
-      [$0, $0.between(care: parts[0], home: own), $0.between(care: own, home: parts[0])]
+    guard parts.count > 1, let ownRegion = parts.last else { return nil }
+    let party = parts[0]
+    let insurance = parts[1]
+    let months = RecordFund.allCases.map { ClaimFacts(month: 0, of: party, insurance, $0) }
+    let candidates = months.flatMap {
+      [$0, $0.between(care: party, home: ownRegion), $0.between(care: ownRegion, home: party)]
     }
-    guard let facts = all.first(where: { $0.debtEntry == asset }) else { return nil }
+    guard let facts = candidates.first(where: { $0.debtEntry == asset }) else { return nil }
     self.facts = facts
   }
 }
@@ -97,7 +100,8 @@ extension RemoteLedger {
   package func grantedClaims(of debtor: Debtor, in periods: [UInt32]) async throws
     -> Named<ClaimState>
   {
-    try await grantedClaims(of: debtor, inYears: Set(periods.map { $0 / 100 }).sorted()).filter {
+    let years = Set(periods.map { LedgerMonth($0).year }).sorted()
+    return try await grantedClaims(of: debtor, inYears: years).filter {
       $1.facts.isMonthly && periods.contains($1.facts.period)
     }
   }
@@ -131,23 +135,26 @@ extension RemoteLedger {
       .filter { $1.isGranted && $1.facts.business == .between && $1.facts.paysMonth }
   }
 
+  /// The claimed months, of years that are not cleared, in which a debt may lie that the ledger
+  /// has not noted.
   private func claimedMonths(of debtors: [Debtor], before period: UInt32) async throws
     -> [Debtor: [UInt32]]
   {
-    let last = period / 100
-    let years = debtors.filter { $0.isProvince || $0.facts.fund == .pooled }.flatMap { debtor in
-      let first = last - min(last, debtor.isProvince ? Self.yearsBack : 1)
-      return (first...last).map { debtor.month($0 * 100 + 1) }
+    let lastYear = LedgerMonth(period).year
+    let januaries = debtors.filter { $0.isProvince || $0.facts.fund == .pooled }.flatMap { debtor in
+      let firstYear = lastYear - min(lastYear, debtor.isProvince ? Self.yearsBack : 1)
+      return (firstYear...lastYear).map { debtor.month(LedgerMonth.january(of: $0).number) }
     }
-    var found: [Debtor: [UInt32]] = [:]
-    for (january, value) in zip(years, try await bytes(of: years.map(\.year))) {
+    var periods: [Debtor: [UInt32]] = [:]
+    for (january, value) in zip(januaries, try await bytes(of: januaries.map(\.year))) {
       guard let year = ClaimYear(stored: value), year.clearings.isEmpty else { continue }
       let debtor = january.debtor
-      let claimed = (january.period..<january.period + 12).filter { year.claimed(in: $0) != 0 }
-      let all = found[debtor, default: []] + claimed
-      found[debtor] = debtor.isProvince ? all : all.filter { $0 < period }.suffix(Self.monthsBack)
+      let claimed = LedgerMonth.all(of: january.periodMonth.year).map(\.number)
+        .filter { year.claimed(in: $0) != 0 }
+      let all = periods[debtor, default: []] + claimed
+      periods[debtor] = debtor.isProvince ? all : all.filter { $0 < period }.suffix(Self.monthsBack)
     }
-    return found
+    return periods
   }
 }
 
@@ -170,22 +177,25 @@ extension Session {
     do {
       let months = try await ledger.months(owedBy: debtors, before: period)
       guard !months.isEmpty else { return [:] }
-      try await checkDebts(in: months.filter { $0.excessFen != $1 }.map(\.month))
+      try await checkDebts(in: months.filter { $0.month.excessFen != $0.notedFen }.map(\.month))
       return try await ledger.entries(of: debtors)
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       return [:]
     }
   }
 
-  /// A refused call leaves the debt as it was noted.
+  /// Has the ledger note these months' debts. A refused call leaves the debt as it was noted.
   func checkDebts(in months: [InstitutionMonth], leavingOut late: [ClaimLeftOut] = []) async throws
   {
     for part in months.chunks(of: Plan.claimsAtOnce) {
       let calls = part.flatMap { month in
         ClaimMethods.checkDebt {
-          ($0.institution, $0.insurance) = (month.institution, month.insurance)
-          ($0.period, $0.fund) = (month.period, month.facts.fund)
-          ($0.homeRegion, $0.leftOut) = (month.facts.homeRegion, late)
+          $0.institution = month.institution
+          $0.insurance = month.insurance
+          $0.period = month.period
+          $0.fund = month.facts.fund
+          $0.homeRegion = month.facts.homeRegion
+          $0.leftOut = late
         }.calls
       }
       _ = try await ledger.submit(calls, by: identity)

@@ -36,8 +36,8 @@ extension RemoteLedger {
     return months
   }
 
-  /// The monthly claims of whose settlements some were revoked or held back after the approval,
-  /// and are not claimed back yet. None for a member who may not read the sums.
+  /// The monthly claims that pay too much: settlements were revoked or held back after the
+  /// approval, and are not claimed back yet. None for a member who may not read the sums.
   package func overclaimed(among claims: [String: ClaimState]) async throws -> Set<String> {
     let monthly = claims.filter { $1.facts.isMonthly && $1.grantedFen > 0 }
     var names: Set<String> = []

@@ -30,14 +30,14 @@ package struct SettlementPairing: Sendable {
   /// The fields and reasons that differ now, named as links name them.
   package var differing: [String] {
     guard !settlement.isHeld, let invoice else { return settlement.pair.differing }
-    let found = invoice.link(to: settlement.facts, named: name).differing
-    var differing = found.filter { !accepted.contains($0) }
-    let left = max(0, max(0, invoice.facts.amountFen) - invoice.postedAtOriginFen)
+    let linkDifferences = invoice.link(to: settlement.facts, named: name).differing
+    var differing = linkDifferences.filter { !accepted.contains($0) }
+    let unpostedFen = max(0, max(0, invoice.facts.amountFen) - invoice.postedAtOriginFen)
     // No contract has compared the other funds of a copy.
     let exceeds =
       settlement.head.hasOrigin
-      ? invoice.lacksRoom(for: settlement) : settlement.facts.pooledFen > left
-    if exceeds, !found.contains("postings") { differing += ["postings"] }
+      ? invoice.lacksRoom(for: settlement) : settlement.facts.pooledFen > unpostedFen
+    if exceeds, !linkDifferences.contains("postings") { differing += ["postings"] }
     if invoice.status == .reversed || invoice.isRed || invoice.link.ended {
       differing.append(PairFault.invoiceEnded.rawValue)
     } else if invoice.hasLink, invoice.link.settlement != name {
@@ -48,10 +48,10 @@ package struct SettlementPairing: Sendable {
 
   /// Whether the invoice's own chain may still let others post the fund's share.
   package var isUnknownAtOrigin: Bool {
-    settlement.pair.awaitsOrigin || isOnlyStated
-      || (invoice?.head.hasOrigin == true || isOfOtherChain)
-        && settlement.lacksReservation(
-          of: settlement.uploadedFen, on: isOfOtherChain ? nil : invoice)
+    if settlement.pair.awaitsOrigin || isOnlyStated { return true }
+    guard invoice?.head.hasOrigin == true || isOfOtherChain else { return false }
+    return settlement.lacksReservation(
+      of: settlement.uploadedFen, on: isOfOtherChain ? nil : invoice)
   }
 
   /// The differences that a settler and a reviewer accepted.
@@ -93,8 +93,9 @@ extension Books {
     return pairs
   }
 
-  /// Z15. A Yilian origin that takes no reservation still gives a share to the first upload. Where
-  /// no upload reaches it, only the invoice's own province counts the share.
+  /// Sets `isOnlyStated`. A Yilian origin that takes no reservation still gives a share to the
+  /// first upload. Where no upload reaches it, only the invoice's own province counts the share
+  /// (Z15).
   private func findStatedShares(among pairs: inout [SettlementPairing]) async throws {
     let unreserved = pairs.indices.filter { index in
       let settlement = pairs[index].settlement
@@ -116,6 +117,7 @@ extension Books {
     }
   }
 
+  /// Sets `isOfOtherChain` for the pairs that have no invoice, or only a typed one.
   private func findOrigins(of pairs: inout [SettlementPairing]) async throws {
     guard pairs.contains(where: { $0.invoice?.hasTyped ?? true }) else { return }
     let assets = [Registers.asset, ChainSettings.asset]
@@ -124,7 +126,8 @@ extension Books {
     let registers = standing.registers
     var routed: [[UInt8]: Bool] = [:]
     for index in pairs.indices where pairs[index].invoice?.hasTyped ?? true {
-      let (settlement, pair) = (pairs[index].settlement, pairs[index].settlement.pair)
+      let settlement = pairs[index].settlement
+      let pair = settlement.pair
       guard let origin = standing.reserver(of: settlement) else { continue }
       let isInRange = registers.origin(of: settlement) != nil
       let neighbour = origin.source
@@ -162,7 +165,8 @@ extension Books {
   private func invoice(naming pair: SettlementPairing, of person: [UInt8]) async throws
     -> InvoiceState?
   {
-    let (facts, year) = (pair.settlement.facts, pair.settlement.facts.date / 10_000)
+    let facts = pair.settlement.facts
+    let year = facts.day.year
     let lists = [year, year + 1].map {
       Records.list(of: InvoiceContract.name, tag: person, year: $0)
     }
