@@ -27,26 +27,27 @@ struct CaseBooks: Sendable {
   init(of year: UInt32, naming names: Set<String> = [], by person: String?, in session: Session)
     async throws
   {
-    (self.session, self.person) = (session, person)
+    self.session = session
+    self.person = person
     plans = try await PublishedPlans(of: year, on: session.ledger)
     try await plans.add(names, on: session.ledger)
   }
 
   /// Hands over the years in batches, in the order of the parties.
-  /// - Parameter whole: Reads all settlements, and not only those that case tables name.
+  /// - Parameter allSettlements: Reads all settlements, and not only those that case tables name.
   mutating func read(
-    _ parties: [YearParty], whole: Bool, progress: (Words) -> Void,
+    _ parties: [YearParty], allSettlements: Bool, progress: (Words) -> Void,
     take: ([Year]) async throws -> Void
   ) async throws {
     var done = 0
     for part in parties.chunks(of: Self.partiesAtOnce) {
-      try await take(years(of: part, whole: whole))
+      try await take(years(of: part, allSettlements: allSettlements))
       done += part.count
       progress("\(done) of \(parties.count) institutions are calculated")
     }
   }
 
-  mutating func years(of parties: [YearParty], whole: Bool) async throws -> [Year] {
+  mutating func years(of parties: [YearParty], allSettlements: Bool) async throws -> [Year] {
     let today = session.today
     let statements = try await session.ledger.each(of: parties) { ledger, party in
       try await ledger.statements(to: party.institution, about: party.year, today: today)
@@ -56,8 +57,8 @@ struct CaseBooks: Sendable {
     let opened = try await session.open(tables: Array(tables.joined()), by: person)
     let rows = tables.map { NewestRows($0, opened) }
     try await plans.add(Set(rows.flatMap(\.plans)), on: session.ledger)
-    return try await session.each(of: Array(parties.indices)) { [self] session, place in
-      if let closed = tables[place].first(where: { opened[$0.name] == nil }) {
+    return try await session.each(of: Array(parties.indices)) { [self] session, index in
+      if let closed = tables[index].first(where: { opened[$0.name] == nil }) {
         return .failure(
           Objection(
             "\(session.identity.member) cannot open \(closed.name): its owner "
@@ -65,8 +66,9 @@ struct CaseBooks: Sendable {
               + "and others by 'statement add-reader'", cause: "claim.table_closed"))
       }
       var year = try await year(
-        of: parties[place], statements[place], rows[place], whole: whole, on: session.ledger)
-      for (name, _) in tables[place] where opened[name] == .some(nil) {
+        of: parties[index], statements[index], rows[index], allSettlements: allSettlements,
+        on: session.ledger)
+      for (name, _) in tables[index] where opened[name] == .some(nil) {
         year.notes.append("\(name) has no sound rows, and is left out: import its table again")
       }
       return .success(year)
@@ -74,60 +76,65 @@ struct CaseBooks: Sendable {
   }
 
   private func year(
-    of party: YearParty, _ statements: Named<StatementState>, _ rows: NewestRows, whole: Bool,
-    on ledger: RemoteLedger
+    of party: YearParty, _ statements: Named<StatementState>, _ rows: NewestRows,
+    allSettlements: Bool, on ledger: RemoteLedger
   ) async throws -> InstitutionYear {
     let months = try await ledger.months(party.months(of: .pooled))
     let named = rows.settlements
     let names =
-      try await whole ? ledger.listed(in: months.flatMap { $0.days.map(\.list) }) : named.sorted()
-    var (kept, ended) = ([String: KeptSettlement](), [KeptSettlement]())
-    var (sums, institutionName) = (InstitutionYear.Whole(), "")
+      try await allSettlements
+      ? ledger.listed(in: months.flatMap { $0.days.map(\.list) }) : named.sorted()
+    var inForce: [String: KeptSettlement] = [:]
+    var ended: [KeptSettlement] = []
+    var totals = InstitutionYear.Totals()
+    var institutionName = ""
     for part in names.chunks(of: WholeMonth.settlementsAtOnce) {
       for settlement in try await ledger.settlements(named: part) {
-        let (state, isNamed) = (settlement.state, named.contains(settlement.name))
+        let state = settlement.state
+        let isNamed = named.contains(settlement.name)
         guard state.facts.month.party == party, !state.head.hasOrigin, !state.facts.isOfVisitor
         else { continue }
         guard state.isInForce else {
           if isNamed { ended.append(settlement) }
           continue
         }
-        if isNamed { kept[settlement.name] = settlement }
-        if whole { sums.add(settlement) }
+        if isNamed { inForce[settlement.name] = settlement }
+        if allSettlements { totals.add(settlement) }
         institutionName = state.facts.institutionName
       }
     }
     var year = InstitutionYear(
       party, plans: plans.listing(party.institution, party.insurance), statements: statements,
-      rows: rows, settlements: kept, whole: whole ? sums : nil)
-    (year.months, year.institutionName) = (months, institutionName)
+      rows: rows, settlements: inForce, totals: allSettlements ? totals : nil)
+    year.months = months
+    year.institutionName = institutionName
     year.claims = try await ledger.claims(of: [party.month.debtor], inYears: [party.year])
       .filter { $1.facts.party == party }
     year.grantedFen = try await ledger.grantedFen(before: party)
     for fund in year.adjustedFunds where fund != .pooled || !year.isCleared {
-      let own = try await fund == .pooled ? months : ledger.months(party.months(of: fund))
-      year.unclaimed[fund] = try await unclaimed(kept, in: own, year.claims, on: ledger)
+      let fundMonths = try await fund == .pooled ? months : ledger.months(party.months(of: fund))
+      year.unclaimed[fund] = try await unclaimed(inForce, in: fundMonths, year.claims, on: ledger)
     }
     year.notes += try await replacements(of: ended, rows.findings, on: ledger)
     return year
   }
 
-  /// No adjustment counts a settlement whose share no month has paid.
+  /// The settlements whose shares no monthly claim has paid yet. No adjustment counts them.
   private func unclaimed(
     _ settlements: [String: KeptSettlement], in months: [InstitutionMonth],
     _ claims: Named<ClaimState>, on ledger: RemoteLedger
   ) async throws -> Set<String> {
     var names: Set<String> = []
     for month in months where month.unclaimedFen > 0 {
-      let own = claims.filter {
+      let monthClaims = claims.filter {
         $1.facts.isMonthly && $1.facts.month(of: $1.facts.fund) == month.facts
       }
-      let isAsked = own.contains { $1.isOpen && $1.facts.askedFen == month.unclaimedFen }
+      let isAsked = monthClaims.contains { $1.isOpen && $1.facts.askedFen == month.unclaimedFen }
       guard month.period != period || !isAsked else { continue }
-      let all = settlements.filter { $1.state.facts.date / 100 == month.period }.keys
-      let granted = own.filter(\.value.isGranted).map(\.name)
-      guard !all.isEmpty, !granted.isEmpty else {
-        names.formUnion(all)
+      let ofMonth = settlements.filter { $1.state.facts.day.month == month.facts.periodMonth }.keys
+      let granted = monthClaims.filter(\.value.isGranted).map(\.name)
+      guard !ofMonth.isEmpty, !granted.isEmpty else {
+        names.formUnion(ofMonth)
         continue
       }
       names.formUnion(try await ClearedMonth.settlements(of: month, after: granted, on: ledger))
@@ -135,14 +142,14 @@ struct CaseBooks: Sendable {
     return names
   }
 
-  /// A finding lapses with its settlement, so settling the stay again would end the deduction.
+  /// Notes on ended settlements that may have been settled again. A finding lapses with its
+  /// settlement, so that would end the deduction.
   private func replacements(
     of ended: [KeptSettlement], _ findings: [CaseTable.Finding], on ledger: RemoteLedger
   ) async throws -> [Words] {
     let deducted = Set(findings.filter { $0.fen > 0 }.map(\.settlement))
-    let (lapsed, judged) = (
-      ended.filter { deducted.contains($0.name) }, Set(findings.map(\.settlement))
-    )
+    let lapsed = ended.filter { deducted.contains($0.name) }
+    let judged = Set(findings.map(\.settlement))
     guard !lapsed.isEmpty else { return [] }
     let others = try await ledger.records(
       SettlementState.self, of: Settlements.name,
@@ -163,7 +170,7 @@ struct CaseBooks: Sendable {
 
 extension YearParty {
   func months(of fund: RecordFund) -> [ClaimFacts] {
-    (1...12).map { month.month(of: fund, in: year * 100 + $0) }
+    LedgerMonth.all(of: year).map { month.month(of: fund, in: $0.number) }
   }
 }
 

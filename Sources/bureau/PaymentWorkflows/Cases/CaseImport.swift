@@ -43,10 +43,15 @@ private struct CaseImport {
   let session: Session
   let person: String
   let progress: (Words) -> Void
+  /// The checked rows, by their month.
   private var tables: [ClaimFacts: CaseTable] = [:]
+  /// The plans that were read, by year.
   private var plans: [UInt32: PublishedPlans] = [:]
+  /// The rules' names, by their spelling in the table.
   private var rules: [String: String] = [:]
-  private var keys: Set<[String]> = []
+  /// The settlements and findings that earlier rows have.
+  private var seenSettlements: Set<String> = []
+  private var seenFindings: Set<CaseTable.Finding.Key> = []
   private var leftOut: [Words] = []
   /// The settlements with a finding above the fund's share, and those whose rows are replaced.
   private var excessive: [String] = []
@@ -54,7 +59,10 @@ private struct CaseImport {
 
   init(reading: CaseReading, session: Session, person: String, progress: @escaping (Words) -> Void)
   {
-    (self.reading, self.session, self.person, self.progress) = (reading, session, person, progress)
+    self.reading = reading
+    self.session = session
+    self.person = person
+    self.progress = progress
   }
 
   private var ledger: RemoteLedger { session.ledger }
@@ -106,7 +114,8 @@ private struct CaseImport {
         of: Column.settlement,
         remedy: "Import the settlement \(name) first, or correct its number or --place.")
     }
-    let (month, code) = (first.state.facts.month, first.state.facts.institution)
+    let month = first.state.facts.month
+    let code = first.state.facts.institution
     guard all.allSatisfy({ !$0.state.head.hasOrigin }),
       month.debtor.isOf(agency, standing.registers) == true
     else {
@@ -150,7 +159,8 @@ private struct CaseImport {
     guard let last = settlements.max(by: { $0.state.facts.date < $1.state.facts.date }) else {
       return
     }
-    let (month, names) = (last.state.facts.month, settlements.map(\.name))
+    let month = last.state.facts.month
+    let names = settlements.map(\.name)
     let place = Words(finished: row.place)
     guard !last.state.facts.isOfVisitor else {
       return leftOut.append(
@@ -168,7 +178,7 @@ private struct CaseImport {
       let finding = CaseTable.Finding(
         settlement: typed.settlement, rule: rule, fund: typed.fund, fen: typed.fen, line: typed.line
       )
-      guard keys.insert(finding.key).inserted else {
+      guard seenFindings.insert(finding.key).inserted else {
         throw row.refusal(
           of: Column.settlement,
           remedy: "An earlier row has this rule and fund: add the two up, or give each its 明细流水号.")
@@ -178,7 +188,7 @@ private struct CaseImport {
     } else {
       var stay = try row.stay()
       stay.settlements = names.sorted()
-      guard names.allSatisfy({ keys.insert([$0]).inserted }) else {
+      guard names.allSatisfy({ seenSettlements.insert($0).inserted }) else {
         throw row.refusal(
           of: Column.settlement, remedy: "An earlier row has this settlement: keep one.")
       }
@@ -223,9 +233,10 @@ private struct CaseImport {
     async throws -> String
   {
     if let known = rules[text] { return known }
-    let place = reading.region ?? settlement.placeOfRecord
+    let region = reading.region ?? settlement.placeOfRecord
     let names =
-      text.isRecordName ? [text] : [place, place.province].map { "\($0):\(RecordNumber.of(text))" }
+      text.isRecordName
+      ? [text] : [region, region.province].map { "\($0):\(RecordNumber.of(text))" }
     let found = try await ledger.read(PublicationState.self, names.map(Publications.asset))
     guard let name = found.first(where: { $1.facts.sort == .rule && $1.status == .inForce })?.name
     else {
@@ -236,7 +247,8 @@ private struct CaseImport {
     return name
   }
 
-  /// A part whose rows the ledger has already becomes the statement that has them.
+  /// Makes a statement of each part of each month's table. If the ledger has a part's rows already,
+  /// the statement that has them takes its place.
   private mutating func statements(dueMs: UInt64, of agency: String, _ standing: Standing)
     async throws -> [NewRecord]
   {
@@ -257,9 +269,9 @@ private struct CaseImport {
       let opened =
         try await session.dryRun == nil
         ? session.open(tables: Array(counting.joined()), by: person.isEmpty ? nil : person) : [:]
-      for (place, party) in parties.enumerated() {
-        let known = NewestRows(counting[place], opened)
-        var taken = Set(issued[place].map(\.name))
+      for (index, party) in parties.enumerated() {
+        let known = NewestRows(counting[index], opened)
+        var taken = Set(issued[index].map(\.name))
         for (month, table) in byParty[party, default: []].sorted(by: {
           $0.key.period < $1.key.period
         }) {
@@ -267,9 +279,13 @@ private struct CaseImport {
             var call = StatementIssue()
             let earlier = known.statement(having: part)
             replaced += known.replaced(by: part)
-            (call.facts.sort, call.facts.lines, call.facts.dueMs) = (sort, part.lines, dueMs)
-            (call.facts.recipient, call.facts.insurance) = (month.institution, month.insurance)
-            (call.facts.date, call.facts.period) = (today.number, month.period)
+            call.facts.sort = sort
+            call.facts.lines = part.lines
+            call.facts.dueMs = dueMs
+            call.facts.recipient = month.institution
+            call.facts.insurance = month.insurance
+            call.facts.date = today.number
+            call.facts.period = month.period
             let region = reading.region ?? part.settlements.first?.placeOfRecord ?? ""
             call.draft.name = (sort == .list ? CaseRecord.groups : .findings).name(
               for: month, in: region, beside: taken, on: ledger)
@@ -281,7 +297,10 @@ private struct CaseImport {
                 reason:
                   "\(agency) issues no statements of region \(region): give its own with --place")
             }
-            if let earlier { (call.draft.name, call.facts) = (earlier.name, earlier.value.facts) }
+            if let earlier {
+              call.draft.name = earlier.name
+              call.facts = earlier.value.facts
+            }
             taken.insert(call.draft.name)
             var record = NewRecord(call: call)
             record.contents = [PlainContent(schema: CaseTable.schema, try part.sortedJSON())]
@@ -294,14 +313,17 @@ private struct CaseImport {
     return records
   }
 
+  /// Halves a table until each part fits into one statement.
   private static func parts(of table: CaseTable) throws -> [CaseTable] {
     guard
       try table.sortedJSON().count > partBytes || table.lines.count > StatementContract.Limit.lines
     else { return [table] }
-    var (first, second) = (table, table)
+    var first = table
+    var second = table
     let findings = table.findings.sorted { $0.rule < $1.rule }
     let half = (table.stays.count + findings.count) / 2
-    (first.stays, first.findings) = (Array(table.stays.prefix(half)), Array(findings.prefix(half)))
+    first.stays = Array(table.stays.prefix(half))
+    first.findings = Array(findings.prefix(half))
     second.stays = Array(table.stays.dropFirst(half))
     second.findings = Array(findings.dropFirst(half))
     return try half == 0 ? [table] : parts(of: first) + parts(of: second)

@@ -2,10 +2,29 @@ internal import BuiltinContracts
 internal import ClaimWorkflows
 internal import Documents
 
-// PT1. A plan's documents: a workbook, or a CSV for each sheet. Columns tell the sheets apart.
+// Reads a plan's documents: a workbook, or a CSV for each sheet. Columns tell the sheets apart
+// (PT1).
 
 extension CasePlan {
   private typealias Column = CaseColumn
+
+  /// The sheets of a plan, in the order of `CaseColumn.sheets`.
+  private enum Sheet: Int {
+    case terms, institutions, groups, examples
+
+    init(of table: HeadedTable) {
+      if table.has(Column.total) {
+        self = .examples
+      } else if table.has(Column.group) {
+        self = .groups
+      } else {
+        self = table.isTerms ? .terms : .institutions
+      }
+    }
+
+    var title: String { Column.sheets[rawValue].title }
+    var columns: [FormColumn] { Column.sheets[rawValue].columns }
+  }
 
   private static let rowsMax: Int = 100_000
   private static let allColumns: [TableColumn] = Column.sheets.flatMap(\.columns).map(\.column)
@@ -20,33 +39,37 @@ extension CasePlan {
   init?(documents: [[UInt8]]) throws(DocumentFault) {
     let sources = documents.map { ByteSource($0, choices: TableChoices()) }
     guard sources.contains(where: { Self.has(2, of: Self.marks, in: $0) }) else { return nil }
-    var (tables, notes) = ([HeadedTable](), [Note]())
+    var tables: [HeadedTable] = []
+    var notes: [Note] = []
     for source in sources {
       let found = try HeadedTable.all(in: source, columns: Self.allColumns) { _ in true }
-      (tables, notes) = (tables + found.tables, notes + found.notes)
+      tables += found.tables
+      notes += found.notes
     }
-    var sheets = [[HeadedRow]](repeating: [], count: Column.sheets.count)
+    var sheets: [Sheet: [HeadedRow]] = [:]
     for table in tables {
-      let sheet = table.has(Column.total) ? 3 : table.has(Column.group) ? 2 : table.isTerms ? 0 : 1
-      sheets[sheet] += try Self.rows(of: table, Column.sheets[sheet].columns, noting: &notes)
+      let sheet = Sheet(of: table)
+      sheets[sheet, default: []] += try Self.rows(of: table, sheet.columns, noting: &notes)
     }
-    for (sheet, rows) in zip(Column.sheets, sheets.prefix(3)) where rows.isEmpty {
+    for sheet in [Sheet.terms, .institutions, .groups] where sheets[sheet, default: []].isEmpty {
       throw DocumentFault(
         code: "document.value_missing", place: sheet.title, value: "nothing",
         description: "The plan has no row of the sheet \(sheet.title).",
         remedy: "Fill in that sheet, or give its CSV as a further file.")
     }
-    if let second = sheets[0].dropFirst().first {
+    let termRows = sheets[.terms, default: []]
+    if let second = termRows.dropFirst().first {
       throw second.refusal(of: Column.insurance, remedy: "Keep one row: a plan has one insurance.")
     }
-    terms = try Terms(sheets[0][0])
-    institutions = try Self.institutions(in: sheets[1])
-    groups = try Self.groups(in: sheets[2], terms, institutions)
-    for example in sheets[3] { try check(example) }
+    terms = try Terms(termRows[0])
+    institutions = try Self.institutions(in: sheets[.institutions, default: []])
+    groups = try Self.groups(in: sheets[.groups, default: []], terms, institutions)
+    let examples = sheets[.examples, default: []]
+    for example in examples { try check(example) }
     let verdict =
-      sheets[3].isEmpty
+      examples.isEmpty
       ? "there is no worked example, so no formula is tested"
-      : "all \(sheets[3].count) worked examples are right to the fen"
+      : "all \(examples.count) worked examples are right to the fen"
     self.notes = [Note(place: FormColumn.exampleSheet, value: "", meaning: verdict)] + notes
   }
 
@@ -66,11 +89,13 @@ extension CasePlan {
   }
 
   /// Each column of a plan may decide money, so none stays unread.
-  private static func rows(of table: HeadedTable, _ own: [FormColumn], noting notes: inout [Note])
+  private static func rows(
+    of table: HeadedTable, _ formColumns: [FormColumn], noting notes: inout [Note]
+  )
     throws(DocumentFault) -> [HeadedRow]
   {
     do throws(DocumentFault) {
-      try table.need(own.filter(\.isNeeded).map(\.column))
+      try table.need(formColumns.filter(\.isNeeded).map(\.column))
       try table.needAtMostOne(of: allColumns)
       try table.checkAllRead(except: Column.remarks)
     } catch {
@@ -81,7 +106,7 @@ extension CasePlan {
           + "heading 备注 if it decides nothing.")
     }
     let strays = allColumns.filter { column in
-      table.has(column) && !own.contains { $0.column == column }
+      table.has(column) && !formColumns.contains { $0.column == column }
     }
     var rows = try table.rows()
     var all: [HeadedRow] = []
@@ -90,7 +115,8 @@ extension CasePlan {
         throw row.refusal(of: column, remedy: "Move this column to its sheet in the template.")
       }
       guard all.count < rowsMax else {
-        throw row.refusal(of: own[0].column, remedy: "Write at most \(rowsMax) rows in a sheet.")
+        throw row.refusal(
+          of: formColumns[0].column, remedy: "Write at most \(rowsMax) rows in a sheet.")
       }
       all.append(row)
     }
@@ -126,7 +152,8 @@ extension CasePlan {
     var all: [String: [Group]] = [:]
     let grades = Set(listed.values.compactMap(\.grade))
     for row in rows {
-      let (code, group) = try (row.groupCode(), Group(row))
+      let code = try row.groupCode()
+      let group = try Group(row)
       guard code != CaseTable.byItem else {
         throw row.refusal(of: Column.group, remedy: "Leave it out: such stays get no points.")
       }
@@ -139,8 +166,10 @@ extension CasePlan {
       try row.checkLimits(low: group.low ?? terms.low, high: group.high ?? terms.high)
       let isHidden = all[code, default: []].contains { earlier in
         let grade = group.grade ?? group.institution.flatMap { listed[$0]?.grade }
-        return earlier.institution ?? group.institution == group.institution
-          && earlier.grade ?? grade == grade
+        let coversInstitution =
+          earlier.institution == nil || earlier.institution == group.institution
+        let coversGrade = earlier.grade == nil || earlier.grade == grade
+        return coversInstitution && coversGrade
       }
       guard !isHidden else {
         throw row.refusal(
@@ -155,9 +184,9 @@ extension CasePlan {
   /// Refuses a worked example that the plan misses.
   private func check(_ example: HeadedRow) throws(DocumentFault) {
     let institution = try example.need(Column.institution, example.code(Column.institution))
-    let (total, pooled, expected) = try (
-      example.fen(Column.total), example.fen(Column.pooled), example.fen(Column.due)
-    )
+    let total = try example.fen(Column.total)
+    let pooled = try example.fen(Column.pooled)
+    let expected = try example.fen(Column.due)
     guard 0...Records.Limit.amountFen ~= total, 0...total ~= pooled else {
       throw example.refusal(of: Column.pooled, remedy: "Write a part of the stay's 医疗费总额.")
     }
@@ -175,7 +204,8 @@ extension CasePlan {
     let stated = try example.figure(Column.expectedPoints, atMost: .max) ?? points
     guard stated != points || due != expected else { return }
     let column = stated == points ? Column.due : Column.expectedPoints
-    let (place, text) = (example.place(of: column), try example.text(column) ?? "")
+    let place = example.place(of: column)
+    let text = try example.text(column) ?? ""
     throw DocumentFault(
       code: "table.example_differs", place: place, value: text,
       description: "\(place) expects \(text), but the plan gives \(points) points and "
@@ -196,7 +226,8 @@ extension CasePlan.Terms {
     }
     insurance = try row.need(Column.insurance, row.insurance(Column.insurance))
     value = try row.need(Column.value, row.positive(Column.value, atMost: Self.valueMax))
-    (advanceBp, extraBp) = try (share(Column.advance), share(Column.extra))
+    advanceBp = try share(Column.advance)
+    extraBp = try share(Column.extra)
     low = try row.need(Column.low, row.figure(Column.low, atMost: 1))
     high = try row.need(Column.high, row.figure(Column.high, atMost: 1_000_000))
     try row.checkLimits(low: low, high: high)
@@ -229,7 +260,8 @@ extension CasePlan.Group {
       throw row.refusal(of: Column.mean, remedy: "Leave it empty for a group paid by the day.")
     }
     mean = isByDay ? nil : try row.need(Column.mean, stated)
-    (institution, grade) = try (row.code(Column.institution), row.text(Column.grade))
+    institution = try row.code(Column.institution)
+    grade = try row.text(Column.grade)
     coefficient = try row.coefficient()
     low = try row.figure(Column.low, atMost: 1)
     high = try row.figure(Column.high, atMost: 1_000_000)
@@ -255,10 +287,10 @@ extension HeadedRow {
     try positive(CaseColumn.coefficient, atMost: 10)
   }
 
-  fileprivate func positive(_ column: TableColumn, atMost most: Int32) throws(DocumentFault)
+  fileprivate func positive(_ column: TableColumn, atMost limit: Int32) throws(DocumentFault)
     -> Figure?
   {
-    let figure = try figure(column, atMost: most)
+    let figure = try figure(column, atMost: limit)
     guard figure != .zero else { throw refusal(of: column, remedy: "Write a number above 0.") }
     return figure
   }

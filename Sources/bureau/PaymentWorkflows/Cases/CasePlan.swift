@@ -5,13 +5,17 @@ internal import Documents
 ///
 /// - Source: docs/spec/43-cases.md, rules PT1 to PT3.
 package struct CasePlan: Sendable {
-  /// The sheet 参数. Shares are in 0.01 %.
+  /// The sheet 参数. Shares are in basis points (0.01 %).
   struct Terms: Sendable {
     let insurance: String
+    /// The yuan that a point is worth, until a value is published.
     let value: Figure
+    /// The share of a stay's due that is advanced during the year.
     let advanceBp: UInt32
+    /// The multiples of a group's mean costs between which a stay's costs are normal.
     let low: Figure
     let high: Figure
+    /// The share of the costs above `high` that earns further points.
     let extraBp: UInt32
     /// Whether the coefficient also weighs the points of unusual costs.
     let weighsOutliers: Bool
@@ -26,6 +30,7 @@ package struct CasePlan: Sendable {
     let sharedBp: UInt32
   }
 
+  /// A row of the sheet 机构.
   struct Institution: Sendable {
     let grade: String?
     let coefficient: Figure
@@ -36,7 +41,7 @@ package struct CasePlan: Sendable {
   /// A row of the sheet 病组. Its own figures replace those of the other sheets.
   struct Group: Sendable {
     let base: Figure
-    /// In yuan; `nil` for a group that is paid by the day.
+    /// A stay's mean costs in yuan; `nil` for a group that is paid by the day.
     let mean: Figure?
     let institution: String?
     let grade: String?
@@ -64,12 +69,15 @@ package struct CasePlan: Sendable {
     package let points: Figure
   }
 
+  /// 100 % in basis points.
+  static let wholeBp: UInt64 = 10_000
+  private static let fenPerYuan: Int64 = 100
   /// The most that one stay's points are worth, so that no sum of a year overflows.
   private static let worthMaxFen: Int64 = 100_000_000_000
 
   let terms: Terms
   let institutions: [String: Institution]
-  /// By code, in the order of the sheet.
+  /// The groups' rows by code, in the order of the sheet.
   let groups: [String: [Group]]
   /// How the documents were read.
   var notes: [Note] = []
@@ -82,34 +90,57 @@ package struct CasePlan: Sendable {
     }
   }
 
+  /// Calculates a stay's points. The usual points are the group's base times the coefficient, and
+  /// the ratio is the stay's costs over the group's mean.
+  ///
+  ///     normal costs    usual
+  ///     low costs       weight × ratio
+  ///     high costs      usual + weight × (ratio − high) × extra share
+  ///     by the day      usual × bed days
+  ///
+  /// The weight is the usual points if the plan `weighsOutliers`, and else the base. Assessed
+  /// points replace the formula. The result is multiplied by the stay's factor, and rounded once.
   /// - Returns: `nil` without a group, without the bed days that it needs, or for too many points.
   func weigh(_ stay: CaseTable.Stay, at institution: String, totalFen: Int64) -> Weighing? {
     guard let group = group(stay.group, at: institution),
       let coefficient = group.coefficient ?? institutions[institution]?.coefficient
     else { return nil }
-    let (base, usual) = (group.base.exact, group.base.exact * coefficient.exact)
-    let product = "\(group.base) × \(coefficient)"
-    let (formula, points, text): (Weighing.Formula, Fraction, String)
+    let usual = group.base.exact * coefficient.exact
+    let usualText = "\(group.base) × \(coefficient)"
+    let formula: Weighing.Formula
+    let points: Fraction
+    let text: String
     if let assessed = stay.points {
-      (formula, points, text) = (.assessed, assessed.exact, "\(assessed)")
+      formula = .assessed
+      points = assessed.exact
+      text = "\(assessed)"
     } else if let mean = group.mean {
-      let ratio = Fraction(totalFen, over: 100) / mean.exact
-      let (weight, weighed) = terms.weighsOutliers ? (usual, product) : (base, "\(group.base)")
-      let (low, high) = (group.low ?? terms.low, group.high ?? terms.high)
-      let quotient = "\(Fen(rawValue: totalFen)) / \(mean)"
+      let ratio = Fraction(totalFen, over: UInt64(Self.fenPerYuan)) / mean.exact
+      let ratioText = "\(Fen(rawValue: totalFen)) / \(mean)"
+      let weight = terms.weighsOutliers ? usual : group.base.exact
+      let weightText = terms.weighsOutliers ? usualText : "\(group.base)"
+      let low = group.low ?? terms.low
+      let high = group.high ?? terms.high
       if ratio < low.exact {
-        (formula, points, text) = (.low, weight * ratio, "\(weighed) × \(quotient)")
+        formula = .low
+        points = weight * ratio
+        text = "\(weightText) × \(ratioText)"
       } else if ratio > high.exact {
         let extra = Fraction(bp: terms.extraBp)
-        (formula, points) = (.high, usual + weight * (ratio - high.exact) * extra)
         let share = Figure(extra, decimals: 4) ?? .zero
-        text = "\(product) + \(weighed) × (\(quotient) − \(high)) × \(share)"
+        formula = .high
+        points = usual + weight * (ratio - high.exact) * extra
+        text = "\(usualText) + \(weightText) × (\(ratioText) − \(high)) × \(share)"
       } else {
-        (formula, points, text) = (.normal, usual, product)
+        formula = .normal
+        points = usual
+        text = usualText
       }
     } else {
       guard let days = stay.days else { return nil }
-      (formula, points, text) = (.days, usual * Fraction(Int64(days)), "\(product) × \(days)")
+      formula = .days
+      points = usual * Fraction(Int64(days))
+      text = "\(usualText) × \(days)"
     }
     return Figure(points * (stay.factor ?? .one).exact, decimals: terms.decimals).map {
       Weighing(
@@ -121,13 +152,16 @@ package struct CasePlan: Sendable {
   /// The points' worth less what patient and other funds have paid. It may be negative.
   /// - Returns: `nil` if it is too large.
   static func dueFen(_ points: Figure, at value: Figure, othersFen: Int64) -> Int64? {
-    guard let fen = (points.exact * value.exact * Fraction(100)).rounded, fen <= worthMaxFen else {
-      return nil
-    }
+    let worth = points.exact * value.exact * Fraction(fenPerYuan)
+    guard let fen = worth.rounded, fen <= worthMaxFen else { return nil }
     return fen - othersFen
   }
 
   /// The value of a point at which the stays of the year's first months get what the fund gives.
+  ///
+  /// Under these months' part of the budget, the fund gives the pooled shares and the hospitals'
+  /// part of the surplus. Above it, the fund gives the budget and its part of the excess. That
+  /// money and the others' payments are divided by the points, and rounded down.
   /// - Returns: `nil` without a budget or without points.
   func value(months: UInt32, pooledFen: Int64, othersFen: Int64, points: Figure) -> Figure? {
     guard let budget = terms.budget else { return nil }
@@ -137,11 +171,11 @@ package struct CasePlan: Sendable {
       planned >= pooled
       ? pooled + Fraction(bp: budget.keptBp) * (planned - pooled)
       : planned + Fraction(bp: budget.sharedBp) * (pooled - planned)
-    let yuan = (fund + Fraction(othersFen)) / Fraction(100)
+    let yuan = (fund + Fraction(othersFen)) / Fraction(Self.fenPerYuan)
     return Figure(yuan / points.exact, decimals: 4, roundsDown: true)
   }
 }
 
 extension Fraction {
-  fileprivate init(bp: UInt32) { self.init(Int64(bp), over: 10_000) }
+  fileprivate init(bp: UInt32) { self.init(Int64(bp), over: CasePlan.wholeBp) }
 }

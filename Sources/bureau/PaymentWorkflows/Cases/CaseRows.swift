@@ -22,12 +22,12 @@ struct CaseRows: Sendable {
     let found = try HeadedTable.all(in: source, columns: all) { !$0.isDisjoint(with: marks) }
     guard let first = found.tables.first else { return nil }
     isOfFindings = first.has(Column.deduction) || !first.has(Column.group)
-    let own = isOfFindings ? Column.findings : Column.stays
+    let formColumns = isOfFindings ? Column.findings : Column.stays
     notes = found.notes
     for var table in found.tables {
       table.summed = [Column.deduction]
-      try table.need(own.filter(\.isNeeded).map(\.column))
-      try table.needAtMostOne(of: own.map(\.column))
+      try table.need(formColumns.filter(\.isNeeded).map(\.column))
+      try table.needAtMostOne(of: formColumns.map(\.column))
       try table.checkLookalikes()
       var cursor = try table.rows()
       while let row = try cursor.next() {

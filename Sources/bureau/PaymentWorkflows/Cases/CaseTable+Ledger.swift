@@ -8,36 +8,47 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
-// PT4. Finding, opening and sharing case tables.
+// Finding, opening and sharing case tables (PT4).
+
+/// The moment at which a statement entered a list.
+private struct IssueOrder: Comparable {
+  let height: UInt64
+  /// Orders the events of a chain's predecessor, which all have height 0.
+  let timeMs: UInt64
+  let index: Int
+
+  static func < (left: Self, right: Self) -> Bool {
+    (left.height, left.timeMs, left.index) < (right.height, right.timeMs, right.index)
+  }
+}
 
 extension RemoteLedger {
   /// The most years after its own in which a year's statements are looked for.
-  private static let yearsLate: Int = 10
+  static let yearsLate: Int = 10
 
   /// The calculated statements to an institution about a year, in the order of their issue. The
   /// lists prove that none is missing.
   func statements(to institution: String, about year: UInt32, today: CalendarDate) async throws
     -> Named<StatementState>
   {
-    guard let first = CalendarDate(number: year * 10_000 + 101) else { return [] }
+    guard let first = LedgerDay.first(of: year).date else { return [] }
     let lists = Statements.dailyLists(
       of: "recipient", institution, insurance: "", from: first,
       to: CalendarDate(daysSince1970: today.daysSince1970 + 1), atMost: 366 * Self.yearsLate)
     let present = try await zip(lists, bytes(of: lists)).filter { $1 != nil }.map(\.0)
     let trails = try await each(of: present) { try await $0.events(of: $1, since: 0) }
-    var issued: [String: [UInt64]] = [:]
-    for (place, event) in zip(UInt64(0)..., trails.joined()) {
+    var issued: [String: IssueOrder] = [:]
+    for (index, event) in trails.joined().enumerated() {
       let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
       guard CaseRecord(naming: name) != nil else { continue }
-      // All events of a chain's predecessor have height 0.
-      let order = [event.height, event.timeMs, place]
-      if issued[name]?.lexicographicallyPrecedes(order) ?? true { issued[name] = order }
+      let order = IssueOrder(height: event.height, timeMs: event.timeMs, index: index)
+      issued[name] = max(issued[name] ?? order, order)
     }
-    let names = issued.sorted { $0.value.lexicographicallyPrecedes($1.value) }.map(\.key)
+    let names = issued.sorted { $0.value < $1.value }.map(\.key)
     let registers = try await standing().registers
     return try await read(StatementState.self, names.map(Statements.asset)).filter {
       name, statement in
-      statement.facts.recipient == institution && statement.facts.period / 100 == year
+      statement.facts.recipient == institution && statement.facts.periodMonth.year == year
         && registers.isPayer(of: institution, for: name, of: Statements.name)
     }
   }
@@ -49,8 +60,8 @@ extension Session {
   func open(tables: Named<StatementState>, by person: String?) async throws -> [String: CaseTable?]
   {
     var opened: [String: CaseTable?] = [:]
-    let own = tables.filter { !$1.head.contents(readableBy: identity.member).isEmpty }
-    for part in own.chunks(of: AuthorisationContract.Limit.records) {
+    let readable = tables.filter { !$1.head.contents(readableBy: identity.member).isEmpty }
+    for part in readable.chunks(of: AuthorisationContract.Limit.records) {
       let facts = Dictionary(part.map { ($0, $1.facts) }) { $1 }
       let records = part.map { Statements.asset($0.name) }
       let use = try await open(records, for: "病组与稽核核算", by: person)
@@ -66,17 +77,18 @@ extension Session {
 extension RemoteLedger {
   /// Lets the agency's handlers and reviewers, and the institution, read the member's case tables.
   func share(tables: Named<StatementState>, by identity: Identity) async throws {
-    let own = tables.filter {
+    let owned = tables.filter {
       $1.isCaseTable && $1.head.owner == identity.member && ($1.isFinal || $1.isPending)
     }
-    guard !own.isEmpty else { return }
-    let (standing, agency) = try await (standing(), member(identity.member).organisation)
+    guard !owned.isEmpty else { return }
+    let standing = try await standing()
+    let agency = try await member(identity.member).organisation
     var staff = try await members(with: AccountContract.reviewer, for: agency, standing)
     staff += try await members(with: AccountContract.handler, for: agency, standing)
     let active = try await members().filter {
       !$0.isSuspended && !standing.roster.isSuspended($0.organisation)
     }
-    try await addReaders(to: own, by: identity) { table in
+    try await addReaders(to: owned, by: identity) { table in
       let register = standing.registers.register("institution", for: table.facts.recipient)
       // An agency that answers for its institutions does so through its staff alone.
       let hospital = active.filter { member in

@@ -1,4 +1,5 @@
 package import BuiltinContracts
+internal import ChainWorkflows
 internal import Documents
 internal import Foundation
 internal import LedgerClient
@@ -19,6 +20,15 @@ struct CaseTable: Codable, Equatable, Sendable {
   }
 
   struct Finding: Codable, Equatable, Sendable {
+    /// A newer finding replaces the one with the same key.
+    struct Key: Hashable, Sendable {
+      let settlement: String
+      let fund: String
+      let line: String?
+      /// `nil` for a finding on one fee line, which that line identifies.
+      let rule: String?
+    }
+
     let settlement: String
     let rule: String
     /// As `RecordFund` spells it.
@@ -27,7 +37,9 @@ struct CaseTable: Codable, Equatable, Sendable {
     let line: String?
 
     var knownFund: RecordFund? { RecordFund.allCases.first { "\($0)" == fund } }
-    var key: [String] { [settlement, fund] + (line.map { ["line", $0] } ?? ["rule", rule]) }
+    var key: Key {
+      Key(settlement: settlement, fund: fund, line: line, rule: line == nil ? rule : nil)
+    }
   }
 
   static let schema: UInt32 = 45
@@ -39,7 +51,7 @@ struct CaseTable: Codable, Equatable, Sendable {
   /// The plans that had its groups at the import.
   var plans: [String] = []
 
-  /// A group tells an illness, so the open lines name none.
+  /// The statement's open lines. They name no group, because a group reveals an illness.
   var lines: [StatementLine] {
     guard stays.isEmpty else { return [StatementLine("stays", fen: 0, count: UInt64(stays.count))] }
     return Dictionary(grouping: findings, by: \.rule.asItem).sorted { $0.key < $1.key }.map {
@@ -104,7 +116,9 @@ package struct YearParty: Hashable, Comparable, Encodable, Sendable {
   package let year: UInt32
 
   /// Its December of the pooled fund.
-  var month: ClaimFacts { ClaimFacts(month: year * 100 + 12, of: institution, insurance, .pooled) }
+  var month: ClaimFacts {
+    ClaimFacts(month: LedgerMonth.december(of: year).number, of: institution, insurance, .pooled)
+  }
 
   package static func < (left: Self, right: Self) -> Bool {
     (left.institution, left.insurance, left.year) < (right.institution, right.insurance, right.year)
@@ -113,13 +127,13 @@ package struct YearParty: Hashable, Comparable, Encodable, Sendable {
 
 extension ClaimFacts {
   var party: YearParty {
-    YearParty(institution: institution, insurance: insurance, year: period / 100)
+    YearParty(institution: institution, insurance: insurance, year: periodMonth.year)
   }
 }
 
 extension StatementFacts {
   var party: YearParty {
-    YearParty(institution: recipient, insurance: insurance, year: period / 100)
+    YearParty(institution: recipient, insurance: insurance, year: periodMonth.year)
   }
 }
 
@@ -155,7 +169,7 @@ extension StatementState {
     [.list, .finding].contains(facts.sort) && head.contents.first?.schema == CaseTable.schema
   }
 
-  /// Its issuer's own confirmation is nobody's second word.
+  /// Whether the statement is final, and another member than its issuer has acted on it.
   var isAgreed: Bool { isFinal && head.hands.count > 1 }
 
   var isPending: Bool { status == .issued || status == .disputed }
@@ -165,6 +179,7 @@ extension String {
   /// A record's name as a statement's item.
   var asItem: String { replacing(":", with: "-") }
 
+  /// Whether it has the form `REGION:NUMBER`: six digits, a colon and a record's number.
   var isRecordName: Bool {
     utf8.count > 7 && utf8.prefix(6).allSatisfy { 48...57 ~= $0 } && utf8.dropFirst(6).first == 58
       && Records.isNumber(String(dropFirst(7)))

@@ -9,13 +9,19 @@ internal import Wording
 
 /// A reviewer's own calculation of an adjustment, a clearing, or a recovery on a case table (CL27).
 struct DueCheck: Sendable {
+  /// The claims that one reading of the books serves.
+  private struct Group: Hashable {
+    let month: LedgerMonth
+    let isClearing: Bool
+  }
+
   static var needsKey: Objection {
     Objection("the amount is not calculated again: act as a member who has the chain's index key")
   }
 
   /// Why the claim cannot pass.
   private(set) var refusal: Words?
-  /// Whether it needs other figures for that.
+  /// Whether the claim is refused because the records give other figures now.
   private(set) var isStale: Bool = false
   /// The difference of a typed clearing under a plan.
   private(set) var difference: Words?
@@ -23,7 +29,7 @@ struct DueCheck: Sendable {
   /// Whether the clearing's statement has the calculated lines.
   private(set) var isCalculated: Bool = false
 
-  /// Checks those claims that need it.
+  /// Calculates again each claim that rests on case tables, or clears a year.
   /// - Parameter isLast: The step approves them, so their months must be approved.
   static func all(
     of claims: Named<ClaimState>, isLast: Bool, by person: String?, in session: Session
@@ -33,15 +39,16 @@ struct DueCheck: Sendable {
     let due = claims.filter(\.value.facts.needsDueCheck)
     guard !due.isEmpty, try await session.ledger.hasFunds() else { return [:] }
     var checks: [String: DueCheck] = [:]
-    let batches = Dictionary(grouping: due) {
-      [$1.facts.period, $1.facts.business == .clearing ? 1 : 0]
+    let groups = Dictionary(grouping: due) {
+      Group(month: $1.facts.periodMonth, isClearing: $1.facts.business == .clearing)
     }
-    for (key, claims) in batches {
-      var books = try await CaseBooks(of: key[0] / 100, by: person, in: session)
-      books.period = key[0]
+    for (group, claims) in groups {
+      var books = try await CaseBooks(of: group.month.year, by: person, in: session)
+      books.period = group.month.number
       let byParty = Dictionary(grouping: claims, by: \.value.facts.party)
       for parties in byParty.keys.sorted().chunks(of: CaseBooks.partiesAtOnce) {
-        let years = try await books.permittedYears(of: parties, whole: key[1] == 1, in: session)
+        let years = try await books.permittedYears(
+          of: parties, allSettlements: group.isClearing, in: session)
         for (party, year) in zip(parties, years) {
           for (name, claim) in byParty[party, default: []] {
             checks[name] = try await DueCheck(claim, in: year, isLast: isLast, on: session.ledger)
@@ -118,17 +125,20 @@ struct DueCheck: Sendable {
   )
     async throws
   {
-    let (facts, lines) = (claim.facts, year.lines)
+    let facts = claim.facts
+    let lines = year.lines
     let basis = AssetID(named: facts.basis).map { [$0] } ?? []
     let stated = try await ledger.read(StatementState.self, basis).first?.value.facts.lines ?? []
     let stop = year.clearingStop
     isCalculated = stop == nil && stated == lines
-    let (due, fen) = (Fen(rawValue: lines.fen), Fen(rawValue: year.clearingFen))
+    let due = Fen(rawValue: lines.fen)
+    let left = Fen(rawValue: year.clearingFen)
     guard facts.basisRecord == .clearing else {
-      guard stop != nil && year.isUnderPlan || stated.fen != lines.fen else { return }
+      // A typed clearing may differ: under a plan that is a difference, and otherwise a note.
+      guard (stop != nil && year.isUnderPlan) || stated.fen != lines.fen else { return }
       let words: Words =
         "the statement has \(Fen(rawValue: stated.fen)) yuan, and the records give \(due), which "
-        + "leaves \(fen) to clear"
+        + "leaves \(left) to clear"
       guard year.isUnderPlan else { return notes.append(words) }
       difference =
         stop.map { "\(words), but \($0)" } ?? "\(words): run 'month claim \(year.party.year)'"
@@ -140,11 +150,11 @@ struct DueCheck: Sendable {
       return
     }
     refusal =
-      "the records give \(due) yuan for the year now, and \(fen) to clear: a reviewer runs 'month "
+      "the records give \(due) yuan for the year now, and \(left) to clear: a reviewer runs 'month "
       + "return \(year.party.year)', and 'month claim' then issues the next statement"
   }
 
-  /// An adjustment may have taken the deductions already.
+  /// A recovery takes at most what is still owed: an adjustment may have taken the deductions.
   private mutating func check(
     recovery claim: ClaimState, in year: InstitutionYear, on ledger: RemoteLedger
   )
@@ -181,32 +191,36 @@ struct DueClaim: Sendable {
     let sums = year.adjustment(of: fund)
     guard sums.total != 0 else { return nil }
     var facts = year.party.month.month(of: fund, in: period)
-    (facts.business, facts.askedFen) = (sums.total > 0 ? .prepayment : .recovery, sums.total)
+    facts.business = sums.total > 0 ? .prepayment : .recovery
+    facts.askedFen = sums.total
     facts.basis = year.nextBasis(of: fund, on: ledger)
-    (self.facts, regions) = (facts, sums.dividing(sums.total)?.bounded)
+    self.facts = facts
+    regions = sums.dividing(sums.total)?.bounded
   }
 
   init(clearing year: InstitutionYear, by statement: String) {
     var facts = year.party.month
-    (facts.business, facts.askedFen) = (.clearing, year.clearingFen)
+    facts.business = .clearing
+    facts.askedFen = year.clearingFen
     facts.basis = "\(Statements.asset(statement))"
-    (self.facts, regions) = (facts, nil)
+    self.facts = facts
+    regions = nil
   }
 
   /// Whether a claim has these figures, as far as it has come.
   func fits(_ claim: ClaimState) -> Bool {
-    let own = claim.facts
-    guard (own.business, own.askedFen, own.basis) == (facts.business, facts.askedFen, facts.basis),
-      own.corrects.isEmpty
+    let claimed = claim.facts
+    guard claimed.business == facts.business, claimed.askedFen == facts.askedFen,
+      claimed.basis == facts.basis, claimed.corrects.isEmpty
     else { return false }
-    return [.submitted, .accepted].contains(claim.status)
-      || claim.grantedFen == facts.askedFen && claim.regions == regions ?? claim.regions
+    if [.submitted, .accepted].contains(claim.status) { return true }
+    return claim.grantedFen == facts.askedFen && (regions == nil || regions == claim.regions)
   }
 }
 
 extension ClaimFacts {
   var needsDueCheck: Bool {
-    isAdjustment || business == .clearing || business == .recovery && basisRecord == .findings
+    isAdjustment || business == .clearing || (business == .recovery && basisRecord == .findings)
   }
 
   /// A warning for a typed claim that its name or its basis could pass off as calculated.
@@ -219,13 +233,13 @@ extension ClaimFacts {
 extension CaseBooks {
   /// - Returns: `nil` for a year that the member may not read, unless a plan lists its institution.
   fileprivate mutating func permittedYears(
-    of parties: [YearParty], whole: Bool, in session: Session
+    of parties: [YearParty], allSettlements: Bool, in session: Session
   )
     async throws -> [Year?]
   {
-    let isKeeper = try await !session.member().wrappedIndexKey.isEmpty
+    let isKeeper = try await session.member().isKeeper
     let named = parties.filter { !$0.institution.isEmpty && $0.year > 0 }
-    let read = try await isKeeper ? years(of: named, whole: whole) : []
+    let read = try await isKeeper ? years(of: named, allSettlements: allSettlements) : []
     return parties.map { party in
       if let year = zip(named, read).first(where: { $0.0 == party })?.1 { return year }
       guard party.institution.isEmpty || !plans.listing(party.institution, party.insurance).isEmpty

@@ -60,13 +60,14 @@ package struct Figure: Hashable, Comparable, Codable, Sendable, CustomStringConv
 }
 
 extension HeadedRow {
-  func figure(_ column: TableColumn, atMost most: Int32) throws(DocumentFault) -> Figure? {
+  func figure(_ column: TableColumn, atMost limit: Int32) throws(DocumentFault) -> Figure? {
     guard let text = try text(column) else { return nil }
     let isPercent = CaseColumn.ratios.contains(column) && text.last.map("%％".contains) == true
     guard let figure = Figure(isPercent ? String(text.dropLast()) : text, isPercent: isPercent),
-      figure <= Figure(most)
+      figure <= Figure(limit)
     else {
-      throw unknown(text, in: column, accepted: "a number from 0 to \(most), with up to 9 decimals")
+      throw unknown(
+        text, in: column, accepted: "a number from 0 to \(limit), with up to 9 decimals")
     }
     return figure
   }

@@ -4,13 +4,14 @@ struct Fraction: Comparable, Sendable {
   private let numerator: Natural
   private let denominator: Natural
 
-  /// - Parameter count: One below 0 counts as 0.
+  /// - Parameter count: A negative number counts as 0.
   init(_ count: Int64, over denominator: UInt64 = 1) {
     self.init(Natural(UInt64(clamping: count)), Natural(denominator))
   }
 
   private init(_ numerator: Natural, _ denominator: Natural) {
-    (self.numerator, self.denominator) = (numerator, denominator)
+    self.numerator = numerator
+    self.denominator = denominator
   }
 
   /// The whole part; `nil` from 2⁶² on, and after a division by 0.
@@ -67,12 +68,12 @@ private struct Natural: Sendable {
 
   var bitCount: Int { digits.count * 64 - (digits.last?.leadingZeroBitCount ?? 0) }
 
-  private subscript(place: Int) -> Int128 { place < digits.count ? Int128(digits[place]) : 0 }
+  private subscript(index: Int) -> Int128 { index < digits.count ? Int128(digits[index]) : 0 }
 
   private func adding(_ other: Self, sign: Int128) -> Self {
     var carry: Int128 = 0
-    let digits = (0...max(digits.count, other.digits.count)).map { place in
-      let sum = self[place] + sign * other[place] + carry
+    let digits = (0...max(digits.count, other.digits.count)).map { index in
+      let sum = self[index] + sign * other[index] + carry
       carry = sum >> 64
       return UInt64(truncatingIfNeeded: sum)
     }
@@ -87,9 +88,9 @@ private struct Natural: Sendable {
     var product = [UInt64](repeating: 0, count: left.digits.count + right.digits.count)
     for (start, factor) in left.digits.enumerated() {
       var carry: UInt128 = 0
-      for (place, digit) in zip(start..., right.digits) {
-        carry += UInt128(factor) * UInt128(digit) + UInt128(product[place])
-        product[place] = UInt64(truncatingIfNeeded: carry)
+      for (index, digit) in zip(start..., right.digits) {
+        carry += UInt128(factor) * UInt128(digit) + UInt128(product[index])
+        product[index] = UInt64(truncatingIfNeeded: carry)
         carry >>= 64
       }
       product[start + right.digits.count] = UInt64(carry)

@@ -8,13 +8,18 @@ internal import RecordWorkflows
 internal import Wording
 
 /// An institution's due for a year, from the records that `CaseBooks` has read (PT5 to PT7).
+///
+/// The monthly claims pay each settlement's pooled share, by item. Under a plan a stay is due the
+/// worth of its points instead (`CasePlan`), and an audit's findings are deducted. Two kinds of
+/// claim pay the difference: `adjustment(of:)` during the year, and `clearingFen` after it.
 struct InstitutionYear: Sendable {
-  /// The sums of all its settlements for the province's own insured.
-  struct Whole: Sendable {
+  /// The sums of the year's settlements for the province's own insured. The stays that get points
+  /// are taken out, which leaves the money that is paid by item.
+  struct Totals: Sendable {
     var count: Int = 0
     var pooledFen: Int64 = 0
-    /// The days of those that may be stays.
-    var stays: [String: UInt32] = [:]
+    /// The settlements that may be stays and have no row in a case table, with their days.
+    var stays: [String: LedgerDay] = [:]
     var held: [String] = []
 
     mutating func add(_ settlement: KeptSettlement) {
@@ -22,7 +27,7 @@ struct InstitutionYear: Sendable {
       count += 1
       pooledFen &+= settlement.state.facts.pooledFen
       guard settlement.possibleCare.contains(.inpatient) else { return }
-      stays[settlement.name] = settlement.state.facts.date
+      stays[settlement.name] = settlement.state.facts.day
     }
   }
 
@@ -30,14 +35,15 @@ struct InstitutionYear: Sendable {
   private static let namedMax: Int = 5
 
   let party: YearParty
-  /// Those that list the institution.
+  /// The plans that list the institution.
   let plans: [PublishedPlan]
   /// Its case tables and years' statements, the oldest first.
   let statements: Named<StatementState>
   /// The claims of all funds, the oldest first.
   var claims: Named<ClaimState> = []
-  /// The pooled fund's months, and what the ledger counts against a clearing.
+  /// The pooled fund's months.
   var months: [InstitutionMonth] = []
+  /// The money of the year's approved claims, which the ledger counts against a clearing.
   var grantedFen: Int64 = 0
   /// By fund: the settlements that no month has claimed.
   var unclaimed: [RecordFund: Set<String>] = [:]
@@ -49,44 +55,51 @@ struct InstitutionYear: Sendable {
   /// The records that are named and left out, and the work that they leave.
   var notes: [Words] = []
   /// `nil` unless all settlements were read.
-  private var whole: Whole?
-  /// Stays whose due has no value.
+  private var totals: Totals?
+  /// Why the stays' points have no value.
   private var unvalued: [Words] = []
 
-  /// - Parameter settlements: Those of the rows that are in force, and of the own insured.
+  /// - Parameter settlements: The own insured's settlements in force that the rows name.
   init(
     _ party: YearParty, plans: [PublishedPlan], statements: Named<StatementState>,
-    rows: NewestRows, settlements: [String: KeptSettlement], whole: Whole?
+    rows: NewestRows, settlements: [String: KeptSettlement], totals: Totals?
   ) {
-    (self.party, self.plans, self.statements, self.whole) = (party, plans, statements, whole)
+    self.party = party
+    self.plans = plans
+    self.statements = statements
+    self.totals = totals
     let findings = Dictionary(grouping: rows.findings, by: \.settlement)
-    var (taken, held) = (Set<String>(), Set(whole?.held ?? []))
+    var inRows: Set<String> = []
+    var held = Set(totals?.held ?? [])
     for row in rows.stays {
-      let own = row.settlements.compactMap { settlements[$0] }
-      guard !own.isEmpty, own.count == row.settlements.count else { continue }
-      taken.formUnion(row.settlements)
-      for name in row.settlements { self.whole?.stays[name] = nil }
+      let staySettlements = row.settlements.compactMap { settlements[$0] }
+      guard !staySettlements.isEmpty, staySettlements.count == row.settlements.count else {
+        continue
+      }
+      inRows.formUnion(row.settlements)
+      for name in row.settlements { self.totals?.stays[name] = nil }
       guard row.group != CaseTable.byItem else {
-        for one in own where !one.state.isLeftOut {
-          add(PaidStay([one], row: row), [one], findings)
+        for settlement in staySettlements where !settlement.state.isLeftOut {
+          add(PaidStay([settlement], row: row), [settlement], findings)
         }
         continue
       }
-      let counted = own.filter { !$0.state.isLeftOut }
+      let counted = staySettlements.filter { !$0.state.isLeftOut }
       // The year's sum by item must not count a part of a stay.
-      self.whole?.count -= counted.count
-      self.whole?.pooledFen -= counted.map(\.state.facts.pooledFen).sum
-      guard counted.count == own.count else {
+      self.totals?.count -= counted.count
+      self.totals?.pooledFen -= counted.map(\.state.facts.pooledFen).sum
+      guard counted.count == staySettlements.count else {
         held.formUnion(row.settlements)
         continue
       }
-      if let stay = priced(row, own) { add(stay, own, findings) }
+      if let stay = priced(row, staySettlements) { add(stay, staySettlements, findings) }
     }
-    for one in findings.keys.sorted().compactMap({ settlements[$0] }) {
-      if one.state.isLeftOut {
-        held.insert(one.name)
-      } else if !taken.contains(one.name) {
-        add(PaidStay([one], row: nil), [one], findings)
+    // A settlement with findings and no row is paid by item, less its deductions.
+    for settlement in findings.keys.sorted().compactMap({ settlements[$0] }) {
+      if settlement.state.isLeftOut {
+        held.insert(settlement.name)
+      } else if !inRows.contains(settlement.name) {
+        add(PaidStay([settlement], row: nil), [settlement], findings)
       }
     }
     if !held.isEmpty { notes.append("held back, and left out: \(Self.some(of: held.sorted()))") }
@@ -98,28 +111,32 @@ struct InstitutionYear: Sendable {
   }
 
   private mutating func add(
-    _ stay: PaidStay, _ own: [KeptSettlement], _ findings: [String: [CaseTable.Finding]]
+    _ stay: PaidStay, _ staySettlements: [KeptSettlement], _ findings: [String: [CaseTable.Finding]]
   ) {
     var stay = stay
-    stay.deduct(findings, from: own)
+    stay.deduct(findings, from: staySettlements)
     stays.append(stay)
   }
 
+  /// Gives a stay its points and due, under the one plan that has its group.
   /// - Returns: `nil` for a row that stops the institution.
-  private mutating func priced(_ row: CaseTable.Stay, _ own: [KeptSettlement]) -> PaidStay? {
-    var stay = PaidStay(own, row: row)
+  private mutating func priced(_ row: CaseTable.Stay, _ staySettlements: [KeptSettlement])
+    -> PaidStay?
+  {
+    var stay = PaidStay(staySettlements, row: row)
     let matches = plans.filter { $0.plan.group(row.group, at: party.institution) != nil }
     guard matches.count == 1, let published = matches.first,
       let weighing = published.plan.weigh(row, at: party.institution, totalFen: stay.totalFen),
       let due = CasePlan.dueFen(
         weighing.points, at: published.value, othersFen: stay.totalFen - stay.pooledFen)
     else {
-      let (name, all) = (stay.settlements[0], matches.map(\.name).joined(separator: ", "))
+      let name = stay.settlements[0]
+      let planNames = matches.map(\.name).joined(separator: ", ")
       let stop: Words =
         switch matches.count {
         case 0: "no plan in force has the group of \(name): publish one, or group the stay again"
-        case 1: "\(all) cannot price \(name): group the stay again, with its bed days"
-        default: "the plans \(all) each have the group of \(name): withdraw all but one"
+        case 1: "\(planNames) cannot price \(name): group the stay again, with its bed days"
+        default: "the plans \(planNames) each have the group of \(name): withdraw all but one"
         }
       if stops.count < Self.namedMax { stops.append(stop) }
       return nil
@@ -128,8 +145,11 @@ struct InstitutionYear: Sendable {
       unvalued.append(
         "the value \(withdrawn) is withdrawn: run 'publication value \(published.name)' again")
     }
-    (stay.plan, stay.weighing, stay.value) = (published.name, weighing, published.value)
-    (stay.dueFen, stay.advanceBp) = (due, published.plan.terms.advanceBp)
+    stay.plan = published.name
+    stay.weighing = weighing
+    stay.value = published.value
+    stay.dueFen = due
+    stay.advanceBp = published.plan.terms.advanceBp
     return stay
   }
 
@@ -139,9 +159,10 @@ struct InstitutionYear: Sendable {
   var hasTables: Bool { statements.contains(where: \.value.isCaseTable) }
   var isCleared: Bool { months.first?.clearing != nil }
 
-  /// Without a row for each stay, a hospital would gain by withholding its costly ones.
-  func lackOfRows(through month: UInt32) -> Words? {
-    let names = whole?.stays.filter { $1 / 100 <= month }.keys.sorted() ?? []
+  /// Names the stays up to a month that have no row. Without a row for each stay, a hospital would
+  /// gain by withholding its costly ones.
+  func lackOfRows(through month: LedgerMonth) -> Words? {
+    let names = totals?.stays.filter { $0.value.month <= month }.keys.sorted() ?? []
     guard !names.isEmpty else { return nil }
     let lack: Words =
       "\(names.count) stays have no row in a final table of groups: \(Self.some(of: names))"
@@ -152,15 +173,17 @@ struct InstitutionYear: Sendable {
     return "\(lack). Import them, with the group \(CaseTable.byItem) for those that get no points"
   }
 
-  /// For a member who cannot tell a stay from a visit, because settlements are sealed.
-  mutating func expectNoRows() { whole?.stays = [:] }
+  /// Drops the need for rows. A member without the index key cannot tell a stay from a visit,
+  /// because settlements are sealed.
+  mutating func expectNoRows() { totals?.stays = [:] }
 
+  /// The first few names, for a message.
   static func some(of names: [String]) -> String {
     (names.prefix(namedMax) + (names.count > namedMax ? ["…"] : [])).joined(separator: ", ")
   }
 }
 
-// PT6. Adjustments.
+// Adjustments (PT6).
 extension InstitutionYear {
   /// The funds that have, or have had, anything to adjust.
   var adjustedFunds: [RecordFund] {
@@ -170,22 +193,31 @@ extension InstitutionYear {
     }
   }
 
-  /// The amount that is left to adjust, by the region of the insured.
+  /// The amount that is left to adjust, by the region of the insured. Over the claimed stays, it is
+  ///
+  ///     advance share × dues − pooled shares − deductions − earlier adjustments
+  ///
+  /// The monthly claims have paid the pooled shares, so the advance replaces these. Only the last
+  /// two terms apply to other funds, and to stays that are paid by item.
   func adjustment(of fund: RecordFund) -> RegionSums {
     guard fund != .pooled || !isCleared else { return RegionSums() }
-    // In 0.01 % of a fen, so that the sum is rounded once.
+    // The sums are in basis points of a fen, so that the total is rounded once.
+    let scale = Int128(CasePlan.wholeBp)
     var exact: [String: Int128] = [:]
     for stay in stays where unclaimed[fund]?.isDisjoint(with: stay.settlements) ?? true {
-      exact[stay.region, default: 0] -= Int128(stay.deductedFen(of: fund)) * 10_000
+      exact[stay.region, default: 0] -= Int128(stay.deductedFen(of: fund)) * scale
       guard fund == .pooled, let advanceBp = stay.advanceBp else { continue }
       exact[stay.region, default: 0] +=
-        Int128(advanceBp) * Int128(stay.dueFen) - Int128(stay.pooledFen) * 10_000
+        Int128(advanceBp) * Int128(stay.dueFen) - Int128(stay.pooledFen) * scale
     }
-    var (sums, running) = (RegionSums(), Int128(0))
+    // Each region gets what it adds to the running total, which is rounded half up.
+    var sums = RegionSums()
+    var running: Int128 = 0
     for (region, part) in exact.sorted(by: { $0.key < $1.key }) {
       running += part
-      let (whole, rest) = (running + 5_000).quotientAndRemainder(dividingBy: 10_000)
-      sums.add(Int64(clamping: rest < 0 ? whole - 1 : whole) - sums.total, to: region)
+      let (quotient, remainder) = (running + scale / 2).quotientAndRemainder(dividingBy: scale)
+      let roundedFen = Int64(clamping: remainder < 0 ? quotient - 1 : quotient)
+      sums.add(roundedFen - sums.total, to: region)
     }
     for (name, claim) in granted(in: fund) where adjusts(claim.facts) {
       let lines =
@@ -221,18 +253,20 @@ extension InstitutionYear {
     return claims.first { $0.name == facts.corrects }?.value.facts
   }
 
+  /// Whether a claim counts as an earlier adjustment. A recovery on a case table does too, and so
+  /// does the correction of an adjustment.
   private func adjusts(_ facts: ClaimFacts) -> Bool {
-    facts.isAdjustment || isCaseTable(basis: facts.basis) && facts.business == .recovery
+    facts.isAdjustment || (isCaseTable(basis: facts.basis) && facts.business == .recovery)
       || corrected(by: facts)?.isAdjustment == true
   }
 }
 
-// PT7. The clearing.
+// The year's clearing (PT7).
 extension InstitutionYear {
   /// Why the year is not cleared yet.
   var clearingStop: Words? {
     if let stop { return stop }
-    if isUnderPlan, let lack = lackOfRows(through: party.month.period) { return lack }
+    if isUnderPlan, let lack = lackOfRows(through: .december(of: party.year)) { return lack }
     // As a loop with `where`, this crashes the optimiser of Swift 6.3.1.
     let december = party.month.period
     let unvalued = plans.filter { $0.plan.terms.budget != nil && $0.published?.through != december }
@@ -246,7 +280,9 @@ extension InstitutionYear {
       + "approve that month first"
   }
 
-  /// The lines of its statement. Together they are the pooled money of the own insured.
+  /// The lines of the year's statement. Together they are the pooled money of the own insured: the
+  /// dues under each plan, the shares paid by item, the deductions (negative), the plans' 调整金额,
+  /// and the claims that are no advance.
   var lines: [StatementLine] {
     let points = Dictionary(grouping: stays, by: \.plan).compactMap { plan, stays in
       plan.map {
@@ -264,20 +300,23 @@ extension InstitutionYear {
       StatementLine($0, fen: $1.sum, count: UInt64($1.count { $0 != 0 }))
     }
     return points.sorted { $0.item < $1.item }
-      + [StatementLine("items", fen: whole?.pooledFen ?? 0, count: UInt64(whole?.count ?? 0))]
+      + [StatementLine("items", fen: totals?.pooledFen ?? 0, count: UInt64(totals?.count ?? 0))]
       + further.filter { $0.count > 0 }
   }
 
-  /// The amount that a clearing is granted now (CL9).
+  /// The amount that a clearing is granted now: the year's due, less its approved claims (CL9).
   var clearingFen: Int64 { lines.fen - grantedFen }
 
   /// The approved pooled claims that are no advance, and so stay beside the year's due.
   var otherClaims: Named<ClaimState> {
     granted(in: .pooled).filter { _, claim in
-      let (facts, corrected) = (claim.facts, corrected(by: claim.facts)?.business)
+      let facts = claim.facts
+      let corrected = corrected(by: facts)?.business
+      let correctsAdvance =
+        corrected == .prepayment || (corrected == .month && facts.business == .makeUp)
       let isAdvance =
         [.month, .clearing, .prepayment].contains(facts.business) || adjusts(facts)
-        || corrected == .prepayment || corrected == .month && facts.business == .makeUp
+        || correctsAdvance
       return !isAdvance
     }
   }

@@ -3,25 +3,27 @@ internal import ChainWorkflows
 
 /// The rows that count in an institution's case tables: each replaces the one with its key (PT4).
 struct NewestRows: Sendable {
-  private struct Place: Equatable {
+  private struct Position: Equatable {
     let table: Int
     let row: Int
   }
 
   private var statements: Named<StatementState> = []
   private var tables: [CaseTable] = []
-  private var stayPlaces: [String: Place] = [:]
-  private var findingPlaces: [[String]: Place] = [:]
+  private var stayPositions: [String: Position] = [:]
+  private var findingPositions: [CaseTable.Finding.Key: Position] = [:]
 
   /// - Parameter issued: The oldest first.
   init(_ issued: Named<StatementState>, _ opened: [String: CaseTable?]) {
     for statement in issued {
       guard case let table?? = opened[statement.name] else { continue }
       for (row, stay) in table.stays.enumerated() {
-        for name in stay.settlements { stayPlaces[name] = Place(table: tables.count, row: row) }
+        for name in stay.settlements {
+          stayPositions[name] = Position(table: tables.count, row: row)
+        }
       }
       for (row, finding) in table.findings.enumerated() {
-        findingPlaces[finding.key] = Place(table: tables.count, row: row)
+        findingPositions[finding.key] = Position(table: tables.count, row: row)
       }
       statements.append(statement)
       tables.append(table)
@@ -32,7 +34,7 @@ struct NewestRows: Sendable {
   var stays: [CaseTable.Stay] {
     tables.enumerated().flatMap { table, rows in
       rows.stays.enumerated().filter { row, stay in
-        stay.settlements.allSatisfy { stayPlaces[$0] == Place(table: table, row: row) }
+        stay.settlements.allSatisfy { stayPositions[$0] == Position(table: table, row: row) }
       }.map(\.element)
     }
   }
@@ -40,23 +42,25 @@ struct NewestRows: Sendable {
   var findings: [CaseTable.Finding] {
     tables.enumerated().flatMap { table, rows in
       rows.findings.enumerated().filter { row, finding in
-        findingPlaces[finding.key] == Place(table: table, row: row)
+        findingPositions[finding.key] == Position(table: table, row: row)
       }.map(\.element)
     }
   }
 
-  var settlements: Set<String> { Set(stayPlaces.keys).union(findingPlaces.keys.map { $0[0] }) }
+  var settlements: Set<String> {
+    Set(stayPositions.keys).union(findingPositions.keys.map(\.settlement))
+  }
   var plans: Set<String> { Set(tables.flatMap(\.plans)) }
 
   /// The settlements whose rows a table would replace by others.
   func replaced(by table: CaseTable) -> [String] {
     let stays = table.stays.flatMap { stay in
       stay.settlements.filter { name in
-        stayPlaces[name].map { tables[$0.table].stays[$0.row] != stay } ?? false
+        stayPositions[name].map { tables[$0.table].stays[$0.row] != stay } ?? false
       }
     }
     let findings = table.findings.filter { finding in
-      findingPlaces[finding.key].map { tables[$0.table].findings[$0.row] != finding } ?? false
+      findingPositions[finding.key].map { tables[$0.table].findings[$0.row] != finding } ?? false
     }
     return stays + findings.map(\.settlement)
   }
@@ -64,14 +68,14 @@ struct NewestRows: Sendable {
   /// The newest statement with any of a table's rows, if issuing the table would change nothing.
   func statement(having table: CaseTable) -> (name: String, value: StatementState)? {
     let stays = table.stays.map { stay -> Int? in
-      let places = stay.settlements.map { stayPlaces[$0] }
-      guard case let place?? = places.first, places.allSatisfy({ $0 == place }),
-        tables[place.table].stays[place.row] == stay
+      let positions = stay.settlements.map { stayPositions[$0] }
+      guard case let position?? = positions.first, positions.allSatisfy({ $0 == position }),
+        tables[position.table].stays[position.row] == stay
       else { return nil }
-      return place.table
+      return position.table
     }
     let findings = table.findings.map { finding in
-      findingPlaces[finding.key].flatMap {
+      findingPositions[finding.key].flatMap {
         tables[$0.table].findings[$0.row] == finding ? $0.table : nil
       }
     }

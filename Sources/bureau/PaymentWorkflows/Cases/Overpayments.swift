@@ -25,12 +25,13 @@ struct Overpayments: Sendable {
   init(among outward: [String: ClaimState], by person: String?, in session: Session) async throws {
     claims = outward.filter { $1.facts.rowKey != nil && !$1.facts.institution.isEmpty }
     guard !claims.isEmpty else { return }
-    let isKeeper = try await !session.member().wrappedIndexKey.isEmpty
+    let isKeeper = try await session.member().isKeeper
     let byYear = Dictionary(grouping: claims.values.map(\.facts), by: \.party.year)
     for (year, facts) in byYear.sorted(by: { $0.key < $1.key }) {
       guard let period = MonthOrYear("\(year)") else { continue }
       let cleared = Set(facts.filter { $0.business == .clearing }.map(\.party))
-      let withTables = try await WholeMonth(period, in: session).caseTables().map(\.1.facts.party)
+      let tables = try await WholeMonth(period, in: session).caseTables()
+      let withTables = tables.map(\.value.facts.party)
       let adjusted = Set(withTables).intersection(facts.map(\.party)).subtracting(cleared)
       guard !adjusted.isEmpty || !cleared.isEmpty else { continue }
       guard isKeeper else {
@@ -38,11 +39,10 @@ struct Overpayments: Sendable {
         continue
       }
       var books = try await CaseBooks(of: year, by: person, in: session)
-      for (all, whole) in [(adjusted, false), (cleared, true)] {
-        for parties in all.sorted().chunks(of: CaseBooks.partiesAtOnce) {
-          for (party, read) in try await zip(parties, books.years(of: parties, whole: whole)) {
-            add(party, read)
-          }
+      for (group, allSettlements) in [(adjusted, false), (cleared, true)] {
+        for parties in group.sorted().chunks(of: CaseBooks.partiesAtOnce) {
+          let years = try await books.years(of: parties, allSettlements: allSettlements)
+          for (party, read) in zip(parties, years) { add(party, read) }
         }
       }
     }
@@ -68,15 +68,15 @@ struct Overpayments: Sendable {
   }
 
   private mutating func add(_ party: YearParty, _ read: CaseBooks.Year) {
-    let own = claims.filter { $1.facts.party == party }
+    let partyClaims = claims.filter { $1.facts.party == party }
     guard case .success(let year) = read else {
       if case .failure(let objection) = read { obstacle = obstacle ?? objection }
-      return refused.formUnion(own.keys)
+      return refused.formUnion(partyClaims.keys)
     }
-    for (name, claim) in own {
-      let part = own.values.filter { $0.facts.fund == claim.facts.fund }
+    for (name, claim) in partyClaims {
+      let fundClaims = partyClaims.values.filter { $0.facts.fund == claim.facts.fund }
       let isUnfounded = year.stop != nil && !claim.facts.isMonthly && claim.grantedFen > 0
-      if isUnfounded || year.balance(of: claim.facts.fund, after: part) < 0 {
+      if isUnfounded || year.balance(of: claim.facts.fund, after: fundClaims) < 0 {
         refused.insert(name)
       } else if year.stop != nil {
         advanced.insert(name)
@@ -90,16 +90,17 @@ extension InstitutionYear {
   /// much. A clearing among them needs a year of which all settlements were read.
   fileprivate func balance(of fund: RecordFund, after paid: [ClaimState]) -> Int64 {
     let isClearing = paid.contains { $0.facts.business == .clearing }
-    let next = stop != nil ? 0 : isClearing ? clearingFen : adjustment(of: fund).total
+    let nextClaimFen: Int64 =
+      if stop != nil { 0 } else if isClearing { clearingFen } else { adjustment(of: fund).total }
     let others = claims.map(\.value).filter { $0.facts.rowKey != nil && $0.facts.fund == fund }
-    let waiting = others.filter { $0.status == .approved }.map(\.grantedFen).sum
+    let approvedFen = others.filter { $0.status == .approved }.map(\.grantedFen).sum
     // An adjustment that is not collected yet is still owed, and a clearing takes every debt for
     // repaid. Another payment's surplus does not count: it may have passed this check already.
     let payments = Set(paid.map(\.payment))
-    let open = others.filter { $0.status == .paying && !payments.contains($0.payment) }
-    let owed = Dictionary(grouping: open, by: \.payment).values.filter { own in
-      isClearing || own.contains(where: \.facts.isAdjustment)
+    let inOtherPayments = others.filter { $0.status == .paying && !payments.contains($0.payment) }
+    let owed = Dictionary(grouping: inOtherPayments, by: \.payment).values.filter { paymentClaims in
+      isClearing || paymentClaims.contains(where: \.facts.isAdjustment)
     }
-    return next + waiting + owed.map { min(0, $0.map(\.grantedFen).sum) }.sum
+    return nextClaimFen + approvedFen + owed.map { min(0, $0.map(\.grantedFen).sum) }.sum
   }
 }

@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import ChainWorkflows
 internal import Documents
 internal import RecordWorkflows
 package import Wording
@@ -20,14 +21,14 @@ package struct PaidStay: Encodable, Sendable {
   package let pooledFen: Int64
   package let group: String?
   package let days: Int?
-  /// 病例系数.
+  /// The factor that people chose for its points (病例系数).
   package let factor: Figure?
-  /// `nil` for a stay that is paid by item, as are the next three.
+  /// The plan that prices it; `nil` for a stay that is paid by item, as are the next three.
   package internal(set) var plan: String?
   package internal(set) var weighing: CasePlan.Weighing?
   package internal(set) var value: Figure?
   var advanceBp: UInt32?
-  /// From the pooled fund, before deductions.
+  /// The amount that the pooled fund owes for it, before deductions.
   package internal(set) var dueFen: Int64
   package private(set) var findings: [Finding] = []
   /// By fund: the findings, as far as the fund owes anything, and the member can tell.
@@ -37,11 +38,19 @@ package struct PaidStay: Encodable, Sendable {
   init(_ settlements: [KeptSettlement], row: CaseTable.Stay?) {
     let facts = settlements.map(\.state.facts)
     let last = facts.max { $0.date < $1.date }
-    (self.settlements, date) = (settlements.map(\.name), last?.date ?? 0)
-    (region, group, days, factor) = (last?.enrolmentPlace ?? "", row?.group, row?.days, row?.factor)
-    (totalFen, pooledFen) = (facts.map(\.totalFen).sum, facts.map(\.pooledFen).sum)
+    self.settlements = settlements.map(\.name)
+    date = last?.date ?? 0
+    region = last?.enrolmentPlace ?? ""
+    group = row?.group
+    days = row?.days
+    factor = row?.factor
+    totalFen = facts.map(\.totalFen).sum
+    pooledFen = facts.map(\.pooledFen).sum
     dueFen = pooledFen
   }
+
+  /// The month of its last settlement.
+  var month: LedgerMonth { LedgerDay(date).month }
 
   /// Whether people have chosen a figure of its points.
   package var isChosen: Bool {
@@ -50,21 +59,26 @@ package struct PaidStay: Encodable, Sendable {
 
   func deductedFen(of fund: RecordFund) -> Int64 { deductedFen["\(fund)"] ?? 0 }
 
-  /// Takes its settlements' findings, once its due is known.
-  mutating func deduct(_ all: [String: [CaseTable.Finding]], from own: [KeptSettlement]) {
-    findings = settlements.flatMap { all[$0] ?? [] }.map {
+  /// Takes its settlements' findings, once its due is known. A fund deducts at most its share of
+  /// each settlement; for a stay with points, the pooled fund at most the stay's due (PT5).
+  mutating func deduct(
+    _ bySettlement: [String: [CaseTable.Finding]], from staySettlements: [KeptSettlement]
+  ) {
+    findings = settlements.flatMap { bySettlement[$0] ?? [] }.map {
       Finding(rule: $0.rule, fund: $0.fund, fen: $0.fen)
     }
     for fund in RecordFund.allCases where findings.contains(where: { $0.fund == "\(fund)" }) {
-      let stated = own.map { (all[$0.name] ?? []).filter { $0.fund == "\(fund)" }.map(\.fen).sum }
+      let stated = staySettlements.map {
+        (bySettlement[$0.name] ?? []).filter { $0.fund == "\(fund)" }.map(\.fen).sum
+      }
       deductedFen["\(fund)"] =
         fund == .pooled && plan != nil
         ? min(stated.sum, max(0, dueFen))
-        : zip(stated, own).map { min($0, max(0, $1.fen(of: fund))) }.sum
+        : zip(stated, staySettlements).map { min($0, max(0, $1.fen(of: fund))) }.sum
     }
   }
 
-  /// For a member without the index key, who cannot read the other funds' shares.
+  /// Drops the other funds' deductions: a member without the index key cannot read their shares.
   mutating func forgetOtherFunds() {
     deductedFen = deductedFen.filter { $0.key == "\(RecordFund.pooled)" }
   }
@@ -72,22 +86,22 @@ package struct PaidStay: Encodable, Sendable {
   /// One line for each fund with findings.
   package var deductionWords: [Words] {
     RecordFund.allCases.compactMap { fund in
-      let own = findings.filter { $0.fund == "\(fund)" }
-      guard !own.isEmpty else { return nil }
-      let (found, rules) = (
-        Fen(rawValue: own.map(\.fen).sum), own.map(\.rule).joined(separator: ", ")
-      )
+      let fundFindings = findings.filter { $0.fund == "\(fund)" }
+      guard !fundFindings.isEmpty else { return nil }
+      let stated = Fen(rawValue: fundFindings.map(\.fen).sum)
+      let rules = fundFindings.map(\.rule).joined(separator: ", ")
       guard let fen = deductedFen["\(fund)"] else {
-        return "findings of \(found) yuan under \(rules) take at most the share of \(fund.label)"
+        return "findings of \(stated) yuan under \(rules) take at most the share of \(fund.label)"
       }
-      return "\(Fen(rawValue: fen)) yuan of \(fund.label) are deducted, for findings of \(found) "
+      return "\(Fen(rawValue: fen)) yuan of \(fund.label) are deducted, for findings of \(stated) "
         + "under \(rules)"
     }
   }
 
   /// The way from its figures to its due, in one line.
   package var words: Words {
-    let (total, pooled) = (Fen(rawValue: totalFen), Fen(rawValue: pooledFen))
+    let total = Fen(rawValue: totalFen)
+    let pooled = Fen(rawValue: pooledFen)
     guard let weighing, let value else { return "by item: \(pooled) of \(total) yuan" }
     let formula: Words =
       switch weighing.formula {

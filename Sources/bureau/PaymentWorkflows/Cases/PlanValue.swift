@@ -60,7 +60,8 @@ extension Session {
     let next = published.valueName(published.values.count + 1)
     let facts = PublicationFacts(
       .plan, title: "点值 \(value.value) (\(through))", document: "",
-      from: published.year * 10_000 + 101, until: published.year * 10_000 + 1_231)
+      from: LedgerDay.first(of: published.year).number,
+      until: LedgerDay.last(of: published.year).number)
     let plan = try await publish(next, facts, documents: [value.sortedJSON()], by: person ?? "")
     return (next, value, plan)
   }
@@ -82,7 +83,8 @@ extension Session {
     notify(value.words)
   }
 
-  /// A late fact after the clearing changes one institution's due, and nobody else's.
+  /// Refuses a value that cannot follow the one in force. December's value stays once an
+  /// institution is cleared, so that a late fact changes only its own institution's due.
   private func checkFollows(_ value: PlanValue, _ published: PublishedPlan) async throws {
     guard published.values.count < PlanValue.countMax else {
       throw Objection("\(published.name) has too many values: publish a new plan")
@@ -92,7 +94,7 @@ extension Session {
       throw Objection.usage(
         "the value in force is through \(known.through): give that month or a later one")
     }
-    guard known.through % 100 == 12 else { return }
+    guard LedgerMonth(known.through).isDecember else { return }
     let years = published.institutionYears.map(\.month.year)
     let cleared = try await ledger.read(ClaimYear.self, years).compactMap(\.value.clearings.last)
     guard let clearing = cleared.first else { return }
@@ -101,13 +103,14 @@ extension Session {
         + "\(published.year)' for late changes, or publish a new plan to reopen all institutions")
   }
 
+  /// Sums the points and payments of the plan's stays up to a month, and calculates their value.
   private func value(
     of name: String, through: UInt32, by person: String?,
     _ progress: @escaping @Sendable (Words) -> Void
   ) async throws -> (PublishedPlan, PlanValue) {
     try await keeper()
     let state = try await ledger.existing(PublicationState.self, Publications.asset(name))
-    let year = state.facts.fromDate / 10_000
+    let year = state.facts.firstDay.year
     var books = try await CaseBooks(of: year, naming: [name], by: person, in: self)
     guard let published = books.plans.all.first(where: { $0.name == name }) else {
       throw Objection("\(name) is no plan for points in force: name an approved one")
@@ -115,25 +118,28 @@ extension Session {
     guard published.plan.terms.budget != nil else {
       throw Objection("\(name) has no 预算, so its 点值 holds: publish a new plan to change that")
     }
-    guard through / 100 == year, 1...12 ~= through % 100 else {
+    let lastMonth = LedgerMonth(through)
+    guard lastMonth.year == year, 1...12 ~= lastMonth.ordinal else {
       throw Objection.usage("the month is \(through): give one of \(year), the year of \(name)")
     }
     let region = try Region(code: name.placeOfRecord, field: "plan")
     var stays: [PaidStay] = []
-    try await books.read(published.institutionYears, whole: true, progress: progress) { years in
+    try await books.read(published.institutionYears, allSettlements: true, progress: progress) {
+      years in
       for year in try years.map({ try $0.get() }) {
-        if let stop = year.stops.first ?? year.lackOfRows(through: through) {
+        if let stop = year.stops.first ?? year.lackOfRows(through: lastMonth) {
           throw Objection("\(year.party.institution): \(stop)")
         }
         stays += year.stays.filter {
-          $0.plan == name && $0.date / 100 <= through && region.contains($0.region)
+          $0.plan == name && $0.month <= lastMonth && region.contains($0.region)
         }
       }
     }
-    let (pooled, total) = (stays.map(\.pooledFen).sum, stays.map(\.totalFen).sum)
+    let pooled = stays.map(\.pooledFen).sum
+    let total = stays.map(\.totalFen).sum
     guard let points = Figure.sum(stays.compactMap(\.weighing?.points)),
       let value = published.plan.value(
-        months: through % 100, pooledFen: pooled, othersFen: total - pooled, points: points)
+        months: lastMonth.ordinal, pooledFen: pooled, othersFen: total - pooled, points: points)
     else {
       throw Objection("no stay of the region's insured has points up to \(through): import groups")
     }

@@ -17,7 +17,7 @@ struct PublishedPlan: Sendable {
   let name: String
   let year: UInt32
   let plan: CasePlan
-  /// `nil` while the plan's own 点值 holds.
+  /// The value in force; `nil` while the plan's own 点值 holds.
   private(set) var published: PlanValue?
   /// The newest value, if it has been withdrawn.
   private(set) var withdrawnValue: String?
@@ -30,9 +30,11 @@ struct PublishedPlan: Sendable {
   /// - Throws: If the plan is faulty.
   init?(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]]) throws {
     guard facts.sort == .plan, let plan = try CasePlan(documents: documents) else { return nil }
-    (self.name, year, self.plan) = (name, facts.fromDate / 10_000, plan)
-    guard facts.fromDate % 10_000 == 101, [0, year * 10_000 + 1_231].contains(facts.untilDate)
-    else {
+    self.name = name
+    year = facts.firstDay.year
+    self.plan = plan
+    let endsWithYear = facts.untilDate == 0 || LedgerDay(facts.untilDate) == .last(of: year)
+    guard facts.firstDay == .first(of: year), endsWithYear else {
       throw Objection.usage(
         "the plan holds from \(facts.fromDate) until \(facts.untilDate): a plan for points is of "
           + "one whole year, so give 1 January as its first day, and 31 December or no last day")
@@ -49,7 +51,8 @@ struct PublishedPlan: Sendable {
   /// The plan whose value has this name; any other name stays.
   static func plan(ofValue name: String) -> String { name.replacing(/-DZ\d+$/, with: "") }
 
-  /// The numbered names prove that no value is missing.
+  /// Reads the plan's values, and takes the newest that was ever approved. Their numbered names
+  /// prove that none is missing.
   mutating func readValues(on ledger: RemoteLedger) async throws {
     let atOnce = 16
     while values.count % atOnce == 0, values.count < PlanValue.countMax {
@@ -83,7 +86,8 @@ struct PublishedPlans: Sendable {
   private var seen: Set<String> = []
 
   init(of year: UInt32, on ledger: RemoteLedger) async throws {
-    (self.year, registers) = (year, try await ledger.standing().registers)
+    self.year = year
+    registers = try await ledger.standing().registers
     var names: Set<String> = []
     try await ledger.scan(
       [Publications.asset("").namespace], sinceMs: 0, progress: { _, _ in },
@@ -91,12 +95,12 @@ struct PublishedPlans: Sendable {
     try await add(names, on: ledger)
   }
 
-  /// Takes those that are plans for points in this year, and in force.
+  /// Adds the named publications that are plans for points in this year, and in force.
   mutating func add(_ names: Set<String>, on ledger: RemoteLedger) async throws {
     let new = names.filter { seen.insert($0).inserted }.sorted()
     for (name, state) in try await ledger.read(PublicationState.self, new.map(Publications.asset))
     where state.facts.sort == .plan && state.status == .inForce && !state.head.hasOrigin
-      && state.facts.fromDate / 10_000 == year && PublishedPlan.plan(ofValue: name) == name
+      && state.facts.firstDay.year == year && PublishedPlan.plan(ofValue: name) == name
     {
       let documents = try await ledger.documents(of: Publications.asset(name), state.head)
       // The approval refuses a faulty plan. One from an earlier release has no effect.
@@ -107,7 +111,7 @@ struct PublishedPlans: Sendable {
     all.sort { $0.name < $1.name }
   }
 
-  /// Only the agency that pays an institution sets its prices.
+  /// The plans that list an institution. Only the agency that pays it sets its prices.
   func listing(_ institution: String, _ insurance: String) -> [PublishedPlan] {
     all.filter { published in
       published.plan.terms.insurance == insurance && published.plan.institutions[institution] != nil
@@ -119,10 +123,10 @@ struct PublishedPlans: Sendable {
 extension Registers {
   /// Whether the agency that pays an institution speaks for a record's name.
   func isPayer(of institution: String, for name: String, of kind: String) -> Bool {
-    guard let payer = register("agency", for: institution), let own = register(kind, for: name)
+    guard let payer = register("agency", for: institution), let owner = register(kind, for: name)
     else { return false }
-    return payer.chain.isEmpty && own.chain.isEmpty
-      && speaks(payer.organisation, for: own.organisation)
+    return payer.chain.isEmpty && owner.chain.isEmpty
+      && speaks(payer.organisation, for: owner.organisation)
   }
 }
 
@@ -142,7 +146,8 @@ extension Session {
         "warning: \(name) has groups but no sheet 参数, so it pays no stay: 'yilian publication "
           + "template plan' has the columns")
     }
-    let (plan, terms) = (published.plan, published.plan.terms)
+    let plan = published.plan
+    let terms = plan.terms
     let limits = [terms.high] + plan.groups.values.joined().compactMap(\.high)
     if let high = limits.max(), high >= Figure(100) {
       throw Objection(

@@ -8,8 +8,9 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
-// PT8. The changes that leave work for a handler. Finding them opens no case table.
+// The changes that leave work for a handler. Finding them opens no case table (PT8).
 
+/// The codes of the to-dos and refusals that plans and case tables cause.
 enum CaseCause {
   static let reopened: Refusal.Code = Refusal.Code(
     "claim.year_reopened",
@@ -29,7 +30,7 @@ enum CaseCause {
 
 extension Session {
   /// The calculated clearings that these changed records may have put out of date.
-  /// - Parameter positions: Of each record's change in the log.
+  /// - Parameter positions: The log position of each record's change.
   package func clearings(
     reopenedBy values: [ProvenValue], at positions: [AssetID: UInt64]
   ) async throws -> [AssetID] {
@@ -44,7 +45,7 @@ extension Session {
         parties = [table.facts.party]
       case let state as PublicationState
       where state.facts.sort == .plan && state.status == .inForce:
-        let plans = try await PublishedPlans(of: state.facts.fromDate / 10_000, on: ledger)
+        let plans = try await PublishedPlans(of: state.facts.firstDay.year, on: ledger)
         let name = PublishedPlan.plan(ofValue: value.asset.key)
         parties += plans.all.first { $0.name == name }?.institutionYears ?? []
       default: break
@@ -53,11 +54,14 @@ extension Session {
         changes[party] = max(changes[party] ?? 0, positions[value.asset] ?? 0)
       }
     }
-    let (agency, registers) = try await (member().organisation, ledger.standing().registers)
-    let own = changes.keys.sorted().filter { $0.month.debtor.isOf(agency, registers) == true }
-    let parties = Dictionary(own.map { ($0.month.year, $0) }) { first, _ in first }
+    let agency = try await member().organisation
+    let registers = try await ledger.standing().registers
+    let ownParties = changes.keys.sorted().filter {
+      $0.month.debtor.isOf(agency, registers) == true
+    }
+    let parties = Dictionary(ownParties.map { ($0.month.year, $0) }) { first, _ in first }
     var reopened: [AssetID] = []
-    for year in try await visible(own.map(\.month.year)).values {
+    for year in try await visible(ownParties.map(\.month.year)).values {
       guard let name = ClaimYear(stored: year.value)?.clearings.last,
         CaseRecord(naming: name) == .clearing, let party = parties[year.asset]
       else { continue }
@@ -93,7 +97,7 @@ extension Session {
 
   private func isUnclear(_ name: String, _ state: PublicationState) async throws -> Bool {
     guard !state.head.hasOrigin else { return false }
-    let plans = try await PublishedPlans(of: state.facts.fromDate / 10_000, on: ledger)
+    let plans = try await PublishedPlans(of: state.facts.firstDay.year, on: ledger)
     let inForce = plans.all.first { $0.name == name }
     guard inForce?.withdrawnValue == nil else { return true }
     var published = inForce

@@ -18,7 +18,7 @@ package struct YearView: Encodable, Sendable {
   package let institution: String
   package let insurance: String
   package let year: UInt32
-  /// Those with a figure that people chose come first.
+  /// The stays by date; those with a figure that people chose come first.
   package internal(set) var stays: [PaidStay]
   package let stayCount: Int
   /// The year's due by today's records.
@@ -32,28 +32,29 @@ package struct YearView: Encodable, Sendable {
   package let notes: [Words]
 
   /// - Parameter month: Lists only its stays.
-  init(_ own: InstitutionYear, month: UInt32?) {
-    (institution, insurance, year) = (own.party.institution, own.party.insurance, own.party.year)
-    stays = own.stays.filter { month ?? $0.date / 100 == $0.date / 100 }.sorted {
-      ($0.isChosen ? 0 : 1, $0.date, $0.settlements[0]) < (
-        $1.isChosen ? 0 : 1, $1.date, $1.settlements[0]
-      )
+  init(_ calculated: InstitutionYear, month: LedgerMonth?) {
+    institution = calculated.party.institution
+    insurance = calculated.party.insurance
+    year = calculated.party.year
+    stays = calculated.stays.filter { month == nil || $0.month == month }.sorted { left, right in
+      guard left.isChosen == right.isChosen else { return left.isChosen }
+      return (left.date, left.settlements[0]) < (right.date, right.settlements[0])
     }
     stayCount = stays.count
-    lines = own.lines.map { Line(item: $0.item, count: $0.count, fen: $0.fen) }
+    lines = calculated.lines.map { Line(item: $0.item, count: $0.count, fen: $0.fen) }
     dueFen = lines.map(\.fen).sum
-    otherClaims = own.otherClaims.map(\.name)
-    adjustmentFen = own.stop == nil ? own.adjustment(of: .pooled).total : nil
-    let stop = own.clearingStop
-    clearingFen = stop == nil ? own.clearingFen : nil
-    notes = own.notes + [month == nil ? stop : own.stop].compactMap(\.self)
+    otherClaims = calculated.otherClaims.map(\.name)
+    adjustmentFen = calculated.stop == nil ? calculated.adjustment(of: .pooled).total : nil
+    let stop = calculated.clearingStop
+    clearingFen = stop == nil ? calculated.clearingFen : nil
+    notes = calculated.notes + [month == nil ? stop : calculated.stop].compactMap(\.self)
   }
 }
 
 extension WholeMonth {
   /// Explains the stays of the named institutions. It opens their case tables.
-  /// - Parameter most: Stays of each institution and insurance.
-  package func stays(atMost most: Int = .max, by person: String?) async throws -> [YearView] {
+  /// - Parameter limit: The most stays of each institution and insurance.
+  package func stays(atMost limit: Int = .max, by person: String?) async throws -> [YearView] {
     guard 1...CaseBooks.partiesAtOnce ~= institutions.count else {
       throw Objection.usage(
         "name 1 to \(CaseBooks.partiesAtOnce) institutions whose stays are shown")
@@ -73,13 +74,13 @@ extension WholeMonth {
     }
     var books = try await CaseBooks(of: year, by: person, in: session)
     books.period = period
-    let isKeeper = try await !session.member().wrappedIndexKey.isEmpty
-    return try await books.years(of: parties.sorted(), whole: true).map {
-      var own = try $0.get()
-      if !isKeeper { own.expectNoRows() }
-      var view = YearView(own, month: isYear ? nil : period)
-      view.stays = Array(view.stays.prefix(most))
-      for place in view.stays.indices where !isKeeper { view.stays[place].forgetOtherFunds() }
+    let isKeeper = try await session.member().isKeeper
+    return try await books.years(of: parties.sorted(), allSettlements: true).map {
+      var calculated = try $0.get()
+      if !isKeeper { calculated.expectNoRows() }
+      var view = YearView(calculated, month: isYear ? nil : LedgerMonth(period))
+      view.stays = Array(view.stays.prefix(limit))
+      for index in view.stays.indices where !isKeeper { view.stays[index].forgetOtherFunds() }
       return view
     }
   }
@@ -89,7 +90,7 @@ extension Session {
   /// The lines that a year's statement would have now. It has no inputs of its own.
   func recalculate(year party: YearParty, by person: String?) async throws -> Recalculated {
     var books = try await CaseBooks(of: party.year, by: person, in: self)
-    guard let year = try await books.years(of: [party], whole: true).first?.get() else {
+    guard let year = try await books.years(of: [party], allSettlements: true).first?.get() else {
       return .unreadable
     }
     return year.stop.map(Recalculated.differs) ?? .lines(year.lines)
