@@ -46,7 +46,7 @@ package struct MonthRow: Sendable {
   var calculated: CalculatedRow?
   /// Why the row that shares its payment is not ready.
   var partnerWait: Words?
-  /// As its settlements name it; empty for a province.
+  /// The institution's name in its settlements; empty for a province.
   var institutionName: String = ""
   /// The monthly claims, the oldest first.
   var claims: Named<ClaimState> = []
@@ -69,7 +69,7 @@ package struct MonthRow: Sendable {
   /// The gate's warnings about the step with its claim.
   var warnings: [StepWarning] = []
 
-  /// Those of `unknownAtOrigin` that are in the claim, and the first of them.
+  /// How many settlements in the claim have a share that is not reserved, and the first one's name.
   private var unreserved: (count: Int, first: String)?
   /// Why a share in the claim might be paid twice.
   var doubt: Words?
@@ -101,6 +101,7 @@ package struct MonthRow: Sendable {
   package private(set) var leftOutCount: Int = 0
   /// The settlements that its lists count, as far as they were read.
   var readCount: Int = 0
+  /// The month's late settlements, if its year is cleared.
   private(set) var cleared: ClearedMonth?
   /// Why its claim would take back money that no month paid.
   var neverPaid: (reason: Words, isOverridable: Bool)?
@@ -110,11 +111,12 @@ package struct MonthRow: Sendable {
   /// The row of another fund, which the same pairs hold up.
   func of(_ other: InstitutionMonth, isFurther: Bool) -> MonthRow {
     var row = self
-    (row.month, row.isFurther) = (other, isFurther)
+    row.month = other
+    row.isFurther = isFurther
     return row
   }
 
-  /// `nil` for the pooled fund.
+  /// The fund's name; `nil` for the pooled fund.
   package var fund: String? { month.facts.fund == .pooled ? nil : "\(month.facts.fund)" }
   package var fundLabel: String { month.facts.fund.label }
   package var isBetween: Bool { month.facts.business == .between }
@@ -125,8 +127,11 @@ package struct MonthRow: Sendable {
 
   package var institution: String { month.institution }
   package var insurance: String { month.insurance }
-  /// As yyyymm. A province's changed month is earlier than its report's.
-  package var period: UInt32 { calculated?.record == .clearing ? month.period / 100 : month.period }
+  /// The month as yyyymm, or a clearing's year. A province's changed month is earlier than its
+  /// report's.
+  package var period: UInt32 {
+    calculated?.record == .clearing ? month.facts.periodMonth.year : month.period
+  }
   /// Whether a sum over all rows counts its pairs. Visitors' pairs are in their institutions' rows.
   var countsPairs: Bool { !isFurther && month.facts.paysMonth }
   /// The name of the claim that waits for a step, or else of the newest.
@@ -143,8 +148,10 @@ package struct MonthRow: Sendable {
 
   var needsClaim: Bool { unclaimedFen != 0 || hasMoved }
 
+  /// The amount that a claim is granted before set-offs: what it asks, unless its year is cleared.
   func dueFen(of claim: ClaimState) -> Int64 { clearedFen ?? claim.facts.askedFen }
 
+  /// The amount that a new claim would ask.
   package var unclaimedFen: Int64 {
     calculated.map { $0.due?.facts.askedFen ?? 0 } ?? month.unclaimedFen
   }
@@ -152,9 +159,10 @@ package struct MonthRow: Sendable {
   package var isStale: Bool {
     guard let claim = open?.value else { return false }
     if let calculated { return calculated.isStale }
-    let due = debts?.setOffs(in: month.period, due: claim.coveredFen) ?? []
-    return claim.facts.askedFen != month.unclaimedFen
-      || [.assessed, .reviewed].contains(claim.status) && claim.setOffs != due || hasOtherRegions
+    let dueSetOffs = debts?.setOffs(in: month.period, due: claim.coveredFen) ?? []
+    let isAssessed = [.assessed, .reviewed].contains(claim.status)
+    let hasOtherSetOffs = isAssessed && claim.setOffs != dueSetOffs
+    return claim.facts.askedFen != month.unclaimedFen || hasOtherSetOffs || hasOtherRegions
   }
 
   /// Whether the open claim divides its grant among other regions than its settlements do.
@@ -213,8 +221,10 @@ package struct MonthRow: Sendable {
     leftOut.append(LeftOut(settlement: settlement.name, pooledFen: fen, reason: reason))
   }
 
+  /// Leaves out the late settlements of a cleared month.
   mutating func take(_ cleared: ClearedMonth?) {
-    (self.cleared, neverPaid) = (cleared, cleared?.objection(isSetOff: false))
+    self.cleared = cleared
+    neverPaid = cleared?.objection(isSetOff: false)
     let reason: Words = "its year is cleared, so only a CLEARING pays its pooled share"
     for settlement in cleared?.late ?? [] { leaveOut(settlement, explaining: reason) }
   }
@@ -347,19 +357,21 @@ package struct MonthReport: Encodable, Sendable {
     changed = rows.count(where: \.isChanged)
     changedFen = rows.filter(\.isChanged).reduce(0) { $0 &+ $1.fen }
     refused = rows.count { $0.refusal != nil }
-    let first = rows.filter(\.countsPairs)
+    let counting = rows.filter(\.countsPairs)
     pairs = ComparisonCounts(
-      agree: first.reduce(0) { $0 + $1.pairs.agree },
-      differ: first.reduce(0) { $0 + $1.pairs.differ },
-      notCompared: first.reduce(0) { $0 + $1.pairs.notCompared })
-    unknownAtOrigin = first.reduce(0) { $0 + $1.unknownAtOrigin }
+      agree: counting.reduce(0) { $0 + $1.pairs.agree },
+      differ: counting.reduce(0) { $0 + $1.pairs.differ },
+      notCompared: counting.reduce(0) { $0 + $1.pairs.notCompared })
+    unknownAtOrigin = counting.reduce(0) { $0 + $1.unknownAtOrigin }
   }
 
   /// The rows' claims by their status, in the order of the steps.
   package var tallies: [(status: String, count: Int, fen: Int64)] {
     ClaimState.Status.allCases.compactMap { status in
-      let own = rows.filter { $0.claim?.value.status == status }
-      return own.first?.status.map { ($0, own.count, own.reduce(0) { $0 &+ $1.fen }) }
+      let inStatus = rows.filter { $0.claim?.value.status == status }
+      return inStatus.first?.status.map {
+        ($0, inStatus.count, inStatus.reduce(0) { $0 &+ $1.fen })
+      }
     }
   }
 }
@@ -368,16 +380,18 @@ extension RemoteLedger {
   /// An approved RECOVERY of a month whose debt a row's claim takes back. The ledger cannot tell
   /// whether it was for the same settlements, unless it has a basis of its own.
   func recovery(repeatedBy row: MonthRow) async throws -> String? {
-    let (own, due) = (row.month.period, row.unclaimedFen)
-    let owed = due < 0 ? [own] : row.debts?.setOffs(in: own, due: due).map(\.period) ?? []
-    for (name, month) in try await grantedClaims(of: row.month.debtor, in: owed)
+    let period = row.month.period
+    let due = row.unclaimedFen
+    let owedPeriods =
+      due < 0 ? [period] : row.debts?.setOffs(in: period, due: due).map(\.period) ?? []
+    for (name, month) in try await grantedClaims(of: row.month.debtor, in: owedPeriods)
     where month.recovery.approvedFen > 0 {
       let names = try await events(of: Claims.asset(name), since: 0)
         .filter { $0.operation == "recovery" }
         .map { try RecordListed(strict: $0.details, limit: Limits.valueBytes).record }
       let claims = try await read(ClaimState.self, names.map(Claims.asset))
-      if let open = claims.first(where: { $1.isGranted && $1.facts.basis.isEmpty }) {
-        return open.name
+      if let withoutBasis = claims.first(where: { $1.isGranted && $1.facts.basis.isEmpty }) {
+        return withoutBasis.name
       }
     }
     return nil

@@ -8,7 +8,8 @@ internal import RecordWorkflows
 internal import Wire
 package import Wording
 
-// PT6. The claims that come from case tables go through a month's steps in rows of their own.
+// The claims that come from case tables go through a month's steps in rows of their own (PT6).
+// `InstitutionYear.adjustment(of:)` has their formula.
 
 /// The part of a row that an adjustment or a clearing has in the place of a month's sums.
 struct CalculatedRow: Sendable {
@@ -58,35 +59,37 @@ extension ClaimFacts {
 }
 
 extension WholeMonth {
-  var year: UInt32 { period / 100 }
-
+  /// Whether the steps take this institution and insurance.
   func isWanted(_ party: YearParty) -> Bool {
     (institutions.isEmpty || institutions.contains(party.institution))
-      && insurance ?? party.insurance == party.insurance
+      && (insurance == nil || insurance == party.insurance)
   }
 
   /// The rows of the month's adjustments, or of the year's clearings, as the ledger has them.
   func calculatedRows(among names: [String]) async throws -> [MonthRow] {
     let record: CaseRecord = isYear ? .clearing : .adjustment
-    let own = names.filter {
+    let calculatedNames = names.filter {
       CaseRecord(naming: $0) == record && (isYear || $0.contains("-\(period)-"))
     }
-    guard !own.isEmpty else { return [] }
-    let (agency, standing) = try await (session.member().organisation, ledger.standing())
-    let claims = try await ledger.read(ClaimState.self, own.map(Claims.asset)).filter { _, claim in
+    guard !calculatedNames.isEmpty else { return [] }
+    let agency = try await session.member().organisation
+    let standing = try await ledger.standing()
+    let claims = try await ledger.read(ClaimState.self, calculatedNames.map(Claims.asset)).filter {
+      _, claim in
       let facts = claim.facts
       return !claim.head.hasOrigin && facts.period == period && isWanted(facts.party)
-        && fund ?? facts.fund == facts.fund && !facts.isMonthly && facts.rowKey != nil
+        && isWanted(facts.fund) && !facts.isMonthly && facts.rowKey != nil
         && facts.debtor.isOf(agency, standing.registers) == true
     }
     return Dictionary(grouping: claims) { $1.facts.month(of: $1.facts.fund) }.map { month, claims in
       var row = MonthRow(record, of: month)
       row.claims = claims
       return row
-    }.sorted {
-      ($0.month.facts.party, $0.month.facts.fund.rawValue) < (
-        $1.month.facts.party, $1.month.facts.fund.rawValue
-      )
+    }.sorted { left, right in
+      guard left.month.facts.party == right.month.facts.party else {
+        return left.month.facts.party < right.month.facts.party
+      }
+      return left.month.facts.fund.rawValue < right.month.facts.fund.rawValue
     }
   }
 
@@ -105,9 +108,9 @@ extension WholeMonth {
   func caseTables() async throws -> Named<StatementState> {
     guard try await ledger.standing().settings.has(.benefits) else { return [] }
     var names: Set<String> = []
-    let years = year...max(year, min(year + 10, session.today.number / 10_000))
+    let years = year...max(year, min(year + UInt32(RemoteLedger.yearsLate), session.thisYear))
     let lists = Statements.list(of: "recipient").namespace
-    try await scan(Set(years.map { "\(lists)/:\($0)" }), fromMonth: 1) { event in
+    try await scan(Set(years.map { "\(lists)/:\($0)" }), fromJanuary: true) { event in
       guard let name = RecordListed(stored: event.details)?.record else { return }
       if CaseRecord(naming: name)?.isTable == true, name.contains("-\(year)") { names.insert(name) }
     }
@@ -116,34 +119,36 @@ extension WholeMonth {
   }
 
   /// Makes the month's adjustment for each of these institutions and its funds.
-  func adjust(_ parties: [YearParty], in place: String, of agency: String, _ decision: Decision)
+  func adjust(_ parties: [YearParty], in region: String, of agency: String, _ decision: Decision)
     async throws -> [MonthRow]
   {
     guard !parties.isEmpty else { return [] }
     var books = try await CaseBooks(of: year, by: decision.person, in: session)
     books.period = period
-    var all: [MonthRow] = []
-    var rest = parties[...]
-    try await books.read(parties, whole: false, progress: progress) { years in
-      var rows = zip(rest, years).flatMap { adjustments(of: $0, $1) }
-      rest = rest.dropFirst(years.count)
-      try await claim(&rows, in: place, of: agency, decision)
-      all += rows
+    var allRows: [MonthRow] = []
+    var remaining = parties[...]
+    try await books.read(parties, allSettlements: false, progress: progress) { years in
+      var rows = zip(remaining, years).flatMap { adjustments(of: $0, $1) }
+      remaining = remaining.dropFirst(years.count)
+      try await claim(&rows, in: region, of: agency, decision)
+      allRows += rows
     }
-    return all
+    return allRows
   }
 
+  /// A row for each fund that has an adjustment to make or to show.
   private func adjustments(of party: YearParty, _ read: CaseBooks.Year) -> [MonthRow] {
     guard case .success(let year) = read else {
       var row = MonthRow(.adjustment, of: party.month.month(of: .pooled, in: period))
       if case .failure(let objection) = read { row.refusal = objection.reason }
       return [row]
     }
-    return year.adjustedFunds.filter { fund ?? $0 == $0 }.compactMap { fund in
+    return year.adjustedFunds.filter { isWanted($0) }.compactMap { fund in
       var row = MonthRow(.adjustment, of: party.month.month(of: fund, in: period), in: year)
       let due = DueClaim(adjusting: fund, in: period, year, on: ledger)
-      let earlier = year.claims.first {
-        $1.isOpen && $1.facts.isAdjustment && $1.facts.fund == fund && $1.facts.period != period
+      let earlier = year.claims.first { _, claim in
+        claim.isOpen && claim.facts.isAdjustment && claim.facts.fund == fund
+          && claim.facts.period != period
       }
       if let stop = year.stop {
         row.refusal = stop
@@ -159,15 +164,16 @@ extension WholeMonth {
   }
 
   /// Submits, accepts and assesses the claim that each row is due.
-  func claim(_ rows: inout [MonthRow], in place: String, of agency: String, _ decision: Decision)
+  func claim(_ rows: inout [MonthRow], in region: String, of agency: String, _ decision: Decision)
     async throws
   {
     for index in rows.indices where rows[index].refusal == nil {
-      let (due, open) = (rows[index].calculated?.due, rows[index].open?.value)
+      let due = rows[index].calculated?.due
+      let open = rows[index].open?.value
       rows[index].calculated?.isStale =
         open.map { due?.fits($0) != true && $0.status != .submitted } ?? false
     }
-    try await submit(&rows) { try draft(calculated: $0, in: place, of: agency) }
+    try await submit(&rows) { try draft(calculated: $0, in: region, of: agency) }
     try await submit(&rows) { row in
       guard let (name, claim) = row.open, claim.status == .submitted, row.calculated?.due != nil
       else { return nil }
@@ -186,13 +192,15 @@ extension WholeMonth {
       guard let (name, claim) = row.open, claim.status == .accepted else { return nil }
       let plan = ClaimMethods.assess {
         decision.fill(&$0, name, claim.head)
-        ($0.assessment.grantedFen, $0.regions) = (claim.facts.askedFen, row.regions ?? [])
+        $0.assessment.grantedFen = claim.facts.askedFen
+        $0.regions = row.regions ?? []
       }
       return (name, plan)
     }
   }
 
-  private func draft(calculated row: MonthRow, in place: String, of agency: String) throws
+  /// The call that submits a row's calculated claim, or gives a returned one the new figures.
+  private func draft(calculated row: MonthRow, in region: String, of agency: String) throws
     -> (claim: String, plan: Plan)?
   {
     guard let calculated = row.calculated else { return nil }
@@ -210,14 +218,14 @@ extension WholeMonth {
     let name =
       row.open?.name
       ?? calculated.record.name(
-        for: due.facts.month(of: due.facts.fund, in: shownPeriod), in: place,
+        for: due.facts.month(of: due.facts.fund, in: shownPeriod), in: region,
         beside: Set(row.claims.map(\.name)), on: ledger)
     let plan = (row.open == nil ? ClaimMethods.submit : ClaimMethods.update) {
-      ($0.draft.name, $0.draft.version) = (name, row.open?.value.head.version ?? 0)
+      $0.draft.name = name
+      $0.draft.version = row.open?.value.head.version ?? 0
       $0.facts = due.facts
-      ($0.facts.agency, $0.facts.date) = (
-        agency, row.open?.value.facts.date ?? session.today.number
-      )
+      $0.facts.agency = agency
+      $0.facts.date = row.open?.value.facts.date ?? session.today.number
     }
     return (name, plan)
   }
@@ -228,9 +236,9 @@ extension WholeMonth {
       $1.status != .submitted
     }
     let checks = try await DueCheck.all(of: open, isLast: false, by: person, in: session)
-    for place in rows.indices {
-      guard let check = rows[place].open.flatMap({ checks[$0.name] }) else { continue }
-      rows[place].calculated?.isStale = check.isStale
+    for index in rows.indices {
+      guard let check = rows[index].open.flatMap({ checks[$0.name] }) else { continue }
+      rows[index].calculated?.isStale = check.isStale
     }
   }
 
@@ -255,12 +263,16 @@ extension [MonthRow] {
   /// Gives each adjustment its month's name, and has the two wait for each other's payment.
   var joiningAdjustments: [MonthRow] {
     var rows = self
-    for place in indices { rows[place].partnerWait = nil }
-    let months = WholeMonth.places(of: rows)
-    for place in indices where self[place].calculated?.record == .adjustment {
-      guard let month = months[self[place].month.facts] else { continue }
-      rows[place].institutionName = rows[month].institutionName
-      (rows[month].partnerWait, rows[place].partnerWait) = (rows[place].wait, rows[month].wait)
+    for index in indices { rows[index].partnerWait = nil }
+    let monthIndices = WholeMonth.rowIndices(of: rows)
+    for index in indices where self[index].calculated?.record == .adjustment {
+      guard let month = monthIndices[self[index].month.facts] else { continue }
+      rows[index].institutionName = rows[month].institutionName
+      // Both are read first, because a row's `wait` includes its `partnerWait`.
+      let adjustmentWait = rows[index].wait
+      let monthWait = rows[month].wait
+      rows[month].partnerWait = adjustmentWait
+      rows[index].partnerWait = monthWait
     }
     return rows
   }

@@ -10,13 +10,15 @@ extension WholeMonth {
   /// Marks the claimed settlements of days on which their institution had no agreement (定点协议).
   /// An institution whose account has never had one is not marked: the ledger does not know.
   func markAgreements(in rows: inout [MonthRow]) async throws {
-    let own = rows.indices.filter { rows[$0].countsPairs && !rows[$0].isBetween }
-    let units = try await session.standings(ofUnits: own.map { rows[$0].institution })
-    var (places, lists) = ([ClaimFacts: Int](), [AssetID]())
-    for place in own {
-      guard let unit = units[rows[place].institution], unit.knows(.agreement) else { continue }
-      places[rows[place].month.facts.month(of: .pooled)] = place
-      lists += rows[place].month.days.map(\.list).filter {
+    let counting = rows.indices.filter { rows[$0].countsPairs && !rows[$0].isBetween }
+    let units = try await session.standings(ofUnits: counting.map { rows[$0].institution })
+    var rowIndices: [ClaimFacts: Int] = [:]
+    // The lists of the days without an agreement. A list's key ends with its day.
+    var lists: [AssetID] = []
+    for index in counting {
+      guard let unit = units[rows[index].institution], unit.knows(.agreement) else { continue }
+      rowIndices[rows[index].month.facts.month(of: .pooled)] = index
+      lists += rows[index].month.days.map(\.list).filter {
         unit.entries(.agreement, on: UInt32($0.key.suffix(8)) ?? 0).isEmpty
       }
     }
@@ -24,10 +26,10 @@ extension WholeMonth {
     for names in try await ledger.listed(in: lists).chunks(of: Self.settlementsAtOnce) {
       for settlement in try await ledger.settlements(named: names) {
         let facts = settlement.state.facts
-        guard let place = places[facts.month], settlement.counts(in: facts.month),
+        guard let index = rowIndices[facts.month], settlement.counts(in: facts.month),
           units[facts.institution]?.entries(.agreement, on: facts.date).isEmpty == true
         else { continue }
-        rows[place].mark(
+        rows[index].mark(
           outsideAgreement: MonthRow.Finding(
             verdict: .outsideAgreement, settlement: settlement.name, invoice: "",
             pooledFen: facts.pooledFen,

@@ -9,39 +9,46 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
+// The handler's step: makes the monthly claims, up to their assessment.
+
 extension WholeMonth {
   /// Submits, accepts and assesses the monthly claim of each row that has something to claim.
   /// A refused row holds up no other. Adjustments follow the months, and a year gets its clearings.
-  /// - Parameter place: The region code of the claims' names.
-  package func claim(in place: String, _ decision: Decision) async throws -> MonthReport {
-    let agency = try await handler(of: place)
-    guard !isYear else { return try await clearYear(in: place, of: agency, decision) }
+  /// - Parameter region: The region code of the claims' names.
+  package func claim(in region: String, _ decision: Decision) async throws -> MonthReport {
+    let agency = try await handler(of: region)
+    guard !isYear else { return try await clearYear(in: region, of: agency, decision) }
     try await session.keeper()
     let parties = try await partiesWithTables(of: agency)
     var month = self
-    (month.isOfInstitutions, month.adjusted) = (true, Set(parties.map(\.institution)))
-    let report = try await month.makeClaims(in: place, of: agency, decision)
+    month.isOfInstitutions = true
+    month.adjusted = Set(parties.map(\.institution))
+    let report = try await month.makeClaims(in: region, of: agency, decision)
     return try await MonthReport(
-      period, report.rows + adjust(parties, in: place, of: agency, decision))
+      period, report.rows + adjust(parties, in: region, of: agency, decision))
   }
 
-  func makeClaims(in place: String, of agency: String, _ decision: Decision) async throws
+  /// Finds what each row is due and owes, and then takes its claim through the three calls
+  /// `submit`, `accept` and `assess`. Each call skips the claims that are past it.
+  func makeClaims(in region: String, of agency: String, _ decision: Decision) async throws
     -> MonthReport
   {
     try await report(comparingAgain: true) { rows in
-      for (place, row) in rows.enumerated() where row.cleared != nil {
-        rows[place].month = try await session.leaveOut(row.cleared, of: row.month)
-        guard rows[place].month.leftOut == row.month.leftOut, row.open == nil else { continue }
-        if case (let reason, false)? = row.neverPaid { rows[place].refusal = reason }
+      // In a cleared year, only a further clearing pays the own insured's late settlements.
+      for (index, row) in rows.enumerated() where row.cleared != nil {
+        rows[index].month = try await session.leaveOut(row.cleared, of: row.month)
+        guard rows[index].month.leftOut == row.month.leftOut, row.open == nil else { continue }
+        if case (let reason, false)? = row.neverPaid { rows[index].refusal = reason }
       }
+      // The ledger brings the debts up to date, which the assessment sets off.
       var seen: Set<Debtor> = []
       let debtors = rows.map(\.month.debtor).filter { seen.insert($0).inserted }
       let debts = try await session.checkDebts(of: debtors, before: period)
-      for place in rows.indices where !rows[place].isBetween {
-        rows[place].debts = debts[rows[place].month.debtor]
+      for index in rows.indices where !rows[index].isBetween {
+        rows[index].debts = debts[rows[index].month.debtor]
       }
-      try await readDues(into: &rows, in: place.province)
-      try await submit(&rows) { try draft(for: $0, in: place, of: agency) }
+      try await readDues(into: &rows, in: region.province)
+      try await submit(&rows) { try draft(for: $0, in: region, of: agency) }
       try await submit(&rows) { row in
         guard let (name, claim) = row.open, claim.status == .submitted else { return nil }
         return (name, session.step("accept", with: Claims.asset(name), claim.head, decision))
@@ -65,14 +72,14 @@ extension WholeMonth {
   func submit(
     _ rows: inout [MonthRow], step: (MonthRow) throws -> (claim: String, plan: Plan)?
   ) async throws {
-    var steps: [(place: Int, claim: String, plan: Plan)] = []
-    for place in rows.indices where rows[place].refusal == nil {
+    var steps: [(index: Int, claim: String, plan: Plan)] = []
+    for index in rows.indices where rows[index].refusal == nil {
       do {
-        if let (claim, plan) = try step(rows[place]) { steps.append((place, claim, plan)) }
+        if let (claim, plan) = try step(rows[index]) { steps.append((index, claim, plan)) }
       } catch let objection as Objection {
-        rows[place].refusal = objection.reason
+        rows[index].refusal = objection.reason
       } catch let fault as LedgerClientFault where fault.refusalCode != nil {
-        rows[place].refusal = fault.text
+        rows[index].refusal = fault.text
       }
     }
     guard !steps.isEmpty else { return }
@@ -82,29 +89,29 @@ extension WholeMonth {
       outcomes += receipts.map(ReceiptOutcome.init)
     }
     for (step, outcome) in zip(steps, outcomes) {
-      if !outcome.done { rows[step.place].refusal = outcome.sentence }
-      if outcome.done, !outcome.already { rows[step.place].isChanged = true }
+      if !outcome.done { rows[step.index].refusal = outcome.sentence }
+      if outcome.done, !outcome.already { rows[step.index].isChanged = true }
     }
     try await read(claims: steps.map(\.claim), into: &rows)
   }
 
   /// The member's organisation, once it is known that the member may make claims of a region.
-  func handler(of place: String) async throws -> String {
-    guard place.utf8.count == 6, place.allSatisfy({ "0123456789".contains($0) }) else {
-      throw Objection.usage("the region code is '\(place)': give its six digits")
+  func handler(of region: String) async throws -> String {
+    guard region.utf8.count == 6, region.allSatisfy({ "0123456789".contains($0) }) else {
+      throw Objection.usage("the region code is '\(region)': give its six digits")
     }
     let member = try await session.member(as: AccountContract.handler)
     let registers = try await ledger.standing().registers
-    guard let register = registers.register(Claims.name, for: "\(place):"), register.chain.isEmpty,
+    guard let register = registers.register(Claims.name, for: "\(region):"), register.chain.isEmpty,
       registers.speaks(member.organisation, for: register.organisation)
     else {
-      throw Objection("\(member.organisation) makes no claims of region \(place): give its own")
+      throw Objection("\(member.organisation) makes no claims of region \(region): give its own")
     }
     return member.organisation
   }
 
   /// The call that submits a row's claim, or gives a returned one the month's figures.
-  private func draft(for row: MonthRow, in place: String, of agency: String) throws
+  private func draft(for row: MonthRow, in region: String, of agency: String) throws
     -> (claim: String, plan: Plan)?
   {
     guard let (name, claim) = row.open else {
@@ -114,7 +121,7 @@ extension WholeMonth {
       if let (name, claim) = row.claims.last, claim.status == .refused, !row.isBetween {
         throw Objection("\(name) was refused: to claim the month again, run 'claim month'")
       }
-      let name = newName(for: row, in: place)
+      let name = newName(for: row, in: region)
       return (name, session.plan(claiming: row.month, as: name, of: agency, nil, updates: false))
     }
     let isUnassessed = [.submitted, .accepted].contains(claim.status)
@@ -129,20 +136,21 @@ extension WholeMonth {
     return (name, session.plan(claiming: row.month, as: name, of: agency, claim, updates: true))
   }
 
-  private func newName(for row: MonthRow, in place: String) -> String {
-    let (taken, facts) = (Set(row.claims.map(\.name)), row.month.facts)
+  private func newName(for row: MonthRow, in region: String) -> String {
+    let taken = Set(row.claims.map(\.name))
+    let facts = row.month.facts
     let names = (1...taken.count + 1).map {
       row.isBetween
-        ? facts.clearingName($0, ledger.suite) : facts.name(in: place, "YJ", $0, ledger.suite)
+        ? facts.clearingName($0, ledger.suite) : facts.name(in: region, "YJ", $0, ledger.suite)
     }
     return names.first { !taken.contains($0) } ?? ""
   }
 }
 
 extension ClaimFacts {
-  /// `PLACE:YJ-PERIOD-INSURANCE-INSTITUTION-N`, with a further fund's name after `YJ`. Two runs
+  /// `REGION:YJ-PERIOD-INSURANCE-INSTITUTION-N`, with a further fund's name after `YJ`. Two runs
   /// choose the same name, so the ledger takes only one of their claims.
-  func name(in place: String, _ sort: String, _ number: Int, _ suite: some CryptoSuite)
+  func name(in region: String, _ sort: String, _ number: Int, _ suite: some CryptoSuite)
     -> String
   {
     var party = "\(insurance)-\(institution)"
@@ -151,7 +159,7 @@ extension ClaimFacts {
       let key = Array("\(insurance):\(institution)".utf8)
       party = String(suite.hash(key.span).hex.prefix(32))
     }
-    return "\(place):\(sort)\(fund == .pooled ? "" : ".\(fund)")-\(period)-\(party)-\(number)"
+    return "\(region):\(sort)\(fund == .pooled ? "" : ".\(fund)")-\(period)-\(party)-\(number)"
   }
 
   /// The name of a claim between provinces: `QF` pays (清算付款), and `QS` collects (清算收款).

@@ -7,6 +7,8 @@ internal import LedgerModel
 internal import RecordWorkflows
 internal import Wording
 
+// The reviewers' steps: review, approve, return or refuse a month's claims.
+
 extension WholeMonth {
   /// A reviewer's decision.
   package enum Step: String, CaseIterable, Sendable {
@@ -36,17 +38,17 @@ extension WholeMonth {
       decision = try await checkTotal(of: rows, for: step, decision)
     }
     // A province's month waits for the claims of its debts, which this step may approve.
-    let later = rows.indices.filter {
+    let owingProvinces = rows.indices.filter {
       step == .approve && rows[$0].isBetween && rows[$0].unclaimedDebt != nil
     }
+    // An adjustment waits for the claim of its month, so it comes last.
+    let calculated = rows.indices.filter { rows[$0].calculated != nil }
+    let plain = rows.indices.filter { !owingProvinces.contains($0) && rows[$0].calculated == nil }
     var done = 0
-    // So does an adjustment for its month.
-    let last = rows.indices.filter { rows[$0].calculated != nil }
-    let first = rows.indices.filter { !later.contains($0) && rows[$0].calculated == nil }
-    for turn in [first, later, last] {
+    for turn in [plain, owingProvinces, calculated] {
       for indices in turn.chunks(of: Plan.claimsAtOnce) {
         var batch = indices.map { rows[$0] }
-        if turn == later { try await readDebts(into: &batch) }
+        if turn == owingProvinces { try await readDebts(into: &batch) }
         try await take(step, decision, with: &batch)
         for (index, row) in zip(indices, batch) { rows[index] = row }
         done += batch.count
@@ -60,7 +62,8 @@ extension WholeMonth {
     return MonthReport(shownPeriod, rows)
   }
 
-  /// A repeated command has its first total, of which this member has decided a part since.
+  /// Checks the reviewer's total against the claims that wait. A repeated command still has its
+  /// first total, so the claims that this member has decided since may count too.
   private func checkTotal(of rows: [MonthRow], for step: Step, _ decision: Decision) async throws
     -> Decision
   {
@@ -82,6 +85,7 @@ extension WholeMonth {
     return try await session.checkTotal(of: claims, for: step.rawValue, decision)
   }
 
+  /// Asks the gate about each waiting claim of a batch, and submits the step for those that pass.
   private func take(_ step: Step, _ decision: Decision, with batch: inout [MonthRow]) async throws {
     let before = batch
     var gate: ClaimGate?
@@ -103,8 +107,8 @@ extension WholeMonth {
       return (name, session.step(step.rawValue, with: Claims.asset(name), claim.head, decision))
     }
     // An approved claim changes the month's sums.
-    for place in batch.indices where step == .approve && batch[place].isChanged {
-      batch[place].countApproval(of: before[place])
+    for index in batch.indices where step == .approve && batch[index].isChanged {
+      batch[index].countApproval(of: before[index])
     }
   }
 

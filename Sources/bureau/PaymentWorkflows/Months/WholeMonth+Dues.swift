@@ -14,7 +14,8 @@ extension WholeMonth {
     let hasFunds = try await ledger.hasFunds()
     rows = try await ledger.each(of: rows) { ledger, row in
       var row = row
-      let (facts, granted) = (row.month.facts, row.claims.map(\.value).filter(\.isGranted))
+      let facts = row.month.facts
+      let granted = row.claims.map(\.value).filter(\.isGranted)
       if hasFunds, row.unclaimedFen == 0, !granted.isEmpty, !row.isBetween,
         let settled = row.settled[facts.fund]?.seen(from: province),
         !settled.less(granted, in: facts).isEmpty

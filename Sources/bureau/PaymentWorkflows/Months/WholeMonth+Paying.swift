@@ -7,6 +7,8 @@ internal import LedgerModel
 internal import RecordWorkflows
 internal import Wording
 
+// The steps that lead to the bank: naming the payees, and making the payment batch.
+
 extension WholeMonth {
   private static let code: TableColumn = TableColumn("医疗机构", "定点医药机构编号", "institution")
   private static let holder: TableColumn = TableColumn("收款人", "户名", "name")
@@ -30,14 +32,14 @@ extension WholeMonth {
       try Self.payees(in: ByteSource(file, choices: choices)) { notes.append(Words(note: $0)) }
     }
     for note in notes { session.notify("note: \(note)") }
-    var named = try await report(comparingAgain: false) { rows in
-      var entries: [(place: Int, entry: PayeeEntry)] = []
+    var monthReport = try await report(comparingAgain: false) { rows in
+      var entries: [(index: Int, entry: PayeeEntry)] = []
       var checked: [String: PayeeEntry] = [:]
-      var unnamed: [(place: Int, claim: String)] = []
-      for (place, row) in rows.enumerated() {
+      var unnamed: [(index: Int, claim: String)] = []
+      for (index, row) in rows.enumerated() {
         for (name, claim) in row.claims where claim.status == .approved || name == row.open?.name {
           guard let payees else {
-            if replaces || claim.payee.confirmedBy.isEmpty { unnamed.append((place, name)) }
+            if replaces || claim.payee.confirmedBy.isEmpty { unnamed.append((index, name)) }
             continue
           }
           do {
@@ -51,32 +53,32 @@ extension WholeMonth {
                 city: payee.city)
             checked[row.institution] = entry
             entry.claim = name
-            entries.append((place, entry))
+            entries.append((index, entry))
           } catch {
-            rows[place].refusal = "\(error)"
+            rows[index].refusal = "\(error)"
           }
         }
       }
       let standing = try await session.standingPayees(
         ofClaims: unnamed.map(\.claim), by: decision.person, replaces: replaces)
-      for ((place, _), result) in zip(unnamed, standing) {
+      for ((index, _), result) in zip(unnamed, standing) {
         switch result {
-        case .success(let entry): entries.append((place, entry))
-        case .failure(let objection): rows[place].refusal = objection.reason
+        case .success(let entry): entries.append((index, entry))
+        case .failure(let objection): rows[index].refusal = objection.reason
         }
       }
       let outcomes = try await session.namePayees(
         entries.map(\.entry), decision, replaces: replaces)
       try await confirmBases(of: rows.flatMap(\.claims).filter { $1.status == .approved }, decision)
-      let versions = rows.map { $0.claims.map(\.value.payee) }
+      let payeesBefore = rows.map { $0.claims.map(\.value.payee) }
       try await read(claims: entries.map(\.entry.claim), into: &rows)
-      for ((place, _), outcome) in zip(entries, outcomes) {
-        if case .refused(let reason) = outcome { rows[place].refusal = reason }
-        rows[place].isChanged = rows[place].claims.map(\.value.payee) != versions[place]
+      for ((index, _), outcome) in zip(entries, outcomes) {
+        if case .refused(let reason) = outcome { rows[index].refusal = reason }
+        rows[index].isChanged = rows[index].claims.map(\.value.payee) != payeesBefore[index]
       }
     }
-    named.notes = notes
-    return named
+    monthReport.notes = notes
+    return monthReport
   }
 
   /// Makes one batch of the month's approved claims, as `generate(batch:paying:_:)` does.
@@ -87,20 +89,25 @@ extension WholeMonth {
     atMost paymentsMax: Int = Int(FundContract.Limit.payments)
   ) async throws -> MonthReport {
     var rows = try await report().rows
-    var (picked, readyFen) = ([String](), Int64(0))
-    for place in rows.indices {
-      let obstacle = rows[place].obstacleToPayment
-      rows[place].refusal = obstacle
-      // A batch that was interrupted has some of its claims already.
-      let isIn = { (claim: ClaimState) in claim.payment.hasPrefix("\(name)-") && claim.isGranted }
-      let own = rows[place].claims.filter { isIn($1) || $1.status == .approved && obstacle == nil }
-      readyFen += own.map(\.value.grantedFen).sum
-      guard own.isEmpty || picked.count + own.count <= paymentsMax else {
-        rows[place].refusal = "the batch is full: run 'month pay' again, with a further batch"
+    var picked: [String] = []
+    var readyFen: Int64 = 0
+    // A batch that was interrupted has some of its claims already.
+    func isInBatch(_ claim: ClaimState) -> Bool {
+      claim.payment.hasPrefix("\(name)-") && claim.isGranted
+    }
+    for index in rows.indices {
+      let obstacle = rows[index].obstacleToPayment
+      rows[index].refusal = obstacle
+      let batchClaims = rows[index].claims.filter { _, claim in
+        isInBatch(claim) || (claim.status == .approved && obstacle == nil)
+      }
+      readyFen += batchClaims.map(\.value.grantedFen).sum
+      guard batchClaims.isEmpty || picked.count + batchClaims.count <= paymentsMax else {
+        rows[index].refusal = "the batch is full: run 'month pay' again, with a further batch"
         continue
       }
-      picked += own.map(\.name)
-      if own.contains(where: { !isIn($1) }) { rows[place].isChanged = true }
+      picked += batchClaims.map(\.name)
+      if batchClaims.contains(where: { !isInBatch($1) }) { rows[index].isChanged = true }
     }
     let insurances = Set(rows.filter(\.isChanged).map(\.insurance)).sorted()
     guard insurances.count <= 1 else {
@@ -119,13 +126,14 @@ extension WholeMonth {
     }
     try await session.generate(batch: name, paying: picked, terms)
     try await read(claims: picked, into: &rows)
-    for place in rows.indices where rows[place].isChanged {
-      let own = rows[place].claims.filter { $1.payment.hasPrefix("\(name)-") && $1.isGranted }
-      rows[place].batchedFen = own.reduce(0) { $0 + $1.value.grantedFen }
+    for index in rows.indices where rows[index].isChanged {
+      let batchClaims = rows[index].claims.filter { isInBatch($0.value) }
+      rows[index].batchedFen = batchClaims.reduce(0) { $0 + $1.value.grantedFen }
     }
     return MonthReport(shownPeriod, rows)
   }
 
+  /// An institution's bank account, as a table of payees has it.
   struct NamedPayee: Equatable {
     let name: String
     let account: String
@@ -133,6 +141,7 @@ extension WholeMonth {
     let city: String?
   }
 
+  /// Reads a table of payees, by the institutions' codes.
   static func payees(in source: ByteSource, noted: (Note) -> Void) throws -> [String: NamedPayee] {
     let others = [holder, account, bank, city]
     guard let table = try HeadedTable.one(in: source, with: code, beside: others) else {

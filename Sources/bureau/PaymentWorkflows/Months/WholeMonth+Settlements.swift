@@ -8,71 +8,81 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
+// Reads a month's settlements, and pairs each with its invoice (票实核对).
+
 extension WholeMonth {
   /// Counts the settlements of each party's pooled row: by their invoices, funds and regions.
   /// - Parameters:
   ///   - supplies: Adds the funds that settlements lack.
-  ///   - seen: Told each batch of pairs with their rows' places. It names those that it changed.
-  /// - Returns: The places of the rows whose sums may have changed.
+  ///   - compare: Gets each batch of pairs with their rows' indices. It returns the indices of the
+  ///     rows that it changed.
+  /// - Returns: The indices of the rows whose sums may have changed.
   func readSettlements(
     of parties: [Party], into rows: inout [MonthRow], _ settings: ChainSettings, supplies: Bool,
-    seen: ([SettlementPairing], [Int], [LikelyPair]) async throws -> [Int]
+    compare: ([SettlementPairing], [Int], [LikelyPair]) async throws -> [Int]
   ) async throws -> Set<Int> {
-    let (places, hasFunds) = (Self.places(of: rows), settings.has(.benefits))
-    var (known, moved) = (Set<String>(), Set<Int>())
+    let rowIndices = Self.rowIndices(of: rows)
+    let hasFunds = settings.has(.benefits)
+    var readNames: Set<String> = []
+    var changed: Set<Int> = []
     func read(_ names: [String]) async throws {
-      for names in names.filter({ known.insert($0).inserted }).chunks(of: Self.settlementsAtOnce) {
+      let unread = names.filter { readNames.insert($0).inserted }
+      for names in unread.chunks(of: Self.settlementsAtOnce) {
         let all = try await ledger.settlements(named: Array(names))
         let placed = all.flatMap { settlement in
           settlement.state.facts.months.filter(settlement.belongs).compactMap { month in
-            places[month].map { (settlement, place: $0) }
+            rowIndices[month].map { (settlement: settlement, index: $0) }
           }
         }
-        for (settlement, place) in placed { rows[place].count(settlement, dividing: hasFunds) }
-        let counted = placed.filter { $0.counts(in: rows[$1].month.facts) }
-        let bare = counted.filter { settlement, place in
+        for (settlement, index) in placed { rows[index].count(settlement, dividing: hasFunds) }
+        let counted = placed.filter { $0.settlement.counts(in: rows[$0.index].month.facts) }
+        let lackingFunds = counted.filter { settlement, index in
           supplies && settlement.mayChangeFunds
-            && (!rows[place].month.isClaimedWithoutFunds || fund != nil)
+            && (!rows[index].month.isClaimedWithoutFunds || fund != nil)
         }
-        let supplied = try await session.supply(bare.map(\.0))
-        moved.formUnion(bare.filter { supplied.contains($0.0.name) }.map(\.place))
+        let supplied = try await session.supply(lackingFunds.map(\.settlement))
+        changed.formUnion(
+          lackingFunds.filter { supplied.contains($0.settlement.name) }.map(\.index))
         // A settlement that is left out holds up only its institution's month.
         let compared = Dictionary(
-          grouping: placed.filter { !rows[$1].isBetween || $0.state.isInClearing }, by: \.0.name
-        ).mapValues { $0.map(\.place) }
+          grouping: placed.filter { !rows[$0.index].isBetween || $0.settlement.state.isInClearing },
+          by: \.settlement.name
+        ).mapValues { $0.map(\.index) }
         let (pairs, likely) = try await pair(
           all.filter { compared[$0.name] != nil }, at: compared, settings, into: &rows)
-        try await moved.formUnion(
-          seen(pairs, pairs.compactMap { compared[$0.name]?.first }, likely))
+        try await changed.formUnion(
+          compare(pairs, pairs.compactMap { compared[$0.name]?.first }, likely))
       }
     }
     try await read(parties.flatMap(\.settlements))
     // The proven lists count the settlements, and name those that the log did not.
-    let short = rows.filter { $0.readCount < $0.month.count }
-    try await read(ledger.listed(in: short.flatMap { $0.month.days.map(\.list) }))
-    return moved
+    let incomplete = rows.filter { $0.readCount < $0.month.count }
+    try await read(ledger.listed(in: incomplete.flatMap { $0.month.days.map(\.list) }))
+    return changed
   }
 
+  /// Adds each settlement's pair to its rows, with any doubt that its share might be paid twice.
   /// - Returns: The pairs of the chain's own settlements.
   private func pair(
-    _ settlements: [KeptSettlement], at places: [String: [Int]], _ settings: ChainSettings,
+    _ settlements: [KeptSettlement], at rowIndices: [String: [Int]], _ settings: ChainSettings,
     into rows: inout [MonthRow]
   ) async throws -> (pairs: [SettlementPairing], likely: [LikelyPair]) {
-    let (reserves, releasesAny) = (settings.rulesVersion > 1, settings.has(.originReservations))
+    let reserves = settings.has(.reservations)
+    let releasesAny = settings.has(.originReservations)
     let pairs = try await ledger.pairs(
       of: settlements.filter { !$0.state.head.hasOrigin }.map { ($0.name, $0.state) })
     let copies = try await self.pairs(ofCopies: settlements.filter(\.state.head.hasOrigin))
-    let alone = pairs.filter { reserves && $0.invoice == nil }
+    let withoutInvoice = pairs.filter { reserves && $0.invoice == nil }
     let likely = try await ledger.likelyPairs(
-      of: alone.map { ($0.name, $0.settlement) }, doubtsNames: releasesAny)
+      of: withoutInvoice.map { ($0.name, $0.settlement) }, doubtsNames: releasesAny)
     var doubts = try await ledger.recordedTwice(among: reserves ? pairs : [])
     try await doubts.merge(session.reimbursedBefore(among: pairs + copies, settlements)) { $1 }
     for pair in likely { doubts[pair.name] = pair.words }
     for pair in pairs + copies {
       let isOwn = !pair.settlement.head.hasOrigin
-      for place in places[pair.name] ?? [] {
-        if isOwn || pair.invoice != nil { rows[place].add(pair, reserves: reserves && isOwn) }
-        if let doubt = doubts[pair.name] ?? pair.reversal { rows[place].doubt = doubt }
+      for index in rowIndices[pair.name] ?? [] {
+        if isOwn || pair.invoice != nil { rows[index].add(pair, reserves: reserves && isOwn) }
+        if let doubt = doubts[pair.name] ?? pair.reversal { rows[index].doubt = doubt }
       }
     }
     return (pairs, likely)
@@ -110,6 +120,8 @@ extension WholeMonth {
 }
 
 extension MonthRow {
+  /// Adds a settlement's shares to the row's sums, or notes why the month leaves it out.
+  /// - Parameter dividing: The chain's rules divide a settlement's money by fund.
   fileprivate mutating func count(_ settlement: KeptSettlement, dividing: Bool) {
     let counts = settlement.counts(in: month.facts)
     if counts || !isBetween { readCount += 1 }

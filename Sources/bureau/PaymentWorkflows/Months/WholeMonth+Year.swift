@@ -8,7 +8,8 @@ internal import RecordWorkflows
 internal import Wire
 internal import Wording
 
-// PT7. A year takes a month's steps, with one clearing in each row (年度清算).
+// A year takes a month's steps, with one clearing (年度清算) in each row. A first run issues the
+// statement of the year's due; once that is agreed, a second run claims what is left of it (PT7).
 
 /// The period of a month's steps.
 package struct MonthOrYear: Sendable {
@@ -25,7 +26,8 @@ package struct MonthOrYear: Sendable {
     self.first = first
   }
 
-  package var number: UInt32 { first.number / (isYear ? 10_000 : 100) }
+  /// The period as yyyy or yyyymm.
+  package var number: UInt32 { isYear ? LedgerMonth(first).year : LedgerMonth(first).number }
 }
 
 extension WholeMonth {
@@ -41,7 +43,7 @@ extension WholeMonth {
   func claimsOfYear() async throws -> [YearParty: [String]] {
     try await session.keeper()
     var names: [YearParty: [String]] = [:]
-    try await scan(["\(Claims.list(of: "institution").namespace)/:\(year)"], fromMonth: 1) {
+    try await scan(["\(Claims.list(of: "institution").namespace)/:\(year)"], fromJanuary: true) {
       event in
       let parts = event.asset.key.split(separator: ":").map(String.init)
       guard parts.count == 3, parts[2] == "\(year)",
@@ -54,14 +56,14 @@ extension WholeMonth {
   }
 
   /// Issues each institution's statement of the year, and makes the clearing of a final one.
-  func clearYear(in place: String, of agency: String, _ decision: Decision) async throws
+  func clearYear(in region: String, of agency: String, _ decision: Decision) async throws
     -> MonthReport
   {
     try await ledger.require(.benefits)
-    guard fund ?? .pooled == .pooled else {
+    guard isWanted(.pooled) else {
       throw Objection.usage("a year clears only the pooled fund: leave the fund out")
     }
-    if session.today.number / 10_000 <= year {
+    if session.thisYear <= year {
       session.notify(
         "warning: \(year) is not over, and no month pays its own insured once it is cleared")
     }
@@ -69,22 +71,25 @@ extension WholeMonth {
     var books = try await CaseBooks(of: year, by: decision.person, in: session)
     let parties = try await partiesToClear(of: agency, under: books.plans)
     _ = try await session.checkDebts(of: parties.map(\.month.debtor))
-    var (all, rest) = ([MonthRow](), parties[...])
-    try await books.read(parties, whole: true, progress: progress) { years in
-      var (rows, calls) = ([MonthRow](), [(place: Int, plan: Plan)]())
-      for (party, year) in zip(rest, years) {
-        guard let (row, plans) = clearing(of: party, year, in: place, dueMs: dueMs, decision) else {
+    var allRows: [MonthRow] = []
+    var remaining = parties[...]
+    try await books.read(parties, allSettlements: true, progress: progress) { years in
+      var rows: [MonthRow] = []
+      var calls: [(index: Int, plan: Plan)] = []
+      for (party, year) in zip(remaining, years) {
+        guard let (row, plans) = clearing(of: party, year, in: region, dueMs: dueMs, decision)
+        else {
           continue
         }
         calls += plans.map { (rows.count, $0) }
         rows.append(row)
       }
-      rest = rest.dropFirst(years.count)
+      remaining = remaining.dropFirst(years.count)
       try await issue(calls, for: &rows)
-      try await claim(&rows, in: place, of: agency, decision)
-      all += rows
+      try await claim(&rows, in: region, of: agency, decision)
+      allRows += rows
     }
-    return MonthReport(year, all)
+    return MonthReport(year, allRows)
   }
 
   /// The named institutions, or else those with a plan, a case table, an advance or a deposit.
@@ -98,8 +103,8 @@ extension WholeMonth {
     }
     for part in Array(claimed).chunks(of: Plan.claimsAtOnce) {
       let claims = try await ledger.read(ClaimState.self, part.flatMap(\.value).map(Claims.asset))
-      let uneven = claims.map(\.value).filter(\.callsForClearing)
-      parties.formUnion(uneven.map(\.facts.party).filter { claimed[$0] != nil })
+      let toClear = claims.map(\.value).filter(\.callsForClearing)
+      parties.formUnion(toClear.map(\.facts.party).filter { claimed[$0] != nil })
     }
     parties.formUnion(
       claimed.keys.filter {
@@ -111,9 +116,11 @@ extension WholeMonth {
     return parties.sorted()
   }
 
+  /// Finds an institution's next step. An agreed statement with today's lines gets its claim, and
+  /// a pending one is awaited. Otherwise a new statement replaces those that are pending.
   /// - Returns: The row, and the calls for its next statement; `nil` if it needs no clearing.
   private func clearing(
-    of party: YearParty, _ read: CaseBooks.Year, in place: String, dueMs: UInt64,
+    of party: YearParty, _ read: CaseBooks.Year, in region: String, dueMs: UInt64,
     _ decision: Decision
   ) -> (MonthRow, [Plan])? {
     guard case .success(let year) = read else {
@@ -145,12 +152,16 @@ extension WholeMonth {
     }
     var call = StatementIssue()
     call.draft.name = CaseRecord.clearing.name(
-      for: party.month.month(of: .pooled, in: party.year), in: place,
+      for: party.month.month(of: .pooled, in: party.year), in: region,
       beside: Set(year.statements.map(\.name)), on: ledger)
     call.draft.operator = decision.person ?? ""
-    (call.facts.sort, call.facts.lines, call.facts.dueMs) = (.grouping, lines, dueMs)
-    (call.facts.recipient, call.facts.insurance) = (party.institution, party.insurance)
-    (call.facts.date, call.facts.period) = (session.today.number, period)
+    call.facts.sort = .grouping
+    call.facts.lines = lines
+    call.facts.dueMs = dueMs
+    call.facts.recipient = party.institution
+    call.facts.insurance = party.insurance
+    call.facts.date = session.today.number
+    call.facts.period = period
     row.calculated?.statement = call.draft.name
     row.calculated?.notes.append(Self.wait(for: call.draft.name, lines))
     let withdrawals = issued.filter(\.value.isPending).map {
@@ -164,12 +175,12 @@ extension WholeMonth {
       + "upheld, claim the year again"
   }
 
-  private func issue(_ calls: [(place: Int, plan: Plan)], for rows: inout [MonthRow]) async throws {
+  private func issue(_ calls: [(index: Int, plan: Plan)], for rows: inout [MonthRow]) async throws {
     guard !calls.isEmpty else { return }
     let receipts = try await ledger.submit(calls.flatMap(\.plan.calls), by: session.identity)
     for (call, outcome) in zip(calls, receipts.map(ReceiptOutcome.init)) where !outcome.done {
-      rows[call.place].refusal = outcome.sentence
-      rows[call.place].calculated?.notes.removeAll()
+      rows[call.index].refusal = outcome.sentence
+      rows[call.index].calculated?.notes.removeAll()
     }
   }
 }

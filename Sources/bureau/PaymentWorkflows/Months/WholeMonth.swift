@@ -12,6 +12,21 @@ package import Wording
 
 /// A month of all institutions that the member's agency pays, in all insurances (统一审核结算).
 ///
+/// The month has a `MonthRow` for each institution, insurance and fund. A row's claim asks the
+/// fund's share of the month's settlements, less what approved claims have asked
+/// (`InstitutionMonth.unclaimedFen`). It is granted that amount, less the institution's debts of
+/// other months. People take these steps, each with all rows:
+///
+/// 1. `claim(in:_:)`: a handler submits, accepts and assesses the claims. An institution with case
+///    tables also gets an adjustment for its points and deductions (`InstitutionYear`).
+/// 2. `namePayees`: one member enters the bank accounts, and another confirms them.
+/// 3. `decide`: reviewers review and approve the claims, through the `ClaimGate`.
+/// 4. `pay`: a treasurer puts the approved claims into a payment batch.
+///
+/// `clear(in:_:)` makes the claims between provinces, and `clearYear` a year's clearings. Both go
+/// on with the same steps.
+///
+/// This file reads the rows: `report()` shows them, and `rows(of:comparingAgain:)` builds them.
 /// Each operation finds its next steps on the ledger, so repeating it resumes it.
 package struct WholeMonth: Sendable {
   /// An institution or another province and an insurance, with the records that the log names.
@@ -20,6 +35,12 @@ package struct WholeMonth: Sendable {
     let month: ClaimFacts
     var settlements: [String] = []
     var claims: [String] = []
+  }
+
+  /// An institution in one insurance, by which the ledger lists claims.
+  private struct ClaimList: Hashable {
+    let institution: String
+    let insurance: String
   }
 
   /// Settlements that are held in memory with their invoices.
@@ -34,7 +55,7 @@ package struct WholeMonth: Sendable {
   package var insurance: String?
   /// Only this fund. A month that was claimed for the pooled fund alone needs it for any other.
   package var fund: RecordFund?
-  /// Told how far the work has come.
+  /// Receives reports of progress.
   package var progress: @Sendable (Words) -> Void = { _ in }
   /// The last day for an answer to a year's statements, as people wrote it.
   package var due: String?
@@ -42,6 +63,7 @@ package struct WholeMonth: Sendable {
   var isYear: Bool = false
 
   let session: Session
+  /// The month's first day.
   let first: CalendarDate
   /// The province whose claims with other provinces are made, in the place of the institutions'.
   var clearedProvince: String?
@@ -58,35 +80,40 @@ package struct WholeMonth: Sendable {
     self.session = session
   }
 
-  var period: UInt32 { first.number / 100 }
+  /// The month as yyyymm.
+  var period: UInt32 { LedgerMonth(first).number }
+  var year: UInt32 { LedgerMonth(first).year }
   var ledger: RemoteLedger { session.ledger }
 
-  /// How the month stands. It changes nothing.
+  /// Reads the month's rows as they stand, and changes nothing.
   package func report() async throws -> MonthReport {
     try await report(comparingAgain: false) { _ in }
   }
 
-  /// Reads the month's rows in batches, and lets `work` take steps with each batch.
-  func report(comparingAgain: Bool, _ work: (inout [MonthRow]) async throws -> Void) async throws
+  /// Reads the month's rows in batches, and lets `takeSteps` act with each batch.
+  func report(comparingAgain: Bool, _ takeSteps: (inout [MonthRow]) async throws -> Void)
+    async throws
     -> MonthReport
   {
     let (parties, claims) =
       try await isYear ? ([], claimsOfYear().values.flatMap(\.self)) : parties()
-    var (all, done) = ([MonthRow](), 0)
+    var allRows: [MonthRow] = []
+    var done = 0
     for batch in parties.chunks(of: Plan.claimsAtOnce) {
       var rows = try await rows(of: batch, comparingAgain: comparingAgain)
       try await markAgreements(in: &rows)
-      try await work(&rows)
-      (all, done) = (all + rows, done + batch.count)
+      try await takeSteps(&rows)
+      allRows += rows
+      done += batch.count
       progress("\(done) of \(parties.count) institutions and insurances")
     }
-    // Making claims calculates these rows anew.
+    // Adjustments and clearings follow, unless the step makes claims: it calculates them itself.
     let calculated = try await comparingAgain ? [] : calculatedRows(among: claims)
     for var rows in calculated.chunks(of: Plan.claimsAtOnce) {
-      try await work(&rows)
-      all += rows
+      try await takeSteps(&rows)
+      allRows += rows
     }
-    return MonthReport(shownPeriod, all)
+    return MonthReport(shownPeriod, allRows)
   }
 
   /// The institutions and insurances that have settlements in the month, in the order of codes,
@@ -100,53 +127,64 @@ package struct WholeMonth: Sendable {
     let claimed = Claims.list(of: "institution").namespace
     let between =
       standing.settings.has(.benefits) && !isOfInstitutions ? [SettlementContract.betweenLists] : []
-    var (found, claims) = ([ClaimFacts: Party](), [[String]: [String]]())
+    var byMonth: [ClaimFacts: Party] = [:]
+    var claims: [ClaimList: [String]] = [:]
     try await scan(
-      Set(([settled] + between).map { "\($0)/:\(period)" } + ["\(claimed)/:\(period / 100)"]),
+      Set(([settled] + between).map { "\($0)/:\(period)" } + ["\(claimed)/:\(year)"]),
       each: { event in
+        // A list's key begins with an institution, or two provinces, and ends with the insurance
+        // and the time. Claims are listed by the year.
         let parts = event.asset.key.split(separator: ":").map(String.init)
         let isClaim = event.asset.namespace == claimed
-        guard parts.count > 2, parts.last?.hasPrefix("\(isClaim ? period / 100 : period)") == true,
-          insurance ?? parts[parts.count - 2] == parts[parts.count - 2],
+        guard parts.count > 2, parts.last?.hasPrefix("\(isClaim ? year : period)") == true,
+          insurance == nil || insurance == parts[parts.count - 2],
           let name = try? RecordListed(strict: event.details, limit: Limits.valueBytes).record
         else { return }
-        guard !isClaim else { return claims[[parts[0], parts[1]], default: []].append(name) }
+        guard !isClaim else {
+          let list = ClaimList(institution: parts[0], insurance: parts[1])
+          return claims[list, default: []].append(name)
+        }
         let months =
           event.asset.namespace == settled
           ? [ClaimFacts(month: period, of: parts[0], parts[1], .pooled)]
           : ClaimFacts.sides(care: parts[0], home: parts[1], parts[2], in: period)
         for month in months where institutions.isEmpty || institutions.contains(month.institution) {
-          found[month, default: Party(month: month)].settlements.append(name)
+          byMonth[month, default: Party(month: month)].settlements.append(name)
         }
       })
-    let parties = found.values.filter { isOwn($0.month, of: agency, standing.registers) }.map {
+    let parties = byMonth.values.filter { isOwn($0.month, of: agency, standing.registers) }.map {
       party in
       var party = party
-      party.claims = claims[[party.month.institution, party.month.insurance]] ?? []
+      let list = ClaimList(institution: party.month.institution, insurance: party.month.insurance)
+      party.claims = claims[list] ?? []
       return party
     }
-    let adjusted = adjusted.union(
-      claims.filter { $1.contains { CaseRecord(naming: $0) == .adjustment } }.map(\.key[0]))
-    if let missing = institutions.subtracting(adjusted.union(parties.map(\.month.institution)))
-      .min()
-    {
+    let withAdjustments = claims.filter { _, names in
+      names.contains { CaseRecord(naming: $0) == .adjustment }
+    }
+    let known = adjusted.union(withAdjustments.map(\.key.institution))
+      .union(parties.map(\.month.institution))
+    if let missing = institutions.subtracting(known).min() {
       throw Objection("\(agency) pays no settlement of '\(missing)' in \(period): check the code")
     }
     let all = try await parties + changedMonths(beside: parties)
     return (all.sorted { $0.month.order < $1.month.order }, claims.values.flatMap(\.self))
   }
 
-  /// - Parameter fromMonth: An earlier month of the year, from 1.
-  func scan(_ terms: Set<String>, fromMonth: UInt32? = nil, each: (AssetEvent) -> Void) async throws
+  /// Hands over the log's events that match the terms, from some days before the month on.
+  /// - Parameter fromJanuary: Begins before the year, and not only before the month.
+  func scan(_ terms: Set<String>, fromJanuary: Bool = false, each: (AssetEvent) -> Void)
+    async throws
   {
     if let log { return try log(EventFilter(terms).namespaces).forEach(each) }
-    let first = fromMonth.flatMap { CalendarDate(number: year * 10_000 + $0 * 100 + 1) } ?? first
+    let first = fromJanuary ? LedgerDay.first(of: year).date ?? first : first
     let beginMs = min(UInt64(max(0, first.daysSince1970)) * Self.dayMs, session.clock.nowMs())
     try await ledger.scan(
       terms, sinceMs: beginMs - min(beginMs, Self.daysEarly * Self.dayMs),
       progress: { progress("\($0) of \($1) entries of the log") }, each: each)
   }
 
+  /// Whether the agency makes the claims of a month.
   private func isOwn(_ month: ClaimFacts, of agency: String, _ registers: Registers) -> Bool {
     let isBetween = month.business == .between
     if let clearedProvince { return isBetween && month.ownRegion == clearedProvince }
@@ -159,23 +197,27 @@ package struct WholeMonth: Sendable {
   func rows(of parties: [Party], comparingAgain: Bool) async throws -> [MonthRow] {
     let standing = try await ledger.standing()
     let settings = standing.settings
-    var (months, pooled, moved) = try await paired(
+    var (months, pooled, changed) = try await paired(
       parties, settings, comparingAgain: comparingAgain)
-    if !moved.isEmpty {
-      let again = try await paired(moved.map { parties[$0] }, settings, comparingAgain: false)
-      for (new, place) in moved.enumerated() {
-        (months[place], pooled[place]) = (again.months[new], again.rows[new])
+    // Comparing again may have changed some parties' sums, so these are read once more.
+    if !changed.isEmpty {
+      let again = try await paired(changed.map { parties[$0] }, settings, comparingAgain: false)
+      for (offset, index) in changed.enumerated() {
+        months[index] = again.months[offset]
+        pooled[index] = again.rows[offset]
       }
     }
-    var all = zip(pooled, months).flatMap { row, months in
-      months.filter { fund ?? $0.facts.fund == $0.facts.fund }.map { row.of($0, isFurther: true) }
+    // Each fund's row starts as a copy of the pooled one, which has counted the settlements.
+    var fundRows = zip(pooled, months).flatMap { row, months in
+      months.filter { isWanted($0.facts.fund) }.map { row.of($0, isFurther: true) }
     }
-    try await read(claims: parties.flatMap(\.claims), into: &all)
-    try await readOtherSides(into: &all, standing)
+    try await read(claims: parties.flatMap(\.claims), into: &fundRows)
+    try await readOtherSides(into: &fundRows, standing)
     let closed = Set(
       pooled.filter { $0.month.isClaimedWithoutFunds && fund == nil }.map(\.month.facts))
-    var (rows, seen) = ([MonthRow](), Set<ClaimFacts>())
-    for row in all {
+    var rows: [MonthRow] = []
+    var seen: Set<ClaimFacts> = []
+    for row in fundRows {
       let party = row.month.facts.month(of: .pooled)
       guard isShown(row, isClosed: closed.contains(party)) else { continue }
       rows.append(row.of(row.month, isFurther: !seen.insert(party).inserted))
@@ -185,48 +227,54 @@ package struct WholeMonth: Sendable {
     return rows
   }
 
+  /// Whether the steps take this fund.
+  func isWanted(_ candidate: RecordFund) -> Bool { fund == nil || fund == candidate }
+
+  /// Whether a row belongs in the report.
   /// - Parameter isClosed: Its other funds may have been paid outside the ledger.
   private func isShown(_ row: MonthRow, isClosed: Bool) -> Bool {
     let isClaimed = row.open != nil || row.claims.contains(where: \.value.isGranted)
-    guard !row.isBetween else {
-      let isDue = row.unclaimedFen != 0
-      guard row.period == period else {
-        return isDue || row.claims.contains(where: \.value.isUnderWay)
-      }
-      return isClaimed || row.otherSideFen != nil || clearedProvince != nil && isDue
-        || row.fund == nil && row.leftOutCount > 0
+    let isDue = row.unclaimedFen != 0
+    let isPooled = row.fund == nil
+    guard row.isBetween else { return isPooled || isClaimed || (isDue && !isClosed) }
+    guard row.period == period else {
+      return isDue || row.claims.contains(where: \.value.isUnderWay)
     }
-    return row.fund == nil || isClaimed || row.unclaimedFen != 0 && !isClosed
+    let isClaimedByEitherSide = isClaimed || row.otherSideFen != nil
+    let isClearedNow = clearedProvince != nil && isDue
+    return isClaimedByEitherSide || isClearedNow || (isPooled && row.leftOutCount > 0)
   }
 
+  /// Reads the parties' sums, and pairs their settlements with invoices.
   /// - Returns: Each party's months, its pooled row, and the parties whose sums may have changed.
   private func paired(_ parties: [Party], _ settings: ChainSettings, comparingAgain: Bool)
-    async throws -> (months: [[InstitutionMonth]], rows: [MonthRow], moved: [Int])
+    async throws -> (months: [[InstitutionMonth]], rows: [MonthRow], changed: [Int])
   {
-    let reserves = settings.rulesVersion > 1
+    let reserves = settings.has(.reservations)
     let wanted = parties.map { $0.month.months(under: settings) }
     let months = try await ledger.months(wanted.flatMap(\.self)).chunks(
       of: wanted.first?.count ?? 1
     ).map(Array.init)
     var rows = months.compactMap(\.first).map(MonthRow.init)
-    let moved = try await readSettlements(
+    let changed = try await readSettlements(
       of: parties, into: &rows, settings, supplies: comparingAgain
     ) {
-      (pairs, places, likely) in
+      (pairs, rowIndices, likely) in
       guard comparingAgain, reserves else { return [] }
-      let due = zip(pairs, places).filter { $0.0.isComparedAgain }
-      let unnamed = Set(likely.map(\.name))
+      let indexed = zip(pairs, rowIndices).map { (pair: $0, row: $1) }
+      let due = indexed.filter(\.pair.isComparedAgain)
+      let likelyNames = Set(likely.map(\.name))
       do {
         try await session.linkCertain(likely)
-        try await session.compareAgain(due.map(\.0))
+        try await session.compareAgain(due.map(\.pair))
       } catch let fault as LedgerClientFault {
         // The pairs then stand as they did, and the rows name them.
         guard case .refused = fault else { throw fault }
         session.notify("\(fault)")
       }
-      return (due + zip(pairs, places).filter { unnamed.contains($0.0.name) }).map(\.1)
+      return (due + indexed.filter { likelyNames.contains($0.pair.name) }).map(\.row)
     }
-    return (months, rows, moved.sorted())
+    return (months, rows, changed.sorted())
   }
 
   /// Gives each row the lines that its open claim is due, as it is or will be assessed.
@@ -280,7 +328,7 @@ package struct WholeMonth: Sendable {
     let owed = try await setOff.isEmpty ? [] : ledger.months(setOff).filter { $0.clearing != nil }
     rows = try await ledger.each(of: rows) { ledger, row in
       var row = row
-      let keptBack = row.claims.contains { $1.facts.askedFen > $1.coveredFen }
+      let keptBack = row.claims.contains { $0.value.facts.askedFen > $0.value.coveredFen }
       if keptBack || row.unclaimedFen != 0 || row.open != nil || !row.month.leftOut.isEmpty {
         row.take(try await ClearedMonth(row.month, on: ledger))
       }
@@ -294,25 +342,27 @@ package struct WholeMonth: Sendable {
 
   /// Gives each row the present state of its monthly claims among these.
   func read(claims names: [String], into rows: inout [MonthRow]) async throws {
-    let places = Self.places(of: rows)
+    let rowIndices = Self.rowIndices(of: rows)
     for (name, claim) in try await ledger.read(ClaimState.self, names.map(Claims.asset)) {
-      guard !claim.head.hasOrigin, let key = claim.facts.rowKey, let place = places[key] else {
+      guard !claim.head.hasOrigin, let key = claim.facts.rowKey, let index = rowIndices[key] else {
         continue
       }
-      if let known = rows[place].claims.firstIndex(where: { $0.name == name }) {
-        rows[place].claims[known].value = claim
+      if let known = rows[index].claims.firstIndex(where: { $0.name == name }) {
+        rows[index].claims[known].value = claim
       } else {
-        rows[place].claims.append((name, claim))
+        rows[index].claims.append((name, claim))
       }
     }
   }
 
-  static func places(of rows: [MonthRow]) -> [ClaimFacts: Int] {
+  /// The index of the first row with each key.
+  static func rowIndices(of rows: [MonthRow]) -> [ClaimFacts: Int] {
     Dictionary(zip(rows.map(\.key), 0...)) { first, _ in first }
   }
 }
 
 extension ClaimFacts {
+  /// The order of a report's rows: institutions before provinces, and each by its codes.
   fileprivate var order: (Int, String, String, String, UInt32) {
     (business == .between ? 1 : 0, institution, insurance, careRegion, period)
   }
