@@ -45,7 +45,7 @@ package struct FlowContext: Sendable {
   /// The followers that the rules ask for. After a change of the rules, end them and ask again.
   package var followers: [Follower] {
     let rules = rules
-    return adopting(rules) + domainFollowers(rules)
+    return adopting(rules) + businessFollowers(rules)
       + Flow.all.filter { rules.runs($0.name) }.flatMap { $0.followers(self) }
   }
 }

@@ -96,7 +96,7 @@ extension AssessClaim {
     let codes = inForce.codes(of: papers.bills.map(\.invoice.facts.institution))
     var catalogues = try await Catalogues(
       inForce.catalogues, codes: codes, isNamed: false, on: session.ledger)
-    catalogues.isChosen = true
+    catalogues.isAutomatic = true
     let isTyped = typedFen != nil && !wasCalculated
     var inForceFen: Int64 = 0
     var dividesAllBills = true

@@ -43,7 +43,7 @@ extension AssessClaim {
     if isGranted || tables.contains(where: \.needsFourthRules) {
       let visits = history.books.year.visits.filter { $0.insurance == facts.insurance }
       institutions += visits.map(\.institution)
-      try await published.add(thoseOf: visits.flatMap(\.lines), on: session.ledger)
+      try await published.add(policiesOf: visits.flatMap(\.lines), on: session.ledger)
     }
     let asksGrades = tables.flatMap(\.rows).contains { !$0.grade.isEmpty }
     let units = try await session.standings(ofUnits: asksGrades ? institutions : [])

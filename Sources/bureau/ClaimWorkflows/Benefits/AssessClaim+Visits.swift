@@ -267,7 +267,7 @@ extension AssessClaim {
         let isNamed = !choosesCatalogues && !isRepeated && !history.isCorrection
         var catalogues = try await Catalogues(
           names, codes: codes, isNamed: isNamed, on: session.ledger)
-        catalogues.isChosen = choosesCatalogues
+        catalogues.isAutomatic = choosesCatalogues
         try await catalogues.divide(&papers, own: own, into: &result)
         guard choosesCatalogues, !result.isListed else { return }
         let day = papers.bills.map(\.stored.careDate).min() ?? 0

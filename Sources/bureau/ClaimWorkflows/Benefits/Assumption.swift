@@ -35,7 +35,7 @@ struct Assumption {
         }
       }
     }
-    if let open = (own + visits.compactMap(\.settlement)).first(where: { $0.openFundsFen > 0 }) {
+    if let open = (own + visits.compactMap(\.settlement)).first(where: { $0.unknownPayerFen > 0 }) {
       vary(
         \.payer, over: [.pooled, .large, .serious, .aid, .other], .fund, of: open,
         "\(Settlements.asset(open.name))")

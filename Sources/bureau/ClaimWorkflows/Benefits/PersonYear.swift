@@ -368,7 +368,7 @@ extension KeptSettlement {
   /// The money of the funds that no policy's table has.
   var outsideFen: Int64 {
     let all = particulars.map { $0.funds.civilFen + $0.funds.otherFundsFen } ?? 0
-    return max(0, all - fen(ofLines: .pooled) - openFundsFen) + assumedFen(.other)
+    return max(0, all - fen(ofLines: .pooled) - unknownPayerFen) + assumedFen(.other)
   }
 }
 

@@ -142,7 +142,7 @@ extension Session {
     let bill = records.claims.filter(\.value.isGranted).flatMap { records.bills[$0.name] ?? [] }
       .first { $0.invoice == name }
     return ofPatient.filter {
-      Treatment(invoice, bill: bill).mayBeSettled(by: $0, reversedOn: reversalDays.first)
+      Treatment(invoice, bill: bill).mayBeReplaced(by: $0, reversedOn: reversalDays.first)
     }
     .map(\.name)
   }

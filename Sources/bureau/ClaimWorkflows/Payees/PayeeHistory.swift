@@ -151,13 +151,6 @@ extension ClaimFacts {
   }
 }
 
-extension LedgerMonth {
-  private static let oneYear: UInt32 = LedgerMonth(year: 1, ordinal: 0).number
-
-  /// The same month of the year before. The subtraction wraps, because a claim may name no month.
-  fileprivate var twelveMonthsEarlier: LedgerMonth { LedgerMonth(number &- Self.oneYear) }
-}
-
 extension RemoteLedger {
   /// The version of a claim in its first payment, if it had one payee and took no step twice.
   static let plainVersion: UInt32 = 7

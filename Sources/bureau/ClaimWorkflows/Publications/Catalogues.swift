@@ -16,7 +16,7 @@ struct Catalogues: Sendable {
   /// Whether a person named the only catalogue, and gets an error if it does not hold.
   private let isNamed: Bool
   /// Whether the catalogues are all that may apply, and no person has named them.
-  var isChosen: Bool = false
+  var isAutomatic: Bool = false
   private var states: [String: PublicationState] = [:]
 
   init(_ names: [String], codes: [String], isNamed: Bool, on ledger: RemoteLedger) async throws {
@@ -124,6 +124,6 @@ struct Catalogues: Sendable {
   private func applies(_ name: String, to bill: VisitGrants.Bill) -> Bool {
     let region = bill.homeRegion
     guard name.province == region.province, !name.regionContains(region) else { return true }
-    return !isChosen && (names.count == 1 || region.regionContains(String(name.prefix(6))))
+    return !isAutomatic && (names.count == 1 || region.regionContains(String(name.prefix(6))))
   }
 }

@@ -51,7 +51,7 @@ struct Policies: Sendable {
   }
 
   /// Also reads the other policies under which some lines were granted, as they were then.
-  mutating func add(thoseOf lines: [PersonYear.Line], on ledger: RemoteLedger) async throws {
+  mutating func add(policiesOf lines: [PersonYear.Line], on ledger: RemoteLedger) async throws {
     let versions = lines.reversed().filter { byName[$0.policy] == nil }.map { line in
       var used = ClaimCalculation.Policy()
       used.name = line.policy

@@ -75,7 +75,8 @@ extension Session {
       hasFailed ? try await maker.refusal(ofPacket: sent.sequence, over: sent.channel) : nil
     let code = failure?.refusalCode ?? ""
     let isRefused =
-      hasFailed && sent.failure == .effect && !Self.isHubsCode(code) && code != "fund.not_compared"
+      hasFailed && sent.failure == .effect && !Self.isHubFailure(code)
+      && code != "fund.not_compared"
     return DueReservation(
       settlement: share.record, invoice: share.invoice, channel: channel,
       plan: try maker.plan(SettlementContract.reservationType, share), failure: failure,

@@ -6,7 +6,7 @@ internal import Workflows
 
 extension FlowContext {
   /// The namespaces that rules follow beside records and packets.
-  package static let domainNamespaces: [String] = [
+  package static let businessNamespaces: [String] = [
     AuthorisationContract.asset(ofUse: "").namespace, Arrival.documents, Arrival.notices,
     SettledShare.uploads, reservationStates, ClaimContract.debtors, SettlementContract.betweenLists,
     InvoiceContract.paperEntries,
@@ -14,7 +14,7 @@ extension FlowContext {
     ChainSettings.asset.namespace, Registers.asset.namespace, Channel.asset("").namespace,
   ]
 
-  func domainFollowers(_ rules: Rules) -> [Follower] {
+  func businessFollowers(_ rules: Rules) -> [Follower] {
     [answeringUses, transferring] + (rules.linkLate ? [linkingLate] : [])
       + (rules.linkLate && ledger.mayHaveUnreserved ? [reserving] : [])
       + (rules.feedback == nil ? [] : [feedingBack])
@@ -23,7 +23,7 @@ extension FlowContext {
 }
 
 extension Rule {
-  static let ofDomains: [Rule] = [
+  static let ofBusiness: [Rule] = [
     answerUses, linkLate, feedback, transfer, recordRed, askBank, reportPaper, tellPaper,
   ]
 }

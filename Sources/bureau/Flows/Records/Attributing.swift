@@ -52,7 +52,7 @@ extension FlowContext {
 }
 
 extension Obstacle {
-  fileprivate init(_ left: Attribution.Left) {
+  fileprivate init(_ left: Attribution.WaitingRecord) {
     let isUnconfirmed = if case .unconfirmed = left.obstacle { true } else { false }
     self.init(
       isUnconfirmed ? "attribute.unconfirmed" : "attribute.no_person", status: 422, field: "record",

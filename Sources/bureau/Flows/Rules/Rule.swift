@@ -8,7 +8,7 @@ internal import Workflows
 package struct Rule: Sendable {
   package typealias Action = @Sendable (FlowContext, Job) async throws -> Void
 
-  package static let all: [Rule] = [adopt] + ofDomains + Flow.all.flatMap(\.rules)
+  package static let all: [Rule] = [adopt] + ofBusiness + Flow.all.flatMap(\.rules)
 
   /// Its field in `rules`.
   package let name: String

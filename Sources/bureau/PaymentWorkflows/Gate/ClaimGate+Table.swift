@@ -109,7 +109,7 @@ extension ClaimGate {
     },
     Row("claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses) {
       let isRefund = $0.claim.coveredFen <= 0 && !$0.claim.clearsShares
-      return [isRefund ? nil : $0.month?.unknownShares]
+      return [isRefund ? nil : $0.month?.unreservedShareWait]
     },
     Row("claim.care_waits", "CL30", at: ClaimStep.reviews, .refusesLastReview) {
       [$0.claim.clearsShares ? $0.month?.careWait?.words : nil]
@@ -129,7 +129,7 @@ extension ClaimGate {
       [$0.month?.repeatedRecovery]
     },
     Row("claim.other_sum", "CL23", at: ClaimStep.reviews, .overridable) {
-      [$0.month?.otherSum]
+      [$0.month?.otherSideDifference]
     },
     Row("claim.settlements_differ", "Z8", at: ClaimStep.reviews, .overridable) {
       [$0.month?.differingPairs]

@@ -85,7 +85,7 @@ extension MonthRow {
     careWait = CareWait(self, beside: others, over: way, rules)
     holdsShares =
       !month.facts.isAtHome && rules.has(.oneMonth) && way?.channel.carriesHolds == true
-      && unknownShares == nil
+      && unreservedShareWait == nil
   }
 }
 

@@ -206,7 +206,7 @@ package struct MonthRow: Sendable {
   }
 
   /// Why the claim cannot be approved yet; `nil` if all chains know the fund's shares.
-  var unknownShares: Words? {
+  var unreservedShareWait: Words? {
     guard doubt == nil, let (count, first) = unreserved else { return doubt }
     return "the invoices' own chain does not know the fund's share of \(count) "
       + "settlements, such as \(first): wait for its answer, or run 'settlement upload'; "

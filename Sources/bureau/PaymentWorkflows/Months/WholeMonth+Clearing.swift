@@ -83,7 +83,7 @@ extension ClaimState {
 
 extension MonthRow {
   /// Why the claim waits for the other province; `nil` if it does not.
-  var otherSum: Words? {
+  var otherSideDifference: Words? {
     guard differsFromOtherSide, let otherSideFen else { return nil }
     return "this side asks \(Fen(rawValue: ownSideFen)) yuan, and \(institution) asks "
       + "\(Fen(rawValue: otherSideFen)): both run 'month clear' again, or approve with "

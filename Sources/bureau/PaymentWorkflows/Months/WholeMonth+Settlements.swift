@@ -74,7 +74,7 @@ extension WholeMonth {
     let copies = try await self.pairs(ofCopies: settlements.filter(\.state.head.hasOrigin))
     let withoutInvoice = pairs.filter { reserves && $0.invoice == nil }
     let likely = try await ledger.likelyPairs(
-      of: withoutInvoice.map { ($0.name, $0.settlement) }, doubtsNames: releasesAny)
+      of: withoutInvoice.map { ($0.name, $0.settlement) }, includesMissingInvoices: releasesAny)
     var doubts = try await ledger.recordedTwice(among: reserves ? pairs : [])
     try await doubts.merge(session.reimbursedBefore(among: pairs + copies, settlements)) { $1 }
     for pair in likely { doubts[pair.name] = pair.words }

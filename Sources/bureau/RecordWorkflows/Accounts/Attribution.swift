@@ -21,7 +21,7 @@ package struct Attribution: Sendable {
   }
 
   /// A record that waits for a person.
-  package struct Left: Sendable {
+  package struct WaitingRecord: Sendable {
     package let record: AssetID
     /// The digest of the content that was read: another one may name the person.
     package let content: [UInt8]
@@ -71,17 +71,18 @@ package struct Attribution: Sendable {
 
   /// Links each record that has no person yet.
   /// - Returns: The number of records that it linked, and the records that still wait.
-  package func link(_ records: [ProvenValue]) async throws -> (count: Int, left: [Left]) {
+  package func link(_ records: [ProvenValue]) async throws -> (count: Int, left: [WaitingRecord]) {
     let unlinked = records.filter { unlinkedContent(of: $0) != nil }
     guard !unlinked.isEmpty else { return (0, []) }
     // The index keys are read each time: one may have been replaced, or taken from this member.
     let indexes = try await session.ledger.blindIndexes(for: session.identity)
-    var left: [Left] = []
+    var left: [WaitingRecord] = []
     for round in unlinked.chunks(of: Self.roundCount) {
       let obstacles = try await link(round, indexes)
       left += round.compactMap { value in
         obstacles[value.asset].map {
-          Left(record: value.asset, content: unlinkedContent(of: value) ?? [], obstacle: $0)
+          WaitingRecord(
+            record: value.asset, content: unlinkedContent(of: value) ?? [], obstacle: $0)
         }
       }
     }

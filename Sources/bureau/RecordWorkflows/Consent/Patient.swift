@@ -79,9 +79,8 @@ extension Session {
     let currentYear = thisYear
     // The requester chooses the days, and each year costs a query, so the search has a bound.
     let firstYear = currentYear - Self.pastYearsSearched
-    let beforeFirstYear = LedgerDay(month: LedgerMonth(year: firstYear, ordinal: 0), ordinal: 0)
     var facts = facts
-    facts.fromDate = max(facts.fromDate, beforeFirstYear.number)
+    facts.fromDate = max(facts.fromDate, LedgerDay.first(of: firstYear).number)
     return try await ledger.records(
       coveredBy: facts, concerning: tags(of: patient.owner), untilYear: currentYear)
   }

@@ -14,9 +14,6 @@ internal import Wording
 // The claims on an invoice, and the part of a claim that is posted on it.
 
 extension Session {
-  /// Claims are sought in at most so many years before this one.
-  private static let earlierClaimYearsMax: UInt32 = 29
-
   /// The claims of this chain that name an invoice and have not ended, by its person's lists.
   package func claims(naming invoice: String) async throws -> [String] {
     guard let value = try await ledger.value(of: Invoices.asset(invoice)).fact else {
@@ -25,7 +22,7 @@ extension Session {
     let tags = (value.subjects?.subjects ?? []).compactMap { Digest($0.tag.octets) }
     let lastYear = thisYear
     let issueYear = try ledger.invoiceState(value.value).facts.issueDay.year
-    let firstYear = min(lastYear, max(lastYear - Self.earlierClaimYearsMax, issueYear))
+    let firstYear = min(lastYear, max(lastYear - Self.pastYearsSearched, issueYear))
     let listed = try await ledger.records(
       of: [Claims.name], in: firstYear...lastYear, concerning: tags)
     return listed.filter { value in

@@ -64,7 +64,7 @@ package struct Treatment: Sendable {
   /// Whether a settlement of the same person may take this ended invoice's place, also with another
   /// total. This check serves where no open file of a new invoice can tell (CL18).
   /// - Parameter reversal: `nil` if the day is not known.
-  package func mayBeSettled(by settlement: KeptSettlement, reversedOn reversal: UInt32?) -> Bool {
+  package func mayBeReplaced(by settlement: KeptSettlement, reversedOn reversal: UInt32?) -> Bool {
     let state = settlement.state
     let careDate = settlement.careDate
     let margin = TreatmentDays.toIssue

@@ -18,7 +18,7 @@ package struct KeptSettlement: Sendable {
   private var message: SettlementParticulars?
   /// The funds' money that the opened message does not bear out.
   private var doubtedFen: Int64 = 0
-  /// The fund that a trial calculation assumes to have paid `openFundsFen`.
+  /// The fund that a trial calculation assumes to have paid `unknownPayerFen`.
   package var assumedPayer: SettlementFundLine.Payer = .unknown
 
   package init?(_ value: ProvenValue) {
@@ -52,15 +52,15 @@ package struct KeptSettlement: Sendable {
   }
 
   /// The money of which nobody has said which fund paid it.
-  package var openFundsFen: Int64 {
+  package var unknownPayerFen: Int64 {
     knowsFunds ? fen(ofLines: .unknown) + doubtedFen : state.otherFundsFen
   }
 
-  /// All of `openFundsFen` if the assumed payer is one of these, or else 0. The pooled fund is
+  /// All of `unknownPayerFen` if the assumed payer is one of these, or else 0. The pooled fund is
   /// possible only if a line lies outside the message's stated sums.
   package func assumedFen(_ payers: SettlementFundLine.Payer...) -> Int64 {
     let isPossible = assumedPayer != .pooled || details.lines.contains { !$0.inSum }
-    return isPossible && payers.contains(assumedPayer) ? openFundsFen : 0
+    return isPossible && payers.contains(assumedPayer) ? unknownPayerFen : 0
   }
 
   package var hasOpenInsurance: Bool { meantInsurance == nil && state.facts.ownInsurance != nil }
@@ -86,7 +86,7 @@ package struct KeptSettlement: Sendable {
     if message?.hasFunds == true {
       var byMessage = self
       byMessage.particulars = message
-      checked.doubtedFen = byMessage.openFundsFen + max(0, byMessage.paid.fen - paid.fen)
+      checked.doubtedFen = byMessage.unknownPayerFen + max(0, byMessage.paid.fen - paid.fen)
     } else {
       checked.doubtedFen = particulars?.funds.otherFundsFen ?? 0
     }

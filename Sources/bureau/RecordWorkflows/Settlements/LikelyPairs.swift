@@ -99,9 +99,11 @@ extension RemoteLedger {
   }
 
   /// The settlements that lack an invoice in force, each with the invoices that may be its own.
-  /// - Parameter doubtsNames: Includes settlements whose named invoice is not here: the name may be
+  /// - Parameter includesMissingInvoices: Includes settlements whose named invoice is not here: the name may be
   ///   mistyped.
-  package func likelyPairs(of settlements: Named<SettlementState>, doubtsNames: Bool = false)
+  package func likelyPairs(
+    of settlements: Named<SettlementState>, includesMissingInvoices: Bool = false
+  )
     async throws
     -> [LikelyPair]
   {
@@ -111,7 +113,7 @@ extension RemoteLedger {
       InvoiceState.self, partners.map { AssetID(namespace: InvoiceContract.name, key: $0) }
     ).filter { $1.status == .reversed }.map(\.name)
     let unpaired = paidHere.filter { _, settlement in
-      let invoice = doubtsNames ? settlement.partner : settlement.paidInvoice
+      let invoice = includesMissingInvoices ? settlement.partner : settlement.paidInvoice
       return invoice.isEmpty || reversed.contains(settlement.partner)
     }
     let invoices = try await records(

@@ -37,6 +37,8 @@ package struct LedgerMonth: Hashable, Comparable, Sendable, CustomStringConverti
   package var previous: LedgerMonth {
     ordinal == 1 ? .december(of: year - 1) : LedgerMonth(number - 1)
   }
+  /// The same month of the year before. The subtraction wraps, because a record may name no month.
+  package var twelveMonthsEarlier: LedgerMonth { LedgerMonth(number &- 100) }
 
   /// Its first day in the calendar; `nil` if there is no such month.
   package var firstDate: CalendarDate? { LedgerDay(month: self, ordinal: 1).date }

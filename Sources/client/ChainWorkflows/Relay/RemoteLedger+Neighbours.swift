@@ -24,9 +24,9 @@ extension RemoteLedger {
 
   /// How a refusal names each of these chains: by its name or else its id, with the hub on the way
   /// there. A foreign chain or a place has no entry.
-  package func names(ofChains chains: [[UInt8]], _ registers: Registers) async throws -> [[UInt8]:
-    String]
-  {
+  package func names(
+    ofChains chains: [[UInt8]], _ registers: Registers
+  ) async throws -> [[UInt8]: String] {
     guard !chains.isEmpty else { return [:] }
     let hubs = chains.map { chain in
       registers.records.first { $0.chain.octets == chain && $0.namesHub }?.hub.octets

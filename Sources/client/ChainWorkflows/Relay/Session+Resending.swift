@@ -28,7 +28,7 @@ extension Session {
   private static let hubPauseMs: UInt64 = 30_000
 
   /// Whether a packet failed at the hub, and not at its destination.
-  package static func isHubsCode(_ code: String) -> Bool {
+  package static func isHubFailure(_ code: String) -> Bool {
     code.hasPrefix("relay.") || code.hasSuffix(".no_route")
   }
 
@@ -53,7 +53,7 @@ extension Session {
   /// - Returns: `nil` for a timeout, which is no refusal, and once the pause is over.
   package func refusal(_ failure: RelayFailure, _ result: [UInt8], sentMs: UInt64) -> String? {
     let code = String(decoding: result, as: UTF8.self)
-    let pause = Self.isHubsCode(code) ? Self.hubPauseMs : Self.refusalPauseMs
+    let pause = Self.isHubFailure(code) ? Self.hubPauseMs : Self.refusalPauseMs
     guard ![.none, .timedOut].contains(failure), clock.nowMs() < sentMs + pause else { return nil }
     return failure == .effect && !code.isEmpty
       ? code : "packet." + Schema.name(ofStatus: "\(failure)").lowercased()

@@ -11,7 +11,7 @@ extension Desk {
   static let projected: [String] = Kind.all.map(\.assets.namespace) + Packets.both.map(\.namespace)
 
   /// The namespaces whose events reach the followers.
-  static let followed: Set<String> = Set(projected + FlowContext.domainNamespaces)
+  static let followed: Set<String> = Set(projected + FlowContext.businessNamespaces)
 
   /// The desk as its rules know it when a person decides.
   var flows: FlowContext { flows(in: session) }

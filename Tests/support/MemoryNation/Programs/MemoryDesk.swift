@@ -21,7 +21,7 @@ final class MemoryDesk: Program {
   }
 
   private static let followed = Set(
-    BuiltinContracts.all.compactMap(\.assets.first?.namespace) + FlowContext.domainNamespaces
+    BuiltinContracts.all.compactMap(\.assets.first?.namespace) + FlowContext.businessNamespaces
   ).union(PacketNamespace.both)
 
   let name: String

@@ -109,7 +109,7 @@ import Testing
   }
 
   private func holds(_ bureau: Bureau) async throws -> Bool {
-    try await bureau.month(7, as: "review-2").report().rows.compactMap(\.unknownShares)
+    try await bureau.month(7, as: "review-2").report().rows.compactMap(\.unreservedShareWait)
       .contains { "\($0)".contains("paid the patient") }
   }
 }
