@@ -37,7 +37,9 @@ extension RemoteLedger {
     var names: [[UInt8]: String] = [:]
     for (chain, hub) in zip(chains, hubs) {
       names[chain] = known[chain]
-      if let hub { names[chain] = "\(known[chain] ?? chain.hex) via \(known[hub] ?? hub.hex)" }
+      guard let hub else { continue }
+      let description: String = "\(known[chain] ?? chain.hex) via \(known[hub] ?? hub.hex)"
+      names[chain] = description
     }
     return names
   }
