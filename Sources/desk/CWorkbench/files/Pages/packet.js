@@ -69,7 +69,7 @@ export const contentButton = (journey) => !journey.isSent && !journey.failure
 async function outcomesOf({ body, sourceChain, organisation }) {
   const { number } = decodeWire(unhex(body), (/** @type {any} */ reader) =>
     ({ number: reader.text(1), version: reader.uint64(2), answers: reader.text(3) }));
-  // As in Workflows/Applications: two senders may use one number, but not one claim's name.
+  // As in ClaimWorkflows/Applications: two senders may use one number, but not one claim's name.
   const lines = ['yilian claim 1', sourceChain, organisation, number, ''].join('\n');
   const ending = `:YD${hex(sm3(utf8(lines))).slice(0, 20).toUpperCase()}`;
   const [{ records }, jobs] = await Promise.all([
