@@ -4,6 +4,7 @@ internal import Wire
 
 // CL20, CL21. A claim keeps how its grant is divided: by invoice, by region, and for keepers by
 // visit and fund. No policy runs here. Clients calculate, and reviewers' clients do so again.
+// They also build a patient's year, in `PersonYear`: Years.swift has only institutions' years.
 
 extension ClaimContract {
   /// Lines of a grant by region.

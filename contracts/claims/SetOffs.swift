@@ -116,7 +116,8 @@ extension ClaimCheckDebt {
 }
 
 extension ClaimDebtor {
-  /// The debts that the claim of another month sets off, if it is due so much.
+  /// The debts of other months that a claim of `period` sets off: the oldest first, up to `due`.
+  /// The last one may be set off in part.
   package func setOffs(in period: UInt32, due: Int64) -> [ClaimSetOff] {
     months.filter { $0.period != period }.within(due)
   }

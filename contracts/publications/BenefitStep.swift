@@ -18,7 +18,9 @@ package struct BenefitBase: Hashable, Sendable {
       let excluded = row?.withoutDeductible == true ? deductedFen : 0
     else { return nil }
     let whole = max(0, leftFen + added - excluded)
-    (self.leftFen, self.classBFen, excludedFen) = (leftFen, added, excluded)
+    self.leftFen = leftFen
+    self.classBFen = added
+    excludedFen = excluded
     firstSelfPaidFen = whole.share(row?.firstSelfPaidBp ?? 0)
     fen = whole - firstSelfPaidFen
   }
@@ -54,10 +56,15 @@ package struct BenefitStep: Hashable, Sendable {
     _ row: PublicationRow, number: Int, _ base: BenefitBase, of visit: BenefitVisit,
     in year: BenefitYear, claimedFen: Int64? = nil, statedFen: Int64? = nil
   ) throws(BenefitGap) {
-    (self.row, rowNumber, self.base) = (row, number, base)
+    self.row = row
+    rowNumber = number
+    self.base = base
     otherFundsFen = row.fund == .aid ? visit.otherFundsFen : 0
     beforeFen = claimedFen ?? 0
     try read(year[row.layer], for: visit)
+    // The bands run over `beforeFen + base.fen`, and the visit gets what its own base adds. A
+    // yearly or a claim's deductible lies at the start of that range, and a visit's own deductible
+    // begins at `beforeFen`.
     var bands = row.benefit
     bands.capFen = 0
     if row.yearly || claimedFen != nil {
@@ -71,27 +78,34 @@ package struct BenefitStep: Hashable, Sendable {
   }
 
   package var dueFen: Int64 {
-    min(bandedFen, roomFen, row.periodCapFen > 0 ? max(0, row.periodCapFen - periodUsedFen) : .max)
+    min(
+      bandedFen, capLeftFen, row.periodCapFen > 0 ? max(0, row.periodCapFen - periodUsedFen) : .max)
   }
 
   /// The costs after the yearly cap is reached, or in a last band of 0%: the base of 大额.
   var beyondFen: Int64 {
-    let (tiers, end) = (row.benefit.tiers, beforeFen + base.fen)
-    var room = roomFen
+    let tiers = row.benefit.tiers
+    let end = beforeFen + base.fen
+    var capLeft = capLeftFen
     for (index, tier) in tiers.enumerated() {
-      let (start, isLast) = (max(tier.aboveFen, beforeFen + deductedFen), index + 1 == tiers.count)
+      let start = max(tier.aboveFen, beforeFen + deductedFen)
+      let isLast = index + 1 == tiers.count
       let costs = max(0, min(end, isLast ? end : tiers[index + 1].aboveFen) - start)
       if isLast, index > 0, tier.ratioBp == 0 { return costs }
-      if costs.share(tier.ratioBp) > room {
+      if costs.share(tier.ratioBp) > capLeft {
+        // The rest of the cap pays for `capLeft ÷ ratio` of the costs, rounded half up.
         let ratio = Int128(tier.ratioBp)
-        return end - start - Int64((Int128(room) * 20_000 + ratio) / (2 * ratio))
+        let wholeBp: Int128 = 10_000
+        let paidForFen = (2 * Int128(capLeft) * wholeBp + ratio) / (2 * ratio)
+        return end - start - Int64(paidForFen)
       }
-      room -= costs.share(tier.ratioBp)
+      capLeft -= costs.share(tier.ratioBp)
     }
     return 0
   }
 
-  private var roomFen: Int64 {
+  /// The part of the yearly cap that the year's other visits have left.
+  private var capLeftFen: Int64 {
     row.benefit.capFen > 0 ? max(0, row.benefit.capFen - usedFen) : .max
   }
 

@@ -20,7 +20,7 @@ extension Session {
 
   /// The acting member, who must see all lists: a scan leaves out what a member may not see.
   @discardableResult
-  package func keeper() async throws -> Member {
+  package func requireKeeper() async throws -> Member {
     let member = try await member()
     guard member.isKeeper else {
       throw Objection(

@@ -51,7 +51,8 @@ struct MonthStory {
   /// Both provinces claim a month with each other.
   func clear(_ month: Int) async throws {
     for (bureau, region) in [(care, "460000"), (home, "110000")] {
-      let made = try await bureau.month(month, as: "insurance").clear(in: region, .of("insurance"))
+      let made = try await bureau.month(month, as: "insurance").claimBetweenProvinces(
+        in: region, .of("insurance"))
       #expect(made.rows.compactMap(\.refusal).map { "\($0)" } == [])
     }
     try await nation.settle()

@@ -39,7 +39,7 @@ extension AssessClaim {
       }
     }
     var institutions = papers.bills.map(\.invoice.facts.institution)
-    let isGranted = history.isCorrection || history.books.newPlace != .last
+    let isGranted = history.isCorrection || history.books.leavesOutGrantedClaim
     if isGranted || tables.contains(where: \.needsFourthRules) {
       let visits = history.books.year.visits.filter { $0.insurance == facts.insurance }
       institutions += visits.map(\.institution)
@@ -138,7 +138,7 @@ extension AssessClaim {
     of papers: BilledInvoices, into history: inout History, isDetailed: Bool, in session: Session
   ) async throws {
     guard history.books.isKnown else {
-      try await session.keeper()
+      try await session.requireKeeper()
       throw LedgerClientFault.foreseen("record.no_subject", "record", claim)
     }
     let firstYear = papers.bills.map(\.stored.careDay.year).min() ?? 0
@@ -157,8 +157,10 @@ extension AssessClaim {
     history.books.leaveOut(claim)
   }
 
-  /// Gives each bill the most that the claim and its corrections can hold of its invoice. In a
-  /// repeated calculation only a bill whose room limited the stored one has a limit.
+  /// Gives each bill the most that the claim and its corrections can hold of its invoice.
+  ///
+  /// A review ignores postings that were made since the assessment. So there only a bill whose room
+  /// limited the assessment has a limit: its recorded amount, unless more room is certain now.
   private func setRooms(of papers: inout BilledInvoices, _ facts: ClaimFacts, _ history: History) {
     let family = history.root.map { history.books.year.family(of: $0).map(\.name) } ?? []
     for (index, room) in papers.counted.enumerated() {
@@ -168,8 +170,8 @@ extension AssessClaim {
         let recorded = stored?.bills.first { $0.invoice == bill.invoice }
         let held = (line?.bill.granted.fen ?? 0) + (recorded?.granted.fen ?? 0)
         // The posting that limited the assessment may have been revoked since.
-        let free = history.isCorrection ? 0 : papers.certainRoomFen(at: index, for: claim)
-        papers.bills[index].roomFen = recorded?.limited == true ? max(held, free) : nil
+        let certainFen = history.isCorrection ? 0 : papers.certainRoomFen(at: index, for: claim)
+        papers.bills[index].roomFen = recorded?.limited == true ? max(held, certainFen) : nil
         continue
       }
       papers.bills[index].roomFen = room.fen(for: Set(family + [claim]))

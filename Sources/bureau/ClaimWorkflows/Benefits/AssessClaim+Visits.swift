@@ -81,7 +81,8 @@ extension AssessClaim {
       result.assessment.classBFen -= movedFen
       result.assessment.eligibleFen += movedFen
     }
-    // No counter or flow lets reviewers read a correction's invoices.
+    // Reviewers must be able to open each paper invoice (`hasTyped`), and each invoice of a
+    // correction: no counter or flow has let them read those.
     let isMakeUp = facts.business == .makeUp
     result.forReviewers =
       papers.bills.map(\.invoice).filter { $0.hasTyped || isMakeUp }.map(\.asset)
@@ -122,7 +123,7 @@ extension AssessClaim {
     history.replacements = replacements
     history.knownBills = stored?.bills ?? []
     guard !policies.isEmpty, !facts.corrects.isEmpty else { return history }
-    try await session.keeper()
+    try await session.requireKeeper()
     try await history.books.readYears(
       from: session.firstYear(ofFamily: facts.corrects), in: session)
     history.books.leaveOut(claim)
@@ -317,7 +318,9 @@ extension AssessClaim {
     if parts.eligibleFen > eligible.sum { eligible = amounts }
     eligible = parts.eligibleFen.apportioned(by: eligible) ?? eligible
     classB = parts.classBFen.apportioned(by: classB.sum > 0 ? classB : amounts) ?? classB
-    let typed = hasFigures || undivided.isEmpty ? [] : try await typedLines(history, in: session)
+    let typed =
+      hasFigures || undivided.isEmpty
+      ? [] : try await linesWithHandlersDeductions(history, in: session)
     for (position, index) in undivided.enumerated() {
       let kept = try papers.keptDeductions(at: index, of: typed)
       papers.bills[index].stored.eligibleFen = kept?.eligibleFen ?? eligible[position]
@@ -341,7 +344,8 @@ extension AssessClaim {
   }
 
   /// The corrected claim's lines, if it has deductions that its papers do not state.
-  private func typedLines(_ history: History, in session: Session) async throws -> [PersonYear.Line]
+  private func linesWithHandlersDeductions(_ history: History, in session: Session) async throws
+    -> [PersonYear.Line]
   {
     let lines = history.books.year.visits.flatMap(\.lines).filter { $0.root == history.root }
     let deducted = lines.filter { $0.bill.eligibleFen < $0.invoice.facts.amountFen }.map(\.bill)

@@ -35,7 +35,7 @@ package struct BackdatedClaims {
       ClaimState(own: value.value).map { (value: value, claim: $0) }
     }.filter { $0.claim.hasVisits && $0.claim.grantedFen > 0 }
     if granted.contains(where: { $0.value.closed == nil }) {
-      try await session.keeper()
+      try await session.requireKeeper()
     }
     let names = Set(granted.flatMap(\.value.calculation.publications)).sorted()
     let backdated = try await session.ledger

@@ -66,7 +66,7 @@ package struct ClaimCorrection: Sendable {
   private let year: PersonYear
 
   package init(of name: String, in session: Session) async throws {
-    try await session.keeper()
+    try await session.requireKeeper()
     let first = try await session.firstYear(ofFamily: name)
     let value = try await session.ledger.value(of: Claims.asset(name)).fact
     var books = try await PatientBooks(of: value?.patientTags ?? [], on: session.ledger)

@@ -86,7 +86,7 @@ extension Session {
   package func differences(
     in year: Int, _ assessing: AssessClaim, progress: @Sendable (Words) -> Void
   ) async throws -> [ClaimCorrection.Outcome] {
-    let agency = try await keeper().organisation
+    let agency = try await requireKeeper().organisation
     guard 2_000...today.year ~= year, let first = CalendarDate(year: year, month: 1, day: 1) else {
       throw Objection.usage("the year is \(year): give one from 2000 to \(today.year)")
     }

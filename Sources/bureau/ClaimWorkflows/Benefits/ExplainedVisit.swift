@@ -10,7 +10,7 @@ package struct ExplainedVisit: Encodable, Sendable {
   package let steps: [ExplainedStep]
   /// The code of the reason why nothing is due; `nil` if the patient is entitled.
   package let obstacle: String?
-  /// The money of the policy's funds that the hospital got.
+  /// The money that the policy's funds have paid already: at the hospital, or by other claims.
   package let paidFen: Int64
   /// The part of the rest for which the invoices have no room.
   package let cutFen: Int64

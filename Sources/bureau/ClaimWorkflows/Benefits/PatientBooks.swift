@@ -22,6 +22,8 @@ package struct PatientBooks: Sendable {
   private(set) var header: BlockHeader?
   /// The place of a visit that the year does not have.
   private(set) var newPlace: PersonYear.Place = .last
+  /// Whether `leaveOut` has taken a granted claim out of the year.
+  var leavesOutGrantedClaim: Bool { newPlace != .last }
   private var tags: [Digest] = []
   private var settlements: [(settlement: KeptSettlement, place: PersonYear.Place)] = []
   private var invoices: [String: InvoiceState] = [:]

@@ -6,7 +6,8 @@ package import RecordWorkflows
 
 /// A person's visits, folded from their settlements and claims. There is no second store of totals.
 package struct PersonYear: Sendable {
-  /// Where a visit stands among the others: by day, then in the ledger's order.
+  /// Where a visit stands among the others: by day, then in the ledger's order. The day is that of
+  /// its settlement or of its claim's approval, not the day of care.
   struct Place: Comparable, Sendable {
     static let first: Place = Place(day: 0, height: 0, sequence: 0)
     static let last: Place = Place(day: .max, height: .max, sequence: .max)

@@ -40,7 +40,8 @@ extension ClaimState {
 }
 
 extension Session {
-  /// Refuses a claim whose calculation gives another amount today.
+  /// Refuses a claim whose calculation gives another amount today. An amount that the handler
+  /// typed is not compared: the reviewer gets only its notes and open facts.
   /// - Parameter opens: Also opens the invoices that the member may read.
   package func recalculate(_ claim: ClaimState, named name: String, opens: Bool, by person: String?)
     async throws -> Recalculation
@@ -50,7 +51,7 @@ extension Session {
     }
     guard value.closed != nil else {
       // Without the index key nobody can tell who the patient is.
-      try await keeper()
+      try await requireKeeper()
       return Recalculation()
     }
     let stored = value.calculation

@@ -85,7 +85,7 @@ struct VisitGrants {
   let isRepeated: Bool
 
   /// Calculates the bills, and again under each assumption about what the year's records leave
-  /// open.
+  /// open. An assumption supplies no fact: the result stands only if each gives the same bills.
   /// - Throws: The fact that decides the amount, and is missing.
   func calculate(_ bills: [Bill]) throws -> Outcome {
     let outcome = try calculate(bills, assuming: Assumption())
@@ -239,9 +239,10 @@ struct VisitGrants {
     } catch { throw first.fault(error, under: policy.name) }
     // A single benefit says nothing of the other funds. The invoice's room bounds them.
     let held = policy.table.isSingle ? ClaimAmounts([visit.holds.pooledFen]) : visit.holds
-    // A fund that has paid more than it is due lowers what the others pay.
-    var unpaid =
-      obstacle == nil ? (steps.dues - held).prefix((steps.dues - held).fen) : ClaimAmounts()
+    // A fund that has paid more than it is due lowers what the others pay. `prefix` drops its
+    // negative part, and cuts the others to the net total, so the last funds lose first.
+    let balances = steps.dues - held
+    var unpaid = obstacle == nil ? balances.prefix(balances.fen) : ClaimAmounts()
     let used = ClaimCalculation.Policy.with {
       $0.name = policy.name
       $0.version = policy.version

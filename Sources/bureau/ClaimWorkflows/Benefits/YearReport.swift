@@ -57,7 +57,7 @@ extension Session {
   package func year(_ year: Int, of owner: AccountOwner, policies: [String], opens: Bool = true)
     async throws -> YearReport
   {
-    try await keeper()
+    try await requireKeeper()
     guard 2_000...today.year ~= year else {
       throw Objection.usage("the year is \(year): give one from 2000 to \(today.year)")
     }

@@ -54,7 +54,7 @@ package struct AssessedClaim: Sendable {
   package var deductibleFen: Int64 { visits.compactMap(\.steps.first?.deductedFen).sum }
   /// The policies' payment for the eligible part.
   package var benefitFen: Int64 { visits.flatMap(\.steps).map(\.dueFen).sum }
-  /// The funds' payment at the hospital.
+  /// The money that the policies' funds have paid already: at the hospital, or by other claims.
   package var pooledFen: Int64 { visits.map(\.paidFen).sum }
   /// The grant before debts are set off.
   var coveredFen: Int64 { assessment.grantedFen + setOffs.fen }
@@ -72,7 +72,9 @@ package struct AssessedClaim: Sendable {
 /// 4. `applyPolicies` has `VisitGrants` calculate what each visit is due, less what the funds have
 ///    paid for it already, within the room that its invoices have left.
 /// 5. `distribute(typed:)` puts the handler's amount in the place of that result, if there is one.
-/// 6. The patient's debts are set off. The rest is *granted*.
+///    The amount so far is *covered*: the bills' `granted` and the postings add up to it. It has
+///    nothing to do with `uncoveredFen`, the costs that step 3 deducts.
+/// 6. The debts of earlier claims for the same treatments are set off. The rest is *granted*.
 /// 7. `assignBudgetItems` says which funds pay the grant.
 ///
 /// Reviews (`Session.recalculate`) and corrections (`ClaimCorrection`) use the same calculation.
@@ -139,6 +141,7 @@ package struct AssessClaim: Sendable {
     let chosen = try await choosing(for: state.facts, in: session)
     let (assessing, result) = try await chosen.withFallbacks { attempt in
       let result = try await attempt.calculate(state.facts, in: session)
+      // This refusal makes `withFallbacks` try again, without the catalogues that were chosen.
       if attempt.choosesCatalogues, let typedFen, typedFen > result.assessment.eligibleFen {
         throw LedgerClientFault.foreseen("claim.sums_differ", "grantedFen", "\(typedFen)")
       }
@@ -211,7 +214,7 @@ package struct AssessClaim: Sendable {
     let fen =
       if let typedFen { typedFen } else { try await session.ledger.dueFen(of: facts, named: claim) }
     if facts.business == .month {
-      let entries = try await session.checkDebts(of: [facts.debtor], before: facts.period)
+      let entries = try await session.updateDebts(of: [facts.debtor], before: facts.period)
       result.setOffs = entries[facts.debtor]?.setOffs(in: facts.period, due: fen) ?? []
     }
     result.assessment.grantedFen = fen - result.setOffs.fen

@@ -105,7 +105,7 @@ extension Session {
   /// The open debts to the member's organisation.
   package func debts() async throws -> [Debt] {
     try await ledger.require(.debts)
-    return try await ledger.debts(of: keeper().organisation, in: thisMonth)
+    return try await ledger.debts(of: requireKeeper().organisation, in: thisMonth)
   }
 
   /// Has the ledger bring a claim's debt up to date.

@@ -105,7 +105,7 @@ extension Session {
   /// Has the ledger note a debtor's overpaid months, and returns the recall or the debt they leave.
   private func openMonths(of debtor: Debtor) async throws -> LedgerClientFault? {
     let period = debtor.isProvince ? thisMonth.number : nil
-    _ = try await checkDebts(of: [debtor], before: period)
+    _ = try await updateDebts(of: [debtor], before: period)
     do {
       let months = try await ledger.months(owedBy: [debtor], before: period).map(\.month)
         .filter { $0.excessFen > 0 }

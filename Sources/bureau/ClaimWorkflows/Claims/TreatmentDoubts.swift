@@ -109,7 +109,7 @@ extension Session {
     let doubts = found.doubts(billed: found.bills)
     var closed = doubts.flatMap(\.closed)
     if !found.closed.isEmpty || !found.isKeeper {
-      try await keeper()
+      try await requireKeeper()
       closed += found.closed
     }
     guard !doubts.isEmpty || !closed.isEmpty else { return [] }

@@ -66,7 +66,7 @@ package struct ClearedMonth: Sendable {
     let starts = trails.compactMapValues { trail in
       trail.filter { Self.beginnings.contains($0.operation) }.map(\.at).min()
     }
-    if openFen > 0 || !countedUnpaidAt.isEmpty || !month.leftOut.isEmpty {
+    if openFen > 0 || !countedUnpaidAt.isEmpty || !month.lateEntries.isEmpty {
       late = ownInsured.filter { $0.counts(in: facts) && starts[$0.name] != nil }
         .sorted { starts[$0.name] ?? paidAt > starts[$1.name] ?? paidAt }
     }
@@ -84,7 +84,7 @@ package struct ClearedMonth: Sendable {
 
   /// The ledger's entries that name no late settlement.
   private var strays: [ClaimLeftOut] {
-    month.leftOut.filter { entry in !late.contains { $0.name == entry.settlement } }
+    month.lateEntries.filter { entry in !late.contains { $0.name == entry.settlement } }
   }
 
   /// The entries with which the ledger leaves the late settlements out of the visitors' claim.
@@ -93,7 +93,7 @@ package struct ClearedMonth: Sendable {
     var remainingFen = hasVisitors ? openFen &+ entries.map(\.fen).sum : 0
     for index in entries.indices { entries[index].fen = 0 }
     for settlement in late where remainingFen > 0 && entries.count < ClaimYear.leftOutMax {
-      let listedFen = month.leftOut.first { $0.settlement == settlement.name }?.fen ?? 0
+      let listedFen = month.lateEntries.first { $0.settlement == settlement.name }?.fen ?? 0
       let fen = min(remainingFen, settlement.state.facts.pooledFen - listedFen)
       guard fen > 0 else { continue }
       entries.append(
@@ -170,7 +170,7 @@ extension Session {
     guard let entries = cleared?.dueEntries, !entries.isEmpty,
       try await ledger.standing().settings.has(.oneMonth)
     else { return month }
-    try await checkDebts(in: [month], leavingOut: entries)
+    try await updateDebts(in: [month], leavingOut: entries)
     return try await InstitutionMonth(month.facts, in: ledger)
   }
 

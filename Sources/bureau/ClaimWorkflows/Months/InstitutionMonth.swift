@@ -10,8 +10,10 @@ internal import Wording
 /// One fund's settled and claimed sums of a month, of an institution or between two provinces.
 ///
 /// The ledger keeps the totals of each day's settlements. The month is due their sum, less the
-/// settlements that are held back or left out. A claim asks that due, less what approved claims
-/// have asked already: `unclaimedFen`.
+/// settlements that are `held`, and less the `lateEntries` of a cleared year. A claim asks that
+/// due, less what approved claims have asked already: `unclaimedFen`.
+///
+/// `WholeMonth`, in PaymentWorkflows, takes these sums through claim, review and payment.
 package struct InstitutionMonth: Sendable {
   /// The names of a list's sums, in their order.
   package static let sums: [String] =
@@ -23,14 +25,15 @@ package struct InstitutionMonth: Sendable {
   package let days: [(list: AssetID, totals: RecordTotals)]
   /// The sum that approved monthly claims have asked for.
   package var claimedFen: Int64
-  /// The list of the settlements that are held back; `nil` if none ever was.
+  /// The list of the settlements that differ from their invoices or await a reservation, as their
+  /// `isLeftOut` says; `nil` if none ever did.
   package let held: (list: AssetID, totals: RecordTotals)?
   /// Whether it was claimed under rules that knew only the pooled fund.
   package let isClaimedWithoutFunds: Bool
   /// The CLEARING claims of its year, the oldest first.
   let clearings: [String]
   /// The late settlements that its cleared year leaves out.
-  package let leftOut: [ClaimLeftOut]
+  package let lateEntries: [ClaimLeftOut]
 
   /// - Parameter period: As yyyymm.
   package init(_ institution: String, insurance: String, period: UInt32, in books: some Books)
@@ -47,7 +50,7 @@ package struct InstitutionMonth: Sendable {
     held = nil
     isClaimedWithoutFunds = false
     clearings = []
-    leftOut = []
+    lateEntries = []
   }
 
   package init(_ claim: ClaimFacts, in books: some Books) async throws {
@@ -66,7 +69,7 @@ package struct InstitutionMonth: Sendable {
     days = try totals(claim.days, values.dropFirst(1 + heldLists.count))
     claimedFen = year.claimed(in: claim.period)
     clearings = year.clearings
-    leftOut = year.leftOut(of: claim.period)
+    lateEntries = year.leftOut(of: claim.period)
     isClaimedWithoutFunds =
       claim.business == .month && claimedFen != 0 && !year.withFunds.contains(claim.period)
   }
@@ -98,7 +101,7 @@ package struct InstitutionMonth: Sendable {
   /// province of care, which gets the money back.
   package var dueFen: Int64 {
     let fen = facts.fund.sums.map(claimableFen).sum
-    return facts.paysMonth ? fen &- leftOut.map(\.fen).sum : 0 &- fen
+    return facts.paysMonth ? fen &- lateEntries.map(\.fen).sum : 0 &- fen
   }
 
   /// The amount of a further monthly claim; below zero after settlements were revoked.

@@ -147,8 +147,8 @@ extension RemoteLedger {
     var open = try await unclaimed(in: month.facts, province)
     guard month.clearing != nil else { return open }
     let late = try await messages(
-      SettlementState.self, of: month.leftOut.map { Settlements.asset($0.settlement) })
-    for (entry, state) in zip(month.leftOut, late) {
+      SettlementState.self, of: month.lateEntries.map { Settlements.asset($0.settlement) })
+    for (entry, state) in zip(month.lateEntries, late) {
       open.add(-entry.fen, to: state?.facts.enrolmentPlace ?? province)
     }
     // No line has the debts that the clearing took back, or own money that was not granted since.

@@ -168,7 +168,7 @@ extension ChainSettings {
 extension Session {
   /// Has the ledger update the debts of institutions: a month may have been settled again.
   /// - Returns: Their entries. None for a member who may not read them: the approval checks.
-  package func checkDebts(of debtors: [Debtor], before period: UInt32? = nil) async throws
+  package func updateDebts(of debtors: [Debtor], before period: UInt32? = nil) async throws
     -> [Debtor: ClaimDebtor]
   {
     guard debtors.contains(where: \.facts.paysMonth) else { return [:] }
@@ -177,7 +177,7 @@ extension Session {
     do {
       let months = try await ledger.months(owedBy: debtors, before: period)
       guard !months.isEmpty else { return [:] }
-      try await checkDebts(in: months.filter { $0.month.excessFen != $0.notedFen }.map(\.month))
+      try await updateDebts(in: months.filter { $0.month.excessFen != $0.notedFen }.map(\.month))
       return try await ledger.entries(of: debtors)
     } catch let fault as LedgerClientFault where fault.isNotPermitted {
       return [:]
@@ -185,7 +185,7 @@ extension Session {
   }
 
   /// Has the ledger note these months' debts. A refused call leaves the debt as it was noted.
-  func checkDebts(in months: [InstitutionMonth], leavingOut late: [ClaimLeftOut] = []) async throws
+  func updateDebts(in months: [InstitutionMonth], leavingOut late: [ClaimLeftOut] = []) async throws
   {
     for part in months.chunks(of: Plan.claimsAtOnce) {
       let calls = part.flatMap { month in

@@ -18,7 +18,7 @@ extension Session {
   @discardableResult
   package func reportEarlierRecords(over named: [Crossing] = []) async throws -> Int {
     try await ledger.requireUpgraded()
-    try await keeper()
+    try await requireKeeper()
     try await member(as: InvoiceContract.reimburser)
     try await member(as: RelayContract.sender)
     let ways = try await named + usedWays()
@@ -56,7 +56,7 @@ extension Session {
     let positions = try await ledger.allValues(of: decided).compactMap { $0?.leaf.position }
     guard let upgradePosition = positions.max(), try await !hasOrdered(after: upgradePosition)
     else { return nil }
-    try await keeper()
+    try await requireKeeper()
     let earlier = EarlierRecords(in: self)
     var unreported: [String] = []
     try await earlier.read(before: upgradePosition) { page in

@@ -40,7 +40,7 @@ extension Session {
 
   /// Has the ledger note what institutions owe for settlements that are held back after their
   /// month's approval, or that count again.
-  package func checkDebts(after records: [ProvenValue]) async throws {
+  package func updateDebts(after records: [ProvenValue]) async throws {
     let own = records.ownSettlements.map(\.value)
     guard !own.isEmpty, try await member().roles.contains(AccountContract.handler) else { return }
     let settings = try await ledger.standing().settings
@@ -51,11 +51,11 @@ extension Session {
     }
     do {
       let held = try await ledger.months(months(of: own.filter(\.isHeld)))
-      try await checkDebts(in: held.filter { $0.unclaimedFen < 0 })
+      try await updateDebts(in: held.filter { $0.unclaimedFen < 0 })
     } catch let fault as LedgerClientFault where fault.isNotPermitted {}
     var seen: Set<Debtor> = []
     let debtors = months(of: own).map(\.debtor)
-    _ = try await checkDebts(of: debtors.filter { seen.insert($0).inserted })
+    _ = try await updateDebts(of: debtors.filter { seen.insert($0).inserted })
   }
 }
 

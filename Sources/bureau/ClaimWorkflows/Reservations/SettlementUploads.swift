@@ -8,6 +8,7 @@ internal import SwiftProtobuf
 internal import Wording
 
 // Sends a settlement's share to its invoice's origin, as a posting, a reservation or an upload.
+// A hospital's settlements do not enter the chain here: `Settlements` reads and records them.
 
 extension Session {
   /// Reserves a settlement's share of the fund at its invoice's origin (结算信息上传), or frees it.

@@ -47,7 +47,7 @@ extension FlowContext {
         $0.event.asset.namespace == Settlements.name || $0.event.operation == "compareCopy"
       }
       let values = try await session.visible(changed.assets).values
-      try await session.checkDebts(after: values)
+      try await session.updateDebts(after: values)
       for value in values {
         let job = Job(.compare, [value.asset])
         if let obstacle = value.difference {

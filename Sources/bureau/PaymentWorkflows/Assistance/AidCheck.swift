@@ -112,7 +112,7 @@ package struct AidCheck: Sendable {
   }
 
   func everybody() async throws -> [Compared] {
-    try await session.keeper()
+    try await session.requireKeeper()
     _ = try await ledger.existingRecord(Publications.asset(thresholds))
     let common = try await lines(of: [Self.everybody])
     let furtherTags = try await accounts(ofEverybody: !common.isEmpty)

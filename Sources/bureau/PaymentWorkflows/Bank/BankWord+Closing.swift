@@ -22,7 +22,7 @@ extension Session {
     claim name: String, _ assessing: AssessClaim, invoice: String?, confirmedFen: Int64? = nil,
     rehearses: Bool = false
   ) async throws -> ClaimCorrection.Outcome {
-    try await keeper()
+    try await requireKeeper()
     guard let balance = try await paymentBalance(of: name, isForInvoice: invoice != nil) else {
       var correction = try await ClaimCorrection(of: name, in: self)
       correction.assessing = assessing

@@ -80,7 +80,7 @@ extension Session {
         try await checkEntitlements(among: review.claims)
         try review.overpayments.check()
         // Only the index key shows whether a standing payee has changed.
-        if review.lines.contains(where: { $0.payee.amount > .zero }) { try await keeper() }
+        if review.lines.contains(where: { $0.payee.amount > .zero }) { try await requireKeeper() }
         try review.checkMarks()
       }
       batch = review.state

@@ -68,7 +68,7 @@ private struct CaseImport {
   private var ledger: RemoteLedger { session.ledger }
 
   mutating func records(of table: CaseRows) async throws -> (records: [NewRecord], notes: [Words]) {
-    let agency = try await session.keeper().organisation
+    let agency = try await session.requireKeeper().organisation
     let standing = try await ledger.require(.benefits)
     let dueMs = try session.answerTime(by: reading.due)
     var done = 0

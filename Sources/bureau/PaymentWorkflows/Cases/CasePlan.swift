@@ -34,6 +34,7 @@ package struct CasePlan: Sendable {
   struct Institution: Sendable {
     let grade: String?
     let coefficient: Figure
+    /// The amount that the plan adds to the institution's year (调整金额). Only the clearing pays it.
     let assessedFen: Int64
     let reason: String?
   }
@@ -159,8 +160,8 @@ package struct CasePlan: Sendable {
 
   /// The value of a point at which the stays of the year's first months get what the fund gives.
   ///
-  /// Under these months' part of the budget, the fund gives the pooled shares and the hospitals'
-  /// part of the surplus. Above it, the fund gives the budget and its part of the excess. That
+  /// If the pooled shares stay below these months' part of the budget, the fund gives them and the
+  /// hospitals' part of the surplus. Otherwise it gives the budget and its part of the excess. That
   /// money and the others' payments are divided by the points, and rounded down.
   /// - Returns: `nil` without a budget or without points.
   func value(months: UInt32, pooledFen: Int64, othersFen: Int64, points: Figure) -> Figure? {

@@ -193,7 +193,8 @@ extension InstitutionYear {
     }
   }
 
-  /// The amount that is left to adjust, by the region of the insured. Over the claimed stays, it is
+  /// The amount that is left to adjust, by the region of the insured. It covers the whole year's
+  /// stays whose monthly claims are approved, or are being made with it. Over those stays, it is
   ///
   ///     advance share × dues − pooled shares − deductions − earlier adjustments
   ///

@@ -108,7 +108,7 @@ extension Session {
     of name: String, through: UInt32, by person: String?,
     _ progress: @escaping @Sendable (Words) -> Void
   ) async throws -> (PublishedPlan, PlanValue) {
-    try await keeper()
+    try await requireKeeper()
     let state = try await ledger.existing(PublicationState.self, Publications.asset(name))
     let year = state.facts.firstDay.year
     var books = try await CaseBooks(of: year, naming: [name], by: person, in: self)

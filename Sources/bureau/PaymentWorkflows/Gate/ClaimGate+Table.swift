@@ -208,7 +208,7 @@ extension ClaimGate.Candidate {
     guard facts.business == .clearing, try await dueCheck()?.isCalculated != true,
       try await settings().has(.benefits)
     else { return [] }
-    try await session.keeper()
+    try await session.requireKeeper()
     let year = try await session.ledger.grantedClaims(
       of: facts.debtor, inYears: [facts.periodMonth.year])
     return year.compactMap { name, claim -> Words? in

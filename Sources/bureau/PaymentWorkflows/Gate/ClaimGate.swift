@@ -18,7 +18,7 @@ struct ClaimGate {
     let warnings: [StepWarning]
   }
 
-  /// The checks that this gate makes.
+  /// The rows of the table that this gate checks.
   var rows: [Row] = ClaimGate.table
   /// Whether a row that asks for an institution's due has it calculated.
   var calculatesDues: Bool = true
@@ -32,17 +32,17 @@ struct ClaimGate {
   private var settings: ChainSettings?
 
   /// A gate for the claims of a whole month, whose rows the caller has read.
-  init(_ step: ClaimStep, _ decision: Decision, month rows: [MonthRow], in session: Session)
+  init(_ step: ClaimStep, _ decision: Decision, month monthRows: [MonthRow], in session: Session)
     async throws
   {
     self.session = session
     self.step = step
     self.decision = decision
     isWholeMonth = true
-    for row in rows where row.calculated == nil { months[row.month.facts] = row }
-    try await readBankStops(of: rows.compactMap(\.open))
+    for row in monthRows where row.calculated == nil { months[row.month.facts] = row }
+    try await readBankStops(of: monthRows.compactMap(\.open))
     dues = try await DueCheck.all(
-      of: rows.compactMap(\.open).filter { step.isDue(for: $1) }, isLast: step != .review,
+      of: monthRows.compactMap(\.open).filter { step.isDue(for: $1) }, isLast: step != .review,
       by: decision.person, in: session)
   }
 
@@ -63,8 +63,9 @@ struct ClaimGate {
       let parties = Dictionary(grouping: claims) { $1.facts.month(of: .pooled) }
         .map { WholeMonth.Party(month: $0, claims: $1.map(\.name)) }
       do {
-        let rows = try await WholeMonth(first, in: session).rows(of: parties, comparingAgain: false)
-        for row in rows { months[row.month.facts] = row }
+        let month = WholeMonth(first, in: session)
+        let monthRows = try await month.rows(of: parties, isClaiming: false)
+        for row in monthRows { months[row.month.facts] = row }
       } catch let fault as LedgerClientFault where fault.isNotPermitted {
         // The row `claim.month_unread` judges these claims.
       }

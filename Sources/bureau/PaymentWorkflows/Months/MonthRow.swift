@@ -38,7 +38,7 @@ package struct MonthRow: Sendable {
 
   /// The most settlements of each list that a row names.
   static let listedMax: Int = 1_000
-  /// The most findings of each verdict that a row names. It counts all.
+  /// The most findings of each verdict on pairs that a row names. It counts all.
   static let findingsMax: Int = 20
 
   var month: InstitutionMonth
@@ -84,7 +84,8 @@ package struct MonthRow: Sendable {
   var regions: [ClaimRegion]?
   /// The amount that its claim is granted in a cleared year.
   var clearedFen: Int64?
-  /// Whether its sum is claimed, and is of other regions now. A claim of 0 moves it.
+  /// Whether the month is fully claimed, but its settlements belong to other regions now. A claim
+  /// of 0 fen then corrects the regions' shares.
   var hasMoved: Bool = false
   /// Money of settlements whose messages do not say which funds paid it. No month pays it.
   package internal(set) var undividedFen: Int64 = 0

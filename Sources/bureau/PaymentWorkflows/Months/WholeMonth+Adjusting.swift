@@ -35,7 +35,8 @@ extension MonthRow {
     claims = year.claims.filter { $1.facts.rowKey == key }
   }
 
-  /// The facts that its claims have in common.
+  /// The facts that its claims have in common. An adjustment's key says PREPAYMENT even if its
+  /// claim is a RECOVERY.
   var key: ClaimFacts {
     var facts = month.facts
     if let calculated { facts.business = calculated.record == .clearing ? .clearing : .prepayment }

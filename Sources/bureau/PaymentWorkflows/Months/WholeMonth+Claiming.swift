@@ -18,7 +18,7 @@ extension WholeMonth {
   package func claim(in region: String, _ decision: Decision) async throws -> MonthReport {
     let agency = try await handler(of: region)
     guard !isYear else { return try await clearYear(in: region, of: agency, decision) }
-    try await session.keeper()
+    try await session.requireKeeper()
     let parties = try await partiesWithTables(of: agency)
     var month = self
     month.isOfInstitutions = true
@@ -33,17 +33,19 @@ extension WholeMonth {
   func makeClaims(in region: String, of agency: String, _ decision: Decision) async throws
     -> MonthReport
   {
-    try await report(comparingAgain: true) { rows in
+    try await report(isClaiming: true) { rows in
       // In a cleared year, only a further clearing pays the own insured's late settlements.
       for (index, row) in rows.enumerated() where row.cleared != nil {
         rows[index].month = try await session.leaveOut(row.cleared, of: row.month)
-        guard rows[index].month.leftOut == row.month.leftOut, row.open == nil else { continue }
+        guard rows[index].month.lateEntries == row.month.lateEntries, row.open == nil else {
+          continue
+        }
         if case (let reason, false)? = row.neverPaid { rows[index].refusal = reason }
       }
       // The ledger brings the debts up to date, which the assessment sets off.
       var seen: Set<Debtor> = []
       let debtors = rows.map(\.month.debtor).filter { seen.insert($0).inserted }
-      let debts = try await session.checkDebts(of: debtors, before: period)
+      let debts = try await session.updateDebts(of: debtors, before: period)
       for index in rows.indices where !rows[index].isBetween {
         rows[index].debts = debts[rows[index].month.debtor]
       }

@@ -32,7 +32,7 @@ extension WholeMonth {
       try Self.payees(in: ByteSource(file, choices: choices)) { notes.append(Words(note: $0)) }
     }
     for note in notes { session.notify("note: \(note)") }
-    var monthReport = try await report(comparingAgain: false) { rows in
+    var monthReport = try await report(isClaiming: false) { rows in
       var entries: [(index: Int, entry: PayeeEntry)] = []
       var checked: [String: PayeeEntry] = [:]
       var unnamed: [(index: Int, claim: String)] = []

@@ -41,7 +41,7 @@ extension WholeMonth {
 
   /// The names of the year's claims, by institution and insurance.
   func claimsOfYear() async throws -> [YearParty: [String]] {
-    try await session.keeper()
+    try await session.requireKeeper()
     var names: [YearParty: [String]] = [:]
     try await scan(["\(Claims.list(of: "institution").namespace)/:\(year)"], fromJanuary: true) {
       event in
@@ -70,7 +70,7 @@ extension WholeMonth {
     let dueMs = try session.answerTime(by: due)
     var books = try await CaseBooks(of: year, by: decision.person, in: session)
     let parties = try await partiesToClear(of: agency, under: books.plans)
-    _ = try await session.checkDebts(of: parties.map(\.month.debtor))
+    _ = try await session.updateDebts(of: parties.map(\.month.debtor))
     var allRows: [MonthRow] = []
     var remaining = parties[...]
     try await books.read(parties, allSettlements: true, progress: progress) { years in

@@ -23,10 +23,10 @@ package import Wording
 /// 3. `decide`: reviewers review and approve the claims, through the `ClaimGate`.
 /// 4. `pay`: a treasurer puts the approved claims into a payment batch.
 ///
-/// `clear(in:_:)` makes the claims between provinces, and `clearYear` a year's clearings. Both go
-/// on with the same steps.
+/// `claimBetweenProvinces` makes the claims between provinces, and `clearYear` a year's clearings.
+/// Both go on with the same steps.
 ///
-/// This file reads the rows: `report()` shows them, and `rows(of:comparingAgain:)` builds them.
+/// This file reads the rows: `report()` shows them, and `rows(of:isClaiming:)` builds them.
 /// Each operation finds its next steps on the ledger, so repeating it resumes it.
 package struct WholeMonth: Sendable {
   /// An institution or another province and an insurance, with the records that the log names.
@@ -87,11 +87,11 @@ package struct WholeMonth: Sendable {
 
   /// Reads the month's rows as they stand, and changes nothing.
   package func report() async throws -> MonthReport {
-    try await report(comparingAgain: false) { _ in }
+    try await report(isClaiming: false) { _ in }
   }
 
   /// Reads the month's rows in batches, and lets `takeSteps` act with each batch.
-  func report(comparingAgain: Bool, _ takeSteps: (inout [MonthRow]) async throws -> Void)
+  func report(isClaiming: Bool, _ takeSteps: (inout [MonthRow]) async throws -> Void)
     async throws
     -> MonthReport
   {
@@ -100,7 +100,7 @@ package struct WholeMonth: Sendable {
     var allRows: [MonthRow] = []
     var done = 0
     for batch in parties.chunks(of: Plan.claimsAtOnce) {
-      var rows = try await rows(of: batch, comparingAgain: comparingAgain)
+      var rows = try await rows(of: batch, isClaiming: isClaiming)
       try await markAgreements(in: &rows)
       try await takeSteps(&rows)
       allRows += rows
@@ -108,7 +108,7 @@ package struct WholeMonth: Sendable {
       progress("\(done) of \(parties.count) institutions and insurances")
     }
     // Adjustments and clearings follow, unless the step makes claims: it calculates them itself.
-    let calculated = try await comparingAgain ? [] : calculatedRows(among: claims)
+    let calculated = try await isClaiming ? [] : calculatedRows(among: claims)
     for var rows in calculated.chunks(of: Plan.claimsAtOnce) {
       try await takeSteps(&rows)
       allRows += rows
@@ -120,7 +120,7 @@ package struct WholeMonth: Sendable {
   /// and then the provinces, each after its earlier months that have changed.
   /// - Returns: Also the names of all institutions' claims that the log has since.
   private func parties() async throws -> ([Party], claims: [String]) {
-    let agency = try await session.keeper().organisation
+    let agency = try await session.requireKeeper().organisation
     let standing = try await ledger.standing()
     if let fund, fund != .pooled { try await ledger.require(.benefits) }
     let settled = Settlements.list(of: "institution").namespace
@@ -193,15 +193,16 @@ package struct WholeMonth: Sendable {
   }
 
   /// One row for each party and fund that has money or claims.
-  /// - Parameter comparingAgain: First does for all what `claim month` does for one institution.
-  func rows(of parties: [Party], comparingAgain: Bool) async throws -> [MonthRow] {
+  /// - Parameter isClaiming: The step makes claims. So it first has the ledger supply missing funds,
+  ///   and compare settlements with their invoices again.
+  func rows(of parties: [Party], isClaiming: Bool) async throws -> [MonthRow] {
     let standing = try await ledger.standing()
     let settings = standing.settings
     var (months, pooled, changed) = try await paired(
-      parties, settings, comparingAgain: comparingAgain)
+      parties, settings, isClaiming: isClaiming)
     // Comparing again may have changed some parties' sums, so these are read once more.
     if !changed.isEmpty {
-      let again = try await paired(changed.map { parties[$0] }, settings, comparingAgain: false)
+      let again = try await paired(changed.map { parties[$0] }, settings, isClaiming: false)
       for (offset, index) in changed.enumerated() {
         months[index] = again.months[offset]
         pooled[index] = again.rows[offset]
@@ -247,7 +248,7 @@ package struct WholeMonth: Sendable {
 
   /// Reads the parties' sums, and pairs their settlements with invoices.
   /// - Returns: Each party's months, its pooled row, and the parties whose sums may have changed.
-  private func paired(_ parties: [Party], _ settings: ChainSettings, comparingAgain: Bool)
+  private func paired(_ parties: [Party], _ settings: ChainSettings, isClaiming: Bool)
     async throws -> (months: [[InstitutionMonth]], rows: [MonthRow], changed: [Int])
   {
     let reserves = settings.has(.reservations)
@@ -257,10 +258,10 @@ package struct WholeMonth: Sendable {
     ).map(Array.init)
     var rows = months.compactMap(\.first).map(MonthRow.init)
     let changed = try await readSettlements(
-      of: parties, into: &rows, settings, supplies: comparingAgain
+      of: parties, into: &rows, settings, supplies: isClaiming
     ) {
       (pairs, rowIndices, likely) in
-      guard comparingAgain, reserves else { return [] }
+      guard isClaiming, reserves else { return [] }
       let indexed = zip(pairs, rowIndices).map { (pair: $0, row: $1) }
       let due = indexed.filter(\.pair.isComparedAgain)
       let likelyNames = Set(likely.map(\.name))
@@ -329,7 +330,7 @@ package struct WholeMonth: Sendable {
     rows = try await ledger.each(of: rows) { ledger, row in
       var row = row
       let keptBack = row.claims.contains { $0.value.facts.askedFen > $0.value.coveredFen }
-      if keptBack || row.unclaimedFen != 0 || row.open != nil || !row.month.leftOut.isEmpty {
+      if keptBack || row.unclaimedFen != 0 || row.open != nil || !row.month.lateEntries.isEmpty {
         row.take(try await ClearedMonth(row.month, on: ledger))
       }
       for month in owed where month.debtor == row.month.debtor {

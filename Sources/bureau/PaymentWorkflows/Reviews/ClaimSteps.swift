@@ -116,7 +116,7 @@ extension Session {
     }
     let keepsRegions = try await ledger.standing().settings.has(.benefits)
     let months = claims.map(\.value.facts).filter { $0.business == .month }
-    let debts = try await checkDebts(of: months.map(\.debtor), before: months.map(\.period).max())
+    let debts = try await updateDebts(of: months.map(\.debtor), before: months.map(\.period).max())
     return try await each(of: claims) { session, named in
       let (name, claim) = named
       var call = ClaimAssess()

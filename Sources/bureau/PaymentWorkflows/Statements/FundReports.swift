@@ -83,7 +83,7 @@ package struct FundReports: Sendable {
     if let region, region.utf8.count != 6 || !ClaimMoney.regions(in: region).contains(region) {
       throw Objection.usage("the region is '\(region)': give a city's code, such as 460200")
     }
-    try await session.keeper()
+    try await session.requireKeeper()
     let upTo = try await LedgerCut(nowOn: ledger)
     var all: [Insurance] = []
     for insurance in try await insurances() {

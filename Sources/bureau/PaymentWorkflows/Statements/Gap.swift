@@ -215,7 +215,7 @@ package struct Gap: Sendable {
     let ledger = session.ledger
     let agency = try await session.member().organisation
     guard basis == .accrual else {
-      try await session.keeper()
+      try await session.requireKeeper()
       let fold = CashFold(
         session: session, insurance: insurance,
         months: LedgerMonth.january(of: year)...LedgerMonth.december(of: year),

@@ -45,7 +45,7 @@ extension EntryTables {
     guard move.sender != move.receiver else {
       throw Objection.usage("\(receiver) is the sending unit too: name another")
     }
-    try await session.keeper()
+    try await session.requireKeeper()
     _ = try await region(ofUnit: move.receiver, in: session)
     var names: Set<String> = []
     try await session.ledger.scan(

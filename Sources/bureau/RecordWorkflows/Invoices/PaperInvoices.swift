@@ -65,7 +65,7 @@ extension Session {
   private func knownNumber(of paper: PaperInvoice) async throws -> PaperNumber? {
     let numbers = paper.numbers
     guard numbers.count > 1, try await ledger.standing().settings.has(.benefits) else { return nil }
-    try await keeper()
+    try await requireKeeper()
     let invoices = try await ledger.messages(
       InvoiceState.self, of: numbers.map { InvoiceContract.asset(code: $0.code, number: $0.number) }
     )
@@ -84,7 +84,7 @@ extension Session {
   /// Makes the first entry, or else the second. Nobody is shown the other's. Repeating is safe.
   func enter(_ paper: PaperInvoice, scan: [UInt8]?, by person: String?) async throws -> PaperEntry {
     try await ledger.require(.benefits)
-    try await keeper()
+    try await requireKeeper()
     let asset = paper.facts.asset
     var file = paper.file
     _ = try InvoiceParser().parse(file)

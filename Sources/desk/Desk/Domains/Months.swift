@@ -36,7 +36,7 @@ extension Desk {
         answer: monthAnswer, once: .answer
       ) { desk, call in
         try await desk.month(call, in: call.fields) {
-          try await $0.clear(in: call.text("place"), call.reasoned())
+          try await $0.claimBetweenProvinces(in: call.text("place"), call.reasoned())
         }
       },
       Route(

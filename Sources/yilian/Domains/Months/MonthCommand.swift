@@ -63,7 +63,7 @@ struct ClearWholeMonth: AsyncParsableCommand {
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    try await month.run { try await $0.clear(in: place, why.value) }
+    try await month.run { try await $0.claimBetweenProvinces(in: place, why.value) }
   }
 }
 

@@ -55,7 +55,8 @@ extension Bureau {
   func claimBetweenProvinces(_ number: Int) async throws -> MonthReport {
     var month = try month(number, as: "insurance")
     month.fund = .pooled
-    return try await month.clear(in: String(chain.recordName("").prefix(6)), .of("insurance"))
+    return try await month.claimBetweenProvinces(
+      in: String(chain.recordName("").prefix(6)), .of("insurance"))
   }
 
   /// States what a hospital is due for 2025. The hospital disputes a first sum, and lets the time

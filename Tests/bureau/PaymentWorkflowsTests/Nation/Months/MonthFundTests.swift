@@ -88,7 +88,9 @@ import Testing
       var changed: [Int64] = []
       for (bureau, region) in sides {
         changed.append(
-          try await bureau.month(as: "insurance").clear(in: region, .of("insurance")).changedFen)
+          try await bureau.month(as: "insurance").claimBetweenProvinces(
+            in: region, .of("insurance")
+          ).changedFen)
         try await province.nation.settle()
       }
       for (bureau, _) in sides {
@@ -113,7 +115,8 @@ import Testing
   @Test("Home orders no payment for a settlement that it knows is refunded")
   func refundBeforeOrder() async throws {
     let beijing = Bureau(province.nation["beijing"])
-    _ = try await beijing.month(as: "insurance").clear(in: "110000", .of("insurance"))
+    _ = try await beijing.month(as: "insurance").claimBetweenProvinces(
+      in: "110000", .of("insurance"))
     let names = try await beijing.approveMonth().rows.compactMap(\.claimName)
     try await refund(bills[2])
     #expect(await code { try await beijing.pay(names, in: province.nation) } == "fund.not_approved")
@@ -123,11 +126,13 @@ import Testing
   @Test("A side whose sum differs from the other's is approved only despite differences")
   func differingSides() async throws {
     let beijing = Bureau(province.nation["beijing"])
-    _ = try await province.bureau.month(as: "insurance").clear(in: "460000", .of("insurance"))
+    _ = try await province.bureau.month(as: "insurance").claimBetweenProvinces(
+      in: "460000", .of("insurance"))
     try await province.bill(100_000) {
       ($0.person, $0.home, $0.funds) = (Visit(9).person, "110100", ["310100": 50_000])
     }
-    _ = try await beijing.month(as: "insurance").clear(in: "110000", .of("insurance"))
+    _ = try await beijing.month(as: "insurance").claimBetweenProvinces(
+      in: "110000", .of("insurance"))
     #expect(
       try await beijing.approveMonth().rows.map { $0.refusal != nil } == [true, false, false])
     #expect(try await beijing.approveMonth(despiteDifferences: true).changedFen == 1_250_000)

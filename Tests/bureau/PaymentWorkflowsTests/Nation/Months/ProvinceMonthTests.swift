@@ -226,7 +226,7 @@ import Testing
         month.log = plain.log
         return month
       }
-      _ = try await month(as: "insurance").clear(in: region, .of("insurance"))
+      _ = try await month(as: "insurance").claimBetweenProvinces(in: region, .of("insurance"))
       for (step, member) in [(WholeMonth.Step.review, "review-1"), (.approve, "review-2")] {
         let report = try await month(as: member).decide(
           step, .of(member), despiteDifferences: false, totalFen: nil)

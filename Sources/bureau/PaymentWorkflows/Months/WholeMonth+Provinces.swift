@@ -15,7 +15,9 @@ extension WholeMonth {
   private static let otherClaimsMax: Int = 64
 
   /// Makes the claims with other provinces (跨省清算), as `claim(in:_:)` makes the institutions'.
-  package func clear(in region: String, _ decision: Decision) async throws -> MonthReport {
+  package func claimBetweenProvinces(in region: String, _ decision: Decision) async throws
+    -> MonthReport
+  {
     try await ledger.require(.benefits)
     guard !isYear else { throw Objection.usage("provinces clear each month: give yyyymm") }
     var month = self
