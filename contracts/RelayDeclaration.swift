@@ -20,7 +20,7 @@ extension RelayContract {
     messages: [NoticeMessage.self, ConfirmedNotice.self] + identityTypes)
 
   /// Fails a packet that posts or reserves on an invoice that a comparison holds (FU19).
-  private static let comparisonCheck: ArrivalCheck = { (packet, scope) throws(Refusal) in
+  static let comparisonCheck: ArrivalCheck = { (packet, scope) throws(Refusal) in
     try scope.checkCompared(packet)
   }
 

@@ -34,7 +34,7 @@ package struct CasePlan: Sendable {
   struct Institution: Sendable {
     let grade: String?
     let coefficient: Figure
-    /// The amount that the plan adds to the institution's year (调整金额). Only the clearing pays it.
+    /// The amount that the plan adds to its year (调整金额). Only the clearing pays it.
     let assessedFen: Int64
     let reason: String?
   }

@@ -193,8 +193,8 @@ package struct WholeMonth: Sendable {
   }
 
   /// One row for each party and fund that has money or claims.
-  /// - Parameter isClaiming: The step makes claims. So it first has the ledger supply missing funds,
-  ///   and compare settlements with their invoices again.
+  /// - Parameter isClaiming: The step makes claims. So it first has the ledger supply missing
+  ///   funds, and compare settlements with their invoices again.
   func rows(of parties: [Party], isClaiming: Bool) async throws -> [MonthRow] {
     let standing = try await ledger.standing()
     let settings = standing.settings

@@ -197,7 +197,8 @@ extension Province {
       [type.delivery(packet), RelayContract.receivedKey(packet), Member.asset(packet.recipient)]
       + type.besides(packet, .received) + [FundContract.comparison]
     try run(touches, by: Self.gateway) { (scope) throws(Refusal) in
-      let (failure, result) = try scope.deliver(packet, RelaySealed(), terms, isWhole: true)
+      let (failure, result) = try scope.deliver(
+        packet, RelaySealed(), terms, isWhole: true, checking: RelayContract.comparisonCheck)
       (outcome.failure, outcome.result) = (failure, result.data)
     }
     return outcome
