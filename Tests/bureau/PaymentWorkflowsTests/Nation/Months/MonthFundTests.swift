@@ -66,6 +66,18 @@ import Testing
     #expect(try Set(claims().map(\.state.payment)).count == 5)
   }
 
+  @Test("A batch does not take the claims of another batch whose name begins with its own")
+  func similarBatchNames() async throws {
+    try await claimMonth()
+    let terms = BatchTerms(
+      bank: "bank", payer: Bureau.fundAccount, person: Bureau.staff("treasurer"))
+    let month = try province.bureau.month(as: "treasurer")
+    _ = try await month.pay(batch: "460000:B-2", terms, atMost: 3)
+    #expect(try await month.pay(batch: "460000:B", terms, atMost: 3).refused == 0)
+    let payments = try claims().map(\.state.payment.withoutRegion).sorted()
+    #expect(payments == ["B-1", "B-2", "B-2-1", "B-2-2", "B-2-3"])
+  }
+
   @Test("The regions make the province, also when a later month sets a debt off")
   func regions() async throws {
     try await claimMonth()
