@@ -108,3 +108,11 @@ extension FundPaymentState {
     return [.failed, .bounced, .stopped].contains(status) ? name : nil
   }
 }
+
+extension String {
+  /// Whether `generate(batch:paying:_:)` gives this name to a payment of the batch. `B-2-1` is no
+  /// payment of `B`, but of `B-2`.
+  func isPayment(ofBatch batch: String) -> Bool {
+    hasPrefix("\(batch)-") && UInt(dropFirst(batch.count + 1)) != nil
+  }
+}

@@ -93,7 +93,7 @@ extension WholeMonth {
     var readyFen: Int64 = 0
     // A batch that was interrupted has some of its claims already.
     func isInBatch(_ claim: ClaimState) -> Bool {
-      claim.payment.hasPrefix("\(name)-") && claim.isGranted
+      claim.isGranted && claim.payment.isPayment(ofBatch: name)
     }
     for index in rows.indices {
       let obstacle = rows[index].obstacleToPayment
