@@ -78,7 +78,12 @@ class LayersTests(unittest.TestCase):
             self.refused("of a later area", uses={lower: [upper]}, folders=FOLDERS[::-1])
 
     def test_only_the_gate_reviews_a_claim(self):
-        for code in ['step("review", with: Claims.asset(name))', 'Plan("claim", "complete", call)']:
+        for code in [
+            'step("review", with: Claims.asset(name))',
+            'step("review", with: ClaimContract.asset(name))',
+            "step(ClaimStep.approve.rawValue, with: Claims.asset(name))",
+            'Plan("claim", "complete", call)',
+        ]:
             self.refused("pass the gate", files={WORKFLOW: code})
             self.accepted(files={"Sources/bureau/PaymentWorkflows/Gate/ClaimGate.swift": code})
         self.accepted(files={WORKFLOW: 'step("return", with: Claims.asset(name))'})
@@ -168,6 +173,16 @@ class LayersTests(unittest.TestCase):
         for folder in ["client/ChainWorkflows", "client/ChainWorkflows/Records", "desk/Desk/Money"]:
             self.refused("Claim is of a domain", files={f"Sources/{folder}/A.swift": "Claim()"})
 
+    def test_a_type_of_a_domain_is_seen_with_any_modifiers(self):
+        for declaration in ["public nonisolated struct Debt {}", "package enum Debt {}"]:
+            files = {"contracts/claims/Generated/claims.pb.swift": declaration, RELAY: "Debt()"}
+            self.refused(f"{RELAY}: Debt is of a domain", files=files)
+
+    def test_a_front_end_builds_no_plan(self):
+        for code in ["DebtMethods.writeOff { $0.record = name }", 'Plan(debts, "writeOff", call)']:
+            self.refused("builds no contract call", files={DESK: code})
+            self.accepted(files={WORKFLOW: code})
+
     def test_generic_code_uses_no_extension_member_of_a_domain(self):
         uses = {"scope.owed": "owed", r"map(\.debts)": "debts", "Scope(stored: x)": "init(stored:)"}
         uses |= {"scope.check(\n  debt: x)": "check(debt:)", "extension Scope {\n  owed\n}": "owed"}
@@ -191,5 +206,5 @@ class LayersTests(unittest.TestCase):
         exceptions = [("A.swift", "debts")]
         self.accepted(files={**EXTENSIONS, DESK: "scope.debts"}, exceptions=exceptions)
         files = {**EXTENSIONS, "Sources/desk/Desk/B.swift": "scope.debts"}
-        for words in ["B.swift: debts is of a domain", "remove it from MEMBER_EXCEPTIONS"]:
+        for words in ["B.swift: debts is of a domain", "remove it from KNOWN_USES"]:
             self.refused(words, files=files, exceptions=exceptions)
