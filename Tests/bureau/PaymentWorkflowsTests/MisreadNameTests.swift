@@ -23,7 +23,11 @@ import Testing
   ]
 
   private func read(_ kind: TableKind, name: [UInt8]) throws {
-    let file = Array(try #require(Self.tables[kind]).utf8) + name + [0x0A]
+    try read(kind, #require(Self.tables[kind]), name)
+  }
+
+  private func read(_ kind: TableKind, _ table: String, _ lastCell: [UInt8]) throws {
+    let file = Array(table.utf8) + lastCell + [0x0A]
     let today = try #require(CalendarDate(number: 20_250_101))
     _ = try kind.read(ByteSource(file), named: "table.csv", TableReading.Options(today: today))
   }
@@ -34,6 +38,18 @@ import Testing
       let error = #expect(throws: (any Error).self) { try read(kind, name: name) }
       #expect("\(String(describing: error))".contains("encoding"))
     }
+  }
+
+  @Test(
+    "A misread bank or city is refused too",
+    arguments: [TableKind.payees, .claimPayees, .monthPayees], ["bank", "city"])
+  func bankAndCity(kind: TableKind, column: String) throws {
+    let table = try #require(Self.tables[kind]).replacing("name\n", with: "name,\(column)\n")
+    try read(kind, table + "Li Wei,", Array("石狮".utf8))
+    let error = #expect(throws: (any Error).self) {
+      try read(kind, table + "Li Wei,", [0xCA, 0xAF, 0xCA, 0xA8])
+    }
+    #expect("\(String(describing: error))".contains("encoding"))
   }
 
   @Test("The names of identity cards and passports pass", arguments: tables.keys)

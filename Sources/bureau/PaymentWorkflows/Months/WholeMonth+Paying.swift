@@ -154,9 +154,9 @@ extension WholeMonth {
     while let row = try rows.next() {
       let institution = try row.need(code, row.code(code))
       let payee = try NamedPayee(
-        name: row.need(holder, row.personName(holder)),
+        name: row.need(holder, row.properName(holder)),
         account: row.need(account, row.code(account)),
-        bank: row.text(bank), city: row.text(city))
+        bank: row.properName(bank), city: row.properName(city))
       if let other = payees.updateValue(payee, forKey: institution), other != payee {
         throw row.unknown(institution, in: code, accepted: "one row for each institution")
       }

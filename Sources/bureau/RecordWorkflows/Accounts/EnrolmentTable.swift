@@ -60,7 +60,7 @@ package enum EnrolmentTable {
     record.persons = [
       NewRecord.Person(part: open.facts.type == .unitCode ? .unit : .person, identifier: identifier)
     ]
-    let holder = try row.personName(name)
+    let holder = try row.properName(name)
     record.persons[0].name = holder
     record.contents = [AccountProfile(of: record.persons[0].owner, name: holder).content]
     record.notes = row.note(onInsurance: insurance).map { [Words(note: $0)] } ?? []

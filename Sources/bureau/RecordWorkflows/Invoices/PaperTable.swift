@@ -177,14 +177,14 @@ package struct PaperInvoice: Sendable {
     facts.issueDate = issued.number
     facts.signed = .notSigned
     facts.institution = try code(Self.institution)
-    facts.institutionName = try text(Self.institutionName)
+    facts.institutionName = try row.need(Self.institutionName, row.properName(Self.institutionName))
     let typedRegion = try row.code(Self.region)
     facts.region = try row.need(Self.region, facts.institution.regionInCode ?? typedRegion)
     guard facts.region.wholeMatch(of: /[0-9]{6}/) != nil else {
       throw row.unknown(facts.region, in: Self.region, accepted: "the region code of six digits")
     }
     person = try code(Self.person)
-    holder = try row.need(Self.holder, row.personName(Self.holder))
+    holder = try row.need(Self.holder, row.properName(Self.holder))
     guard !BlindIndex.hasWrongCheckDigit(person) else {
       throw row.unknown(person, in: Self.person, accepted: "the number with its right check digit")
     }

@@ -204,9 +204,7 @@ public struct PayeeTable: Sendable {
   }
 
   private func holder(in row: HeadedRow) throws(DocumentFault) -> (name: String, account: String) {
-    // A table that a batch has sealed must open with the names that were reviewed.
-    let typed = try use == .sealed ? row.text(Column.name) : row.personName(Column.name)
-    let name = try row.need(Column.name, typed)
+    let name = try row.need(Column.name, properName(Column.name, in: row))
     let written = try row.need(Column.account, row.name(Column.account))
     let isPlain = name.unicodeScalars.allSatisfy { $0 >= " " && $0 != "|" }
     guard isPlain, name.utf8.count <= Self.nameBytes else {
@@ -223,7 +221,13 @@ public struct PayeeTable: Sendable {
 
   /// People break long names of banks inside their cell.
   private func oneLine(_ column: TableColumn, in row: HeadedRow) throws(DocumentFault) -> String? {
-    try row.text(column)?.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    try properName(column, in: row)?.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  /// A table that a batch has sealed must open with the names that were reviewed.
+  private func properName(_ column: TableColumn, in row: HeadedRow) throws(DocumentFault) -> String?
+  {
+    try use == .sealed ? row.text(column) : row.properName(column)
   }
 }
 

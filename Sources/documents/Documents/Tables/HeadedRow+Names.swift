@@ -1,9 +1,9 @@
 extension HeadedRow {
-  /// The name of a person or of an account's holder.
+  /// The name of a person, an institution, a bank or a city.
   ///
   /// A short table in GB18030 can be valid UTF-8 too, and its names then read as other letters and
-  /// signs. No identity document has those, so such a name is refused.
-  package func personName(_ column: TableColumn) throws(DocumentFault) -> String? {
+  /// signs. No identity document or licence has those, so such a name is refused.
+  package func properName(_ column: TableColumn) throws(DocumentFault) -> String? {
     guard let name = try text(column) else { return nil }
     guard name.isInChineseOrLatin else { throw .unreadableName(name, place: place(of: column)) }
     return name
@@ -37,7 +37,7 @@ extension DocumentFault {
   fileprivate static func unreadableName(_ name: String, place: String) -> DocumentFault {
     DocumentFault(
       code: "document.name_unreadable", place: place, value: name,
-      description: "\(place) has letters or signs that no identity document has: "
+      description: "\(place) has letters or signs that no Chinese or Latin name has: "
         + "“\(clipped(name))”. The file's encoding is the likely cause.",
       remedy: "Save the file as UTF-8 or as a workbook. Write a name in Chinese or Latin letters.")
   }
