@@ -48,8 +48,8 @@ extension ClaimGate {
       return settings
     }
 
-    /// Compares the claim's invoices with the patient's other records. Only the reviews do so, and a
-    /// dry run only reads the handler's reason.
+    /// Compares the claim's invoices with the patient's other records. Only the reviews do so, and
+    /// a dry run only reads the handler's reason.
     /// - Throws: The refusal of a treatment that has other money.
     mutating func treatments() async throws -> Treatments {
       if let treatments = known.treatments { return treatments }

@@ -99,8 +99,8 @@ extension RemoteLedger {
   }
 
   /// The settlements that lack an invoice in force, each with the invoices that may be its own.
-  /// - Parameter includesMissingInvoices: Includes settlements whose named invoice is not here: the name may be
-  ///   mistyped.
+  /// - Parameter includesMissingInvoices: Includes settlements whose named invoice is not here: the
+  ///   name may be mistyped.
   package func likelyPairs(
     of settlements: Named<SettlementState>, includesMissingInvoices: Bool = false
   )

@@ -2,8 +2,8 @@ package import Documents
 
 /// A day as records store it: the number yyyymmdd.
 ///
-/// Unlike a `CalendarDate` it need not exist. A record has 0 where it names no day, and a bound of a
-/// range may lie between two days.
+/// Unlike a `CalendarDate` it need not exist. A record has 0 where it names no day, and a bound of
+/// a range may lie between two days.
 package struct LedgerDay: Hashable, Comparable, Sendable {
   package let number: UInt32
 

@@ -69,7 +69,9 @@ extension Books {
   package func hasReservations() async throws -> Bool { try await rulesVersion() > 1 }
 
   /// Whether its months pay every fund.
-  package func hasFunds() async throws -> Bool { try await rulesVersion() >= RuleChange.benefits.since }
+  package func hasFunds() async throws -> Bool {
+    try await rulesVersion() >= RuleChange.benefits.since
+  }
 
   private func rulesVersion() async throws -> UInt64 {
     let settings = try await bytes(of: [ChainSettings.asset]).first ?? nil
@@ -89,8 +91,8 @@ extension Books {
 
   /// The records that the events of lists, or of a budget, name from a height on.
   /// - Parameter fromMs: The time of that height. All events of a predecessor have height 0.
-  package func listed(in lists: [AssetID], since height: UInt64 = 0, fromMs: UInt64 = 0) async throws
-    -> [String]
+  package func listed(in lists: [AssetID], since height: UInt64 = 0, fromMs: UInt64 = 0)
+    async throws -> [String]
   {
     let present = try await zip(lists, bytes(of: lists)).filter { $1 != nil }.map(\.0)
     let names = try await read(each: present) { books, list in
