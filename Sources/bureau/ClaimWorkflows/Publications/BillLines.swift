@@ -57,6 +57,12 @@ struct BillLine: Sendable {
       fens[index] += shareFen
       missingFen -= shareFen
     }
+    // The last lines may have had less than their shares to lose.
+    for index in order where missingFen < 0 {
+      let shareFen = max(-fens[index], missingFen)
+      fens[index] += shareFen
+      missingFen -= shareFen
+    }
     return zip(net, fens).map { line, fen in
       var charge = HospitalCharge(
         code: line.code, amount: Fen(rawValue: fen),
