@@ -12,7 +12,7 @@ internal import Wording
 // A claim with invoices: its visits, their eligible amounts, and the patient's entitlement.
 
 extension AssessClaim {
-  /// What the ledger has of the patient, and of the claims that this one corrects.
+  /// The ledger's records of the patient, and of the claims that this one corrects.
   struct History {
     var books: PatientBooks
     var patient: Digest?

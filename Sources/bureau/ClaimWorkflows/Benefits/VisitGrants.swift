@@ -377,7 +377,7 @@ extension Int64 {
     let rooms = bills.map { Swift.max(0, $0.roomFen ?? self) }
     let proportional = apportioned(by: bills.map(\.stored.eligibleFen)) ?? rooms.map { _ in 0 }
     let parts = zip(proportional, rooms).map { Swift.min($0, $1) }
-    // What an invoice has no room for goes to the first ones that have.
+    // The amount for which an invoice has no room goes to the first invoices that have room.
     let roomsLeft = zip(rooms, parts).map { room, part in room - part }
     let extras = (self - parts.sum).filling(roomsLeft)
     return zip(parts, extras).map { part, extra in part + extra }

@@ -10,7 +10,7 @@ package import Wording
 
 /// A publication's changes and their authors, from its own trail and those of its codes (P9).
 package struct PublicationHistory: Encodable, Sendable {
-  /// What became of a change.
+  /// The result of a change.
   package enum Outcome: String, Encodable, Sendable, CaseIterable {
     case direct, waiting, approved, discarded
   }

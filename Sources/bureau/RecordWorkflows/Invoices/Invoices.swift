@@ -16,7 +16,7 @@ package enum Invoices {
 }
 
 extension InvoiceState {
-  /// What units of this chain have posted under a claim's name.
+  /// The amount that units of this chain have posted under a claim's name.
   package func postedFen(for claim: String) -> Int64 {
     postings(for: claim).reduce(0) { $0 + $1.amountFen }
   }

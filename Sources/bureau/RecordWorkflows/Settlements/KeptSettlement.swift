@@ -156,8 +156,8 @@ extension KeptSettlement {
   package var careDate: UInt32 { particulars?.careDate ?? state.facts.date }
   package var careDay: LedgerDay { LedgerDay(careDate) }
 
-  /// What the pooled fund, serious illness and aid paid at the hospital: their stated amounts, plus
-  /// the open money if one of them is its assumed payer.
+  /// The money that the pooled fund, serious illness and aid paid at the hospital: their stated
+  /// amounts, plus the open money if one of them is its assumed payer.
   package var paid: ClaimAmounts {
     let funds = particulars?.funds ?? SettlementFunds()
     let pooledFen = state.facts.pooledFen + fen(ofLines: .pooled)

@@ -4,7 +4,7 @@ package import LedgerClient
 package import Wire
 internal import Wording
 
-/// What to do about a decision after which the chain would wait for validators that nobody runs.
+/// The answer to a decision after which the chain would wait for validators that nobody runs.
 package enum Standstill: Sendable {
   case refuse
   /// Refuses, and says that `--force` insists.
