@@ -265,7 +265,6 @@ extension NodeCore {
       guard !absent.isEmpty, now.steadyMs >= check.sinceMs + graceMs else { return }
       // N12. A node that is catching up gets them with their block.
       guard !waitsForBatches(), !lacksFinalBlocks || catchUp.request == nil else { return }
-      inflow.askForCopy(nowMs: now.steadyMs)
       message = .batchRequest(absent)
     case .parent:
       guard let parent = check.parent else { return }
@@ -284,6 +283,7 @@ extension NodeCore {
       send(message, to: [asked])
       if case .batchRequest(let digests) = message {
         waiting.expect(digests.count, from: asked, nowMs: now.steadyMs)
+        inflow.askForCopy(of: asked, nowMs: now.steadyMs)
       }
     }
     check.attempts += 1

@@ -17,7 +17,7 @@ struct Inflow {
   private static let doublingsMax: UInt64 = 5
 
   private var streams: [PeerID: MovingDeadline] = [:]
-  /// Until when a further batch is expected of links whose last one came slowly.
+  /// Until when a further batch is expected of a link: its last one came slowly, or it was asked.
   private var lastEnds: [PeerID: UInt64] = [:]
   /// Large batches that have come, and whose digests are not known yet.
   private var unreadCount: Int = 0
@@ -70,8 +70,11 @@ struct Inflow {
     return isFlowing(atMs: nowMs) && nowMs < endMs
   }
 
-  mutating func askForCopy(nowMs: UInt64) {
+  /// If a large batch has stalled half way, the copy is probably large too. On a crowded line its
+  /// first frame comes later than a small answer would, so the peer gets the time of a gap.
+  mutating func askForCopy(of peer: PeerID, nowMs: UInt64) {
     if isFlowing(atMs: nowMs) { copiesAsked += 1 }
+    if !streams.isEmpty { lastEnds[peer] = nowMs + Self.gapMs }
   }
 
   /// Something that was missing has come, or nothing is missing.

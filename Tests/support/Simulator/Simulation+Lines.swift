@@ -47,6 +47,7 @@ extension Simulation {
       on: way)
     if outcome != .leftOut, kind?.isReadLater == true, nodes[way.from].isHonest {
       traffic.receivedBytes[way.to, default: 0] += parcel.bytes.count
+      note(way.to, "will get \(parcel.bytes.count) bytes from \(way.from)")
     }
     if outcome == .leftOut, let ticket = passenger.ticket {
       tellLeft(ticket, nodes[way.from], for: nodes[way.to].id)
