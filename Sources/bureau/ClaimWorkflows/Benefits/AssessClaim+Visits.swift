@@ -58,7 +58,9 @@ extension AssessClaim {
       try await applyPolicies(to: &papers, facts, &history, into: &result, in: session)
     }
     // Nothing stops a correction that only brings money back.
-    let paysOut = !history.isCorrection || result.calculatedFen > 0
+    let isMakeUp = facts.business == .makeUp
+    let isTypedMakeUp = isMakeUp && typedFen ?? 0 > 0
+    let paysOut = !history.isCorrection || result.calculatedFen > 0 || isTypedMakeUp
     if paysOut {
       if let fault = result.missingAdmission { throw fault }
       let used = result.calculation.catalogues
@@ -83,7 +85,6 @@ extension AssessClaim {
     }
     // Reviewers must be able to open each paper invoice (`hasTyped`), and each invoice of a
     // correction: no counter or flow has let them read those.
-    let isMakeUp = facts.business == .makeUp
     result.forReviewers =
       papers.bills.map(\.invoice).filter { $0.hasTyped || isMakeUp }.map(\.asset)
       + history.replacements.forReviewers

@@ -143,6 +143,31 @@ import Testing
     #expect(try await province.settleDifference(of: paid) == -100_000)
   }
 
+  @Test("A missing admission stops a typed MAKE_UP, also if the policy gives nothing more")
+  func typedMakeUp() async throws {
+    let province = try await Province()
+    let bill = try await province.bill(1_000_000)
+    let paid = try await province.pay(bill)
+    try await province.bureau.enter(
+      .suspension, "", for: .person(province.person), from: 20_250_601, until: 20_250_630)
+    let name = "460000:M1"
+    let facts: [String: Any] = [
+      "business": "MAKE_UP", "agency": "bureau", "insurance": "310", "corrects": paid,
+      "date": province.handler.today.number, "askedFen": 10_000, "totalFen": bill.totalFen,
+      "invoices": [bill.key],
+    ]
+    try await province.bureau.importClaim(
+      ["name": name, "person": province.person, "facts": facts], updates: false)
+    try await province.bureau.step("accept", Claims.asset(name), as: "insurance")
+    let refusal = await code {
+      try await province.assessAsCommand(name, reason: "a decision of the bureau") {
+        $0.policies = ["460000:DY/310"]
+        $0.typedFen = 10_000
+      }
+    }
+    #expect(refusal == "claim.no_admission")
+  }
+
   @Test("Nobody calculates or reviews an invoice that they cannot open without its catalogue")
   func closed() async throws {
     let province = try await Province()
