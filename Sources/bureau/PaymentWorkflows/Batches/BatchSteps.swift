@@ -100,6 +100,9 @@ extension Session {
       owner: member(), by: identity)
     try await submit(Plan(sealed))
     try await ledger.setTerms(of: name, payer: payer, by: identity)
+    if let before = known?.account, let payer, !before.isEmpty, payer != before {
+      notify("\(name) now pays from the account \(payer), in the place of \(before)")
+    }
     try await ledger.letReviewersRead([Funds.asset(name)], by: identity)
     do {
       try await submit(entries) { portion in

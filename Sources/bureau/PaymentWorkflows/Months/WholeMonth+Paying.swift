@@ -95,6 +95,8 @@ extension WholeMonth {
     func isInBatch(_ claim: ClaimState) -> Bool {
       claim.isGranted && claim.payment.isPayment(ofBatch: name)
     }
+    let known = try await ledger.record(Funds.asset(name)).record as? FundState
+    let changesPayer = terms.payer != nil && terms.payer != known?.account
     for index in rows.indices {
       let obstacle = rows[index].obstacleToPayment
       rows[index].refusal = obstacle
@@ -107,7 +109,7 @@ extension WholeMonth {
         continue
       }
       picked += batchClaims.map(\.name)
-      if batchClaims.contains(where: { !isInBatch($1) }) { rows[index].isChanged = true }
+      rows[index].isChanged = batchClaims.contains { changesPayer || !isInBatch($1) }
     }
     let insurances = Set(rows.filter(\.isChanged).map(\.insurance)).sorted()
     guard insurances.count <= 1 else {

@@ -78,6 +78,21 @@ import Testing
     #expect(payments == ["B-1", "B-2", "B-2-1", "B-2-2", "B-2-3"])
   }
 
+  @Test("A repeated step that changes the batch's paying account is reported as a change")
+  func otherPayer() async throws {
+    try await claimMonth()
+    let month = try province.bureau.month(as: "treasurer")
+    func changedRows(payingFrom account: String) async throws -> Int {
+      let terms = BatchTerms(bank: "bank", payer: account, person: Bureau.staff("treasurer"))
+      return try await month.pay(batch: "460000:B1", terms).rows.count(where: \.isChanged)
+    }
+    #expect(try await changedRows(payingFrom: Bureau.fundAccount) == 5)
+    #expect(try await changedRows(payingFrom: Bureau.fundAccount) == 0)
+    #expect(try await changedRows(payingFrom: Visit(9).account) == 5)
+    let batch = try province.bureau.chain.value(FundState.self, Funds.asset("460000:B1"))
+    #expect(batch?.account == Visit(9).account)
+  }
+
   @Test("The regions make the province, also when a later month sets a debt off")
   func regions() async throws {
     try await claimMonth()
