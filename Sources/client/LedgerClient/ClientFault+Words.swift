@@ -4,7 +4,8 @@ internal import OutboundHTTP
 extension ClientFault {
   /// Why there is no connection, or why it broke, in words for people.
   static func words(_ error: any Error) -> String {
-    switch error {
+    let error = WebClient.cause(of: error)
+    return switch error {
     case NIOSSLError.handshakeFailed where "\(error)".contains("CERTIFICATE_VERIFY_FAILED"):
       "its certificate has expired or is of an unknown authority: name a private authority with "
         + "--ca-file or SSL_CERT_FILE"
