@@ -108,7 +108,10 @@ struct RocksStoreTests {
       try store.write(batch, sync: true)
       try store.flush()
       store.compact()
-      #expect(store.approximateSizeOnDisk < 1 << 20)
+      // The library's threads may still be deleting files when the compaction returns.
+      for _ in 0..<600 where store.approximateSizeOnDisk >= 1 << 20 { usleep(100_000) }
+      let left = try FileManager.default.contentsOfDirectory(atPath: path)
+      #expect(store.approximateSizeOnDisk < 1 << 20, "\(left.sorted())")
     }
   }
 
