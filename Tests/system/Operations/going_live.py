@@ -134,12 +134,26 @@ class Nation(World):
             )
             login = {"operator": post, "password": password}
             self.tokens[post] = self.ask(None, "/v1/sessions", login)["token"]
+        self.let_first_desk_lead()
         self.reaches("review-1", self.claim, "ASSESSED")
         entry = {"holder": body["payee"]["name"], "account": body["payee"]["account"]}
         self.ask("review-1", f"{self.claim}/namePayee", entry)
         self.reviewed = self.seen("review-1", self.claim)
         self.review = self.ask("review-1", f"{self.claim}/review", self.reviewed, key="review-1")
-        assert LEADS in self.ask("review-1", "/v1/metrics", at=DESKS["hunan"])
+        assert self.leads("hunan"), "the first machine's desk has lost the lease"
+
+    def leads(self, name):
+        return LEADS in self.ask("review-1", "/v1/metrics", at=DESKS[name])
+
+    def let_first_desk_lead(self):
+        """Both desks were restarted at once, so either may hold the lease."""
+        standby = self.machines["hunan-2"]
+        standby.succeed("systemctl stop yilian-desk@desk")
+        wait_for("the lease", lambda: self.leads("hunan"))
+        standby.succeed("systemctl start yilian-desk@desk")
+        wait_for("the standby", lambda: standby.run("yilian network check")[0] == 0)
+        # A new proxy counts both desks as ready at once.
+        standby.succeed("systemctl restart haproxy")
 
     def check_by_sms(self, application):
         """What the hub's provider signs once the applicant has typed the code."""
@@ -170,8 +184,7 @@ class Nation(World):
         say("the standby repeats an answer")
         self.ask("review-2", f"{self.claim}/decide", self.seen("review-2", self.claim))
         say("it records a step")
-        metrics = "/v1/metrics"
-        wait_for("the lease", lambda: LEADS in self.ask("review-1", metrics, at=DESKS["hunan-2"]))
+        wait_for("the lease", lambda: self.leads("hunan-2"))
         say("it runs the flows")
         self.reaches("treasurer", self.claim, "APPROVED")
         say("the claim is posted at finance")
