@@ -32,6 +32,7 @@ struct Readiness {
     do {
       all.append(try await upgrade(on: ledger))
       all += try await trial(on: ledger)
+      all.append(try await quorum(on: ledger))
       all += try await members(on: ledger)
       all += try await channels(on: ledger)
     } catch {
@@ -55,6 +56,21 @@ struct Readiness {
       "the chain is a trial, on which a mock's identity checks count: for real claims, found "
       + "another one without 'trial'"
     return [Condition(true, words, else: words)]
+  }
+
+  /// A chain may begin with one organisation's validators, so a warning counts as met too.
+  private func quorum(on ledger: RemoteLedger) async throws -> Condition {
+    let (record, _) = try await ledger.nodes()
+    let roster = try await ledger.roster()
+    var declared: [String: String] = [:]
+    for desk in homes.desks {
+      declared.merge(desk.configuration.validators ?? [:]) { first, _ in first }
+    }
+    let words: Words = QuorumHolder(
+      validators: record.validators.validators.map(\.name),
+      organisations: roster.active + roster.suspended, declared: declared, local: nodes.map(\.name)
+    ).words
+    return Condition(true, words, else: words)
   }
 
   private func backups() -> [Condition] {
