@@ -23,7 +23,7 @@ DESKS = {"hunan": "https://10.0.0.2:7600", "hunan-2": "https://10.0.0.3:7601"}
 
 
 class Nation(World):
-    NAMES = ("national", "hunan", "hunan-2", "bank")
+    NAMES = ("national", "hunan", "hunan-2", "bank", "audit")
 
     def nation_runs(self):
         """The shipped nation. Only the desks that a claim of Hunan passes are started.
