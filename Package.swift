@@ -816,7 +816,7 @@ let bureauTests = area(
       name: "PaymentWorkflowsTests",
       dependencies: [
         "BureauStories", "MemoryNation", "TestLedger", "TestSupport", "Flows", "PaymentWorkflows",
-        "ClaimWorkflows", "RecordWorkflows", "YilianGateway", "Connector", "GatewayKit",
+        "Desk", "ClaimWorkflows", "RecordWorkflows", "YilianGateway", "Connector", "GatewayKit",
         "ChainWorkflows", "LedgerClient", "Documents", "Clocks", "NetworkLayout", "Wording",
         "BuiltinContracts", "LightVerifier", "LedgerStore", "LedgerModel", "Wire", "Cryptography",
         .product(name: "SwiftProtobuf", package: "swift-protobuf"),

@@ -74,6 +74,7 @@ package struct Plan: Sendable {
     plan.sharing?.records += second.sharing?.records ?? []
     plan.sharing = plan.sharing ?? second.sharing
     plan.approval = first.approval ?? second.approval
+    plan.warnings += second.warnings
     return plan
   }
 }

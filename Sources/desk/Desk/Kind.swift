@@ -36,7 +36,7 @@ struct Kind: Sendable {
       !contract.facts.isEmpty
     else { return nil }
     (self.contract, self.assets, self.message) = (contract, assets, message)
-    steps = contract.methods.compactMap(Step.init)
+    steps = contract.methods.compactMap { Step($0, of: contract.name) }
     let top = Schema.fields(of: message)
     let head = top.first { $0.name == "head" }?.parts ?? []
     var columns = top.filter { $0.name == "status" }.map { ($0.name, $0, [$0.name]) }

@@ -96,8 +96,7 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
             + "\(name.record) is \(status)")
       }
       let plan = try await options.plan(in: session) {
-        try await Kind.plan(step, with: name.record, record, decision.value, in: $0)
-          ?? $0.step(step, with: name.asset, record.head, decision.value)
+        try await Kind.checked(step, with: name.record, record, decision.value, in: $0)
       }
       let result = try await Kind.result(of: step, with: name.record, record, on: session.ledger)
       try await options.run(plan, in: session, done: result ?? "\(name.record) is \(status)")
@@ -146,7 +145,7 @@ struct AddRecordReader<Kind: RecordDomain>: AsyncParsableCommand {
   func run() async throws {
     try await options.run(connection, as: Kind.recorder, done: "\(reader) may read \(name.record)")
     {
-      try await $0.addReader(reader, to: $0.ledger.filed(name.asset))
+      try await Kind.addReader(reader, to: $0.ledger.filed(name.asset), in: $0)
     }
   }
 }

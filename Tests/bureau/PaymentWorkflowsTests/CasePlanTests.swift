@@ -21,7 +21,9 @@ private let faulty: [(Int, String, String)] = [
   (0, "险种,点值,预付比例\n310,100,95%", "低倍率"),
   (1, "医疗机构,系数\nA,1\nA,1", "line 3"), (1, "医疗机构,系数,调整金额\nA,1,-500", "line 2"),
   (1, "医疗机构,系数,预算\nA,1,500", "预算"), (1, "医疗机构,系数,考核分\nA,1,95", "column C"),
-  (1, "医疗机构,系数", "机构"), (2, "病组编码,基准点数,次均费用\nG1,100,", "次均费用"),
+  (1, "医疗机构,系数", "机构"), (2, "病组编码,基准点数,次均费用\nG1,,100", "基准点数"),
+  (2, "病组编码,基准点数\nG1,0", "基准点数"), (1, "医疗机构,系数（%）\nA,1.1", "系数"),
+  (3, "医院编码,DRG编码,调整系数\nA,G1,1.3", "file 4"),
   (2, "病组编码,基准点数,次均费用,等级\nG1,100,1,三甲", "等级"),
   (2, "病组编码,基准点数,次均费用,医疗机构\nG1,100,1,\nG1,90,1,A", "line 3"),
   (3, examples + "A,G1,,26000,18200,176,9800.01", "应付金额"),
@@ -32,6 +34,24 @@ private let faulty: [(Int, String, String)] = [
   private func plan(_ changes: [Int: String] = [:]) throws -> CasePlan {
     let sheets = (0...3).compactMap { changes[$0] ?? usual.dropFirst($0).first }
     return try #require(try CasePlan(documents: sheets.map { Array($0.utf8) }))
+  }
+
+  @Test("A city's own table of groups is read: its headings, groups by item, and no mean costs")
+  func published() throws {
+    let groups = "DRG编码,DRG名称,RW\nG1,示例病组,100\nG9,示例病组,按项目据实支付"
+    let read = try plan([1: "医疗机构,系数（%）\nA,110", 2: groups])
+    #expect(
+      [499_999, 500_000, 2_000_001].map { points(read, $0) } == ["54.9999", "110", "110.0001"])
+    #expect(read.groups["G1"]?.first?.isMeanAssumed == true && read.paysByItem("G9", at: "A"))
+    let inWan = terms.replacing("预算", with: "预算（万元）") + "310,100,95%,0.5,2,100%,是,4,3000,85%,15%"
+    #expect(try plan([0: inWan]).terms.budget?.fen == 3_000_000_000)
+  }
+
+  @Test("A stored plan is read as it was, although a new one would be refused")
+  func stored() throws {
+    let sheets = [usual[0], "医疗机构,系数（%）\nA,1.1", usual[2], "医院编码,调整系数\nA,1.3"]
+    let read = try CasePlan(documents: sheets.map { Array($0.utf8) }, isNew: false)
+    #expect(read.flatMap { points($0, 1_000_000) } == "110")
   }
 
   private func points(

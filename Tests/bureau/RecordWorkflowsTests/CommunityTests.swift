@@ -34,6 +34,7 @@ private struct City {
     for unit in ["A", "B", "C"] {
       try await change(.unit(unit), .open(region: "460105", insurance: ""))
       try await set(.station, "S", of: .unit(unit), scope: "社区端")
+      try await confirmStation(of: unit)
       try await set(.right, "R", of: .unit(unit), scope: "经办")
     }
     try await publish("460100:RIGHTS-1", Self.rights)
@@ -52,6 +53,16 @@ private struct City {
     -> [String]
   {
     ["身份证号,统筹区,险种,开始日期,社区编码"] + numbers.map { "\(person($0)),460105,390,\(day),\(unit)" }
+  }
+
+  func confirmStation(of unit: String, as member: String = "review-1") async throws {
+    let session = chain[member]
+    let account = try await Accounts.asset(session.account(of: .unit(unit)))
+    let value = try #require(try await session.visible([account]).values.first)
+    try await session.submit(
+      session.change(
+        accountOf: .unit(unit), .confirm((.station, "S"), reason: ""),
+        basedOn: UInt32(Accounts.version(of: value))))
   }
 
   func change(_ owner: AccountOwner, _ change: AccountChange) async throws {
@@ -286,6 +297,25 @@ extension EntryTables.Report {
     #expect(days == [[20_250_101, 20_250_630], [20_250_701, 0]])
     let stranger = try await city.tables("moveEnrolments", at: "A", as: "insurance")
     #expect(try await stranger.move(allOf: "C", to: "A", from: nil).rows.isEmpty)
+  }
+
+  @Test("A station waits until a second person has confirmed its region")
+  func region() async throws {
+    try await city.enrol([1], in: "A")
+    let handler = city.chain["insurance"]
+    let account = try await Accounts.asset(handler.account(of: .unit("A")))
+    let wider = AccountChange.set(
+      (.station, "S"), region: "460100", from: 20_250_101, until: 0, scope: "社区端", institution: "",
+      isChosen: false)
+    try await city.change(.unit("A"), wider)
+    #expect(try await city.find(1, at: "A") == "station.unconfirmed")
+    #expect(try await handler.unconfirmedStation(in: account)?.refusalCode == "station.unconfirmed")
+    await #expect(throws: LedgerClientFault.self) {
+      try await city.confirmStation(of: "A", as: "insurance")
+    }
+    try await city.confirmStation(of: "A")
+    _ = try await city.permit("findPerson", at: "A")
+    #expect(try await handler.unconfirmedStation(in: account) == nil)
   }
 
   @Test("A unit works while it is one station, and has an agreement if it ever had one")

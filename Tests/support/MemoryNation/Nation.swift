@@ -24,7 +24,7 @@ final class Nation {
     try ChainsManifest(file: Checkout.root.appending(path: "network/nation.json"))
   }
 
-  let time = SharedTime()
+  let time: SharedTime
   let chains: [MemoryChain]
   private(set) var ways: [Way] = []
   private(set) var desks: [MemoryDesk] = []
@@ -52,14 +52,17 @@ final class Nation {
   ///   - lifting: These safeguards are off until a chain moves. It has all others of its rules.
   ///   - needsEnrolments: The story enrols its patients. Otherwise the nation does that.
   ///   - reportsVouchers: That flow moves no money, and its turns would change each seed's history.
+  ///   - daysLater: The nation begins so many days after 10 October 2025.
   init(
     seed: UInt64 = 1, rules: [String: UInt64] = [:], without disabled: RuleChange? = nil,
     lifting: [Safeguard] = [], needsEnrolments: Bool = false, reportsVouchers: Bool = false,
+    daysLater: UInt64 = 0,
     changing change: (inout ChainsManifest) throws -> Void = { _ in }
   ) async throws {
     guard let judged = Judged.founded else { throw Judged.Missing() }
     var manifest = try Self.shipped.get()
     try change(&manifest)
+    time = SharedTime(daysLater: daysLater)
     random = SeededGenerator(seed: seed)
     enrols = !needsEnrolments && !lifting.contains(.enrolments)
     let book = disabled.map(BuiltinContracts.rules.without)

@@ -7,7 +7,9 @@ final class SharedTime: Sendable {
   /// 10 October 2025.
   static let startMs: UInt64 = 1_760_061_600_000
 
-  private let ms = Atomic(startMs)
+  private let ms: Atomic<UInt64>
+
+  init(daysLater: UInt64 = 0) { ms = Atomic(Self.startMs + daysLater * 86_400_000) }
 
   var nowMs: UInt64 { ms.load(ordering: .relaxed) }
 

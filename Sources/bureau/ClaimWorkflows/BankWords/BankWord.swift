@@ -40,6 +40,9 @@ package struct BankWord: Sendable {
   private let isEarly: Bool
   /// Whether the payment is a debt, so that RECOVERY claims on it repay that debt (CL17).
   private let isDebt: Bool
+  /// The payment's amount, and the approved claims that ask it back.
+  private let paidFen: Int64
+  private let recoveries: Named<ClaimState>
 
   /// `nil` for a payment with one result, or with a plain bounce after it.
   init?(on asset: AssetID, in session: Session) async throws {
@@ -54,13 +57,15 @@ package struct BankWord: Sendable {
     let claims = try await ledger.read(ClaimState.self, state.facts.claims.map(Claims.asset))
     guard let first = claims.first else { return nil }
     let paidTwice = claims.map(\.value).filter { $0.overpaid.contains(asset.key) }.map(\.grantedFen)
-    let isDebt = paidTwice.contains { $0 > 0 }
+    let isDebt = paidTwice.sum > 0
     payment = asset
     claim = first
     isEarly = state.status == .waiting
     self.isDebt = isDebt
-    corrections = try await ledger.claims(basedOn: asset.key)
-      .filter { !isDebt || $1.grantedFen >= 0 }
+    let based = try await ledger.claims(basedOn: asset.key)
+    corrections = based.filter { !isDebt || $1.grantedFen >= 0 }
+    recoveries = based.filter { $1.grantedFen < 0 }
+    paidFen = state.facts.amountFen
     let bouncedFen = state.unapplied.status == .bounced ? state.facts.amountFen : 0
     let corrected = claims.filter { $1.grantedFen < 0 && !$1.facts.corrects.isEmpty }
       .map { Claims.asset($1.facts.corrects) }
@@ -68,7 +73,8 @@ package struct BankWord: Sendable {
     owedFen = debtors.map(\.value.owedFen).sum
     // The fund owes a bounce that the ledger has not applied, and a repayment that it got twice.
     // Money that corrections have moved lowers that sum, and so do the debts that it wrote off.
-    let repaidTwiceFen = paidTwice.filter { $0 < 0 }.sum  // A repayment is negative.
+    // A repayment is negative. One that was netted with a grant never reached the fund.
+    let repaidTwiceFen = min(0, paidTwice.sum)
     fen = debtors.lessWriteOffs(bouncedFen - repaidTwiceFen - corrections.movedFen)
   }
 
@@ -125,7 +131,8 @@ package struct BankWord: Sendable {
     let waiting = corrections.filter { $0 != name && $1.status != .paid }
     let openFen = fen - waiting.map(\.value.grantedFen).sum
     let staysWithinOpenSum = (min(0, openFen)...max(0, openFen)).contains(other.grantedFen)
-    let repaysDebt = isDebt && other.grantedFen < 0
+    let keptFen = paidFen + recoveries.filter { $0.name != name }.map(\.value.grantedFen).sum
+    let repaysDebt = isDebt && other.grantedFen < 0 && -other.grantedFen <= keptFen
     return staysWithinOpenSum || repaysDebt
   }
 }

@@ -161,6 +161,7 @@ package struct AssessClaim: Sendable {
       distinct: distinct, typed: typedFen == nil ? nil : decision.reason)
     var reason = try await session.reason(
       distinct, after: decision.reason, covering: result.doubts, in: claim)
+    reason = try await session.reason(self.distinct, after: reason, forTwinsOf: state.facts)
     if !result.openFacts.isEmpty {
       reason += try await StatedReasons(in: [], session).marks(for: result.openFacts, in: claim)
       result.notes += result.openFacts.notes(reason: decision.reason)

@@ -29,6 +29,15 @@ package struct Debt: Encodable, Sendable {
   package let causes: [String]
 }
 
+extension Debt {
+  /// An institution's negative balance that no claim of its own shows (PT9).
+  package init(balanceOf debtor: Debtor, in period: UInt32, fen: Int64, causes: [String]) {
+    self.init(
+      claim: "", institution: debtor.institution, insurance: debtor.facts.insurance,
+      fund: debtor.facts.fund.furtherName, period: period, fen: fen, proposedFen: 0, causes: causes)
+  }
+}
+
 extension RemoteLedger {
   /// Each claim and debtor that ever was stopped or in debt. Older rules keep no such list.
   package func debtList() async throws -> [AssetID] {
@@ -49,8 +58,8 @@ extension RemoteLedger {
     let listed = try await
       (debtList() + unlisted.flatMap { [Claims.asset($0), $1.facts.debtEntry] })
       .filter { seen.insert($0).inserted }
-    let claims = try await read(ClaimState.self, listed.filter { $0.namespace == Claims.name })
-      .filter { $1.owedFen > 0 && registers.speaks(agency, for: $1.facts.agency) }
+    let claims = try await owingClaims(among: listed)
+      .filter { registers.speaks(agency, for: $1.facts.agency) }
     let debtors = listed.compactMap(Debtor.init).filter { $0.isOf(agency, registers) ?? true }
     let institutionMonths = try await months(owedBy: debtors.filter { !$0.isProvince })
     let provinceMonths = try await months(
@@ -88,7 +97,9 @@ extension RemoteLedger {
   }
 
   /// This chain's claim with its debt as `checkDebt` would leave it, under any rules.
-  package func checked(claim name: String) async throws -> ClaimState? {
+  /// - Parameter isNetted: A second payment counts with its amount. The contract takes the negative
+  ///   claims in it off only those that follow them.
+  package func checked(claim name: String, isNetted: Bool = true) async throws -> ClaimState? {
     let asset = Claims.asset(name)
     let known = try await values { bytes in
       [asset] + (ClaimState(own: bytes(asset))?.facts.records ?? [])
@@ -97,7 +108,38 @@ extension RemoteLedger {
     guard var claim = ClaimState(own: known[asset]) else { return nil }
     claim.debt = claim.debt(named: name) { known[$0] }
     claim.debt.repaidFen = claim.repaidFen(named: name) { known[$0] }
+    guard isNetted else { return claim }
+    let repaidFen = claim.repaidFen(named: name) { asset in
+      guard asset.namespace == Payments.name, var payment = FundPaymentState(stored: known[asset])
+      else { return known[asset] }
+      let isNegative = { (name: String) in
+        ClaimState(stored: known[Claims.asset(name)])?.grantedFen ?? 0 < 0
+      }
+      let names = payment.facts.claims
+      payment.facts.claims = names.filter(isNegative) + names.filter { !isNegative($0) }
+      return payment.encoded
+    }
+    let nettedFen = repaidFen - claim.debt.repaidFen
+    claim.debt.repaidFen = repaidFen
+    claim.debt.proposedFen = max(0, claim.debt.proposedFen - nettedFen)
+    claim.debt.writtenOffFen = max(0, claim.debt.writtenOffFen - nettedFen)
     return claim
+  }
+
+  /// The claim with the debt that people see: a second payment counts with its amount.
+  package func netting(_ claim: ClaimState, named name: String) async throws -> ClaimState {
+    guard claim.paidTwiceFen > 0, !claim.facts.institution.isEmpty else { return claim }
+    return try await checked(claim: name) ?? claim
+  }
+
+  /// The claims among these assets that owe money.
+  package func owingClaims(among assets: [AssetID]) async throws -> Named<ClaimState> {
+    var owing: Named<ClaimState> = []
+    let claims = try await read(ClaimState.self, assets.filter { $0.namespace == Claims.name })
+    for (name, claim) in claims where claim.owedFen > 0 {
+      owing.append((name, try await netting(claim, named: name)))
+    }
+    return owing.filter { $1.owedFen > 0 }
   }
 }
 
@@ -138,10 +180,11 @@ extension Session {
       throw Objection(
         "an approved RECOVERY still collects this debt: end that claim with 'claim annulReview'")
     }
+    let owedFen = try await ledger.netting(state, named: claim).owedFen
     return ClaimMethods.writeOff {
       decision.explain(&$0)
       $0.record = claim
-      $0.amountFen = fen
+      $0.amountFen = fen == owedFen ? state.owedFen : fen
     }
   }
 
@@ -149,7 +192,8 @@ extension Session {
   /// - Throws: If the debt has another amount.
   package func confirmsWriteOff(_ fen: Int64, of name: String) async throws -> Bool {
     try await ledger.require(.debts)
-    let claim = try await ledger.existing(ClaimState.self, Claims.asset(name))
+    let claim = try await ledger.netting(
+      ledger.existing(ClaimState.self, Claims.asset(name)), named: name)
     if claim.owedFen == 0, claim.debt.writtenOffFen == fen { return true }
     guard claim.owedFen > 0 || !claim.facts.paysMonth else {
       throw Objection(

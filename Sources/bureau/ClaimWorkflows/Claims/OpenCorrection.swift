@@ -76,7 +76,7 @@ extension Session {
     }
     guard let stored = ClaimState(own: try await ledger.bytes(of: [asset]).first ?? nil),
       standing.registers.speaks(member.organisation, for: stored.facts.agency),
-      var claim = try await ledger.checked(claim: asset.key)
+      var claim = try await ledger.checked(claim: asset.key, isNetted: false)
     else { return nil }
     func payment() async throws -> FundPaymentState? {
       try await ledger.read(FundPaymentState.self, [Payments.asset(claim.payment)]).first?.value
@@ -90,7 +90,7 @@ extension Session {
       try await checkDebt(of: asset.key)
       claim = try await ledger.checked(claim: asset.key) ?? claim
     }
-    return claim.openCorrection
+    return try await ledger.netting(claim, named: asset.key).openCorrection
   }
 
   /// Whether a posting belongs to a claim on this invoice. A unit's own posting id may merely look

@@ -133,7 +133,10 @@ package struct PersonRecords {
     for (invoice, lists) in zip(unsettled, lists.chunks(of: tags.count)) {
       for (name, settlement) in lists.joined()
       where settlement.isInForce && Treatment(invoice).compare(with: settlement) != .different {
-        if !invoice.hasTyped, try await !isHidden(settlement.paidInvoice) { continue }
+        // The calculation deducts an equal settlement that has no invoice.
+        let isNear = settlement.facts.totalFen != invoice.facts.amountFen
+        let isUncounted = isNear && settlement.paidInvoice.isEmpty
+        if !invoice.hasTyped, !isUncounted, try await !isHidden(settlement.paidInvoice) { continue }
         doubts.append(
           TreatmentDoubt(
             invoice: invoice.asset.key, rival: Settlements.asset(name), isOfPaper: invoice.hasTyped)
@@ -201,13 +204,7 @@ package struct PersonRecords {
     let assets = Set(readable.filter { !$0.isAnnulled }.map(\.asset)).sorted { $0.key < $1.key }
     var files: [AssetID: InvoiceFiles] = [:]
     for part in assets.chunks(of: ClaimContract.Limit.records) {
-      let reader = person ?? identity.member
-      // The blinding is secret, so no stranger can use the name up beforehand.
-      let secret = try await ledger.blindIndex(for: identity).payeeBlinding(ofClaim: purpose).hex
-      let lines = [identity.member, reader, secret, "\(session.today.number)"] + part.map(\.key)
-      let use = try await ledger.open(
-        part, because: AuthorisationReason(purpose, by: reader),
-        named: String(Digest(ofLines: lines).hex.prefix(32)), by: identity)
+      let use = try await session.openForToday(part, for: purpose, by: person)
       for asset in part {
         files[asset] = try await ledger.invoiceFiles(
           of: asset, under: use, by: identity, timeMs: session.clock.nowMs())

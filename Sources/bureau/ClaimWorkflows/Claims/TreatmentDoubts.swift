@@ -79,9 +79,12 @@ extension Session {
     -> Plan
   {
     guard var call = ClaimAssess(stored: plan.calls.first?.arguments),
-      let claim = try await ledger.record(Claims.asset(call.record)).record as? ClaimState,
-      !claim.facts.invoices.isEmpty
+      let claim = try await ledger.record(Claims.asset(call.record)).record as? ClaimState
     else { return plan }
+    guard !claim.facts.invoices.isEmpty else {
+      call.reason = try await reason(distinct, after: call.reason, forTwinsOf: claim.facts)
+      return ClaimMethods.assess { $0 = call }
+    }
     let found = try await replacements(
       by: claim.facts, named: call.record, by: person, isAssessing: true)
     let doubts = found.doubts(billed: call.calculation.bills)

@@ -11,15 +11,7 @@ package import Wording
 /// A month of a cleared year, with the own insured's settlements that came after it was paid.
 /// Only a further clearing pays these, so no month takes their money back (CL9).
 package struct ClearedMonth: Sendable {
-  /// An event's block. All events of a chain's predecessor have height 0.
-  private struct Moment: Comparable {
-    var height: UInt64 = 0
-    var timeMs: UInt64 = 0
-
-    static func < (left: Moment, right: Moment) -> Bool {
-      (left.height, left.timeMs) < (right.height, right.timeMs)
-    }
-  }
+  private typealias Moment = EventMoment
 
   /// The operations with which a settlement begins to count in a month.
   private static let beginnings: Set<String> = ["put", "count"]
@@ -147,7 +139,7 @@ package struct ClearedMonth: Sendable {
     var byRecord: [String: [(operation: String, at: Moment)]] = [:]
     for list in lists {
       for event in try await ledger.events(of: list, since: start.height) {
-        let moment = Moment(height: event.height, timeMs: event.timeMs)
+        let moment = Moment(event)
         let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
         if moment >= start { byRecord[name, default: []].append((event.operation, moment)) }
       }

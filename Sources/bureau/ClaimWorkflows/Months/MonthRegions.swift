@@ -107,11 +107,12 @@ extension RemoteLedger {
     return (claim.grantedFen <= keptFen ? askedForVisitors : sums).dividing(claim.grantedFen)
   }
 
-  /// The own insured's money of a claim's month, or else of its year.
+  /// The own insured's money of a claim's month, or else of its year. A clearing is of the year.
   private func proportions(of facts: ClaimFacts, in province: String) async throws -> RegionSums? {
     let months = try await grantedClaims(of: facts.debtor, inYears: [facts.periodMonth.year])
       .map(\.value).filter { $0.facts.business == .month }
-    for claims in [months.filter { $0.facts.period == facts.period }, months] {
+    let own = months.filter { $0.facts.period == facts.period && facts.business != .clearing }
+    for claims in [own, months] {
       var lines = claims.flatMap(\.regions)
       for claim in claims where claim.regions.isEmpty {
         lines += try await settled(in: claim.facts, province).dividing(claim.grantedFen) ?? []

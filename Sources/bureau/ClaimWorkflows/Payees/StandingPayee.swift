@@ -1,7 +1,7 @@
 internal import BuiltinContracts
 internal import ChainWorkflows
 package import Cryptography
-internal import Documents
+package import Documents
 internal import Foundation
 package import LedgerClient
 internal import LedgerModel
@@ -91,6 +91,15 @@ package struct PayeeTyping: Sendable {
   /// Whether it has this name and account. Nothing is opened for that.
   package func names(_ name: String, _ account: String, _ indexes: [BlindIndex]) -> Bool {
     indexes.contains { mark([name, account], $0) == commitments[0] }
+  }
+
+  /// Whether it has this name and account at another bank. A payee that names no bank has none.
+  package func hasOtherBank(than payee: Payee, _ indexes: [BlindIndex]) -> Bool {
+    guard let bank = payee.bank else { return false }
+    let city = payee.city ?? ""
+    return ![[bank, city], [bank, ""], ["", city], ["", ""]].contains { routing in
+      indexes.contains { mark([payee.name, payee.account] + routing, $0) == commitments[1] }
+    }
   }
 
   /// The reason with which a member confirms it. Only the payee's details give that text, and it

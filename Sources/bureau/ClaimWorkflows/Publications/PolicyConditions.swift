@@ -95,7 +95,7 @@ extension HeadedRow {
 }
 
 extension DocumentFault {
-  func with(remedy: String) -> DocumentFault {
+  package func with(remedy: String) -> DocumentFault {
     DocumentFault(code: code, place: place, value: value, description: description, remedy: remedy)
   }
 }

@@ -6,9 +6,11 @@ extension Flow {
     Flow(name: "attribute", rules: [.attribute]) { [$0.attributing] },
     Flow(
       name: "compare",
-      rules: [.compare, .reserveShare, .correctClaim, .correctYear, .clearYear, .linkBar]
+      rules: [
+        .compare, .reserveShare, .correctClaim, .correctYear, .clearYear, .linkBar, .confirmStation,
+      ]
     ) {
-      [$0.comparing, $0.awaitingOrigins, $0.comparingYears, $0.linkingBars]
+      [$0.comparing, $0.awaitingOrigins, $0.comparingYears, $0.linkingBars, $0.confirmingStations]
     },
     Flow(name: "sync", rules: [.sync]) { $0.syncing },
     // `rules.feedback` has the same follower.

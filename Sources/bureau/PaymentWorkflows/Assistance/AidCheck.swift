@@ -51,6 +51,15 @@ package struct AidCheck: Sendable {
     package let notCompared: Int
     /// The largest excess first. Persons within their line are listed only if they were named.
     package let persons: [Person]
+    /// How far the list has come, if the step was about one.
+    package internal(set) var list: ListStage?
+  }
+
+  /// The steps by which a list reaches its recipient.
+  package enum ListStage: String, Encodable, CaseIterable, Sendable {
+    case issued = "ISSUED"
+    case released = "RELEASED"
+    case shared = "SHARED"
   }
 
   /// A person with all that a list needs of them.

@@ -82,8 +82,9 @@ extension AidList {
 }
 
 extension AidCheck {
-  /// Compares all persons, and issues a LIST statement that seals those over their line.
-  /// Repeating it changes nothing while the list is the same.
+  /// Takes the next step with a LIST statement that seals the persons over their line. A handler
+  /// issues it, a reviewer releases it, and the handler then lets its recipient read it. Repeating
+  /// a step changes nothing while the list is the same.
   package func issue(_ name: String, to recipient: String, due: CalendarDate, by person: String?)
     async throws -> Report
   {
@@ -97,11 +98,15 @@ extension AidCheck {
     let known = try await session.ledger.record(Statements.asset(name)).record as? StatementState
     if let known {
       let stated = try await session.open(
-        derived: known.isDerived ? [(name, known)] : [], by: person)
-      guard known.facts.recipient == recipient, known.status != .withdrawn,
-        try stated.first?.inputs(AidList.self).rows.map(\.figures)
-          == over.map({ AidList.Row($0.person, in: name) })
+        derived: known.isDerived ? [(name, known)] : [], by: person
+      ).first?.inputs(AidList.self)
+      let isSame = stated?.rows.map(\.figures) == over.map { AidList.Row($0.person, in: name) }
+      // Visits go on while a list waits for its release.
+      let isUnderWay =
+        try await !session.isReadByRecipient(known) && stated?.thresholds == thresholds
+      guard known.facts.recipient == recipient, known.status != .withdrawn, isSame || isUnderWay
       else { throw Objection("\(name) is another statement: give this list a new name") }
+      if !isSame { session.notify("note: \(name) has the figures of \(known.facts.date)") }
     } else {
       let list = AidList(
         thresholds: thresholds, measure: measure, rows: try await rows(over, in: name, by: person))
@@ -115,8 +120,9 @@ extension AidCheck {
       let derivation = Derivation(kind: .aidList, upTo: upTo, inputs: list)
       try await session.submit(session.issue(name, facts, from: derivation, by: person ?? ""))
     }
-    try await session.share(statements: [name], with: recipient, and: [AccountContract.reviewer])
-    return report(of: all)
+    var report = report(of: all)
+    report.list = try await session.advance(list: name, by: person)
+    return report
   }
 
   /// Takes the names from the accounts, and else from the papers of a visit.

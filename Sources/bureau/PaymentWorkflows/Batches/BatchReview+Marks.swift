@@ -19,6 +19,11 @@ extension BatchReview {
       "the named payments go to a standing payee that was changed or ended: use 'fund stop' for "
         + "them, and give their claims today's payee with 'claim payee --replace'. If the account "
         + "is right, two members confirm it again with 'account payee'"),
+    .otherBank: Refusal.Code(
+      "fund.other_bank",
+      "the named payments go to the account of a standing payee, and one person has typed another "
+        + "bank: use 'fund stop' for them, and pick them again with the standing payee's bank. If "
+        + "the new bank is right, two members type it with 'account payee'"),
   ]
 
   /// Refuses the last review while such a payment pays money out.

@@ -19,7 +19,7 @@ package struct BatchReview: Sendable {
   package enum Mark: String, Sendable {
     case unconfirmed, sharedAccount, overridden, suspended, outOfRange, overclaimed
     case changedPayee, otherHolder, uncomparedHolder, dueLess, confirmedByMaker
-    case formerPayee, bouncedPayee, unadjusted
+    case formerPayee, bouncedPayee, otherBank, unadjusted
   }
 
   package struct Line: Sendable {
@@ -79,6 +79,8 @@ extension Session {
         try await BackdatedClaims(among: review.claims, in: self).checkAmounts(by: decision.person)
         try await checkEntitlements(among: review.claims)
         try review.overpayments.check()
+        try checkDate(
+          batch.facts.day, paying: review.claims.compactMap { ClaimState(stored: $0.value)?.facts })
         // Only the index key shows whether a standing payee has changed.
         if review.lines.contains(where: { $0.payee.amount > .zero }) { try await requireKeeper() }
         try review.checkMarks()
@@ -89,6 +91,7 @@ extension Session {
     }
     var plan = self.step(step, with: asset, batch.head, decision)
     plan.warnings = try await budgetWarnings(of: batch, named: name, claims: claims)
+    plan.warnings += dateWarnings(of: batch)
     return plan
   }
 
@@ -158,6 +161,7 @@ extension Session {
         .changedPayee: state.facts.claims.contains(where: changed.contains),
         .formerPayee: outdated[row.payment] == .formerPayee,
         .bouncedPayee: outdated[row.payment] == .bouncedPayee,
+        .otherBank: outdated[row.payment] == .otherBank,
         .otherHolder: state.facts.claims.contains(where: paidToOthers.contains),
         .uncomparedHolder: isOutward && state.facts.claims.contains(where: uncompared.contains),
       ]
@@ -221,7 +225,7 @@ extension Session {
     notify(
       batch.account.isEmpty
         ? "the batch names no paying account" : "the paying account is \(batch.account)")
-    if batch.facts.day.month != thisMonth {
+    if batch.facts.day.month == thisMonth.previous {
       notify(
         "the batch is dated \(batch.facts.date), so budgets and reports count it in that month")
     }
@@ -285,10 +289,11 @@ extension BatchReview.Mark {
     case .outOfRange: "amount out of range"
     case .overclaimed: "settlements revoked or held back since the approval"
     case .dueLess: "due less by the patient's year"
-    case .unadjusted: "a deduction may be missing: see 'month show --stays'"
+    case .unadjusted: "a deduction may be missing: see 'claim debts'"
     case .changedPayee: "payee changed"
     case .formerPayee: "standing payee changed or ended since"
     case .bouncedPayee: "a payment to this standing payee came back"
+    case .otherBank: "another bank than the standing payee's"
     case .otherHolder: "holder is not the patient"
     case .uncomparedHolder: "holder not compared with the invoice"
     }

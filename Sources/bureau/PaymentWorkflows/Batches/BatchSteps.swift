@@ -66,6 +66,7 @@ extension Session {
     call.facts.bank = bank
     call.facts.summary = terms.summary
     call.facts.date = terms.date ?? call.facts.date
+    if known == nil { try checkDate(call.facts.day, paying: claims.values.map(\.facts)) }
     call.facts.count = UInt64(entries.count)
     call.facts.totalFen = table.total.rawValue
     if known == nil {

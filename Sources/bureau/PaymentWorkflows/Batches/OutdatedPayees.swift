@@ -35,6 +35,9 @@ extension Session {
       guard let newest = current.max(by: { $0.height < $1.height }) else {
         return book.confirmed.contains(where: isPaid) ? .formerPayee : nil
       }
+      if current.allSatisfy({ $0.typing.hasOtherBank(than: payment.row, indexes) }) {
+        return .otherBank
+      }
       return try await session.bounce(after: newest, of: payment.to, paying: details) == nil
         ? nil : .bouncedPayee
     }

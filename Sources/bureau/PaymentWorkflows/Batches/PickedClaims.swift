@@ -74,19 +74,15 @@ extension Session {
   }
 
   /// The claims of each payment. A month's claims share one if one of them takes money back, so
-  /// that the bank gets only the balance. So do a month and its adjustment. All months of a
-  /// province or an adjusted institution share one, if money goes both ways.
+  /// that the bank gets only the balance. So do a month and its adjustment. All months and
+  /// clearings of a province or an institution share one, if money goes both ways.
   private static func netted(_ names: [String], _ claims: [String: ClaimState]) -> [[String]] {
-    let nettedDebtors = Dictionary(grouping: claims.values, by: \.facts.debtor).filter {
-      debtor, group in
-      let netsAllMonths = debtor.isProvince || group.contains(where: \.facts.isAdjustment)
-      let goesBothWays = Set(group.map { $0.grantedFen < 0 }).count > 1
-      return netsAllMonths && goesBothWays
+    let shared = claims.filter { $1.facts.isMonthly || $1.isInAccount }
+    let nettedDebtors = Dictionary(grouping: shared.values, by: \.facts.debtor).filter {
+      Set($1.map { $0.grantedFen < 0 }).count > 1
     }
     func month(_ name: String) -> ClaimFacts? {
-      guard let facts = claims[name]?.facts, facts.isMonthly || facts.isAdjustment else {
-        return nil
-      }
+      guard let facts = shared[name]?.facts else { return nil }
       return facts.debtor.month(nettedDebtors[facts.debtor] == nil ? facts.period : 0)
     }
     let months = Dictionary(grouping: names, by: month).filter { month, group in

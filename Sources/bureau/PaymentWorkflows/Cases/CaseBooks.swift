@@ -20,8 +20,12 @@ struct CaseBooks: Sendable {
   private(set) var plans: PublishedPlans
   /// The month whose open claim counts as approved: its adjustment is made beside it.
   var period: UInt32?
-  private let session: Session
-  private let person: String?
+  /// Whether no step follows, so that one person's readings of one day are one.
+  var isLook: Bool = false
+  /// By plan with a value for the whole year: the parts of the years that were read whole.
+  private(set) var shares: [String: [YearParty: PlanShare]] = [:]
+  let session: Session
+  let person: String?
 
   /// - Parameter names: Plans that count even if the log hides them.
   init(of year: UInt32, naming names: Set<String> = [], by person: String?, in session: Session)
@@ -54,10 +58,11 @@ struct CaseBooks: Sendable {
         .filter { $1.facts.party == party }
     }
     let tables = statements.map { $0.filter { $1.isCaseTable && $1.isAgreed } }
-    let opened = try await session.open(tables: Array(tables.joined()), by: person)
+    let opened = try await session.open(tables: Array(tables.joined()), by: person, isLook: isLook)
     let rows = tables.map { NewestRows($0, opened) }
     try await plans.add(Set(rows.flatMap(\.plans)), on: session.ledger)
-    return try await session.each(of: Array(parties.indices)) { [self] session, index in
+    let years = try await session.each(of: Array(parties.indices)) {
+      [self] session, index -> Year in
       if let closed = tables[index].first(where: { opened[$0.name] == nil }) {
         return .failure(
           Objection(
@@ -73,6 +78,13 @@ struct CaseBooks: Sendable {
       }
       return .success(year)
     }
+    for (party, year) in zip(parties, years) where allSettlements {
+      for plan in plans.listing(party.institution, party.insurance) where plan.hasFinalValue {
+        shares[plan.name, default: [:]][party] = try PlanShare(
+          of: year, in: plan, through: .december(of: party.year))
+      }
+    }
+    return years
   }
 
   private func year(
@@ -84,38 +96,39 @@ struct CaseBooks: Sendable {
     let names =
       try await allSettlements
       ? ledger.listed(in: months.flatMap { $0.days.map(\.list) }) : named.sorted()
-    var inForce: [String: KeptSettlement] = [:]
-    var ended: [KeptSettlement] = []
+    var kept: [String: KeptSettlement] = [:]
     var totals = InstitutionYear.Totals()
     var institutionName = ""
     for part in names.chunks(of: WholeMonth.settlementsAtOnce) {
       for settlement in try await ledger.settlements(named: part) {
         let state = settlement.state
-        let isNamed = named.contains(settlement.name)
         guard state.facts.month.party == party, !state.head.hasOrigin, !state.facts.isOfVisitor
         else { continue }
-        guard state.isInForce else {
-          if isNamed { ended.append(settlement) }
-          continue
-        }
-        if isNamed { inForce[settlement.name] = settlement }
+        if named.contains(settlement.name) { kept[settlement.name] = settlement }
+        guard state.isInForce else { continue }
         if allSettlements { totals.add(settlement) }
         institutionName = state.facts.institutionName
       }
     }
     var year = InstitutionYear(
       party, plans: plans.listing(party.institution, party.insurance), statements: statements,
-      rows: rows, settlements: inForce, totals: allSettlements ? totals : nil)
+      rows: rows, named: kept, totals: allSettlements ? totals : nil)
     year.months = months
     year.institutionName = institutionName
     year.claims = try await ledger.claims(of: [party.month.debtor], inYears: [party.year])
       .filter { $1.facts.party == party }
     year.grantedFen = try await ledger.grantedFen(before: party)
+    let debtor = party.month.debtor
+    if allSettlements, party.year < session.thisYear {
+      year.laterClaims = try await ledger.grantedClaims(
+        of: debtor, inYears: Array((party.year + 1)...session.thisYear)
+      ).map(\.value)
+    }
+    let inForce = kept.filter(\.value.state.isInForce)
     for fund in year.adjustedFunds where fund != .pooled || !year.isCleared {
       let fundMonths = try await fund == .pooled ? months : ledger.months(party.months(of: fund))
       year.unclaimed[fund] = try await unclaimed(inForce, in: fundMonths, year.claims, on: ledger)
     }
-    year.notes += try await replacements(of: ended, rows.findings, on: ledger)
     return year
   }
 
@@ -140,31 +153,6 @@ struct CaseBooks: Sendable {
       names.formUnion(try await ClearedMonth.settlements(of: month, after: granted, on: ledger))
     }
     return names
-  }
-
-  /// Notes on ended settlements that may have been settled again. A finding lapses with its
-  /// settlement, so that would end the deduction.
-  private func replacements(
-    of ended: [KeptSettlement], _ findings: [CaseTable.Finding], on ledger: RemoteLedger
-  ) async throws -> [Words] {
-    let deducted = Set(findings.filter { $0.fen > 0 }.map(\.settlement))
-    let lapsed = ended.filter { deducted.contains($0.name) }
-    let judged = Set(findings.map(\.settlement))
-    guard !lapsed.isEmpty else { return [] }
-    let others = try await ledger.records(
-      SettlementState.self, of: Settlements.name,
-      near: lapsed.map { old in
-        (old.closed.subjects.first { $0.part == .person }?.tag.octets, old.state.facts.date)
-      })
-    return zip(lapsed, others).compactMap { old, others in
-      let later = others.filter { _, new in
-        new.isInForce && new.facts.institution == old.state.facts.institution
-          && new.facts.date >= old.state.facts.date
-      }.map(\.name)
-      guard !later.isEmpty, judged.isDisjoint(with: later) else { return nil }
-      return "the finding on \(old.name) has lapsed, and \(InstitutionYear.some(of: later)) may "
-        + "have replaced that settlement: import a finding for it, with 0 if none is due"
-    }
   }
 }
 

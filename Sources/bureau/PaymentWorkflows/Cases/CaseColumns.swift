@@ -18,11 +18,13 @@ package enum CaseColumn {
   static let coefficient: TableColumn = TableColumn("系数", "差异系数", "coefficient")
   static let assessed: TableColumn = TableColumn("调整金额", "assessed")
   static let reason: TableColumn = TableColumn("理由", "reason")
-  static let group: TableColumn = TableColumn("病组编码", "DRG编码", "DIP编码", "病种编码", "group")
-  static let base: TableColumn = TableColumn("基准点数", "权重", "分值", "base")
+  static let group: TableColumn = TableColumn(
+    "病组编码", "DRG编码", "DRG组编码", "DRG", "DIP编码", "病种编码", "分组编码", "group")
+  static let base: TableColumn = TableColumn("基准点数", "权重", "RW", "初始权重", "分值", "标准分值", "base")
   static let mean: TableColumn = TableColumn("次均费用", "例均费用", "mean")
   static let byDay: TableColumn = TableColumn("按床日", "byDay")
   static let settlement: TableColumn = TableColumn("结算ID", "setl_id", "settlement")
+  static let visit: TableColumn = TableColumn("就诊ID", "mdtrt_id", "visit")
   static let days: TableColumn = TableColumn("床日", "床日数", "days")
   static let factor: TableColumn = TableColumn("病例系数", "factor")
   static let points: TableColumn = TableColumn("核定点数", "assessedPoints")
@@ -37,8 +39,13 @@ package enum CaseColumn {
 
   /// The headings of a plan that decide nothing.
   static let remarks: [String] = [
-    "序号", "备注", "说明", "名称", "病组名称", "病种名称", "机构名称", "医疗机构名称",
+    "序号", "备注", "说明", "名称", "病组名称", "病种名称", "机构名称", "医疗机构名称", "drg名称", "drg组名称", "dip名称",
+    "分组名称",
   ]
+
+  /// A heading with one of these words may have a later figure than the column that is read.
+  static let ofGroups: [String] = ["drg编码", "dip编码", "病组编码", "追加点数", "核定", "特病点数"]
+  static let ofFindings: [String] = ["扣款金额", "扣减金额", "拒付金额"]
 
   /// The figures that may be written as percentages.
   static let ratios: [TableColumn] = [low, high, coefficient, factor]
@@ -62,8 +69,9 @@ package enum CaseColumn {
     may(reason, "有调整金额时必填"),
   ]
   static let groups: [FormColumn] = [
-    need(group, "同一编码可有多行，取第一个相符的行"), need(base, "按床日的病组填每日点数"),
-    may(mean, "元。按床日的病组不填"), FormColumn(column: byDay, guidance: "按床日付费填是", choices: yesOrNo),
+    need(group, "同一编码可有多行，取第一个相符的行"), need(base, "按床日的病组填每日点数，按项目付费的填 \(CaseTable.byItem)"),
+    may(mean, "元。不填则为基准点数乘点值；按床日的病组不填"),
+    FormColumn(column: byDay, guidance: "按床日付费填是", choices: yesOrNo),
     may(institution, "只适用于这家机构"), may(grade, "只适用于这一等级"),
     may(coefficient, "代替机构的系数"), may(low, "代替参数表的低倍率"), may(high, "代替参数表的高倍率"),
   ]
@@ -75,9 +83,10 @@ package enum CaseColumn {
       FormColumn(column: due, content: .yuan, isNeeded: true, guidance: "按文件算出的应付金额"),
     ]
   static let stays: [FormColumn] =
-    [need(settlement, "一次住院有几笔结算的，用空格隔开")] + stayFigures + [mayName]
+    [need(settlement, "一次住院有几笔结算的，用空格隔开")] + stayFigures
+    + [mayName, may(visit, "就诊ID相同的各行是一次住院")]
   static let findings: [FormColumn] = [
-    need(settlement, "一笔结算"), need(rule, "已发布规则的编号"), need(fund, "如 统筹"),
+    need(settlement, "一笔结算"), need(rule, "已发布规则的编号或名称"), may(fund, "如 统筹。不填则在导入时指定"),
     FormColumn(column: deduction, content: .yuan, isNeeded: true, guidance: "撤销扣款填 0"),
     may(line, "只针对一条费用明细时填写"), mayName,
   ]
@@ -114,6 +123,6 @@ extension HeadedRow {
     try CaseTable.Stay(
       settlements: [], group: groupCode(), days: whole(CaseColumn.days, in: 0...3_660),
       factor: figure(CaseColumn.factor, atMost: 10),
-      points: figure(CaseColumn.points, atMost: 10_000_000))
+      points: figure(CaseColumn.points, atMost: 10_000_000), visit: code(CaseColumn.visit))
   }
 }

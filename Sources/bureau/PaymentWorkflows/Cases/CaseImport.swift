@@ -14,13 +14,22 @@ package struct CaseReading: RecordReading {
   package var region: String?
   /// The last day for an answer, as people wrote it.
   package var due: String?
+  /// The fund of the findings that name none, as people wrote it.
+  package var fund: String?
 
   package init() {}
 
   package func records(in content: FileContent) -> [NewRecord]? { nil }
 
   package func wholeTable(in source: ByteSource) throws(DocumentFault) -> WholeTable? {
-    guard let rows = try CaseRows(source) else { return nil }
+    let known = fund.flatMap { try? RecordFund(typed: $0) }
+    if let fund, known == nil {
+      let labels = RecordFund.allCases.map(\.label).joined(separator: ", ")
+      throw DocumentFault(
+        code: "table.unknown_value", place: "--fund", value: fund,
+        description: "--fund has “\(fund)”, which is not understood.", remedy: "Write \(labels).")
+    }
+    guard let rows = try CaseRows(source, fund: known) else { return nil }
     return WholeTable(notes: rows.notes) { session, person, progress in
       var run = CaseImport(reading: self, session: session, person: person, progress: progress)
       return try await run.records(of: rows)
@@ -52,6 +61,7 @@ private struct CaseImport {
   /// The settlements and findings that earlier rows have.
   private var seenSettlements: Set<String> = []
   private var seenFindings: Set<CaseTable.Finding.Key> = []
+  private var stays: StayChecks = StayChecks()
   private var leftOut: [Words] = []
   /// The settlements with a finding above the fund's share, and those whose rows are replaced.
   private var excessive: [String] = []
@@ -79,8 +89,9 @@ private struct CaseImport {
       ) { $1 }
       for (row, names) in zip(rows, names) {
         let settlements = try Self.settlements(names, among: found, in: row, of: agency, standing)
-        try await add(row, settlements, isFinding: table.isOfFindings)
+        try await add(row, settlements, of: table)
       }
+      try await stays.checkDays(by: person, in: session)
       done += rows.count
       progress("\(done) of \(table.rows.count) rows are checked")
     }
@@ -88,6 +99,7 @@ private struct CaseImport {
     var notes = leftOut.prefix(Self.notesMax) + (leftOut.count > Self.notesMax ? [more] : [])
     guard !tables.isEmpty else { throw FileFault(reason: "no row counts: \(notes.first ?? "")") }
     let records = try await statements(dueMs: dueMs, of: agency, standing)
+    notes += stays.notes
     if !excessive.isEmpty {
       notes.append(
         "warning: \(excessive.count) findings are above the fund's share of their settlement, and "
@@ -153,9 +165,10 @@ private struct CaseImport {
     return all
   }
 
-  private mutating func add(_ row: HeadedRow, _ settlements: [KeptSettlement], isFinding: Bool)
+  private mutating func add(_ row: HeadedRow, _ settlements: [KeptSettlement], of table: CaseRows)
     async throws
   {
+    let isFinding = table.isOfFindings
     guard let last = settlements.max(by: { $0.state.facts.date < $1.state.facts.date }) else {
       return
     }
@@ -173,7 +186,7 @@ private struct CaseImport {
       return leftOut.append("\(place) is left out: the settlement \(ended.name) has ended")
     }
     if isFinding {
-      let typed = try row.finding(in: reading.region)
+      let typed = try row.finding(in: reading.region, of: table.fund)
       let rule = try await rule(typed.rule, in: row, beside: last.name)
       let finding = CaseTable.Finding(
         settlement: typed.settlement, rule: rule, fund: typed.fund, fen: typed.fen, line: typed.line
@@ -193,17 +206,19 @@ private struct CaseImport {
           of: Column.settlement, remedy: "An earlier row has this settlement: keep one.")
       }
       let total = settlements.map(\.state.facts.totalFen).sum
-      for plan in try await plans(having: stay, totalFen: total, in: month.party, row)
-      where tables[month]?.plans.contains(plan) != true {
+      let matches = try await plans(having: stay, totalFen: total, in: month.party, row)
+      for plan in matches.map(\.name) where tables[month]?.plans.contains(plan) != true {
         tables[month, default: CaseTable()].plans.append(plan)
       }
+      let isByDay = matches.first?.plan.paysByDay(stay, at: month.institution) ?? false
+      try stays.add(stay, of: settlements, in: row, isByDay: isByDay)
       tables[month, default: CaseTable()].stays.append(stay)
     }
   }
 
   private mutating func plans(
     having stay: CaseTable.Stay, totalFen: Int64, in party: YearParty, _ row: HeadedRow
-  ) async throws -> [String] {
+  ) async throws -> [PublishedPlan] {
     guard stay.group != CaseTable.byItem else { return [] }
     if plans[party.year] == nil {
       plans[party.year] = try await PublishedPlans(of: party.year, on: ledger)
@@ -219,16 +234,16 @@ private struct CaseImport {
           : "Write a group of \(listing.map(\.name).joined(separator: ", ")), or "
             + "\(CaseTable.byItem).")
     }
-    if plan.group(stay.group, at: party.institution)?.mean == nil, stay.points == nil {
-      _ = try row.need(Column.days, stay.days)
-    }
+    if plan.paysByItem(stay.group, at: party.institution) { return matches }
+    if plan.paysByDay(stay, at: party.institution) { _ = try row.need(Column.days, stay.days) }
     guard plan.weigh(stay, at: party.institution, totalFen: totalFen) != nil else {
       throw row.refusal(of: Column.group, remedy: "Check the group: it gives too many points.")
     }
-    return matches.map(\.name)
+    return matches
   }
 
   /// The name of an approved rule. A bare number is the import's region's, or else its province's.
+  /// Any other text is the rule's title.
   private mutating func rule(_ text: String, in row: HeadedRow, beside settlement: String)
     async throws -> String
   {
@@ -237,11 +252,20 @@ private struct CaseImport {
     let names =
       text.isRecordName
       ? [text] : [region, region.province].map { "\($0):\(RecordNumber.of(text))" }
-    let found = try await ledger.read(PublicationState.self, names.map(Publications.asset))
-    guard let name = found.first(where: { $1.facts.sort == .rule && $1.status == .inForce })?.name
-    else {
+    var found = try await ledger.rules(among: names.filter(\.isRecordName)).prefix(1).map(\.name)
+    if found.isEmpty {
+      found = try await ledger.rules(among: ledger.approvedPublications().sorted()).filter {
+        $1.facts.title == text && $0.placeOfRecord.regionContains(region)
+      }.map(\.name)
+    }
+    guard let name = found.first else {
       throw row.refusal(
         of: Column.rule, remedy: "Name a publication of the sort rule that has been approved.")
+    }
+    guard found.count == 1 else {
+      throw row.refusal(
+        of: Column.rule,
+        remedy: "Write its number: \(found.joined(separator: ", ")) have this title.")
     }
     rules[text] = name
     return name
@@ -272,10 +296,12 @@ private struct CaseImport {
       for (index, party) in parties.enumerated() {
         let known = NewestRows(counting[index], opened)
         var taken = Set(issued[index].map(\.name))
+        try await stays.compare(with: known, of: party, on: ledger)
+        let counted = try await stays.visitsWithPoints(beside: party, by: person, in: session)
         for (month, table) in byParty[party, default: []].sorted(by: {
           $0.key.period < $1.key.period
         }) {
-          for part in try Self.parts(of: table) {
+          for part in try Self.parts(of: stays.countingOnce(table, after: counted)) {
             var call = StatementIssue()
             let earlier = known.statement(having: part)
             replaced += known.replaced(by: part)
@@ -327,6 +353,13 @@ private struct CaseImport {
     second.stays = Array(table.stays.dropFirst(half))
     second.findings = Array(findings.dropFirst(half))
     return try half == 0 ? [table] : parts(of: first) + parts(of: second)
+  }
+}
+
+extension RemoteLedger {
+  fileprivate func rules(among names: [String]) async throws -> Named<PublicationState> {
+    try await read(PublicationState.self, names.map(Publications.asset))
+      .filter { $1.facts.sort == .rule && $1.status == .inForce }
   }
 }
 

@@ -36,12 +36,27 @@ extension CasePlan {
 
   /// Reads and checks all rows and worked examples.
   /// - Returns: `nil` if no document has the sheet 参数: the publication is a plan of another kind.
-  init?(documents: [[UInt8]]) throws(DocumentFault) {
+  /// - Parameter isNew: Also refuses what a stored plan may have: a table that is left out, and a
+  ///   figure that may be a percentage or a multiple.
+  init?(documents: [[UInt8]], isNew: Bool = true) throws(DocumentFault) {
+    do throws(DocumentFault) {
+      try self.init(reading: documents, isNew: isNew)
+    } catch  where error.remedy.contains("--cells") {
+      // Every reader of the published file must count the same cells, so no option chooses them.
+      throw error.with(remedy: "Show the hidden rows and columns, or delete them.")
+    }
+  }
+
+  private init?(reading documents: [[UInt8]], isNew: Bool) throws(DocumentFault) {
     let sources = documents.map { ByteSource($0, choices: TableChoices()) }
     guard sources.contains(where: { Self.has(2, of: Self.marks, in: $0) }) else { return nil }
     var tables: [HeadedTable] = []
     var notes: [Note] = []
-    for source in sources {
+    for (number, source) in zip(1..., sources) {
+      if isNew {
+        try HeadedTable.checkNoneLeftOut(
+          in: source, columns: Self.allColumns, file: "file \(number)")
+      }
       let found = try HeadedTable.all(in: source, columns: Self.allColumns) { _ in true }
       tables += found.tables
       notes += found.notes
@@ -57,6 +72,9 @@ extension CasePlan {
         description: "The plan has no row of the sheet \(sheet.title).",
         remedy: "Fill in that sheet, or give its CSV as a further file.")
     }
+    for row in [Sheet.terms, .institutions, .groups].flatMap({ sheets[$0] ?? [] }) where isNew {
+      try row.checkPercentages()
+    }
     let termRows = sheets[.terms, default: []]
     if let second = termRows.dropFirst().first {
       throw second.refusal(of: Column.insurance, remedy: "Keep one row: a plan has one insurance.")
@@ -64,6 +82,9 @@ extension CasePlan {
     terms = try Terms(termRows[0])
     institutions = try Self.institutions(in: sheets[.institutions, default: []])
     groups = try Self.groups(in: sheets[.groups, default: []], terms, institutions)
+    termCells = try Column.terms.map { column throws(DocumentFault) in
+      try termRows[0].shown(column) ?? ""
+    }
     let examples = sheets[.examples, default: []]
     for example in examples { try check(example) }
     let verdict =
@@ -153,7 +174,7 @@ extension CasePlan {
     let grades = Set(listed.values.compactMap(\.grade))
     for row in rows {
       let code = try row.groupCode()
-      let group = try Group(row)
+      let group = try Group(row, value: terms.value)
       guard code != CaseTable.byItem else {
         throw row.refusal(of: Column.group, remedy: "Leave it out: such stays get no points.")
       }
@@ -252,14 +273,29 @@ extension CasePlan.Terms {
 extension CasePlan.Group {
   private typealias Column = CaseColumn
 
-  fileprivate init(_ row: HeadedRow) throws(DocumentFault) {
-    base = try row.need(Column.base, row.figure(Column.base, atMost: 1_000_000))
+  /// - Parameter value: The plan's own 点值.
+  fileprivate init(_ row: HeadedRow, value: Figure) throws(DocumentFault) {
+    let written = try row.text(Column.base)
+    guard let written else {
+      throw row.refusal(
+        of: Column.base,
+        remedy: "Write the group's points, or \(CaseTable.byItem) if it is paid by item.")
+    }
+    let isByItem = written.hasPrefix(CaseTable.byItem)
+    base = isByItem ? nil : try row.figure(Column.base, atMost: 1_000_000)
     let stated = try row.positive(Column.mean, atMost: 100_000_000)
     let isByDay = try row.isYes(Column.byDay) ?? false
     guard !isByDay || stated == nil else {
       throw row.refusal(of: Column.mean, remedy: "Leave it empty for a group paid by the day.")
     }
-    mean = isByDay ? nil : try row.need(Column.mean, stated)
+    isMeanAssumed = stated == nil && !isByDay && !isByItem
+    let standard = base.flatMap { Figure($0.exact * value.exact, decimals: Figure.decimals) }
+    if isMeanAssumed, standard ?? .zero == .zero {
+      throw row.refusal(
+        of: Column.base,
+        remedy: "Fill in the 次均费用, or write \(CaseTable.byItem) if it is paid by item.")
+    }
+    mean = isByDay || isByItem ? nil : stated ?? standard
     institution = try row.code(Column.institution)
     grade = try row.text(Column.grade)
     coefficient = try row.coefficient()
@@ -293,6 +329,14 @@ extension HeadedRow {
     let figure = try figure(column, atMost: limit)
     guard figure != .zero else { throw refusal(of: column, remedy: "Write a number above 0.") }
     return figure
+  }
+
+  fileprivate func checkPercentages() throws(DocumentFault) {
+    for column in CaseColumn.ratios {
+      guard let text = try text(column), isUnclearPercent(text, in: column) else { continue }
+      throw refusal(
+        of: column, remedy: "Write the percentage with its sign, or take the % out of the heading.")
+    }
   }
 
   fileprivate func checkLimits(low: Figure, high: Figure) throws(DocumentFault) {

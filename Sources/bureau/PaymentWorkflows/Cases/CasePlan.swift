@@ -41,9 +41,12 @@ package struct CasePlan: Sendable {
 
   /// A row of the sheet 病组. Its own figures replace those of the other sheets.
   struct Group: Sendable {
-    let base: Figure
-    /// A stay's mean costs in yuan; `nil` for a group that is paid by the day.
+    /// `nil` for a group that is paid by item.
+    let base: Figure?
+    /// A stay's mean costs in yuan; `nil` for a group that is paid by the day or by item.
     let mean: Figure?
+    /// Whether the plan states no mean, which is then the base times the plan's own value.
+    let isMeanAssumed: Bool
     let institution: String?
     let grade: String?
     let coefficient: Figure?
@@ -82,6 +85,8 @@ package struct CasePlan: Sendable {
   let groups: [String: [Group]]
   /// How the documents were read.
   var notes: [Note] = []
+  /// The cells of the sheet 参数, for a preview.
+  var termCells: [String] = []
 
   /// The first row that matches; `nil` also if the plan does not list the institution.
   func group(_ code: String, at institution: String) -> Group? {
@@ -89,6 +94,17 @@ package struct CasePlan: Sendable {
     return groups[code]?.first {
       $0.institution ?? institution == institution && ($0.grade == nil || $0.grade == grade)
     }
+  }
+
+  /// Whether a group gets no points at an institution.
+  func paysByItem(_ code: String, at institution: String) -> Bool {
+    group(code, at: institution).map { $0.base == nil } ?? false
+  }
+
+  /// Whether a row's points depend on its bed days.
+  func paysByDay(_ stay: CaseTable.Stay, at institution: String) -> Bool {
+    guard let group = group(stay.group, at: institution) else { return false }
+    return group.base != nil && group.mean == nil && stay.points == nil
   }
 
   /// Calculates a stay's points. The usual points are the group's base times the coefficient, and
@@ -103,11 +119,11 @@ package struct CasePlan: Sendable {
   /// points replace the formula. The result is multiplied by the stay's factor, and rounded once.
   /// - Returns: `nil` without a group, without the bed days that it needs, or for too many points.
   func weigh(_ stay: CaseTable.Stay, at institution: String, totalFen: Int64) -> Weighing? {
-    guard let group = group(stay.group, at: institution),
+    guard let group = group(stay.group, at: institution), let base = group.base,
       let coefficient = group.coefficient ?? institutions[institution]?.coefficient
     else { return nil }
-    let usual = group.base.exact * coefficient.exact
-    let usualText = "\(group.base) × \(coefficient)"
+    let usual = base.exact * coefficient.exact
+    let usualText = "\(base) × \(coefficient)"
     let formula: Weighing.Formula
     let points: Fraction
     let text: String
@@ -118,8 +134,8 @@ package struct CasePlan: Sendable {
     } else if let mean = group.mean {
       let ratio = Fraction(totalFen, over: UInt64(Self.fenPerYuan)) / mean.exact
       let ratioText = "\(Fen(rawValue: totalFen)) / \(mean)"
-      let weight = terms.weighsOutliers ? usual : group.base.exact
-      let weightText = terms.weighsOutliers ? usualText : "\(group.base)"
+      let weight = terms.weighsOutliers ? usual : base.exact
+      let weightText = terms.weighsOutliers ? usualText : "\(base)"
       let low = group.low ?? terms.low
       let high = group.high ?? terms.high
       if ratio < low.exact {
@@ -145,7 +161,7 @@ package struct CasePlan: Sendable {
     }
     return Figure(points * (stay.factor ?? .one).exact, decimals: terms.decimals).map {
       Weighing(
-        formula: formula, base: group.base, coefficient: coefficient, mean: group.mean,
+        formula: formula, base: base, coefficient: coefficient, mean: group.mean,
         terms: text, points: $0)
     }
   }
@@ -165,15 +181,19 @@ package struct CasePlan: Sendable {
   /// money and the others' payments are divided by the points, and rounded down.
   /// - Returns: `nil` without a budget or without points.
   func value(months: UInt32, pooledFen: Int64, othersFen: Int64, points: Figure) -> Figure? {
+    guard let fund = fund(months: months, pooledFen: pooledFen) else { return nil }
+    let yuan = (fund + Fraction(othersFen)) / Fraction(Self.fenPerYuan)
+    return Figure(yuan / points.exact, decimals: 4, roundsDown: true)
+  }
+
+  /// The fen that the fund gives for those stays; `nil` without a budget.
+  func fund(months: UInt32, pooledFen: Int64) -> Fraction? {
     guard let budget = terms.budget else { return nil }
     let planned = Fraction(budget.fen) * Fraction(Int64(months), over: 12)
     let pooled = Fraction(pooledFen)
-    let fund =
-      planned >= pooled
+    return planned >= pooled
       ? pooled + Fraction(bp: budget.keptBp) * (planned - pooled)
       : planned + Fraction(bp: budget.sharedBp) * (pooled - planned)
-    let yuan = (fund + Fraction(othersFen)) / Fraction(Self.fenPerYuan)
-    return Figure(yuan / points.exact, decimals: 4, roundsDown: true)
   }
 }
 

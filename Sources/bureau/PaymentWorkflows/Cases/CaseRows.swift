@@ -11,11 +11,14 @@ struct CaseRows: Sendable {
   private static let rowsMax: Int = 500_000
 
   let isOfFindings: Bool
+  let fund: RecordFund?
   private(set) var rows: [HeadedRow] = []
   private(set) var notes: [Note] = []
 
   /// - Returns: `nil` for a file of another kind.
-  init?(_ source: ByteSource) throws(DocumentFault) {
+  /// - Parameter fund: The fund of the findings that name none.
+  init?(_ source: ByteSource, fund: RecordFund? = .pooled) throws(DocumentFault) {
+    self.fund = fund
     let marks: Set = [Column.group, Column.deduction, Column.rule]
     let all = (Column.stays + Column.findings).map(\.column)
       .reduce(into: [TableColumn]()) { if !$0.contains($1) { $0.append($1) } }
@@ -29,6 +32,7 @@ struct CaseRows: Sendable {
       try table.need(formColumns.filter(\.isNeeded).map(\.column))
       try table.needAtMostOne(of: formColumns.map(\.column))
       try table.checkLookalikes()
+      try table.checkRead(headingsWith: isOfFindings ? Column.ofFindings : Column.ofGroups)
       var cursor = try table.rows()
       while let row = try cursor.next() {
         try add(row)
@@ -48,7 +52,7 @@ struct CaseRows: Sendable {
     }
     _ = try row.settlementNames(in: "000000")
     if isOfFindings {
-      _ = try row.finding(in: "000000")
+      _ = try row.finding(in: "000000", of: fund)
     } else {
       _ = try row.stay()
     }
@@ -74,7 +78,8 @@ extension HeadedRow {
   }
 
   /// The row's finding, with its rule as it is written.
-  func finding(in region: String?) throws(DocumentFault) -> CaseTable.Finding {
+  func finding(in region: String?, of fund: RecordFund?) throws(DocumentFault) -> CaseTable.Finding
+  {
     typealias Column = CaseColumn
     let names = try settlementNames(in: region)
     guard names.count == 1 else {
@@ -85,8 +90,14 @@ extension HeadedRow {
       throw refusal(of: Column.deduction, remedy: "Write the deduction without a sign, or 0.")
     }
     let funds = RecordFund.allCases.map { ([$0.label, $0.label + "基金", "\($0)"], "\($0)") }
+    guard let payer = try choice(Column.fund, of: funds) ?? fund.map({ "\($0)" }) else {
+      throw DocumentFault(
+        code: "document.value_missing", place: place, value: "nothing",
+        description: "The table has no 基金 at \(place).",
+        remedy: "Fill in the column 基金, or name the fund of all such rows with --fund.")
+    }
     return try CaseTable.Finding(
-      settlement: names[0], rule: need(Column.rule, name(Column.rule)),
-      fund: need(Column.fund, choice(Column.fund, of: funds)), fen: fen, line: name(Column.line))
+      settlement: names[0], rule: need(Column.rule, name(Column.rule)), fund: payer, fen: fen,
+      line: name(Column.line))
   }
 }

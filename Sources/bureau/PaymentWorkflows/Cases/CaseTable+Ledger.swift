@@ -57,14 +57,19 @@ extension RemoteLedger {
 extension Session {
   /// Opens those case tables that are sealed to the member.
   /// - Returns: By name; `nil` for a content that is no table.
-  func open(tables: Named<StatementState>, by person: String?) async throws -> [String: CaseTable?]
+  /// - Parameter isLook: No step follows, so one person's looks on one day are one reading.
+  func open(tables: Named<StatementState>, by person: String?, isLook: Bool = false) async throws
+    -> [String: CaseTable?]
   {
     var opened: [String: CaseTable?] = [:]
     let readable = tables.filter { !$1.head.contents(readableBy: identity.member).isEmpty }
     for part in readable.chunks(of: AuthorisationContract.Limit.records) {
       let facts = Dictionary(part.map { ($0, $1.facts) }) { $1 }
       let records = part.map { Statements.asset($0.name) }
-      let use = try await open(records, for: "病组与稽核核算", by: person)
+      let purpose = "病组与稽核核算"
+      let use =
+        try await isLook
+        ? openForToday(records, for: purpose, by: person) : open(records, for: purpose, by: person)
       try await contents(of: records, under: use) { record, content in
         opened.updateValue(
           facts[record.key].flatMap { CaseTable(content, of: $0) }, forKey: record.key)

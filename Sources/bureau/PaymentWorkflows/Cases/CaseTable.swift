@@ -12,11 +12,13 @@ internal import Wording
 struct CaseTable: Codable, Equatable, Sendable {
   struct Stay: Codable, Equatable, Sendable {
     var settlements: [String]
-    let group: String
-    let days: Int?
+    var group: String
+    var days: Int?
     /// 病例系数 and 核定点数, which people have chosen.
-    let factor: Figure?
-    let points: Figure?
+    var factor: Figure?
+    var points: Figure?
+    /// 就诊ID: the rows that have the same one are one stay.
+    var visit: String?
   }
 
   struct Finding: Codable, Equatable, Sendable {
@@ -95,6 +97,7 @@ extension CaseTable {
         ("group", Column.group, stay.group), ("days", Column.days, stay.days.map { "\($0)" }),
         ("factor", Column.factor, stay.factor.map { "\($0)" }),
         ("points", Column.points, stay.points.map { "\($0)" }),
+        ("visit", Column.visit, stay.visit),
       ])
     }
     let found = findings.map { finding in
@@ -106,6 +109,28 @@ extension CaseTable {
       ])
     }
     return Outline([Outline.Entry(key: "rows", label: "明细", value: .list(grouped + found))])
+  }
+}
+
+extension [CaseTable.Stay] {
+  /// Joins the rows of each 就诊ID. The newest row has the stay's group, and the days add up.
+  var joiningVisits: [CaseTable.Stay] {
+    var stays: [CaseTable.Stay] = []
+    var places: [String: Int] = [:]
+    for row in self {
+      guard let place = row.visit.flatMap({ places[$0] }) else {
+        if let visit = row.visit { places[visit] = stays.count }
+        stays.append(row)
+        continue
+      }
+      let earlier = stays[place]
+      stays[place].settlements += row.settlements
+      stays[place].group = row.group
+      stays[place].days = row.days.map { $0 + (earlier.days ?? 0) } ?? earlier.days
+      stays[place].factor = row.factor ?? earlier.factor
+      stays[place].points = row.points ?? earlier.points
+    }
+    return stays
   }
 }
 

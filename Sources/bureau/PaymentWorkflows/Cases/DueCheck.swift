@@ -8,6 +8,7 @@ internal import RecordWorkflows
 internal import Wording
 
 /// A reviewer's own calculation of an adjustment, a clearing, or a recovery on a case table (CL27).
+/// For a month it only looks for rows that have ended in the institution's favour.
 struct DueCheck: Sendable {
   /// The claims that one reading of the books serves.
   private struct Group: Hashable {
@@ -28,15 +29,30 @@ struct DueCheck: Sendable {
   private(set) var notes: [Words] = []
   /// Whether the clearing's statement has the calculated lines.
   private(set) var isCalculated: Bool = false
+  /// The stays with more bed days than their papers state, or whose papers a maker withholds.
+  private(set) var overstays: [Words] = []
+  private(set) var favours: [Words] = []
+  private(set) var outliers: [Words] = []
+  /// Why the value of a plan does not carry the clearing.
+  private(set) var staleValue: Words?
+  private(set) var excessOverFund: Words?
+  /// The pooled months of the claim's year.
+  private(set) var months: [InstitutionMonth]?
 
   /// Calculates again each claim that rests on case tables, or clears a year.
-  /// - Parameter isLast: The step approves them, so their months must be approved.
+  /// - Parameters:
+  ///   - isLast: The step approves them, so their months must be approved.
+  ///   - withTables: The institutions whose monthly claims are looked at too.
   static func all(
-    of claims: Named<ClaimState>, isLast: Bool, by person: String?, in session: Session
+    of claims: Named<ClaimState>, isLast: Bool, withTables: Set<YearParty> = [], by person: String?,
+    in session: Session
   )
     async throws -> [String: DueCheck]
   {
-    let due = claims.filter(\.value.facts.needsDueCheck)
+    let due = claims.filter { _, claim in
+      claim.facts.needsDueCheck
+        || (claim.facts.business == .month && withTables.contains(claim.facts.party))
+    }
     guard !due.isEmpty, try await session.ledger.hasFunds() else { return [:] }
     var checks: [String: DueCheck] = [:]
     let groups = Dictionary(grouping: due) {
@@ -46,51 +62,85 @@ struct DueCheck: Sendable {
       var books = try await CaseBooks(of: group.month.year, by: person, in: session)
       books.period = group.month.number
       let byParty = Dictionary(grouping: claims, by: \.value.facts.party)
+      var raising: [YearParty] = []
       for parties in byParty.keys.sorted().chunks(of: CaseBooks.partiesAtOnce) {
         let years = try await books.permittedYears(
           of: parties, allSettlements: group.isClearing, in: session)
-        for (party, year) in zip(parties, years) {
-          for (name, claim) in byParty[party, default: []] {
-            checks[name] = try await DueCheck(claim, in: year, isLast: isLast, on: session.ledger)
-          }
+        let ofParties = try await session.each(of: Array(zip(parties, years))) { session, read in
+          try await Self.all(of: byParty[read.0] ?? [], in: read.1, isLast, by: person, in: session)
         }
+        for ofParty in ofParties { checks.merge(ofParty) { $1 } }
+        raising += zip(parties, years).filter { (try? $1?.get().raisesPoints) == true }.map(\.0)
+      }
+      guard group.isClearing else { continue }
+      let verdicts = try await ValueVerdicts(clearing: raising, in: &books)
+      for (name, claim) in claims {
+        checks[name]?.staleValue = verdicts.stale[claim.facts.party]
+        checks[name]?.excessOverFund = verdicts.excessive[claim.facts.party]
       }
     }
     return checks
   }
 
+  /// The checks of one institution's claims.
   /// - Parameter read: `nil` if the member may not read it, and no plan lists the institution.
-  private init(_ claim: ClaimState, in read: CaseBooks.Year?, isLast: Bool, on ledger: RemoteLedger)
-    async throws
-  {
-    let facts = claim.facts
-    guard case .success(let year) = read else {
-      if case .failure(let objection) = read {
-        refusal = objection.reason
-      } else if facts.isAdjustment || facts.basisRecord != nil {
-        refusal = Self.needsKey.reason
+  private static func all(
+    of claims: Named<ClaimState>, in read: CaseBooks.Year?, _ isLast: Bool, by person: String?,
+    in session: Session
+  ) async throws -> [String: DueCheck] {
+    var checks: [String: DueCheck] = [:]
+    guard case .success(var year) = read else {
+      for (name, claim) in claims {
+        var check = DueCheck()
+        if case .failure(let objection) = read {
+          check.refusal = objection.reason
+        } else if claim.facts.isAdjustment || claim.facts.basisRecord != nil {
+          check.refusal = Self.needsKey.reason
+        }
+        checks[name] = check
       }
-      return
+      return checks
     }
+    let audit = try await YearAudit(
+      of: &year, isPaidByPoints: claims.contains(where: \.value.facts.paysPoints), by: person,
+      in: session)
+    for (name, claim) in claims {
+      var check = DueCheck()
+      try await check.check(claim, in: year, audit, isLast: isLast, on: session.ledger)
+      checks[name] = check
+    }
+    return checks
+  }
+
+  private mutating func check(
+    _ claim: ClaimState, in year: InstitutionYear, _ audit: YearAudit, isLast: Bool,
+    on ledger: RemoteLedger
+  ) async throws {
+    let facts = claim.facts
+    months = year.months
     if facts.isAdjustment {
       check(adjustment: claim, in: year, isLast: isLast, on: ledger)
     } else if facts.business == .clearing {
       try await check(clearing: claim, in: year, on: ledger)
-    } else {
-      try await check(recovery: claim, in: year, on: ledger)
-      return
+    } else if !facts.isMonthly {
+      return try await check(recovery: claim, in: year, on: ledger)
     }
-    guard facts.fund == .pooled else { return }
+    favours = audit.favours[facts.fund] ?? []
+    guard facts.paysPoints else { return }
+    let makers = claim.workers.filter { !$0.reviews }.map(\.member)
+    let withheld = audit.closedPapers.filter { makers.contains($0.value) }.keys.sorted()
+    overstays = audit.overstays
+    if !withheld.isEmpty {
+      overstays.append(
+        "the bed days of \(InstitutionYear.some(of: withheld)) are not compared: the handler runs "
+          + "'month claim' again, which lets reviewers read their papers")
+    }
+    outliers = audit.outliers
     let pending = year.statements.filter { $1.isCaseTable && $1.isPending }.map(\.name)
     if !pending.isEmpty {
       notes.append("not final, and left out: \(InstitutionYear.some(of: pending))")
     }
-    let chosen = year.stays.filter(\.isChosen).map { $0.settlements[0] }
-    if !chosen.isEmpty {
-      notes.append(
-        "people chose the 病例系数 or 核定点数 of \(chosen.count) stays of \(facts.institution): "
-          + "\(InstitutionYear.some(of: chosen)). 'month show --stays' lists them first")
-    }
+    notes += audit.notes
   }
 
   private mutating func check(
@@ -144,9 +194,16 @@ struct DueCheck: Sendable {
         stop.map { "\(words), but \($0)" } ?? "\(words): run 'month claim \(year.party.year)'"
       return
     }
-    isStale = stated != lines || claim.grantedFen != year.clearingFen
+    let hasOtherRegions = claim.regions != year.clearingLines
+    isStale = stated != lines || claim.grantedFen != year.clearingFen || hasOtherRegions
     guard stop == nil, isStale else {
       refusal = stop
+      return
+    }
+    guard stated != lines || claim.grantedFen != year.clearingFen else {
+      refusal =
+        "the records divide the clearing otherwise among the cities: a reviewer runs 'month return "
+        + "\(year.party.year)', and a handler then claims the year again"
       return
     }
     refusal =
@@ -181,8 +238,7 @@ struct DueCheck: Sendable {
 /// The claim that an institution's year asks for now.
 struct DueClaim: Sendable {
   let facts: ClaimFacts
-  /// `nil` for a clearing, which has the lines of its year's months (CL20).
-  let regions: [ClaimRegion]?
+  let regions: [ClaimRegion]
 
   /// - Returns: `nil` if nothing is left to adjust.
   init?(
@@ -195,7 +251,7 @@ struct DueClaim: Sendable {
     facts.askedFen = sums.total
     facts.basis = year.nextBasis(of: fund, on: ledger)
     self.facts = facts
-    regions = sums.dividing(sums.total)?.bounded
+    regions = sums.lines
   }
 
   init(clearing year: InstitutionYear, by statement: String) {
@@ -204,7 +260,7 @@ struct DueClaim: Sendable {
     facts.askedFen = year.clearingFen
     facts.basis = "\(Statements.asset(statement))"
     self.facts = facts
-    regions = nil
+    regions = year.clearingLines
   }
 
   /// Whether a claim has these figures, as far as it has come.
@@ -214,7 +270,7 @@ struct DueClaim: Sendable {
       claimed.basis == facts.basis, claimed.corrects.isEmpty
     else { return false }
     if [.submitted, .accepted].contains(claim.status) { return true }
-    return claim.grantedFen == facts.askedFen && (regions == nil || regions == claim.regions)
+    return claim.grantedFen == facts.askedFen && regions == claim.regions
   }
 }
 
@@ -223,11 +279,19 @@ extension ClaimFacts {
     isAdjustment || business == .clearing || (business == .recovery && basisRecord == .findings)
   }
 
+  /// Whether it pays the points of stays.
+  var paysPoints: Bool { fund == .pooled && (isAdjustment || business == .clearing) }
+
   /// A warning for a typed claim that its name or its basis could pass off as calculated.
   func likenessToCalculated(named name: String) -> Words? {
     guard !needsDueCheck, CaseRecord(naming: name) != nil || basisRecord != nil else { return nil }
     return "\(name) looks calculated, but it is typed: nothing has checked its amount"
   }
+}
+
+extension RegionSums {
+  /// The lines of a claim that is granted these sums.
+  var lines: [ClaimRegion] { (dividing(total) ?? []).bounded }
 }
 
 extension CaseBooks {

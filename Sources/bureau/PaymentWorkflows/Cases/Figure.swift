@@ -62,14 +62,26 @@ package struct Figure: Hashable, Comparable, Codable, Sendable, CustomStringConv
 extension HeadedRow {
   func figure(_ column: TableColumn, atMost limit: Int32) throws(DocumentFault) -> Figure? {
     guard let text = try text(column) else { return nil }
-    let isPercent = CaseColumn.ratios.contains(column) && text.last.map("%％".contains) == true
-    guard let figure = Figure(isPercent ? String(text.dropLast()) : text, isPercent: isPercent),
+    let isRatio = CaseColumn.ratios.contains(column)
+    let hasSign = isRatio && text.last.map("%％".contains) == true
+    let isPercent =
+      hasSign || (isRatio && isInPercent(column) && !isUnclearPercent(text, in: column))
+    guard let figure = Figure(hasSign ? String(text.dropLast()) : text, isPercent: isPercent),
       figure <= Figure(limit)
     else {
       throw unknown(
         text, in: column, accepted: "a number from 0 to \(limit), with up to 9 decimals")
     }
     return figure
+  }
+
+  /// Whether a plan's cell under a heading with % may be a multiple, such as 1.1. Stored plans have
+  /// such cells as multiples, and a new plan is refused for one.
+  func isUnclearPercent(_ text: String, in column: TableColumn) -> Bool {
+    guard column != CaseColumn.factor, isInPercent(column), let bare = Figure(text) else {
+      return false
+    }
+    return bare != .zero && bare <= Figure(10)
   }
 
   func whole(_ column: TableColumn, in range: ClosedRange<Int>) throws(DocumentFault) -> Int? {

@@ -17,7 +17,8 @@ struct InstitutionYear: Sendable {
   /// are taken out, which leaves the money that is paid by item.
   struct Totals: Sendable {
     var count: Int = 0
-    var pooledFen: Int64 = 0
+    /// By the region of the insured.
+    var pooled: RegionSums = RegionSums()
     /// The settlements that may be stays and have no row in a case table, with their days.
     var stays: [String: LedgerDay] = [:]
     var held: [String] = []
@@ -25,7 +26,7 @@ struct InstitutionYear: Sendable {
     mutating func add(_ settlement: KeptSettlement) {
       guard !settlement.state.isLeftOut else { return held.append(settlement.name) }
       count += 1
-      pooledFen &+= settlement.state.facts.pooledFen
+      pooled.add(settlement, .pooled)
       guard settlement.possibleCare.contains(.inpatient) else { return }
       stays[settlement.name] = settlement.state.facts.day
     }
@@ -39,8 +40,13 @@ struct InstitutionYear: Sendable {
   let plans: [PublishedPlan]
   /// Its case tables and years' statements, the oldest first.
   let statements: Named<StatementState>
+  /// The rows of its final tables, and the settlements that these name: in force or ended.
+  let rows: NewestRows
+  let named: [String: KeptSettlement]
   /// The claims of all funds, the oldest first.
   var claims: Named<ClaimState> = []
+  /// The later years' granted claims, which may have set this year's debts off.
+  var laterClaims: [ClaimState] = []
   /// The pooled fund's months.
   var months: [InstitutionMonth] = []
   /// The money of the year's approved claims, which the ledger counts against a clearing.
@@ -49,21 +55,24 @@ struct InstitutionYear: Sendable {
   var unclaimed: [RecordFund: Set<String>] = [:]
   var institutionName: String = ""
 
-  private(set) var stays: [PaidStay] = []
+  var stays: [PaidStay] = []
   /// Why no stay's points are certain. These stop adjustments, clearing and value.
   private(set) var stops: [Words] = []
   /// The records that are named and left out, and the work that they leave.
   var notes: [Words] = []
   /// `nil` unless all settlements were read.
-  private var totals: Totals?
+  private(set) var totals: Totals?
   /// Why the stays' points have no value.
   private var unvalued: [Words] = []
 
-  /// - Parameter settlements: The own insured's settlements in force that the rows name.
+  /// - Parameter named: The own insured's settlements that the rows name.
   init(
     _ party: YearParty, plans: [PublishedPlan], statements: Named<StatementState>,
-    rows: NewestRows, settlements: [String: KeptSettlement], totals: Totals?
+    rows: NewestRows, named: [String: KeptSettlement], totals: Totals?
   ) {
+    let settlements = named.filter(\.value.state.isInForce)
+    self.rows = rows
+    self.named = named
     self.party = party
     self.plans = plans
     self.statements = statements
@@ -71,14 +80,14 @@ struct InstitutionYear: Sendable {
     let findings = Dictionary(grouping: rows.findings, by: \.settlement)
     var inRows: Set<String> = []
     var held = Set(totals?.held ?? [])
-    for row in rows.stays {
+    let whole = rows.stays.filter { row in
+      !row.settlements.isEmpty && row.settlements.allSatisfy { settlements[$0] != nil }
+    }
+    for row in whole.joiningVisits {
       let staySettlements = row.settlements.compactMap { settlements[$0] }
-      guard !staySettlements.isEmpty, staySettlements.count == row.settlements.count else {
-        continue
-      }
       inRows.formUnion(row.settlements)
       for name in row.settlements { self.totals?.stays[name] = nil }
-      guard row.group != CaseTable.byItem else {
+      guard !isByItem(row) else {
         for settlement in staySettlements where !settlement.state.isLeftOut {
           add(PaidStay([settlement], row: row), [settlement], findings)
         }
@@ -87,7 +96,9 @@ struct InstitutionYear: Sendable {
       let counted = staySettlements.filter { !$0.state.isLeftOut }
       // The year's sum by item must not count a part of a stay.
       self.totals?.count -= counted.count
-      self.totals?.pooledFen -= counted.map(\.state.facts.pooledFen).sum
+      for facts in counted.map(\.state.facts) {
+        self.totals?.pooled.add(-facts.pooledFen, to: facts.enrolmentPlace)
+      }
       guard counted.count == staySettlements.count else {
         held.formUnion(row.settlements)
         continue
@@ -118,19 +129,41 @@ struct InstitutionYear: Sendable {
     stays.append(stay)
   }
 
-  /// Gives a stay its points and due, under the one plan that has its group.
-  /// - Returns: `nil` for a row that stops the institution.
-  private mutating func priced(_ row: CaseTable.Stay, _ staySettlements: [KeptSettlement])
-    -> PaidStay?
-  {
+  private func plans(having row: CaseTable.Stay) -> [PublishedPlan] {
+    plans.filter { $0.plan.group(row.group, at: party.institution) != nil }
+  }
+
+  func isByItem(_ row: CaseTable.Stay) -> Bool {
+    let matches = plans(having: row)
+    return row.group == CaseTable.byItem
+      || (matches.count == 1 && matches[0].plan.paysByItem(row.group, at: party.institution))
+  }
+
+  /// A stay with its points and due, under the one plan that has its group.
+  /// - Returns: `nil` if no plan gives it points, or several do.
+  func price(_ row: CaseTable.Stay, _ staySettlements: [KeptSettlement]) -> PaidStay? {
     var stay = PaidStay(staySettlements, row: row)
-    let matches = plans.filter { $0.plan.group(row.group, at: party.institution) != nil }
+    let matches = plans(having: row)
     guard matches.count == 1, let published = matches.first,
       let weighing = published.plan.weigh(row, at: party.institution, totalFen: stay.totalFen),
       let due = CasePlan.dueFen(
         weighing.points, at: published.value, othersFen: stay.totalFen - stay.pooledFen)
-    else {
-      let name = stay.settlements[0]
+    else { return nil }
+    stay.plan = published.name
+    stay.weighing = weighing
+    stay.value = published.value
+    stay.dueFen = due
+    stay.advanceBp = published.plan.terms.advanceBp
+    return stay
+  }
+
+  /// The same, and notes why a row stops the institution.
+  private mutating func priced(_ row: CaseTable.Stay, _ staySettlements: [KeptSettlement])
+    -> PaidStay?
+  {
+    let matches = plans(having: row)
+    guard let stay = price(row, staySettlements), let published = matches.first else {
+      let name = row.settlements[0]
       let planNames = matches.map(\.name).joined(separator: ", ")
       let stop: Words =
         switch matches.count {
@@ -145,11 +178,6 @@ struct InstitutionYear: Sendable {
       unvalued.append(
         "the value \(withdrawn) is withdrawn: run 'publication value \(published.name)' again")
     }
-    stay.plan = published.name
-    stay.weighing = weighing
-    stay.value = published.value
-    stay.dueFen = due
-    stay.advanceBp = published.plan.terms.advanceBp
     return stay
   }
 
@@ -244,82 +272,21 @@ extension InstitutionYear {
     statements.contains { $1.isCaseTable && basis == "\(Statements.asset($0))" }
   }
 
-  private func granted(in fund: RecordFund) -> Named<ClaimState> {
+  func granted(in fund: RecordFund) -> Named<ClaimState> {
     claims.filter { $1.isGranted && $1.facts.fund == fund && $1.facts.party == party }
   }
 
   /// The claim that a correction is a part of. A statement is a ground of its own.
-  private func corrected(by facts: ClaimFacts) -> ClaimFacts? {
+  func corrected(by facts: ClaimFacts) -> ClaimFacts? {
     guard !facts.basis.hasPrefix("\(Statements.name)/") else { return nil }
     return claims.first { $0.name == facts.corrects }?.value.facts
   }
 
   /// Whether a claim counts as an earlier adjustment. A recovery on a case table does too, and so
   /// does the correction of an adjustment.
-  private func adjusts(_ facts: ClaimFacts) -> Bool {
+  func adjusts(_ facts: ClaimFacts) -> Bool {
     facts.isAdjustment || (isCaseTable(basis: facts.basis) && facts.business == .recovery)
       || corrected(by: facts)?.isAdjustment == true
-  }
-}
-
-// The year's clearing (PT7).
-extension InstitutionYear {
-  /// Why the year is not cleared yet.
-  var clearingStop: Words? {
-    if let stop { return stop }
-    if isUnderPlan, let lack = lackOfRows(through: .december(of: party.year)) { return lack }
-    // As a loop with `where`, this crashes the optimiser of Swift 6.3.1.
-    let december = party.month.period
-    let unvalued = plans.filter { $0.plan.terms.budget != nil && $0.published?.through != december }
-    if let name = unvalued.map(\.name).first(where: { name in stays.contains { $0.plan == name } })
-    {
-      return "\(name) has a budget, and no value for the whole year: run 'publication value "
-        + "\(name) --through \(december)', and have it approved"
-    }
-    guard !isCleared, let open = months.first(where: { $0.unclaimedFen > 0 }) else { return nil }
-    return "\(Fen(rawValue: open.unclaimedFen)) yuan of \(open.period) are not claimed: claim and "
-      + "approve that month first"
-  }
-
-  /// The lines of the year's statement. Together they are the pooled money of the own insured: the
-  /// dues under each plan, the shares paid by item, the deductions (negative), the plans' 调整金额,
-  /// and the claims that are no advance.
-  var lines: [StatementLine] {
-    let points = Dictionary(grouping: stays, by: \.plan).compactMap { plan, stays in
-      plan.map {
-        StatementLine(
-          "points.\($0.asItem)", fen: stays.map(\.dueFen).sum, count: UInt64(stays.count))
-      }
-    }
-    let deducted = stays.map { -$0.deductedFen(of: .pooled) }
-    let assessed = plans.compactMap { $0.plan.institutions[party.institution]?.assessedFen }
-    let other = otherClaims.map { name, claim in
-      let visitors = RegionSums(claim.regions).visitors(of: name.placeOfRecord.province)
-      return claim.grantedFen - (claim.facts.corrects.isEmpty ? 0 : visitors.total)
-    }
-    let further = [("findings", deducted), ("assessed", assessed), ("other", other)].map {
-      StatementLine($0, fen: $1.sum, count: UInt64($1.count { $0 != 0 }))
-    }
-    return points.sorted { $0.item < $1.item }
-      + [StatementLine("items", fen: totals?.pooledFen ?? 0, count: UInt64(totals?.count ?? 0))]
-      + further.filter { $0.count > 0 }
-  }
-
-  /// The amount that a clearing is granted now: the year's due, less its approved claims (CL9).
-  var clearingFen: Int64 { lines.fen - grantedFen }
-
-  /// The approved pooled claims that are no advance, and so stay beside the year's due.
-  var otherClaims: Named<ClaimState> {
-    granted(in: .pooled).filter { _, claim in
-      let facts = claim.facts
-      let corrected = corrected(by: facts)?.business
-      let correctsAdvance =
-        corrected == .prepayment || (corrected == .month && facts.business == .makeUp)
-      let isAdvance =
-        [.month, .clearing, .prepayment].contains(facts.business) || adjusts(facts)
-        || correctsAdvance
-      return !isAdvance
-    }
   }
 }
 

@@ -47,6 +47,28 @@ struct NewestRows: Sendable {
     }
   }
 
+  /// Each row of groups that any of the tables has, with the name of its table.
+  var allStays: [(row: CaseTable.Stay, table: String)] {
+    zip(tables, statements).flatMap { table, statement in table.stays.map { ($0, statement.name) } }
+  }
+
+  /// The same for findings.
+  var allFindings: [(row: CaseTable.Finding, table: String)] {
+    zip(tables, statements).flatMap { table, statement in
+      table.findings.map { ($0, statement.name) }
+    }
+  }
+
+  /// The newest table that groups a settlement.
+  func table(grouping settlement: String) -> String? {
+    stayPositions[settlement].map { statements[$0.table].name }
+  }
+
+  /// The newest finding with a key, and its table.
+  func finding(_ key: CaseTable.Finding.Key) -> (row: CaseTable.Finding, table: String)? {
+    findingPositions[key].map { (tables[$0.table].findings[$0.row], statements[$0.table].name) }
+  }
+
   var settlements: Set<String> {
     Set(stayPositions.keys).union(findingPositions.keys.map(\.settlement))
   }

@@ -8,8 +8,9 @@ internal import LightVerifier
 internal import RecordWorkflows
 internal import Wording
 
-/// The claims of a batch that go without their institution's deductions (PT9). A month's claim is
-/// right by itself, and a clearing was right at its approval, so only a batch's review sees this.
+/// The claims of a batch that go to an institution whose running account they would leave negative
+/// (PT9). A month's claim is right by itself, and a clearing was right at its approval, so only a
+/// batch's review sees this.
 struct Overpayments: Sendable {
   private static let namedMax: Int = 20
 
@@ -19,31 +20,32 @@ struct Overpayments: Sendable {
   private var advanced: Set<String> = []
   /// Why the member could not calculate some of the refused claims.
   private var obstacle: Objection?
+  /// The amounts that the refused claims' institutions would owe.
+  private var owedFen: [Debtor: Int64] = [:]
   private let claims: [String: ClaimState]
 
   /// - Parameter outward: The claims of the payments that go out.
   init(among outward: [String: ClaimState], by person: String?, in session: Session) async throws {
-    claims = outward.filter { $1.facts.rowKey != nil && !$1.facts.institution.isEmpty }
+    claims = outward.filter { _, claim in
+      !claim.facts.institution.isEmpty && (claim.isInAccount || claim.facts.business == .prepayment)
+    }
     guard !claims.isEmpty else { return }
-    let isKeeper = try await session.member().isKeeper
-    let byYear = Dictionary(grouping: claims.values.map(\.facts), by: \.party.year)
-    for (year, facts) in byYear.sorted(by: { $0.key < $1.key }) {
-      guard let period = MonthOrYear("\(year)") else { continue }
-      let cleared = Set(facts.filter { $0.business == .clearing }.map(\.party))
-      let tables = try await WholeMonth(period, in: session).caseTables()
-      let withTables = tables.map(\.value.facts.party)
-      let adjusted = Set(withTables).intersection(facts.map(\.party)).subtracting(cleared)
-      guard !adjusted.isEmpty || !cleared.isEmpty else { continue }
-      guard isKeeper else {
-        for party in adjusted.union(cleared) { add(party, .failure(DueCheck.needsKey)) }
-        continue
-      }
-      var books = try await CaseBooks(of: year, by: person, in: session)
-      for (group, allSettlements) in [(adjusted, false), (cleared, true)] {
-        for parties in group.sorted().chunks(of: CaseBooks.partiesAtOnce) {
-          let years = try await books.years(of: parties, allSettlements: allSettlements)
-          for (party, read) in zip(parties, years) { add(party, read) }
-        }
+    let accounts = try await RunningAccounts(
+      paying: claims.values.map(\.facts), by: person, in: session)
+    owedFen = accounts.balances(after: Array(claims.values)).filter { $1 < 0 }.mapValues { -$0 }
+    let unread = Dictionary(
+      accounts.unread.sorted { $0.key < $1.key }.map { ($0.month.debtor, $1) }
+    ) { $1 }
+    for (name, claim) in claims.sorted(by: { $0.key < $1.key }) {
+      let facts = claim.facts
+      let cause = unread[facts.party.month.debtor]
+      let isStopped = accounts.stopped.contains(facts.party) && facts.rowKey != nil
+      let isUnfounded = isStopped && !facts.isMonthly && claim.grantedFen > 0
+      obstacle = obstacle ?? cause
+      if cause != nil || isUnfounded || owedFen[facts.debtor] != nil {
+        refused.insert(name)
+      } else if isStopped {
+        advanced.insert(name)
       }
     }
   }
@@ -62,45 +64,12 @@ struct Overpayments: Sendable {
   /// Refuses a batch's last review.
   func check() throws {
     if let obstacle { throw obstacle }
-    let payments = Set(refused.compactMap { claims[$0]?.payment }).sorted().prefix(Self.namedMax)
+    let payments = refused.compactMap { claims[$0] }.map { claim in
+      owedFen[claim.facts.debtor].map { "\(claim.payment) (\(Fen(rawValue: -$0)))" }
+        ?? claim.payment
+    }
     guard !payments.isEmpty else { return }
-    throw LedgerClientFault(CaseCause.unadjusted, "payments", payments.joined(separator: " "))
-  }
-
-  private mutating func add(_ party: YearParty, _ read: CaseBooks.Year) {
-    let partyClaims = claims.filter { $1.facts.party == party }
-    guard case .success(let year) = read else {
-      if case .failure(let objection) = read { obstacle = obstacle ?? objection }
-      return refused.formUnion(partyClaims.keys)
-    }
-    for (name, claim) in partyClaims {
-      let fundClaims = partyClaims.values.filter { $0.facts.fund == claim.facts.fund }
-      let isUnfounded = year.stop != nil && !claim.facts.isMonthly && claim.grantedFen > 0
-      if isUnfounded || year.balance(of: claim.facts.fund, after: fundClaims) < 0 {
-        refused.insert(name)
-      } else if year.stop != nil {
-        advanced.insert(name)
-      }
-    }
-  }
-}
-
-extension InstitutionYear {
-  /// The money that a fund still owes once these of its claims are paid; negative if they pay too
-  /// much. A clearing among them needs a year of which all settlements were read.
-  fileprivate func balance(of fund: RecordFund, after paid: [ClaimState]) -> Int64 {
-    let isClearing = paid.contains { $0.facts.business == .clearing }
-    let nextClaimFen: Int64 =
-      if stop != nil { 0 } else if isClearing { clearingFen } else { adjustment(of: fund).total }
-    let others = claims.map(\.value).filter { $0.facts.rowKey != nil && $0.facts.fund == fund }
-    let approvedFen = others.filter { $0.status == .approved }.map(\.grantedFen).sum
-    // An adjustment that is not collected yet is still owed, and a clearing takes every debt for
-    // repaid. Another payment's surplus does not count: it may have passed this check already.
-    let payments = Set(paid.map(\.payment))
-    let inOtherPayments = others.filter { $0.status == .paying && !payments.contains($0.payment) }
-    let owed = Dictionary(grouping: inOtherPayments, by: \.payment).values.filter { paymentClaims in
-      isClearing || paymentClaims.contains(where: \.facts.isAdjustment)
-    }
-    return nextClaimFen + approvedFen + owed.map { min(0, $0.map(\.grantedFen).sum) }.sum
+    let named = Set(payments).sorted().prefix(Self.namedMax)
+    throw LedgerClientFault(CaseCause.unadjusted, "payments", named.joined(separator: " "))
   }
 }

@@ -31,6 +31,8 @@ package struct PaidStay: Encodable, Sendable {
   /// The amount that the pooled fund owes for it, before deductions.
   package internal(set) var dueFen: Int64
   package private(set) var findings: [Finding] = []
+  /// Whether it is paid by the day, and no paper that the member can open states its days.
+  package internal(set) var hasUnstatedDays: Bool = false
   /// By fund: the findings, as far as the fund owes anything, and the member can tell.
   package private(set) var deductedFen: [String: Int64] = [:]
 
@@ -54,8 +56,11 @@ package struct PaidStay: Encodable, Sendable {
 
   /// Whether people have chosen a figure of its points.
   package var isChosen: Bool {
-    weighing != nil && (factor ?? .one != .one || weighing?.formula == .assessed)
+    weighing != nil && (factor ?? .one != .one || weighing?.formula == .assessed || hasUnstatedDays)
   }
+
+  /// The money that its row gives beyond its pooled share; below 0 if the row takes money.
+  var gainFen: Int64 { dueFen - pooledFen }
 
   func deductedFen(of fund: RecordFund) -> Int64 { deductedFen["\(fund)"] ?? 0 }
 

@@ -28,6 +28,20 @@ package struct PlanValue: Codable, Equatable, Sendable {
 }
 
 extension PlanValue {
+  /// - Returns: `nil` without points.
+  init?(of published: PublishedPlan, through month: LedgerMonth, _ shares: [PlanShare]) {
+    let pooledFen = shares.map(\.pooledFen).sum
+    let othersFen = shares.map(\.totalFen).sum - pooledFen
+    let parts = shares.compactMap(\.points)
+    guard parts.count == shares.count, let points = Figure.sum(parts),
+      let value = published.plan.value(
+        months: month.ordinal, pooledFen: pooledFen, othersFen: othersFen, points: points)
+    else { return nil }
+    self.init(
+      plan: published.name, through: month.number, stays: shares.reduce(0) { $0 + $1.stays },
+      points: points, pooledFen: pooledFen, othersFen: othersFen, value: value)
+  }
+
   /// - Returns: `nil` for a publication of another kind.
   init?(documents: [[UInt8]]) {
     guard documents.count == 1,
@@ -122,37 +136,29 @@ extension Session {
     guard lastMonth.year == year, 1...12 ~= lastMonth.ordinal else {
       throw Objection.usage("the month is \(through): give one of \(year), the year of \(name)")
     }
-    let region = try Region(code: name.placeOfRecord, field: "plan")
-    var stays: [PaidStay] = []
+    guard lastMonth < thisMonth else {
+      throw Objection.usage(
+        "the month \(through) has not ended, so it has no value: give an earlier one")
+    }
+    var shares: [PlanShare] = []
     try await books.read(published.institutionYears, allSettlements: true, progress: progress) {
       years in
-      for year in try years.map({ try $0.get() }) {
-        if let stop = year.stops.first ?? year.lackOfRows(through: lastMonth) {
-          throw Objection("\(year.party.institution): \(stop)")
-        }
-        stays += year.stays.filter {
-          $0.plan == name && $0.month <= lastMonth && region.contains($0.region)
-        }
-      }
+      shares += try years.map { try PlanShare(of: $0, in: published, through: lastMonth) }
+      if let stop = shares.compactMap(\.stop).first { throw stop }
     }
-    let pooled = stays.map(\.pooledFen).sum
-    let total = stays.map(\.totalFen).sum
-    guard let points = Figure.sum(stays.compactMap(\.weighing?.points)),
-      let value = published.plan.value(
-        months: lastMonth.ordinal, pooledFen: pooled, othersFen: total - pooled, points: points)
-    else {
+    guard let value = PlanValue(of: published, through: lastMonth, shares) else {
       throw Objection("no stay of the region's insured has points up to \(through): import groups")
     }
-    return (
-      published,
-      PlanValue(
-        plan: name, through: through, stays: stays.count, points: points, pooledFen: pooled,
-        othersFen: total - pooled, value: value)
-    )
+    return (published, value)
   }
 }
 
 extension PublishedPlan {
+  /// Whether it has a budget, and a value through December.
+  var hasFinalValue: Bool {
+    plan.terms.budget != nil && published?.through == LedgerMonth.december(of: year).number
+  }
+
   var institutionYears: [YearParty] {
     plan.institutions.keys.sorted().map {
       YearParty(institution: $0, insurance: plan.terms.insurance, year: year)

@@ -28,8 +28,11 @@ struct PublishedPlan: Sendable {
 
   /// - Returns: `nil` for a publication of another kind.
   /// - Throws: If the plan is faulty.
-  init?(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]]) throws {
-    guard facts.sort == .plan, let plan = try CasePlan(documents: documents) else { return nil }
+  init?(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]], isNew: Bool = false) throws
+  {
+    guard facts.sort == .plan, let plan = try CasePlan(documents: documents, isNew: isNew) else {
+      return nil
+    }
     self.name = name
     year = facts.firstDay.year
     self.plan = plan
@@ -88,11 +91,7 @@ struct PublishedPlans: Sendable {
   init(of year: UInt32, on ledger: RemoteLedger) async throws {
     self.year = year
     registers = try await ledger.standing().registers
-    var names: Set<String> = []
-    try await ledger.scan(
-      [Publications.asset("").namespace], sinceMs: 0, progress: { _, _ in },
-      each: { if $0.operation == "approve" { names.insert($0.asset.key) } })
-    try await add(names, on: ledger)
+    try await add(ledger.approvedPublications(), on: ledger)
   }
 
   /// Adds the named publications that are plans for points in this year, and in force.
@@ -131,59 +130,17 @@ extension Registers {
 }
 
 extension RemoteLedger {
+  /// The names of all publications whose approval the log has.
+  func approvedPublications() async throws -> Set<String> {
+    var names: Set<String> = []
+    try await scan(
+      [Publications.asset("").namespace], sinceMs: 0, progress: { _, _ in },
+      each: { if $0.operation == "approve" { names.insert($0.asset.key) } })
+    return names
+  }
+
   func wasApproved(_ publication: String) async throws -> Bool {
     try await events(of: Publications.asset(publication), since: 0)
       .contains { $0.operation == "approve" }
-  }
-}
-
-extension Session {
-  /// Refuses a faulty plan for points, and says how a sound one is read.
-  func checkPlan(_ name: String, _ facts: PublicationFacts, documents: [[UInt8]]) async throws {
-    guard let published = try PublishedPlan(name, facts, documents: documents) else {
-      guard facts.sort == .plan, documents.contains(where: CasePlan.hasGroups) else { return }
-      return notify(
-        "warning: \(name) has groups but no sheet 参数, so it pays no stay: 'yilian publication "
-          + "template plan' has the columns")
-    }
-    let plan = published.plan
-    let terms = plan.terms
-    let limits = [terms.high] + plan.groups.values.joined().compactMap(\.high)
-    if let high = limits.max(), high >= Figure(100) {
-      throw Objection(
-        "table.unknown_value: a 高倍率 is \("\(high)") times the 次均费用: write a multiple below "
-          + "100, or a percentage with its sign")
-    }
-    notify(
-      "\(name) has \(plan.groups.count) groups for \(plan.institutions.count) institutions in "
-        + "insurance \(terms.insurance), at \("\(terms.value)") yuan a point")
-    if let budget = terms.budget { notify("its budget is \(Fen(rawValue: budget.fen)) yuan") }
-    for (code, institution) in plan.institutions.sorted(by: { $0.key < $1.key }) {
-      guard let reason = institution.reason else { continue }
-      notify(
-        "it changes the year of \(code) by \(Fen(rawValue: institution.assessedFen)): \(reason)")
-    }
-    for note in plan.notes { notify("note: \(Words(note: note))") }
-    for other in try await PublishedPlans(of: published.year, on: ledger).all
-    where other.name != name && other.plan.terms.insurance == terms.insurance {
-      let shared = plan.institutions.keys.filter { plan.sharesGroup(with: other.plan, at: $0) }
-      guard !shared.isEmpty else { continue }
-      let names = InstitutionYear.some(of: shared.sorted())
-      notify(
-        "warning: \(other.name) has the same groups for \(names). These institutions get no "
-          + "adjustment or clearing until one plan is withdrawn")
-    }
-  }
-
-  /// The approver reads a plan again, and calculates a value again.
-  func checkProposedPlan(_ name: String, _ state: PublicationState, by person: String?) async throws
-  {
-    guard state.facts.sort == .plan, state.status == .proposed else { return }
-    let documents = try await ledger.documents(of: Publications.asset(name), state.draft.head)
-    guard let value = PlanValue(documents: documents) else {
-      return try await checkPlan(name, state.draft.facts, documents: documents)
-    }
-    guard dryRun == nil else { return notify("a dry run opens no table, and so checks no value") }
-    try await check(value, named: name, by: person)
   }
 }

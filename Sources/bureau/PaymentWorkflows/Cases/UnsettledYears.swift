@@ -23,9 +23,11 @@ enum CaseCause {
   )
   static let unadjusted: Refusal.Code = Refusal.Code(
     "fund.unadjusted",
-    "the named payments go without a deduction, or their plan gives no due any more: use 'fund "
-      + "stop' for them, run 'month claim' again, and put the institution's open months and "
-      + "adjustments into one batch with 'fund pick'. A clearing waits until they are paid")
+    "the named payments leave their institution's account below 0, by the yuan in brackets, or "
+      + "their plan gives no due any more: use 'fund stop' for them. 'claim debts' names the "
+      + "period that owes: run 'month claim' for it, or for its year if that is cleared. Then "
+      + "wait for "
+      + "that money, or set it off by giving the institution's open claims to 'fund pick'")
 }
 
 extension Session {

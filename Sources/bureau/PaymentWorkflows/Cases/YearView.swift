@@ -75,14 +75,22 @@ extension WholeMonth {
     var books = try await CaseBooks(of: year, by: person, in: session)
     books.period = period
     let isKeeper = try await session.member().isKeeper
-    return try await books.years(of: parties.sorted(), allSettlements: true).map {
-      var calculated = try $0.get()
-      if !isKeeper { calculated.expectNoRows() }
+    var views: [YearView] = []
+    for read in try await books.years(of: parties.sorted(), allSettlements: true) {
+      var calculated = try read.get()
+      if isKeeper {
+        let audit = try await YearAudit(
+          of: &calculated, isPaidByPoints: true, by: person, in: session)
+        calculated.notes += audit.all
+      } else {
+        calculated.expectNoRows()
+      }
       var view = YearView(calculated, month: isYear ? nil : LedgerMonth(period))
       view.stays = Array(view.stays.prefix(limit))
       for index in view.stays.indices where !isKeeper { view.stays[index].forgetOtherFunds() }
-      return view
+      views.append(view)
     }
+    return views
   }
 }
 

@@ -6,7 +6,7 @@ extension ClaimGate {
   /// These rows concern the claim's own reviewer, or books that its approval has changed.
   private static let rowsBeforeApproval: Set<String> = [
     "record.same_member", "claim.other_regions", "claim.due_changed", "claim.typed_clearing",
-    "claim.due_noted",
+    "claim.due_noted", "claim.settled_twice", "claim.prepayment",
   ]
 
   /// Takes approved claims through the checks of the last review once more. Nothing overrides a

@@ -3,6 +3,8 @@ internal import ChainWorkflows
 internal import ClaimWorkflows
 internal import LedgerClient
 internal import LedgerModel
+internal import RecordWorkflows
+internal import Wording
 
 extension ClaimGate {
   /// A claim on its way through the table. Each of its dear facts is worked out once, for the first
@@ -14,14 +16,22 @@ extension ClaimGate {
     /// The facts that are worked out already. A gate fills in those that it has read in bulk.
     struct Known {
       var settings: ChainSettings?
+      var withTables: [UInt32: Set<YearParty>]
       var dueCheck: DueCheck?
+      fileprivate var bound: BillBound?
+      fileprivate var twins: (words: Words, isGiven: Bool)??
       fileprivate var treatments: Treatments?
       fileprivate var recalculation: Recalculation?
       fileprivate var fundMismatch: ClaimFunds.Mismatch??
 
-      init(settings: ChainSettings?, dueCheck: DueCheck?) {
+      init(
+        settings: ChainSettings?, withTables: [UInt32: Set<YearParty>], dueCheck: DueCheck?,
+        bound: BillBound?
+      ) {
         self.settings = settings
+        self.withTables = withTables
         self.dueCheck = dueCheck
+        self.bound = bound
       }
     }
 
@@ -88,11 +98,52 @@ extension ClaimGate {
     /// - Returns: `nil` for any other claim, and in a dry run.
     mutating func dueCheck() async throws -> DueCheck? {
       guard known.dueCheck == nil, calculatesDue else { return known.dueCheck }
+      guard step != .complete || !claim.facts.isMonthly else { return nil }
       calculatesDue = false
+      let year = claim.facts.party.year
+      if claim.facts.business == .month, month != nil, known.withTables[year] == nil,
+        let period = MonthOrYear("\(year)")
+      {
+        let tables = try await WholeMonth(period, in: session).caseTables()
+        known.withTables[year] = Set(tables.map(\.value.facts.party))
+      }
       let checks = try await DueCheck.all(
-        of: [(name, claim)], isLast: step != .review, by: person, in: session)
+        of: [(name, claim)], isLast: step != .review, withTables: known.withTables[year] ?? [],
+        by: person, in: session)
       known.dueCheck = checks[name]
       return known.dueCheck
+    }
+
+    /// Compares the year's granted claims with its bills.
+    /// - Returns: `nil` for a claim that the bills do not limit.
+    mutating func bound() async throws -> BillBound? {
+      guard known.bound == nil, BillBound.limits(claim) else { return known.bound }
+      known.bound = try await BillBound(
+        for: claim, named: name, months: known.dueCheck?.months, on: session.ledger)
+      return known.bound
+    }
+
+    /// The doubts that a month's or clearing's settlements are two treatments, with the answer.
+    mutating func twins() async throws -> (words: Words, isGiven: Bool)? {
+      if let twins = known.twins { return twins }
+      var pairs = try await month?.unpaidTwins(on: session.ledger) ?? []
+      if claim.facts.business == .clearing, try await session.member().isKeeper {
+        pairs = try await session.ledger.twins(paidBy: claim.facts, in: known.dueCheck?.months)
+      }
+      let answer = try await TwinDoubts(pairs, by: person, in: session).answer(in: name, session)
+      known.twins = .some(answer)
+      return answer
+    }
+
+    /// The waits of the months whose late settlements a clearing pays.
+    mutating func waitsOfClearedMonths() async throws -> [Words?] {
+      guard claim.facts.business == .clearing else { return [] }
+      let months = try await dueCheck()?.months?.filter(\.awaitsClearing) ?? []
+      guard let first = months.first?.facts.periodMonth.firstDate else { return [] }
+      var year = WholeMonth(first, in: session)
+      year.fund = .pooled
+      let parties = months.map { WholeMonth.Party(month: $0.facts) }
+      return try await year.rows(of: parties, isClaiming: false).map(\.unreservedShareWait)
     }
 
     /// Makes a finding of the refusal that some work throws. A failure to read is thrown on.

@@ -45,13 +45,23 @@ extension ClaimGate {
     case refusesWholeMonth
     /// The last review is refused, unless the reviewer passes it despite differences.
     case overridable
+    /// The same, where the reviewer also names the institution and gives a reason.
+    case overridableByName
     case warns
+
+    func isOverridden(by decision: Decision, for institution: String) -> Bool {
+      guard self == .overridableByName else {
+        return self == .overridable && decision.despiteDifferences
+      }
+      return decision.despiteDifferences && decision.institutions.contains(institution)
+        && !decision.reason.allSatisfy(\.isWhitespace)
+    }
 
     /// Whether a finding refuses this step, if the reviewer does not override it.
     func refuses(_ step: ClaimStep, isWholeMonth: Bool) -> Bool {
       switch self {
       case .refuses: true
-      case .refusesLastReview, .overridable: step != .review
+      case .refusesLastReview, .overridable, .overridableByName: step != .review
       case .refusesApproval: step.isApproval
       case .refusesWholeMonth: isWholeMonth
       case .warns: false
@@ -68,6 +78,8 @@ extension ClaimGate {
     case needed
     /// The check needs an institution's case tables, so a dry run skips it.
     case caseTables
+    /// The check opens an institution's settlements, so a dry run skips it.
+    case settlements
 
     /// Whether the real step opens files for this claim.
     func areOpened(for claim: ClaimState, at step: ClaimStep) -> Bool {
@@ -75,6 +87,7 @@ extension ClaimGate {
       case .unused: false
       case .used, .needed: step != .complete && claim.hasVisits
       case .caseTables: claim.facts.needsDueCheck
+      case .settlements: claim.facts.isMonthly || claim.facts.business == .clearing
       }
     }
   }

@@ -68,6 +68,17 @@ extension ClaimGate {
       try await $0.waitingPapers()
     },
 
+    // An institution's bills bound its money, whatever its plans, tables and statements say.
+    Row("claim.above_bills", "CL32", at: ClaimStep.reviews, .overridableByName) {
+      [try await $0.bound()?.objection]
+    },
+    Row("claim.above_bill", "CL32", at: ClaimStep.reviews, .overridableByName, files: .caseTables) {
+      try await $0.dueCheck()?.outliers ?? []
+    },
+    Row("claim.prepayment", "CL32", at: ClaimStep.reviews, .warns) {
+      [try await BillBound.note(onPrepayment: $0.claim, on: $0.session.ledger)]
+    },
+
     // Institutions' corrections and clearings.
     Row("claim.cleared", "CL9", at: ClaimStep.reviews, .refuses) {
       [try await $0.session.objection(toPeriodOf: $0.claim.facts)]
@@ -81,6 +92,21 @@ extension ClaimGate {
     },
     Row("claim.due_changed", "CL27", at: ClaimStep.allCases, .refuses, files: .caseTables) {
       [try await $0.dueCheck()?.refusal]
+    },
+    Row("claim.value_changed", "PT3", at: ClaimStep.reviews, .refuses, files: .caseTables) {
+      [try await $0.dueCheck()?.staleValue]
+    },
+    Row("claim.bed_days", "PT10", at: ClaimStep.reviews, .refuses, files: .caseTables) {
+      try await $0.dueCheck()?.overstays ?? []
+    },
+    Row("claim.above_fund", "PT3", at: ClaimStep.reviews, .overridableByName, files: .caseTables) {
+      [try await $0.dueCheck()?.excessOverFund]
+    },
+    Row("claim.row_ended", "PT10", at: ClaimStep.reviews, .overridableByName, files: .caseTables) {
+      try await $0.dueCheck()?.favours ?? []
+    },
+    Row("claim.one_author", "CL27", at: ClaimStep.reviews, .overridableByName) {
+      [try await $0.unconfirmedYear()]
     },
     Row("claim.typed_clearing", "CL27", at: ClaimStep.reviews, .overridable, files: .caseTables) {
       [try await $0.dueCheck()?.difference]
@@ -109,7 +135,15 @@ extension ClaimGate {
     },
     Row("claim.share_unknown", "Z13", at: ClaimStep.reviews, .refuses) {
       let isRefund = $0.claim.coveredFen <= 0 && !$0.claim.clearsShares
-      return [isRefund ? nil : $0.month?.unreservedShareWait]
+      return try await [isRefund ? nil : $0.month?.unreservedShareWait] + $0.waitsOfClearedMonths()
+    },
+    Row("claim.settled_twice", "CL31", at: ClaimStep.reviews, .refuses, files: .settlements) {
+      guard let twins = try await $0.twins(), !twins.isGiven else { return [] }
+      return [twins.words]
+    },
+    Row("claim.settled_twice", "CL31", at: ClaimStep.reviews, .warns, files: .settlements) {
+      guard let twins = try await $0.twins(), twins.isGiven else { return [] }
+      return [twins.words]
     },
     Row("claim.care_waits", "CL30", at: ClaimStep.reviews, .refusesLastReview) {
       [$0.claim.clearsShares ? $0.month?.careWait?.words : nil]
@@ -217,6 +251,20 @@ extension ClaimGate.Candidate {
       return "the clearing gives back the \(Fen(rawValue: -fen)) yuan of \(name), unless its "
         + "statement takes them off: check the statement, then approve despite differences"
     }
+  }
+
+  /// An agency that answers for its institutions is the recipient of its own statements, and the
+  /// contract then lets their issuer confirm them.
+  fileprivate func unconfirmedYear() async throws -> Words? {
+    guard claim.facts.business == .clearing, let basis = AssetID(named: claim.facts.basis),
+      basis.namespace == Statements.name
+    else { return nil }
+    let events = try await session.ledger.events(of: basis, since: 0)
+    guard let issued = events.last(where: { ["issue", "update"].contains($0.operation) }),
+      events.last(where: { ["confirm", "uphold"].contains($0.operation) })?.actor == issued.actor
+    else { return nil }
+    return "\(issued.actor) issued and confirmed \(basis.key): refuse the claim, and have a second "
+      + "person confirm a new statement"
   }
 
   fileprivate var unreadMonth: Words? {

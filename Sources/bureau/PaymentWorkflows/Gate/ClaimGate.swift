@@ -29,21 +29,32 @@ struct ClaimGate {
   private var months: [ClaimFacts: MonthRow] = [:]
   private var bankStops: [String: BankWordCheck.Stop] = [:]
   private var dues: [String: DueCheck] = [:]
+  private var bounds: [String: BillBound] = [:]
   private var settings: ChainSettings?
+  /// By year: the institutions that have case tables.
+  private var withTables: [UInt32: Set<YearParty>] = [:]
 
   /// A gate for the claims of a whole month, whose rows the caller has read.
-  init(_ step: ClaimStep, _ decision: Decision, month monthRows: [MonthRow], in session: Session)
-    async throws
-  {
+  /// - Parameter parties: The institutions that have case tables of its year.
+  init(
+    _ step: ClaimStep, _ decision: Decision, month monthRows: [MonthRow],
+    withTables parties: Set<YearParty>, in session: Session
+  ) async throws {
     self.session = session
     self.step = step
     self.decision = decision
     isWholeMonth = true
     for row in monthRows where row.calculated == nil { months[row.month.facts] = row }
     try await readBankStops(of: monthRows.compactMap(\.open))
+    let due = monthRows.compactMap(\.open).filter { step.isDue(for: $1) }
+    for (_, claim) in due { withTables[claim.facts.party.year] = parties }
     dues = try await DueCheck.all(
-      of: monthRows.compactMap(\.open).filter { step.isDue(for: $1) }, isLast: step != .review,
-      by: decision.person, in: session)
+      of: due, isLast: step != .review, withTables: parties, by: decision.person, in: session)
+    let bounded = due.filter { BillBound.limits($1) }.map { ($0, $1, dues[$0]?.months) }
+    let found = try await session.ledger.each(of: bounded) { ledger, one in
+      try await BillBound(for: one.1, named: one.0, months: one.2, on: ledger)
+    }
+    bounds = Dictionary(zip(bounded.map(\.0), found)) { $1 }
   }
 
   /// Whether the records give another amount than a whole month's calculated claim has.
@@ -63,7 +74,8 @@ struct ClaimGate {
       let parties = Dictionary(grouping: claims) { $1.facts.month(of: .pooled) }
         .map { WholeMonth.Party(month: $0, claims: $1.map(\.name)) }
       do {
-        let month = WholeMonth(first, in: session)
+        var month = WholeMonth(first, in: session)
+        month.findsTwins = session.dryRun == nil
         let monthRows = try await month.rows(of: parties, isClaiming: false)
         for row in monthRows { months[row.month.facts] = row }
       } catch let fault as LedgerClientFault where fault.isNotPermitted {
@@ -118,8 +130,12 @@ struct ClaimGate {
       session: session, step: step, person: decision.person, name: name, claim: claim,
       isWholeMonth: isWholeMonth, month: month(of: claim.facts), bankStop: bankStops[name]?.refusal,
       calculatesDue: calculatesDues && session.dryRun == nil,
-      known: Candidate.Known(settings: settings, dueCheck: dues[name]))
-    defer { settings = candidate.known.settings }
+      known: Candidate.Known(
+        settings: settings, withTables: withTables, dueCheck: dues[name], bound: bounds[name]))
+    defer {
+      settings = candidate.known.settings
+      withTables = candidate.known.withTables
+    }
     var warnings: [StepWarning] = []
     var skipped: [String] = []
     do {
@@ -129,7 +145,7 @@ struct ClaimGate {
           if row.files != .used { continue }
         }
         for case let finding? in try await row.check(&candidate) {
-          warnings.append(try warning(of: finding, in: row))
+          warnings.append(try warning(of: finding, in: row, about: claim.facts.institution))
         }
       }
       if step.isApproval, let yearCheck = try await candidate.recalculation().year {
@@ -147,10 +163,17 @@ struct ClaimGate {
   }
 
   /// - Throws: The finding, if it refuses the claim.
-  private func warning(of finding: any GateFinding, in row: Row) throws -> StepWarning {
+  private func warning(of finding: any GateFinding, in row: Row, about institution: String) throws
+    -> StepWarning
+  {
     let refuses = row.effect.refuses(step, isWholeMonth: isWholeMonth)
-    let isOverridden = refuses && row.effect == .overridable && decision.despiteDifferences
-    guard !refuses || isOverridden else { throw finding.refusal(cause: row.cause) }
+    let isOverridden = refuses && row.effect.isOverridden(by: decision, for: institution)
+    guard !refuses || isOverridden else {
+      guard row.effect == .overridableByName else { throw finding.refusal(cause: row.cause) }
+      throw Objection(
+        "\(finding.text). If that is right, approve with --despite-differences, --institution "
+          + "\(institution) and a --reason", cause: row.cause)
+    }
     let cause = (finding as? LedgerClientFault)?.refusalCode ?? row.cause
     return StepWarning(cause: cause, text: finding.text, overridden: isOverridden)
   }

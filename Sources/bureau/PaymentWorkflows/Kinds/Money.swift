@@ -24,6 +24,13 @@ extension Statements: RecordDomain {
     return []
   }
 
+  package static func addReader(_ member: String, to record: AssetID, in session: Session)
+    async throws -> Plan
+  {
+    try await session.checkReader(member, ofList: record.key)
+    return try await session.addReader(member, to: record)
+  }
+
   package static func share(_ names: [String], on ledger: RemoteLedger, by identity: Identity)
     async throws
   {
@@ -85,6 +92,7 @@ extension Funds: RecordDomain {
       }
       if ["review", "recheck", "approve"].contains(step), let batch = record as? FundState {
         plan.warnings = try await session.budgetWarnings(of: batch, named: name)
+        plan.warnings += session.dateWarnings(of: batch)
       }
       return plan
     }
@@ -92,7 +100,8 @@ extension Funds: RecordDomain {
     case "accept": try await share([name], on: session.ledger, by: session.identity)
     case "review", "recheck", "approve":
       return try await session.review(batch: name, step: step, decision)
-    case "order": return try await session.order(batch: name, decision)
+    case "order":
+      return try await session.order(batch: name, decision, overrides: decision.despiteSuspensions)
     default: break
     }
     return nil

@@ -18,15 +18,16 @@ extension Publications: RecordDomain {
   ) async throws -> Plan? {
     guard step == "approve" else { return nil }
     try session.requireVersion(for: step, with: asset(name), decision)
+    var plan = session.step(step, with: asset(name), record.head, decision)
     if let state = record as? PublicationState {
-      try await session.checkProposedPlan(name, state, by: decision.person)
+      plan.warnings = try await session.checkProposedPlan(name, state, by: decision.person)
     }
     let codesMax = session.asks(about: decision) ? .max : ProposedChanges.pageCodes
     for line in try await ProposedChanges(of: name, most: codesMax, on: session.ledger)?.lines ?? []
     {
       session.notify(line)
     }
-    return nil
+    return plan
   }
 
   package static func result(

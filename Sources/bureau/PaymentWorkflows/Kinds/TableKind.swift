@@ -75,7 +75,7 @@ package enum TableKind: String, CaseIterable, Sendable {
       guard let plan = try CasePlan(documents: [source.document()]) else {
         throw try sought.lack(in: source) ?? DocumentFault.unknownFile(places: [])
       }
-      return TableReading(count: plan.groups.count, notes: plan.notes, rows: [])
+      return TableReading(count: plan.groups.count, notes: plan.notes, rows: [plan.termCells])
     case .groups, .findings:
       guard let table = try CaseRows(source) else {
         throw try sought.lack(in: source) ?? DocumentFault.unknownFile(places: [])

@@ -73,6 +73,12 @@ package struct MonthRow: Sendable {
   private var unreserved: (count: Int, first: String)?
   /// Why a share in the claim might be paid twice.
   var doubt: Words?
+  /// Its settlements that have the person and day of another, and a total within a yuan.
+  var twins: [TwinPair] = []
+  /// The pairs among them that the handler could not tell apart.
+  package internal(set) var doubts: [[String]] = []
+  /// The reason that its assessment keeps for them.
+  var reason: String?
   /// The balance of the claims that the command has put into a batch.
   var batchedFen: Int64?
 
@@ -284,7 +290,7 @@ extension MonthRow: Encodable {
     case askedFen, grantedFen, approved, stale, pairs, unknownAtOrigin, findings, changed, refusal
     case fund, dueFen, undividedFen, careRegion, homeRegion, otherSideFen, listed, warnings
     case period, leftOut, leftOutCount, institutionName, payeeLacks, readyFen, obstacle
-    case sort, statement, notes, outsideAgreement
+    case sort, statement, notes, outsideAgreement, doubts
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -335,6 +341,7 @@ extension MonthRow: Encodable {
     try fields.encodeIfPresent(sort, forKey: .sort)
     try fields.encodeIfPresent(calculated?.statement, forKey: .statement)
     if !notes.isEmpty { try fields.encode(notes, forKey: .notes) }
+    if !doubts.isEmpty { try fields.encode(doubts, forKey: .doubts) }
     if !warnings.isEmpty { try fields.encode(warnings, forKey: .warnings) }
   }
 }

@@ -20,6 +20,8 @@ struct CalculatedRow: Sendable {
   /// The year's newest statement.
   var statement: String?
   var notes: [Words] = []
+  /// The months whose late settlements a clearing pays.
+  var months: [InstitutionMonth] = []
 }
 
 extension MonthRow {
@@ -129,12 +131,26 @@ extension WholeMonth {
     var allRows: [MonthRow] = []
     var remaining = parties[...]
     try await books.read(parties, allSettlements: false, progress: progress) { years in
-      var rows = zip(remaining, years).flatMap { adjustments(of: $0, $1) }
+      var rows = try await zip(remaining, audited(years, decision)).flatMap {
+        adjustments(of: $0, $1)
+      }
       remaining = remaining.dropFirst(years.count)
       try await claim(&rows, in: region, of: agency, decision)
       allRows += rows
     }
     return allRows
+  }
+
+  /// The years with the notes that their reviewers will get. It lets them read the compared papers.
+  func audited(_ years: [CaseBooks.Year], _ decision: Decision) async throws -> [CaseBooks.Year] {
+    try await session.each(of: years) { session, read in
+      guard case .success(var year) = read else { return read }
+      let audit = try await YearAudit(
+        of: &year, isPaidByPoints: true, by: decision.person, in: session)
+      try await session.ledger.letReviewersRead(audit.papers, by: session.identity)
+      year.notes += audit.all
+      return .success(year)
+    }
   }
 
   /// A row for each fund that has an adjustment to make or to show.
@@ -174,27 +190,20 @@ extension WholeMonth {
       rows[index].calculated?.isStale =
         open.map { due?.fits($0) != true && $0.status != .submitted } ?? false
     }
+    try await answerTwins(in: &rows, decision)
     try await submit(&rows) { try draft(calculated: $0, in: region, of: agency) }
     try await submit(&rows) { row in
       guard let (name, claim) = row.open, claim.status == .submitted, row.calculated?.due != nil
       else { return nil }
       return (name, session.step("accept", with: Claims.asset(name), claim.head, decision))
     }
-    rows = try await session.each(of: rows) { session, row in
-      var row = row
-      row.regions = row.calculated?.due?.regions
-      guard row.regions == nil, case (let name, var claim)? = row.open, claim.status == .accepted
-      else { return row }
-      claim.facts.assessment.grantedFen = claim.facts.askedFen
-      row.regions = try await session.regions(of: claim, named: name)
-      return row
-    }
     try await submit(&rows) { row in
       guard let (name, claim) = row.open, claim.status == .accepted else { return nil }
       let plan = ClaimMethods.assess {
         decision.fill(&$0, name, claim.head)
         $0.assessment.grantedFen = claim.facts.askedFen
-        $0.regions = row.regions ?? []
+        $0.regions = row.calculated?.due?.regions ?? []
+        $0.reason = row.reason ?? $0.reason
       }
       return (name, plan)
     }

@@ -33,7 +33,9 @@ extension WholeMonth {
   func makeClaims(in region: String, of agency: String, _ decision: Decision) async throws
     -> MonthReport
   {
-    try await report(isClaiming: true) { rows in
+    var month = self
+    month.findsTwins = true
+    return try await month.report(isClaiming: true) { rows in
       // In a cleared year, only a further clearing pays the own insured's late settlements.
       for (index, row) in rows.enumerated() where row.cleared != nil {
         rows[index].month = try await session.leaveOut(row.cleared, of: row.month)
@@ -50,6 +52,7 @@ extension WholeMonth {
         rows[index].debts = debts[rows[index].month.debtor]
       }
       try await readDues(into: &rows, in: region.province)
+      try await answerTwins(in: &rows, decision)
       try await submit(&rows) { try draft(for: $0, in: region, of: agency) }
       try await submit(&rows) { row in
         guard let (name, claim) = row.open, claim.status == .submitted else { return nil }
@@ -62,6 +65,7 @@ extension WholeMonth {
           decision.fill(&$0, name, claim.head)
           $0.grant(row.dueFen(of: claim), of: claim.facts, owing: row.debts)
           $0.regions = row.regions ?? []
+          $0.reason = row.reason ?? $0.reason
           if row.holdsShares { $0.assessment.version = CareWait.holdingVersion }
         }
         return (name, plan)

@@ -29,12 +29,16 @@ extension WholeMonth {
       throw Objection.usage("name the institutions whose claims are refused")
     }
     try await session.member(as: AccountContract.reviewer)
-    var rows = try await report().rows
+    let isReview = ClaimStep(rawValue: step.rawValue) != nil
+    var month = self
+    month.findsTwins = isReview
+    var rows = try await month.report().rows
     if step == .return { try await markStale(&rows, by: decision.person) }
     var decision = decision
     decision.despiteDifferences = despiteDifferences
+    decision.institutions = institutions
     decision.totalFen = totalFen
-    if totalFen != nil || ClaimStep(rawValue: step.rawValue) != nil {
+    if totalFen != nil || isReview {
       decision = try await checkTotal(of: rows, for: step, decision)
     }
     // A province's month waits for the claims of its debts, which this step may approve.
@@ -44,12 +48,14 @@ extension WholeMonth {
     // An adjustment waits for the claim of its month, so it comes last.
     let calculated = rows.indices.filter { rows[$0].calculated != nil }
     let plain = rows.indices.filter { !owingProvinces.contains($0) && rows[$0].calculated == nil }
+    let hasMonths = isReview && plain.contains { waits(rows[$0], for: step) }
+    let withTables = try await hasMonths ? Set(caseTables().map(\.value.facts.party)) : []
     var done = 0
     for turn in [plain, owingProvinces, calculated] {
       for indices in turn.chunks(of: Plan.claimsAtOnce) {
         var batch = indices.map { rows[$0] }
         if turn == owingProvinces { try await readDebts(into: &batch) }
-        try await take(step, decision, with: &batch)
+        try await take(step, decision, with: &batch, withTables)
         for (index, row) in zip(indices, batch) { rows[index] = row }
         done += batch.count
         progress("\(done) of \(rows.count) decided")
@@ -86,11 +92,15 @@ extension WholeMonth {
   }
 
   /// Asks the gate about each waiting claim of a batch, and submits the step for those that pass.
-  private func take(_ step: Step, _ decision: Decision, with batch: inout [MonthRow]) async throws {
+  /// - Parameter withTables: The institutions that have case tables.
+  private func take(
+    _ step: Step, _ decision: Decision, with batch: inout [MonthRow], _ withTables: Set<YearParty>
+  ) async throws {
     let before = batch
     var gate: ClaimGate?
     if let gated = ClaimStep(rawValue: step.rawValue) {
-      gate = try await ClaimGate(gated, decision, month: before, in: session)
+      gate = try await ClaimGate(
+        gated, decision, month: before, withTables: withTables, in: session)
     }
     var verdicts: [String: ClaimGate.Verdict] = [:]
     for (index, row) in batch.enumerated() where waits(row, for: step) {

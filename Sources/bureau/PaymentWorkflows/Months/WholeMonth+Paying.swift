@@ -97,19 +97,30 @@ extension WholeMonth {
     }
     let known = try await ledger.record(Funds.asset(name)).record as? FundState
     let changesPayer = terms.payer != nil && terms.payer != known?.account
-    for index in rows.indices {
-      let obstacle = rows[index].obstacleToPayment
-      rows[index].refusal = obstacle
-      let batchClaims = rows[index].claims.filter { _, claim in
-        isInBatch(claim) || (claim.status == .approved && obstacle == nil)
+    let batchClaims = rows.map { row in
+      row.claims.filter {
+        isInBatch($1) || ($1.status == .approved && row.obstacleToPayment == nil)
       }
-      readyFen += batchClaims.map(\.value.grantedFen).sum
-      guard batchClaims.isEmpty || picked.count + batchClaims.count <= paymentsMax else {
+    }
+    // A month and its adjustment share a payment, so a full batch takes both or neither.
+    let counts = Dictionary(
+      zip(rows.map(\.month.debtor), batchClaims.map(\.count)), uniquingKeysWith: +)
+    var fitting: [Debtor: Bool] = [:]
+    var count = 0
+    for (index, claims) in batchClaims.enumerated() {
+      let debtor = rows[index].month.debtor
+      rows[index].refusal = rows[index].obstacleToPayment
+      readyFen += claims.map(\.value.grantedFen).sum
+      if fitting[debtor] == nil {
+        fitting[debtor] = count + counts[debtor, default: 0] <= paymentsMax
+        count += fitting[debtor] == true ? counts[debtor, default: 0] : 0
+      }
+      guard claims.isEmpty || fitting[debtor] == true else {
         rows[index].refusal = "the batch is full: run 'month pay' again, with a further batch"
         continue
       }
-      picked += batchClaims.map(\.name)
-      rows[index].isChanged = batchClaims.contains { changesPayer || !isInBatch($1) }
+      picked += claims.map(\.name)
+      rows[index].isChanged = claims.contains { changesPayer || !isInBatch($1) }
     }
     let insurances = Set(rows.filter(\.isChanged).map(\.insurance)).sorted()
     guard insurances.count <= 1 else {

@@ -36,6 +36,7 @@ extension WholeMonth {
         }
         for (settlement, index) in placed { rows[index].count(settlement, dividing: hasFunds) }
         let counted = placed.filter { $0.settlement.counts(in: rows[$0.index].month.facts) }
+        if findsTwins { try await addTwins(of: counted, to: &rows) }
         let lackingFunds = counted.filter { settlement, index in
           supplies && settlement.mayChangeFunds
             && (!rows[index].month.isClaimedWithoutFunds || fund != nil)

@@ -71,20 +71,31 @@ extension WholeMonth {
     var books = try await CaseBooks(of: year, by: decision.person, in: session)
     let parties = try await partiesToClear(of: agency, under: books.plans)
     _ = try await session.updateDebts(of: parties.map(\.month.debtor))
-    var allRows: [MonthRow] = []
+    var steps: [(row: MonthRow, plans: [Plan])] = []
     var remaining = parties[...]
     try await books.read(parties, allSettlements: true, progress: progress) { years in
-      var rows: [MonthRow] = []
-      var calls: [(index: Int, plan: Plan)] = []
-      for (party, year) in zip(remaining, years) {
-        guard let (row, plans) = clearing(of: party, year, in: region, dueMs: dueMs, decision)
-        else {
-          continue
-        }
-        calls += plans.map { (rows.count, $0) }
-        rows.append(row)
+      steps += try await zip(remaining, audited(years, decision)).compactMap {
+        clearing(of: $0, $1, in: region, dueMs: dueMs, decision)
       }
       remaining = remaining.dropFirst(years.count)
+    }
+    // No step is taken before all institutions are read, because together they give the value.
+    let first = steps.map(\.row).filter {
+      $0.refusal == nil && !$0.claims.contains(where: \.value.isGranted)
+    }
+    let values = try await ValueVerdicts(clearing: first.map(\.month.facts.party), in: &books)
+    var allRows: [MonthRow] = []
+    for part in steps.chunks(of: Plan.claimsAtOnce) {
+      var rows = part.map(\.row)
+      var calls: [(index: Int, plan: Plan)] = []
+      for (index, step) in part.enumerated() {
+        guard let stale = values.stale[step.row.month.facts.party] else {
+          calls += step.plans.map { (index, $0) }
+          continue
+        }
+        rows[index].refusal = stale
+        rows[index].calculated = CalculatedRow(record: .clearing)
+      }
       try await issue(calls, for: &rows)
       try await claim(&rows, in: region, of: agency, decision)
       allRows += rows
@@ -122,7 +133,7 @@ extension WholeMonth {
   private func clearing(
     of party: YearParty, _ read: CaseBooks.Year, in region: String, dueMs: UInt64,
     _ decision: Decision
-  ) -> (MonthRow, [Plan])? {
+  ) -> (row: MonthRow, plans: [Plan])? {
     guard case .success(let year) = read else {
       var row = MonthRow(.clearing, of: party.month)
       if case .failure(let objection) = read { row.refusal = objection.reason }
@@ -130,11 +141,15 @@ extension WholeMonth {
     }
     var row = MonthRow(.clearing, of: party.month, in: year)
     row.calculated?.notes = year.notes + year.openAdjustments
+    row.calculated?.months = year.months.filter(\.awaitsClearing)
     row.refusal = year.clearingStop
     guard row.refusal == nil else { return (row, []) }
     let isOwed = year.months.contains { $0.unclaimedFen < 0 }
     let isFirst = !year.isCleared && (year.isUnderPlan || !institutions.isEmpty)
-    guard isFirst || isOwed || year.clearingFen != 0 else {
+    // A calculated clearing may have charged other cities than their insured's dues.
+    let isCalculated = year.months.first?.clearing.flatMap(CaseRecord.init(naming:)) == .clearing
+    let hasMoved = isCalculated && !year.clearingRegions.isEmpty
+    guard isFirst || isOwed || hasMoved || year.clearingFen != 0 else {
       return row.claims.isEmpty && row.notes.isEmpty ? nil : (row, [])
     }
     let issued = year.statements.filter { $1.isOfYear(named: $0) && $1.status != .withdrawn }
@@ -198,9 +213,9 @@ extension ClaimState {
 }
 
 extension InstitutionYear {
-  /// A clearing has only pooled money, so the other funds' deductions stay with the months.
+  /// A clearing has only pooled money, so the other funds' adjustments stay with the months.
   fileprivate var openAdjustments: [Words] {
-    adjustedFunds.filter { $0 != .pooled && adjustment(of: $0).total != 0 }.map {
+    adjustedFunds.filter { $0 != .pooled && adjustment(of: $0).total > 0 }.map {
       "the fund \($0.label) has deductions to adjust: run 'month claim \(party.month.period)'"
     }
   }

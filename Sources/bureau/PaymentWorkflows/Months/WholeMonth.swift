@@ -59,6 +59,10 @@ package struct WholeMonth: Sendable {
   package var progress: @Sendable (Words) -> Void = { _ in }
   /// The last day for an answer to a year's statements, as people wrote it.
   package var due: String?
+  /// The handler's reasons why settlements that nothing tells apart are two treatments.
+  package var distinct: DistinctTable = DistinctTable()
+  /// Whether the step looks for settlements that may be of one treatment.
+  var findsTwins: Bool = false
   /// Whether the steps take the year's clearings, and not its December.
   var isYear: Bool = false
 

@@ -108,16 +108,16 @@ extension Session {
   }
 
   /// Lets the members of a recipient, and colleagues with some roles, read the member's statements.
-  func share(statements names: [String], with recipient: String, and roles: [String]) async throws {
+  /// - Parameter recipient: `nil` while only colleagues may read them.
+  func share(statements names: [String], with recipient: String?, and roles: [String]) async throws
+  {
     let standing = try await ledger.standing()
     let organisation = try await member().organisation
     let registers = standing.registers
-    let addressed =
-      standing.roster.contains(recipient)
-      ? recipient : registers.register("institution", for: recipient)?.organisation ?? recipient
+    let addressed = recipient.map(standing.organisation(addressedAs:))
     let members = try await ledger.members().filter { member in
       let isActive = !member.isSuspended && !standing.roster.isSuspended(member.organisation)
-      let isRecipient = registers.speaks(member.organisation, for: addressed)
+      let isRecipient = addressed.map { registers.speaks(member.organisation, for: $0) } ?? false
       let isColleague =
         member.organisation == organisation && member.roles.contains(where: roles.contains)
       return isActive && (isRecipient || isColleague)
@@ -148,6 +148,14 @@ extension Session {
       }
     }
     return opened
+  }
+}
+
+extension Standing {
+  /// The organisation that a statement's recipient names, also by an institution's code.
+  func organisation(addressedAs recipient: String) -> String {
+    roster.contains(recipient)
+      ? recipient : registers.register("institution", for: recipient)?.organisation ?? recipient
   }
 }
 

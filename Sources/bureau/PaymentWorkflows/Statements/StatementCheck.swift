@@ -104,7 +104,12 @@ extension Session {
     else { return plan }
     let isCalculated = try await isCalculated(name, state)
     if !isCalculated { try requireVersion(for: step, with: Statements.asset(name), decision) }
-    if isCalculated || state.isCaseTable, step == "confirm" {
+    if state.isCaseTable, state.head.contents(readableBy: identity.member).isEmpty {
+      throw Objection(
+        "record.not_reader: \(identity.member) cannot read the rows of \(name), and so does not "
+          + "vouch for them: ask a reader, or have \(state.head.owner) run 'statement add-reader'")
+    }
+    if isCalculated || state.isCaseTable || state.facts.sort == .grouping, step == "confirm" {
       try await checkIsNotIssuer(of: name, state.head, decision.person ?? "")
     }
     guard dryRun != .writesNothing || !isCalculated else {
@@ -139,8 +144,7 @@ extension Session {
   }
 
   /// An organisation may be its own recipient, and the contract then lets any member confirm.
-  private func checkIsNotIssuer(of name: String, _ head: RecordHead, _ person: String) async throws
-  {
+  func checkIsNotIssuer(of name: String, _ head: RecordHead, _ person: String) async throws {
     let standing = try await ledger.standing()
     let organisation = try await member().organisation
     let issuers = head.persons.filter {

@@ -31,6 +31,9 @@ extension Session {
     let entry: AccountChange.Entry = (kind, step.number)
     guard let trail = try await ledger.trail(of: asset).fact else { return plan }
     let seenTerms = AccountState(stored: trail.current.value)?.terms(of: entry) ?? []
+    if kind == .station, let station = seenTerms.first {
+      plan = try confirmation(of: station, in: asset)
+    }
     let replacement = trail.events.filter { $0.sets(entry) }.dropFirst().last
     let current = Accounts.version(of: trail.current)
     let changed = LedgerClientFault.foreseen("record.newer_version", "version", "\(current)")
@@ -41,7 +44,8 @@ extension Session {
       return plan
     }
     // The contract refuses a step for which nothing waits.
-    let waits = seenTerms.contains { $0.status == .proposed || $0.kind.choosesRow }
+    let waits =
+      kind == .station || seenTerms.contains { $0.status == .proposed || $0.kind.choosesRow }
     guard waits, ask != nil || replacement != nil else { return plan }
     if ask != nil { for terms in seenTerms { notify(terms.words) } }
     plan.approval = Approval(

@@ -98,6 +98,10 @@ package struct EntryTables: Sendable {
     guard let newest, entry.isSet(as: newest) else {
       throw FileFault(Self.otherEntry, "number", entry.number)
     }
+    if entry.kind == .station, try await !session.isConfirmed(newest, in: Accounts.asset(name)) {
+      let plan = try session.confirmation(of: newest, in: Accounts.asset(name))
+      return (Row(place: place, account: name, outcome: .confirmed), plan)
+    }
     guard newest.status == .proposed || entry.kind.choosesRow else {
       return (Row(place: place, account: name, outcome: .known), nil)
     }

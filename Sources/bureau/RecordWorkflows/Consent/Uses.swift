@@ -1,5 +1,6 @@
 package import BuiltinContracts
 internal import ChainWorkflows
+internal import Cryptography
 internal import Documents
 internal import LedgerClient
 package import LedgerModel
@@ -27,6 +28,19 @@ extension Session {
   {
     let reason = AuthorisationReason(purpose, by: person ?? identity.member)
     return try await ledger.open(records, because: reason, by: identity)
+  }
+
+  /// The same, where all of one person's looks at these records on one day are one reading.
+  package func openForToday(_ records: [AssetID], for purpose: String, by person: String?)
+    async throws -> AssetID
+  {
+    let reader = person ?? identity.member
+    // The blinding is secret, so no stranger can use the name up beforehand.
+    let secret = try await ledger.blindIndex(for: identity).payeeBlinding(ofClaim: purpose).hex
+    let lines = [identity.member, reader, secret, "\(today.number)"] + records.map(\.key)
+    return try await ledger.open(
+      records, because: AuthorisationReason(purpose, by: reader),
+      named: String(Digest(ofLines: lines).hex.prefix(32)), by: identity)
   }
 
   /// Asks the owners of records for their keys under a consent (调阅), and waits for them.

@@ -41,7 +41,7 @@ extension RemoteLedger {
 extension RecordSubmitter {
   /// Applies files to their records under one signature.
   func attach(
-    _ additions: [(addition: RecordAddition, file: [UInt8])]
+    _ additions: [(addition: RecordAddition, file: [UInt8])], in session: Session
   ) async throws -> [RecordImport<Kind>.Verdict] {
     let values = try await ledger.allValues(of: additions.map { Kind.asset($0.addition.record) })
     var verdicts: [RecordImport<Kind>.Verdict] = []
@@ -60,9 +60,9 @@ extension RecordSubmitter {
             by: identity, for: person)
           prepared.append((verdicts.count, call))
         case .step(let name, let status, let reason) where record.statusName != status:
-          var step = RecordStep()
-          Decision(reason: reason, by: person).fill(&step, addition.record, record.head)
-          prepared.append((verdicts.count, ledger.prepare(Kind.name, name, step)))
+          let plan = try await Kind.checked(
+            name, with: addition.record, record, Decision(reason: reason, by: person), in: session)
+          prepared += plan.calls.map { (verdicts.count, PreparedCall(call: $0, attachments: [])) }
         case .step: break
         }
         verdicts.append(prepared.last?.position == verdicts.count ? .recorded : .known)

@@ -61,6 +61,9 @@ package protocol RecordDomain: NamedKind {
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan?
+  /// The plan that lets a member read a record's sealed contents.
+  static func addReader(_ member: String, to record: AssetID, in session: Session) async throws
+    -> Plan
   /// The result of a step for this record; `nil` if it gives the declared status.
   static func result(
     of step: String, with name: String, _ record: any Recorded, on ledger: RemoteLedger
@@ -137,6 +140,21 @@ extension RecordDomain {
     _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
     in session: Session
   ) async throws -> Plan? { nil }
+
+  /// The one way to a declared step, for commands, routes, files and flows.
+  package static func checked(
+    _ step: String, with name: String, _ record: any Recorded, _ decision: Decision,
+    in session: Session
+  ) async throws -> Plan {
+    try await plan(step, with: name, record, decision, in: session)
+      ?? session.step(step, with: asset(name), record.head, decision)
+  }
+
+  package static func addReader(_ member: String, to record: AssetID, in session: Session)
+    async throws -> Plan
+  {
+    try await session.addReader(member, to: record)
+  }
 
   package static func result(
     of step: String, with name: String, _ record: any Recorded, on ledger: RemoteLedger

@@ -159,7 +159,8 @@ package struct RecordImport<Kind: RecordDomain> {
           found.append((file.name, addition, bytes))
         }
         files.removeFirst(findings.count)
-        let verdicts = try await submitter.attach(found.map { ($0.addition, $0.file) })
+        let session = Session(submitter.ledger, as: submitter.identity, clock: clock ?? .system)
+        let verdicts = try await submitter.attach(found.map { ($0.addition, $0.file) }, in: session)
         for ((place, addition, _), verdict) in zip(found, verdicts) {
           if case .refused(let fault) = verdict {
             refuse(place, fault, record: addition.record)

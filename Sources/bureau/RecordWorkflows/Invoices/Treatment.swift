@@ -17,7 +17,7 @@ package struct Treatment: Sendable {
   package enum Scope: Sendable { case visit, bill }
 
   /// A typed total may be rounded to the yuan.
-  private static let roundingFen: Int64 = 100
+  package static let roundingFen: Int64 = 100
 
   package let invoice: InvoiceState
   /// The visit that the file names; `nil` if the file is not open.
@@ -45,7 +45,8 @@ package struct Treatment: Sendable {
 
   /// Compares the invoice with a settlement, if neither names the other. They are the same with
   /// equal totals and days at most a week apart. The verdict is unknown if the days are further
-  /// apart but near, or a typed total differs by less than a yuan (Z16).
+  /// apart but near, or the totals differ by less than a yuan. An e-invoice with such a total must
+  /// be of that week (Z16).
   /// - Parameter isReissue: The settlement's own invoice is reversed. A reissue may come late.
   package func compare(with settlement: SettlementState, isReissue: Bool = false) -> Verdict {
     let fen = settlement.facts.totalFen
@@ -53,12 +54,12 @@ package struct Treatment: Sendable {
     guard !settlement.isReleased(from: invoice.asset.key) else { return .different }
     let hasSameTotal = facts.amountFen == fen
     if isReissue { return hasSameTotal && facts.issueDate >= day ? .same : .different }
-    guard hasSameTotal || (invoice.hasTyped && hasTotal(near: fen)),
-      TreatmentDays.near(facts.issueDate) ~= day,
+    guard hasTotal(near: fen), TreatmentDays.near(facts.issueDate) ~= day,
       let issued = CalendarDate(number: facts.issueDate), let settled = CalendarDate(number: day)
     else { return .different }
     let isClose = abs(issued.daysSince1970 - settled.daysSince1970) <= TreatmentDays.toIssue
-    return hasSameTotal && isClose ? .same : .unknown
+    if hasSameTotal { return isClose ? .same : .unknown }
+    return isClose || invoice.hasTyped ? .unknown : .different
   }
 
   /// Whether a settlement of the same person may take this ended invoice's place, also with another

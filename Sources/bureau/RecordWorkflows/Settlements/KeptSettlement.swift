@@ -4,6 +4,7 @@ internal import Documents
 internal import LedgerClient
 internal import LedgerModel
 package import LightVerifier
+internal import Wire
 
 /// A settlement with the closed part of its value, which only keepers see. That part has the
 /// particulars: the kind and day of care, the eligible amount, and what each fund paid.
@@ -152,6 +153,9 @@ extension RemoteLedger {
 }
 
 extension KeptSettlement {
+  /// The tag of its person, if the member may see one.
+  package var patient: [UInt8]? { closed.subjects.first { $0.part == .person }?.tag.octets }
+
   /// The day of care, or else the day of the settlement.
   package var careDate: UInt32 { particulars?.careDate ?? state.facts.date }
   package var careDay: LedgerDay { LedgerDay(careDate) }

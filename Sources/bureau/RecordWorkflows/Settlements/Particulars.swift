@@ -159,7 +159,12 @@ extension SettlementFacts {
 extension Settlement {
   /// The message in a settlement's sealed file.
   init?(file: [UInt8]) {
-    switch (try? FileReader().read(ByteSource(file)))?.content {
+    guard let content = (try? FileReader().read(ByteSource(file)))?.content else { return nil }
+    self.init(content: content)
+  }
+
+  init?(content: FileContent) {
+    switch content {
     case .settlement(let settlement): self = settlement
     case .settlementList(let list): self = list.settlement
     case .voucher(let voucher): self = voucher.settlement

@@ -24,6 +24,6 @@ extension Settlements {
     else { return nil }
     throw Objection(
       "settlement.posted: \(posting.unit) has reimbursed a part of its invoice: tell that unit, "
-        + "and repeat this with --based-on \(settlement.head.version)")
+        + "and run 'settlement \(step) \(name) --based-on \(settlement.head.version)'")
   }
 }

@@ -18,6 +18,10 @@ package struct Decision: Sendable {
   package var isChecked: Bool = false
   /// Whether the last reviewer accepts the differences that may be overridden (CL24).
   package var despiteDifferences: Bool = false
+  /// The institutions for which the reviewer also accepts the objections that need a name (CL24).
+  package var institutions: Set<String> = []
+  /// Whether the treasurer orders a batch although a payee is suspended.
+  package var despiteSuspensions: Bool = false
 
   /// - Parameters:
   ///   - person: A staff number or a desk.

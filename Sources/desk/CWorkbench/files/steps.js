@@ -84,6 +84,7 @@ const addedField = (name) => ({
   replace: { title: t('替换已录入的收款账户', 'Replace the payee that was entered'), type: 'bool' },
   despiteSuspensions: { title: t('待遇暂停仍然下达', 'Order despite suspensions'), type: 'bool' },
   despiteDifferences: { title: t('已知有差异，仍然通过', 'Approve despite differences'), type: 'bool' },
+  institutions: { title: t('异议已核实的机构编码', 'Codes of the institutions whose objections you pass'), repeated: true },
   phone: { title: t('手机号', 'Mobile number'), required: true, attributes: { pattern: '1\\d{10}' } },
   person: { title: t('身份证号', 'Identity number'), required: true, attributes: { class: 'masked' } },
   file: { type: 'bytes' },

@@ -10,16 +10,12 @@ internal import Workflows
 extension Step {
   /// The same step of a batch, with all that belongs to it; `nil` for one that has no route.
   var ofBatch: Step? {
-    var step = running(Funds.self)
+    var step = self
     switch method.name {
     case "order":
       step.fields.append(("despiteSuspensions", .boolean))
       step.workflow = { desk, call, asset in
-        guard try !call.flag("rehearse"), try await desk.ledger.record(asset).record != nil else {
-          return try await desk.rehearsedOrder(of: asset, call)
-        }
-        return try await desk.session(for: call).order(
-          batch: asset.key, call.decision(), overrides: call.fields["despiteSuspensions"] == true)
+        try await call.flag("rehearse") ? desk.rehearsedOrder(of: asset, call) : nil
       }
     case "stop":
       step.workflow = { desk, call, asset in
@@ -46,14 +42,20 @@ extension Step {
 
   /// The same for a claim.
   var ofClaim: Step {
-    var step = running(Claims.self)
+    var step = self
     if let gated = ClaimStep(rawValue: method.name) {
       step.furtherAnswer["warnings"] = Desk.warningsField
       if ClaimStep.lastReviews.contains(gated) {
-        step.fields.append(("despiteDifferences", .boolean))
+        step.fields += [("despiteDifferences", .boolean), ("institutions", .array(.string))]
       }
     }
     if method.name == "assess" { step.fields.append(("distinct", .string)) }
+    if method.name == "writeOff" {
+      step.workflow = { desk, call, asset in
+        let fen = try call.read(ClaimWriteOff.self).amountFen
+        return try await desk.session(for: call).writeOff(fen, of: asset.key, call.reasoned())
+      }
+    }
     guard method.name == "namePayee" else { return step }
     step.fields.removeAll { !["version", "reason"].contains($0.name) }
     step.fields += [
@@ -70,26 +72,11 @@ extension Step {
     return step
   }
 
-  /// The same for a statement.
-  var ofStatement: Step {
-    guard ["confirm", "uphold"].contains(method.name) else { return self }
-    var step = running(Statements.self)
-    step.furtherAnswer["warnings"] = Desk.warningsField
-    return step
-  }
-
-  /// A plain step with the workflows that its kind has before and after it.
-  private func running(_ kind: (some RecordDomain).Type) -> Step {
-    guard method.arguments == RecordStep.self else { return self }
+  /// The same for a statement or a publication.
+  var withWarnings: Step {
+    guard ["confirm", "uphold", "approve"].contains(method.name) else { return self }
     var step = self
-    step.workflow = { [name = method.name] desk, call, asset in
-      guard let record = try await desk.ledger.record(asset).record else { return nil }
-      let session = try call.flag("rehearse") ? desk.session.rehearsing() : desk.session(for: call)
-      return try await kind.plan(name, with: asset.key, record, call.decision(), in: session)
-    }
-    step.finish = { [name = method.name] desk, call in
-      try await kind.finish(name, with: call.key, call.decision(), in: desk.session(for: call))
-    }
+    step.furtherAnswer["warnings"] = Desk.warningsField
     return step
   }
 }

@@ -33,6 +33,7 @@ extension Desk {
   private static let stayShape: JSON = .shape([
     "settlements": .array(.string), "date": .whole, "region": .string, "totalFen": .whole,
     "pooledFen": .whole, "group": .string, "days": .whole, "factor": .string, "plan": .string,
+    "hasUnstatedDays": .boolean,
     "weighing": .shape([
       "formula": .choice(CasePlan.Weighing.Formula.allCases.map(\.rawValue)), "base": .string,
       "coefficient": .string, "mean": .string, "terms": .string, "points": .string,
@@ -78,6 +79,9 @@ extension Importer {
         ) { $0.region = $1 },
         .init(name: "dueDate", description: "The last day for an answer to such a table, yyyymmdd.")
         { $0.due = $1 },
+        .init(name: "fund", description: "The fund of the findings that name none, such as 统筹.") {
+          $0.fund = $1
+        },
       ])
     importer.parameters = importer.parameters + Desk.tableParameters
     return importer

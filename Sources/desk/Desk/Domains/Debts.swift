@@ -1,4 +1,5 @@
 internal import HTTPServer
+internal import NetworkLayout
 internal import Workflows
 
 extension Desk {
@@ -6,9 +7,13 @@ extension Desk {
     method: "GET", path: "/v1/debts", name: "debts",
     summary: "The money that was paid too much, and is not repaid, set off or written off.",
     roles: [["handler", "reviewer", "treasurer", "auditor"]],
-    answer: .shape(["debts": .array(debt)])
-  ) { desk, _ in
-    try await WebResponse(["debts": JSON(encoding: desk.session.debts())])
+    parameters: ["listedOnly": .boolean], answer: .shape(["debts": .array(debt)])
+  ) { desk, call in
+    // The institutions' balances take a calculation, which a page about one claim does not need.
+    let debts =
+      try await call.flag("listedOnly")
+      ? desk.session.debts() : desk.session(for: call).allDebts(by: call.user.person)
+    return try WebResponse(["debts": JSON(encoding: debts)])
   }
 
   private static let debt: JSON = .shape([

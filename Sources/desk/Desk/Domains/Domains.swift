@@ -25,6 +25,7 @@ extension Kind {
       kind.furtherRoutes += [Desk.transferRoute]
     case Publications.name:
       kind.importer = Importer(Publications.self)
+      kind.steps = steps.map(\.withWarnings)
       kind.furtherRoutes = [
         Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute, Desk.policyTableRoute,
         Desk.publicationChangesRoute, Desk.publicationRowsRoute, Desk.valueRoute,
@@ -45,7 +46,7 @@ extension Kind {
       kind.furtherRoutes = [Desk.payeesRoute] + Desk.batchFileRoutes
     case Statements.name:
       (kind.importer, kind.roles) = (.statements, Self.money)
-      kind.steps = steps.map(\.ofStatement)
+      kind.steps = steps.map(\.withWarnings)
       kind.furtherRoutes = Desk.statementRoutes
     case Payments.name, Budgets.name: kind.roles = Self.money
     case InvoiceContract.name:

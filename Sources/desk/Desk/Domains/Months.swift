@@ -22,7 +22,7 @@ extension Desk {
         method: "POST", path: "/v1/months/{key}/claim", name: "monthClaim",
         summary: "Makes and assesses all institutions' claims of a month, or clearings of a year.",
         roles: [[AccountContract.handler]],
-        body: .fields(monthBody + ["place": .string, "dueDate": .whole]),
+        body: .fields(monthBody + ["place": .string, "dueDate": .whole, "distinct": reasons]),
         answer: monthAnswer, once: .answer
       ) { desk, call in
         try await desk.month(call, in: call.fields) {
@@ -32,7 +32,8 @@ extension Desk {
       Route(
         method: "POST", path: "/v1/months/{key}/clear", name: "monthClear",
         summary: "Makes and assesses the month's claims with other provinces.",
-        roles: [[AccountContract.handler]], body: .fields(monthBody + ["place": .string]),
+        roles: [[AccountContract.handler]],
+        body: .fields(monthBody + ["place": .string, "distinct": reasons]),
         answer: monthAnswer, once: .answer
       ) { desk, call in
         try await desk.month(call, in: call.fields) {
@@ -106,6 +107,7 @@ extension Desk {
   static let monthBody: JSON = [
     "institutions": .array(.string), "insurance": .string, "fund": .string, "reason": .string,
   ]
+  private static let reasons: JSON = .array(.shape(["settlement": .string, "reason": .string]))
   private static let pairCounts: JSON = .shape([
     "agree": .whole, "differ": .whole, "notCompared": .whole,
   ])
@@ -124,7 +126,7 @@ extension Desk {
     "undividedFen": .whole, "warnings": warningsField,
     "institutionName": .string, "payeeLacks": .choice(["entry", "confirmation"]),
     "readyFen": .whole, "obstacle": .string, "sort": .choice(["ADJUSTMENT", "CLEARING"]),
-    "statement": .string, "notes": .array(.string),
+    "statement": .string, "notes": .array(.string), "doubts": .array(.array(.string)),
     "careRegion": .string, "homeRegion": .string, "otherSideFen": .whole, "listed": .array(.string),
   ])
   private static let monthAnswer: JSON = .shape([
@@ -146,6 +148,7 @@ extension Desk {
       try given.words("institutions") + [given.word("institution")].compactMap(\.self))
     month.insurance = try given.word("insurance")
     month.fund = try given.word("fund").map(RecordFund.init(typed:))
+    month.distinct = try DistinctTable(given["distinct"] ?? .list([]))
     month.progress = { [self, language = Language.current] words in
       let text = Language.$current.withValue(language) { "\(words)" }
       monthProgress.withLock { $0[call.monthWork] = text }
@@ -154,6 +157,20 @@ extension Desk {
     defer { monthProgress.withLock { $0[call.monthWork] = nil } }
     return try await readers.use(by: call.user) {
       WebResponse(try JSON(encoding: await offThePool { try await work(month) }))
+    }
+  }
+}
+
+extension DistinctTable {
+  fileprivate init(_ json: JSON) throws(Problem) {
+    self.init()
+    let rows: [JSON] = if case .list(let rows) = json { rows } else { [.null] }
+    for row in rows {
+      guard let settlement = row["settlement"]?.text, let reason = row["reason"]?.text else {
+        throw .invalid(
+          "distinct", row, remedy: "give a list of objects with 'settlement' and 'reason'")
+      }
+      add(reason, for: settlement)
     }
   }
 }

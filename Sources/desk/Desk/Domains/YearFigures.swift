@@ -35,8 +35,9 @@ extension Desk {
 
   static let aidListRoute: Route = Route(
     method: "POST", path: "/v1/aid/{key}", name: "aidList",
-    summary: "The same, and issues a LIST statement that seals their names for its recipient.",
-    roles: .only(.keeper) + [[AccountContract.handler]],
+    summary: "The same, and issues a LIST statement that seals their names. A reviewer's request "
+      + "releases it, and the issuer's next one lets its recipient read it.",
+    roles: .only(.keeper) + [[AccountContract.handler, AccountContract.reviewer]],
     body: .fields(aidFields + ["recipient": .string, "dueDate": .whole]), answer: aidAnswer,
     once: .answer
   ) { desk, call in
@@ -53,6 +54,7 @@ extension Desk {
 
   private static let aidAnswer: JSON = .shape([
     "date": .whole, "over": .whole, "within": .whole, "notCompared": .whole,
+    "list": .choice(AidCheck.ListStage.allCases.map(\.rawValue)),
     "persons": .array(
       .shape([
         "account": .string, "number": .string, "place": .string, "identity": .string,

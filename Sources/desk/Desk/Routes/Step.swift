@@ -17,6 +17,8 @@ struct Step: Sendable {
   private static let sealed: Set = ["content", "subjects", "keys"]
 
   let method: Method
+  /// The workflows of its kind of record. They check a plain step, as they do for a command.
+  let domain: (any RecordDomain.Type)?
   /// What the caller gives, each with its JSON Schema.
   var fields: [(name: String, schema: JSON)]
   var roles: [[String]]
@@ -28,7 +30,7 @@ struct Step: Sendable {
   var finish: @Sendable (Desk, Call) async throws -> Void = { _, _ in }
 
   /// - Returns: `nil` if its arguments name no record, or are no plain values.
-  init?(_ method: Method) {
+  init?(_ method: Method, of contract: String) {
     let all = Schema.fields(of: method.arguments.protoMessageName)
     let names = Set(all.map(\.name))
     let addsReader = method.arguments == RecordAddReader.self
@@ -36,15 +38,27 @@ struct Step: Sendable {
       addsReader || names.isDisjoint(with: Self.sealed)
     else { return nil }
     self.method = method
+    domain = RecordDomains.named(contract)
     fields = all.filter { !(naming + ["operator", "keys"]).contains($0.name) }
       .map { ($0.name, .schema(of: $0)) }
     roles = method.roles.isEmpty ? .only(.clerk) : [method.roles]
     if addsReader || method.arguments == RecordRemoveReader.self { roles = .only(.keeper) }
     guard addsReader else { return }
-    workflow = { desk, call, asset in
-      try Problem.check(name: call.text("member"), of: "member")
-      return try await desk.session.addReader(call.text("member"), to: asset)
+    workflow = { [domain] desk, call, asset in
+      let member = try call.text("member")
+      try Problem.check(name: member, of: "member")
+      guard let domain else { return try await desk.session.addReader(member, to: asset) }
+      return try await domain.addReader(member, to: asset, in: desk.session)
     }
+  }
+
+  /// The plan of a plain step, after the checks of its kind.
+  /// - Returns: `nil` for any other step, and for a record that is not there.
+  func checked(_ asset: AssetID, _ decision: Decision, in session: Session) async throws -> Plan? {
+    guard let domain, method.arguments == RecordStep.self,
+      let record = try await session.ledger.record(asset).record
+    else { return nil }
+    return try await domain.checked(method.name, with: asset.key, record, decision, in: session)
   }
 
   func route(of kind: Kind) -> Route {
@@ -54,7 +68,9 @@ struct Step: Sendable {
       summary: "Calls `\(kind.name).\(method.name)`, and answers with the proven receipt.",
       roles: roles, parameters: ["rehearse": .boolean], body: .fields(JSON(fields)),
       answer: .shape(
-        Desk.receiptFields + ["already": .boolean, "accepted": .boolean, "skipped": .array(.string)]
+        Desk.receiptFields + [
+          "already": .boolean, "accepted": .boolean, "skipped": .array(.string),
+        ]
           + furtherAnswer),
       once: .answer
     ) { desk, call in
@@ -95,6 +111,10 @@ struct Step: Sendable {
     if isStale, refused.count < Workflows.Session.renewalsMax {
       return try await take(call, kind, desk, after: refused + [transaction])
     }
+    if method.arguments == RecordStep.self {
+      try await domain?.finish(
+        method.name, with: call.key, call.decision(), in: desk.session(for: call))
+    }
     try await finish(desk, call)
     return response
   }
@@ -133,13 +153,19 @@ struct Step: Sendable {
     let asset = kind.asset(call.key)
     let given = try call.fields.only(method.arguments, except: "version").encoded(
       as: method.arguments.protoMessageName)
+    let rehearses = try call.flag("rehearse")
     var plan = try await workflow(desk, call, asset)
+    // No workflow takes the place of a kind's checks, except in a dry run.
+    if plan == nil || !rehearses {
+      let session = rehearses ? desk.session.rehearsing() : desk.session(for: call)
+      plan = try await checked(asset, call.decision(), in: session) ?? plan
+    }
     if plan == nil {
       plan = try await desk.session.call(
         method, of: kind.name, on: asset, given: given, call.decision())
       if let assessment = plan, method.arguments == ClaimAssess.self {
         var session = desk.session(for: call)
-        if try call.flag("rehearse") { session = session.rehearsing(.recordsReadings) }
+        if rehearses { session = session.rehearsing(.recordsReadings) }
         plan = try await session.comparing(
           assessment: assessment, distinct: call.fields.word("distinct") ?? "",
           by: call.user.person)
@@ -183,6 +209,8 @@ extension Call {
     var decision = Decision(
       reason: step.reason, by: user.person, basedOn: fields["version"].map { _ in step.version })
     decision.despiteDifferences = try fields.truth("despiteDifferences")
+    decision.despiteSuspensions = try fields.truth("despiteSuspensions")
+    decision.institutions = try Set(fields.words("institutions"))
     return decision
   }
 }

@@ -1,6 +1,6 @@
 /// One line of a settlement's fee details (费用明细). `nil` means that the source does not say.
 package struct FeeLine: Hashable, Sendable {
-  var serial: String?
+  package internal(set) var serial: String?
   var settlement: String?
   var visit: String?
   var time: WrittenDate?

@@ -7,6 +7,7 @@ extension Settlement: Tabular {
     Field(\.begin, "begin", "结算开始日期", "setl_begn_date"),
     Field(\.end, "end", "结算结束日期", "setl_end_date"),
     Field(\.isReversal, "reversal", "退费结算", "refd_setl_flag"),
+    Field(\.interimFlag, "interim", "中途结算", "mid_setl_flag").hidden,
     .code(\.carePlace, "carePlace", "就医地", "mdtrtarea_admvs", "mdtrtarea_admdvs"),
     .code(
       \.enrolmentPlace, "enrolmentPlace", "参保地", "insuplc", "insuplc_admdvs", "insu_admdvs",

@@ -18,6 +18,8 @@ public struct Settlement: Hashable, Sendable {
   public internal(set) var end: CalendarDate?
   /// The flag of a reversal (退费结算标志). The settlement that was reversed may have it too.
   public internal(set) var isReversal: Bool?
+  /// The flag of an interim settlement (中途结算标志), as it is written.
+  package internal(set) var interimFlag: String?
 
   // Where and for whom.
   /// The area of care (就医地医保区划).

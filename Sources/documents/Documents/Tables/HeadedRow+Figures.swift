@@ -17,8 +17,8 @@ extension HeadedRow {
             + "which is no clear amount.",
           remedy: "Write yuan as 1800, 1800.50 or 10万, with no point or space between thousands.")
       }
-      // A thousand 万 and more were typed in yuan.
-      guard !isScaled || fen.rawValue < 1_000_000_000 else {
+      // A thousand 万 and more were typed in yuan, unless they are a city's budget.
+      guard !isScaled || fen.rawValue < 1_000_000_000 || column.label == "预算" else {
         throw unknown(cell, in: column, accepted: "the amount in 万元, as the heading says")
       }
       return fen

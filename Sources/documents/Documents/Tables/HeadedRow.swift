@@ -84,6 +84,11 @@ package struct HeadedRow: Sendable {
     return fen
   }
 
+  /// Whether the column's heading says that its figures are percentages.
+  package func isInPercent(_ column: TableColumn) -> Bool {
+    headings[column].contains { Heading(headings.texts[$0]).isInPercent }
+  }
+
   /// A share in 0.01 %.
   /// - Parameter written: How the table's earlier shares were written.
   package func share(_ column: TableColumn, like written: inout WrittenShares)

@@ -46,6 +46,48 @@ extension HeadedTable {
     try checkAmountsRead(except: remarks)
   }
 
+  /// Refuses a column that is not read, if its heading has one of these words.
+  package func checkRead(headingsWith words: [String]) throws(DocumentFault) {
+    for place in headings.unread
+    where words.contains(where: Heading(headings.texts[place]).key.contains) {
+      let column = form.place(ofColumn: place)
+      let text = headings.texts[place]
+      throw DocumentFault(
+        code: "table.unread_column", place: column, value: text,
+        description:
+          "\(column) has the heading “\(DocumentFault.clipped(text))”, which is not read.",
+        remedy: "If it has the figures that count, delete the column that they replace, and give "
+          + "it that heading. Otherwise give it the heading 备注.")
+    }
+  }
+
+  /// Refuses a text or sheet with a table that has fewer than two of these columns.
+  /// - Parameter file: Names the file in the refusal.
+  package static func checkNoneLeftOut(in source: ByteSource, columns: [TableColumn], file: String)
+    throws(DocumentFault)
+  {
+    let names = ColumnNames(columns)
+    for forms in try TableFile.read(source, today: nil)?.tables ?? [] {
+      guard forms.first?.sheet?.name != FormColumn.guideSheet else { continue }
+      var isRead = false
+      var headings: [String] = []
+      for form in forms {
+        let known = try TableHead(form) { names.match($0) != nil }
+        if known.header != nil { isRead = true }
+        let head = try TableHead(form, isHeaded: true) { names.match($0) != nil }
+        let header = head.header?.filter { !$0.isEmpty } ?? []
+        if header.count > headings.count, !head.rows.isEmpty { headings = header }
+      }
+      guard !isRead, headings.count > 1 else { continue }
+      let place = forms.first?.sheet.map { "\(file), \(SheetPlace.sheet($0.name))" } ?? file
+      let list = DocumentFault.clipped(headings.joined(separator: ", "), to: 400)
+      throw DocumentFault(
+        code: "table.unread_sheet", place: place, value: list,
+        description: "\(place) has a table that is not read, with the headings \(list).",
+        remedy: "Give its columns the template's headings, or leave it out.")
+    }
+  }
+
   /// Refuses amounts in a sheet or a column that is not read, also under no heading.
   package func checkAmountsRead(except remarks: [String]) throws(DocumentFault) {
     if let unreadSheet { throw unreadSheet }

@@ -69,6 +69,13 @@ struct CheckAid: RegistrarCommand {
     Terminal.print(
       "\(report.over) over the line, \(report.within) within it, \(report.notCompared) not compared"
     )
-    if let list, let to { Terminal.print("issued \(list) to \(to)") }
+    guard let list, let to, let stage = report.list else { return }
+    switch stage {
+    case .issued:
+      Terminal.print("issued \(list): a reviewer releases it to \(to) with the same command")
+    case .released:
+      Terminal.print("released \(list): its issuer repeats the command, and \(to) can then read it")
+    case .shared: Terminal.print("issued \(list) to \(to)")
+    }
   }
 }

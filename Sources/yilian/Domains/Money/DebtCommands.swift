@@ -18,7 +18,7 @@ struct ListDebts: SessionCommand {
 
   func run(in session: Session) async throws {
     if let check { try await session.checkDebt(of: check) }
-    let debts = try await session.debts()
+    let debts = try await session.allDebts(by: nil)
     guard !json else { return try Terminal.json(["debts": debts]) }
     Terminal.print(
       table: debts.map { debt in

@@ -7,10 +7,14 @@ internal import Workflows
 struct DifferencesOption: ParsableArguments {
   @Flag(help: "Approve the claim despite the differences shown.")
   var despiteDifferences: Bool = false
+  @Option(
+    help: "With that and a --reason: also pass the objections that need this institution's code.")
+  var institution: [String] = []
 
   func added(to decision: Decision) -> Decision {
     var decision = decision
     decision.despiteDifferences = despiteDifferences
+    decision.institutions = Set(institution)
     return decision
   }
 }

@@ -120,9 +120,7 @@ struct SampleClaims: Sendable {
     let session = try session(member)
     let (record, _) = try await session.ledger.existingRecord(Kind.asset(name))
     let decision = decision(by: session, reason, basedOn: record.head.version)
-    let plan = try await Kind.plan(step, with: name, record, decision, in: session)
-    try await session.submit(
-      plan ?? session.step(step, with: Kind.asset(name), record.head, decision))
+    try await session.submit(Kind.checked(step, with: name, record, decision, in: session))
   }
 
   /// Each post's login has its name as the staff number.

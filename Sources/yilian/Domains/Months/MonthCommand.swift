@@ -20,6 +20,22 @@ struct MonthCommand: ParsableCommand {
     ], defaultSubcommand: DecideWholeMonth.self)
 }
 
+/// The handler's answer to a month's doubts.
+struct DistinctOption: ParsableArguments {
+  @Option(
+    help: """
+      A table with 结算ID and 理由: why each is another treatment than the settlement that nothing \
+      tells it apart from. Both reviewers see the reasons, which are kept for ever: name no person.
+      """)
+  var distinct: String?
+
+  func added(to month: WholeMonth) throws -> WholeMonth {
+    var month = month
+    if let distinct { month.distinct = try DistinctTable(Files.read(URL(filePath: distinct))) }
+    return month
+  }
+}
+
 struct ClaimWholeMonth: AsyncParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "claim", abstract: "Makes the monthly claims of all institutions (一键月结).",
@@ -37,11 +53,12 @@ struct ClaimWholeMonth: AsyncParsableCommand {
   @Option(
     help: "The last day for an answer to a year's statements, yyyymmdd. (default: in ten days)")
   var due: String?
+  @OptionGroup var distinct: DistinctOption
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
     try await month.run { whole in
-      var whole = whole
+      var whole = try distinct.added(to: whole)
       whole.due = due
       return try await whole.claim(in: place, why.value)
     }
@@ -60,10 +77,13 @@ struct ClearWholeMonth: AsyncParsableCommand {
   @OptionGroup var month: MonthOptions
   @Option(help: "This province's region code: six digits.")
   var place: String
+  @OptionGroup var distinct: DistinctOption
   @OptionGroup var why: ReasonOptions
 
   func run() async throws {
-    try await month.run { try await $0.claimBetweenProvinces(in: place, why.value) }
+    try await month.run {
+      try await distinct.added(to: $0).claimBetweenProvinces(in: place, why.value)
+    }
   }
 }
 
@@ -109,7 +129,7 @@ struct DecideWholeMonth: AsyncParsableCommand {
     help:
       """
       Approve also the claims of institutions with settlements that differ, and of provinces with \
-      another sum.
+      another sum. Some objections also need --institution and --reason.
       """
   )
   var despiteDifferences: Bool = false

@@ -12,6 +12,8 @@ struct CaseImportOptions: ImportOptions {
   var place: String?
   @Option(help: "The last day for an answer to such a table, yyyymmdd. (default: in ten days)")
   var due: String?
+  @Option(help: "The fund of the findings that name none, such as 统筹.")
+  var fund: String?
   @OptionGroup var table: TableOptions
 
   func choices() throws -> TableChoices { try table.choices() }
@@ -19,6 +21,7 @@ struct CaseImportOptions: ImportOptions {
   var reading: CaseReading {
     var reading = CaseReading()
     (reading.region, reading.due) = (place, due)
+    reading.fund = fund
     return reading
   }
 }

@@ -49,6 +49,25 @@ import Testing
     #expect(entries.standings.groups(on: chain["insurance"].today.number).isEmpty)
   }
 
+  @Test("One clerk's bank does not replace that of a standing payee")
+  func otherBank() async throws {
+    for member in ["insurance", "review-2"] {
+      try await type(Bill.account, as: member, bank: "招商银行")
+    }
+    let claim = try await assessed(1_000)
+    let typed = try PayeeEntry(
+      claim: claim, name: Visit.patientName, account: Bill.account, bank: "示例村镇银行")
+    try await chain["insurance"].namePayees([typed], .of("insurance"))
+    try await take(claim, as: ["review-1"])
+    try await approve(claim)
+    let batch = try await province.bureau.pick([claim])
+    #expect(try await marks(of: batch) == [.otherBank])
+    try await province.bureau.review(batch, "review", as: "review-1")
+    try await province.bureau.review(batch, "recheck", as: "review-2")
+    let refusal = await cause { try await province.bureau.review(batch, "approve", as: "review-3") }
+    #expect(refusal == "fund.other_bank")
+  }
+
   @Test("A month needs no table, and names the institution that has no standing payee")
   func month() async throws {
     let hospitals = ["H46010000012", "H46010000034"]

@@ -226,10 +226,13 @@ struct Balances {
       self.dueFen(of: $0, purse, beside: cases)
     }
     let dueFen = papers.dues[code]?[purse] ?? shares.sum + bases.compactMap { plans[$0] }.sum
-    let shownFen = (debts ?? []).filter {
+    let shown = (debts ?? []).filter {
       $0.claim.isEmpty && $0.institution == code
         && ($0.fund == nil ? .pooled : $0.fund == "account" ? .account : .otherFunds) == purse
-    }.map(\.fen).sum
+    }
+    let shownFen = shown.filter(\.causes.isEmpty).map(\.fen).sum
+    // In the end, an adjustment that takes money back counts only as a listed balance.
+    let collecting = own.filter { debts == nil || !$0.facts.basis.contains(/:TZ[.-]/) }
     // Months take back only shares that they may have paid, and that have stopped counting.
     let endedFen = papers.settlements.filter { one in
       let isUnpaid = one.clearingsBefore > 0 && one.clearingsBefore == clearings(one).count
@@ -239,7 +242,7 @@ struct Balances {
     let months = approved.filter { $0.facts.business == .month }.map { max(0, -$0.grantedFen) }
     return Balance(
       payee: "\(code) (\(purse))", paidFen: own.map(\.paidFen).sum, dueFen: dueFen,
-      owedFen: shownFen + owedFen(by: own),
+      owedFen: shown.map(\.fen).sum + owedFen(by: collecting),
       owesUnpaidMoney: !months.isEmpty && shownFen + months.sum > endedFen
         && approved.map(\.grantedFen).sum - shownFen < dueFen)
   }

@@ -8,6 +8,8 @@ struct Finding: Equatable, CustomStringConvertible {
     /// Money is asked back that was never paid.
     case takenBack
     case otherPayee
+    /// A city has paid for the insured of another.
+    case otherCity
     /// A ledger refused an invoice, a refund or the bank's later word.
     case factRefused
     /// An invoice was read outside its province, and its patient had not applied.

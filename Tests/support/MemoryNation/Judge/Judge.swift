@@ -4,6 +4,7 @@ import LedgerModel
 import LedgerStore
 
 @testable import ClaimWorkflows
+@testable import PaymentWorkflows
 @testable import RecordWorkflows
 
 /// Compares the money that a nation's banks move with the papers of its story.
@@ -86,7 +87,7 @@ final class Judge {
     var balances = try balances()
     for chain in chains where balances.claims.contains(where: { $0.chain == chain.name }) {
       let keepsDebts = try await chain.ledger.settings().has(.debts)
-      let shown = keepsDebts ? try await chain["insurance"].debts() : []
+      let shown = keepsDebts ? try await chain["insurance"].allDebts(by: nil) : []
       balances.debts = (balances.debts ?? []) + shown
     }
     let waiting = papers.benefits.filter { balances.paidFen(toPerson: $0) < $1.lowerBound }

@@ -49,7 +49,9 @@ package struct Station: Sendable {
   /// - Throws: A `FileFault` for a unit that may not work today.
   package init(_ code: String, in session: Session) async throws {
     unit = BlindIndex.normalised(code)
-    let account = try await session.accounts(of: .unit(code)).first ?? AccountState()
+    let assets = try await session.tags(of: .unit(code)).map { Accounts.asset($0.hex) }
+    let (name, account) =
+      try await session.ledger.read(AccountState.self, assets).first ?? ("", AccountState())
     let today = LedgerDay(session.today)
     // Another region's authority can write into the account too.
     let entries = account.standings.filter {
@@ -59,6 +61,9 @@ package struct Station: Sendable {
     let stations = entries.filter { $0.kind == .station }
     guard stations.count == 1, let station = stations.first, !station.scope.isEmpty else {
       throw FileFault(Self.notAdmitted, "unit", code)
+    }
+    guard try await session.isConfirmed(station, in: Accounts.asset(name)) else {
+      throw FileFault(Self.unconfirmed, "number", station.number)
     }
     if !entries.contains(where: { $0.kind == .agreement }) {
       // The account's value forgets entries that ended long ago.

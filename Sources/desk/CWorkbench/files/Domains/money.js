@@ -142,6 +142,7 @@ export const claim = {
     debts: ['欠款'], debt: ['止付或欠款', 'Stop or debt'], checkDebt: ['核对欠款'], setOff: ['抵扣'],
     month: ['月结与清算', 'Months'], paper: ['纸质票据', 'Paper invoice'], checkYear: ['核对年度累计'],
     clearYear: ['重新清算', 'Clear a year again'],
+    confirmStation: ['确认站点区划', "Confirm a station's region"],
     outside: ['不计入清算'], correctClaim: ['重算差额', 'Correct a claim'], linkBar: ['关联名单登记', 'Link a bar'],
     'fund.POOLED': ['统筹', 'Pooled'], 'fund.SERIOUS': ['大病', 'Serious illness'],
     'fund.ACCOUNT': ['个账', 'Accounts'], 'fund.CIVIL': ['公务员', 'Civil servants'],

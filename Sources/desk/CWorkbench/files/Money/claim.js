@@ -26,7 +26,7 @@ import { askForPayee, checkedPayee, payeeControls, payeeOf, payeeSection } from 
 import { causesOf, lateNote, setOffOf } from './debts.js';
 import { statedControls } from './entries.js';
 import { evidenceOf, readVisible } from './evidence.js';
-import { gateMessages, gateVerdict, overrideControls } from './gate.js';
+import { BY_NAME, gateMessages, gateVerdict, overrideControls } from './gate.js';
 import { BY_HAND, OPEN_FACTS, doubtControl, fundControls } from './grant.js';
 import { calculatedPeriod, isMonthly, needsOf, needWords } from './needs.js';
 import { debtButtons, readDebts } from './owed.js';
@@ -217,9 +217,9 @@ function dueButton(record, papers, gate, stated) {
     const title = t('终审通过', 'Approve');
     /** @type {(notes?: { code: string }[], above?: any) => unknown} */
     const confirm = (notes, above) => ask(title, question, async (values, say) => {
-      // A page without a calculation learns of another payer only from the step itself.
+      // A page without a calculation learns of these objections only from the step itself.
       const problem = await take(record, step, { version, ...values }, say).then(() => null, (error) => {
-        if (error.code !== 'claim.other_payer') throw error;
+        if (!['claim.other_payer', ...BY_NAME].includes(error.code)) throw error;
         return error;
       });
       document.querySelector('dialog')?.close();

@@ -1,14 +1,22 @@
 // The gate's verdict on a claim, shown before the reviewer decides.
 
 import { call, pathOf } from '../api.js';
-import { control } from '../forms.js';
+import { control, textControl } from '../forms.js';
 import { message, withCode } from '../parts.js';
-import { t } from '../words.js';
+import { t, word } from '../words.js';
 import { refusal } from './refusals.js';
 
 /** @typedef {import('./work.js').Proven} Proven */
 /** @typedef {{ cause: string, text: string, overridden: boolean }} Warning */
 /** @typedef {{ warnings?: Warning[], skipped?: string[], problem?: unknown }} Verdict */
+
+/** The objections that pass only with the institution's code and a reason. */
+export const BY_NAME = ['claim.above_bills', 'claim.above_bill', 'claim.above_fund', 'claim.row_ended',
+  'claim.one_author'];
+
+/** @type {(required: boolean) => any} */
+export const institutionsControl = (required) => control({ name: 'institutions', type: 'string',
+  repeated: true, required, title: t('异议已核实的机构编码', 'Codes of the institutions whose objections you pass') });
 
 /**
  * A dry run of the review that is due. It overrides, so that it names every difference.
@@ -18,7 +26,8 @@ export async function gateVerdict({ kind, key, value }, step) {
   // The calculation shows all warnings of a claim with invoices and a payee.
   const isShown = value.facts.invoices.length > 0 && value.payee?.enteredBy;
   if (isShown || !['review', 'decide', 'approve'].includes(step ?? '')) return {};
-  const body = step === 'review' ? {} : { despiteDifferences: true };
+  const institutions = [value.facts.institution].filter(Boolean);
+  const body = step === 'review' ? {} : { despiteDifferences: true, institutions, reason: '-' };
   return call('POST', `${pathOf(kind, key)}/${step}?rehearse=true`, body)
     .catch((problem) => ({ problem }));
 }
@@ -42,9 +51,13 @@ export const gateMessages = ({ warnings = [], problem }, notes = []) => [
  */
 export function overrideControls({ warnings = [], skipped = [] }, notes = []) {
   const hasOtherPayer = notes.some(({ code }) => code === 'claim.other_payer');
-  const required = hasOtherPayer || warnings.some(({ overridden }) => overridden);
+  const causes = [...notes.map(({ code }) => code), ...warnings.map(({ cause }) => cause)];
+  const needsName = causes.some((cause) => BY_NAME.includes(cause));
+  const required = hasOtherPayer || needsName || warnings.some(({ overridden }) => overridden);
   // Nor does it open case tables, so a typed clearing may turn out to differ.
   if (!required && !skipped.includes('claim.typed_clearing')) return [];
   const title = t('已知有差异，仍然通过', 'Approve despite differences');
-  return [control({ name: 'despiteDifferences', type: 'bool', title, required }, false)];
+  const despite = control({ name: 'despiteDifferences', type: 'bool', title, required }, false);
+  if (!needsName) return [despite];
+  return [despite, institutionsControl(true), textControl('reason', word('reason'))];
 }

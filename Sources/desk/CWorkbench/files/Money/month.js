@@ -3,7 +3,7 @@
 import { call } from '../api.js';
 import { csvCell } from '../csv.js';
 import { download, fill, h } from '../dom.js';
-import { control, form } from '../forms.js';
+import { control, form, valuesOf } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, shown } from '../kinds.js';
 import { tableControl } from '../Pages/tables.js';
 import { badge, chooseFiles, closeDialogs, message, note, pairs, recorded, section } from '../parts.js';
@@ -14,6 +14,7 @@ import { go, redraw } from '../router.js';
 import { button, heading, us } from '../typed.js';
 import { counted, DAY_MS, dayAt, t, word, yuan } from '../words.js';
 import { dueStep } from './claim.js';
+import { institutionsControl } from './gate.js';
 import { fenOf, findingTable, isUnclaimed, rowTable } from './monthRows.js';
 import { termControls } from './payable.js';
 import { sumsOf, sumWords } from './sums.js';
@@ -59,12 +60,27 @@ const taking = (period, step, title) => async (body, say) => {
   if (here) await redraw({ report: step === 'claim' && report.refused === 0 && !hasNotes ? undefined : report, done: { ...report, title } });
 };
 
-/** @type {(period: string, step: string, title: string, isMain: boolean) => unknown} */
-function claimButton(period, step, title, isMain) {
+/**
+ * Asks why each pair of settlements that stopped the last run is two treatments.
+ * @param {any[]} rows
+ */
+function distinctControl(rows) {
+  const reasons = rows.flatMap((row) => row.doubts ?? []).map((/** @type {string[]} */ pair) =>
+    control({ name: pair[1], type: 'string', title: recorded(pair.join(' + ')) }, ''));
+  const legend = t('确是两次治疗的，请写明理由，不要写姓名。重复的结算请撤销。',
+    'Say why a pair is two treatments, and name no person. Revoke a repeated settlement.');
+  const element = h('fieldset', h('legend', legend), reasons.map((one) => one.element));
+  const read = () => Object.entries(valuesOf(reasons)).map(([settlement, reason]) => ({ settlement, reason }));
+  return reasons.length > 0 ? [{ name: 'distinct', element, read }] : [];
+}
+
+/** @type {(period: string, step: string, title: string, rows: any[], isMain: boolean) => unknown} */
+function claimButton(period, step, title, rows, isMain) {
   const place = () => control({ name: 'place', type: 'string', required: true,
     title: t('本省区划代码', "The province's region code"), attributes: { pattern: '\\d{6}' } },
   us.region ? `${us.region.slice(0, 2)}0000` : undefined);
-  const act = () => ask(title, `${title} · ${period}`, taking(period, step, title), { controls: [place()] });
+  const act = () => ask(title, `${title} · ${period}`, taking(period, step, title),
+    { controls: [place(), ...distinctControl(rows)] });
   return (isMain ? mainButton : button)(title, act);
 }
 
@@ -93,26 +109,30 @@ function payeeButton(period, rows, isMain) {
 /** @type {(period: string, step: 'review' | 'approve', rows: any[], isMain: boolean) => unknown} */
 function reviewButton(period, step, rows, isMain) {
   const verb = step === 'review' ? t('初审通过', 'Pass the first review') : t('终审通过', 'Approve');
-  const amounts = rows.map(fenOf);
   const differing = rows.filter((row) => row.pairs.differ > 0).length;
   const isLast = step === 'approve';
   function open() {
     const reason = control({ name: 'reason', type: 'string', title: word('reason') }, '');
     const despite = control({ name: 'despiteDifferences', type: 'bool',
       title: t('已知有差异，仍然通过', 'Approve despite differences') }, false);
+    const named = institutionsControl(false);
+    const chosen = () => rows.filter((row) => named.read()?.includes(row.institution) ?? true);
     const question = h('span');
     function follow() {
       const isWhole = !isLast || Boolean(despite.read());
-      const passing = rows.filter((row) => isWhole || row.pairs.differ === 0);
+      const passing = chosen().filter((row) => isWhole || row.pairs.differ === 0);
       fill(question, `${sumWords(sumsOf(passing.map(fenOf)))}${t('？', '?')}`);
       reason.element.querySelector('input')?.toggleAttribute('required', Boolean(despite.read()));
     }
     despite.element.addEventListener('input', follow);
+    named.element.addEventListener('input', follow);
     follow();
-    const totalFen = amounts.reduce((sum, fen) => sum + fen, 0);
+    const totalFen = () => chosen().map(fenOf).reduce((sum, fen) => sum + fen, 0);
+    const isRefused = rows.some((row) => row.refusal);
     ask(verb, question,
-      (values, say) => taking(period, step, verb)({ ...values, totalFen }, say), {
-        controls: [reason, ...isLast && rows.some((row) => row.refusal || row.pairs.differ > 0) ? [despite] : []],
+      (values, say) => taking(period, step, verb)({ ...values, totalFen: totalFen() }, say), {
+        controls: [reason, ...isLast && (isRefused || differing > 0) ? [despite] : [],
+          ...isLast && isRefused ? [named] : []],
         above: differing > 0 && message('wait',
           t(`${differing} 家机构有结算与票据不符。`, `Institutions whose settlements differ from their invoices: ${differing}. `),
           isLast && t('不勾选下面的方框，这些机构留待处理，其余照常通过。',
@@ -169,9 +189,9 @@ async function actionsOf(period, rows, state) {
     || (worksAs('reviewer') && lacking('confirmation'));
   const payeesFirst = claims ? !needsClaims && lacking('entry') : namesPayees && lacking('confirmation');
   return [
-    worksAs('handler') && [!isYear && claimButton(period, 'clear', t('跨省清算', 'Clear with other provinces'), false),
+    worksAs('handler') && [!isYear && claimButton(period, 'clear', t('跨省清算', 'Clear with other provinces'), rows, false),
       claimButton(period, 'claim', isYear ? t('年度清算', 'Clear the year') : t('一键月结', 'Claim the month'),
-        claims && needsClaims)],
+        rows, claims && needsClaims)],
     worksAs('reviewer') && returnButton(period, rows),
     namesPayees && payeeButton(period, rows, payeesFirst),
     assessed.length > 0 && reviewButton(period, 'review', assessed, !payeesFirst),

@@ -22,7 +22,7 @@ import { ask } from './work.js';
 export const seesDebts = () => us.rulesVersion > 2 && ['handler', 'reviewer', 'treasurer'].some(worksAs);
 
 /** @type {() => Promise<Debt[]>} */
-export const readDebts = async () => (seesDebts() ? (await call('GET', '/debts')).debts : []);
+export const readDebts = async () => (seesDebts() ? (await call('GET', '/debts?listedOnly=true')).debts : []);
 
 /** @param {Debt} debt */
 function writeOffDialog({ claim: key, fen, proposedFen }) {

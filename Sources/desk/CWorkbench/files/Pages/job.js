@@ -39,7 +39,7 @@ function wordsOf({ rule, details, problem }) {
   if (rule === 'correctYear') {
     return [new Problem(problem).what, t('已重算完毕', 'The claims are corrected'), false];
   }
-  if (rule === 'clearYear') return [new Problem(problem).what, t('已处理', 'It is dealt with'), false];
+  if (['clearYear', 'confirmStation'].includes(rule)) return [new Problem(problem).what, t('已处理', 'It is dealt with'), false];
   if (problem) {
     const isHold = rule === 'corrections' || HOLDS.includes(problem.code);
     const cause = isHold && new Problem(problem).what;

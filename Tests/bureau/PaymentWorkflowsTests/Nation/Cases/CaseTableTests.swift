@@ -39,6 +39,26 @@ import Wording
     #expect(story.chain.names(in: Statements.name).isEmpty)
   }
 
+  @Test("A table is read as groupers and audits export it, and no later figure is left out")
+  func exports() async throws {
+    let byItem = PointStory.sheets.dropLast() + ["DRG编码,RW\nG1,100\nG9,按项目"]
+    let story = try await PointStory.alone(Array(byItem))
+    let stays = try await [story.settle(9_000, 6_300), story.settle(9_000, 6_300)]
+    for (table, named) in [
+      ("结算ID,DRG编码,调整后DRG编码\nS1,G1,G9", "调整后DRG编码"), ("结算ID,DRG编码,追加点数\nS1,G1,5", "追加点数"),
+      ("结算ID,规则,基金,扣款金额,终审扣款金额\nS1,R7,统筹,5,3", "终审扣款金额"), ("结算ID,规则,扣款金额\nS1,R7,5", "--fund"),
+    ] {
+      #expect(try await "\(story.import(table).refused)".contains(named))
+    }
+    try await story.import("结算ID,DRG编码,病例系数（%）\nS1,G1,5\nS2,G9,")
+    try await story.import("结算ID,规则,扣款金额\nS2,方案,300", fund: "统筹")
+    try await story.confirm()
+    let view = try await story.view(as: "insurance")
+    #expect(view.stays.map(\.settlements) == stays.map { [$0] })
+    #expect(view.stays.map(\.weighing?.points.description) == ["5.5", nil])
+    #expect(view.stays.last?.findings.map(\.rule) == ["460000:R7"])
+  }
+
   @Test("Each hospital and month has one statement, which only its parties read")
   func statements() async throws {
     let story = try await PointStory()
@@ -152,6 +172,9 @@ import Wording
     #expect(review.warnings.map(\.cause).contains("claim.due_noted"))
     let clearing = try await story.type(
       "CLEARING", 248_180_700 - 788_500, basis: story.typeYear(248_180_700))
-    #expect(await failure { try await story.pass(clearing) }.contains("the records give 8300.00"))
+    #expect(await failure { try await story.pass(clearing) }.contains("on bills of 9000.00"))
+    let small = try await story.type(
+      "CLEARING", 2_481_800 - 788_500, basis: story.typeYear(2_481_800))
+    #expect(await failure { try await story.pass(small) }.contains("the records give 8300.00"))
   }
 }

@@ -16,10 +16,10 @@ import Wording
 
 @Suite(.judged) struct PointChangeTests {
   /// One stay of 9,000 with 6,300 pooled is due 8,300, and September has advanced 7,885.
-  private func begin(sheets: [String] = PointStory.sheets) async throws -> (
-    PointStory, stay: String
-  ) {
-    let story = try await PointStory(sheets: sheets)
+  private func begin(sheets: [String] = PointStory.sheets, isNextYear: Bool = false) async throws
+    -> (PointStory, stay: String)
+  {
+    let story = try await PointStory(sheets: sheets, isNextYear: isNextYear)
     let stay = try await story.settle(9_000, 6_300)
     try await story.group("\(stay),G1,,")
     #expect(try await story.approveAll() == ["A month 6300.00", "A adjustment 1585.00"])
@@ -33,7 +33,7 @@ import Wording
     try await story.group("\(stay),G2,,")
     #expect(try await story.approveAll(10) == ["A adjustment -1045.00"])
     try await story.group("\(stay),G1,,")
-    #expect(try await story.approveAll(10) == ["A adjustment 1045.00"])
+    #expect(try await story.approveAll(10, despite: "gives more") == ["A adjustment 1045.00"])
 
     let late = try await story.settle(4_000, 2_800)
     try await story.group("\(late),G1,,")
@@ -78,14 +78,14 @@ import Wording
     #expect(await failure { try await story.pass(again) }.contains("owes this fund 0.00"))
     // An appeal replaces one row.
     try await story.find("\(stay),R8,统筹,0")
-    #expect(try await story.approveAll(10) == ["A adjustment 3000.00"])
+    #expect(try await story.approveAll(10, despite: "was replaced") == ["A adjustment 3000.00"])
 
     try await story.refund(stay)
     let new = try await story.settle(9_900, 7_900) {
       ($0.person, $0.day) = (Visit(1).person, 20_251_110)
     }
     #expect(try await story.claim(11).toDo.contains("\(new) may have replaced"))
-    try await story.find("\(new),R7,统筹,0")
+    try await story.find("\(new),R7,统筹,5000", "\(new),R7,大病,900")
     #expect(try await story.claim(11).toDo == "")
   }
 
@@ -141,7 +141,9 @@ import Wording
     #expect(
       try await story.decide(.approve, 2_025).refusals.first?.contains("next statement") == true)
     #expect(try await story.decide(.return, 2_025).changed == 1)
-    #expect(try await story.clear() == ["A clearing 460.00"])
+    try await story.claim(2_025)
+    try await story.confirm()
+    #expect(try await story.approveAll(2_025, despite: "was replaced") == ["A clearing 460.00"])
   }
 
   @Test("An adjustment waits for its month, and the month's payment for its adjustment")
@@ -186,7 +188,7 @@ import Wording
 
   @Test("A value needs every stay, leaves other cities out, and is calculated again")
   func values() async throws {
-    let (story, _) = try await begin()
+    let (story, _) = try await begin(isNextYear: true)
     let other = try await story.settle(9_000, 6_300) { $0.home = "460200" }
     #expect(await failure { try await story.value() }.contains("no row"))
     try await story.group("\(other),G1,,")

@@ -35,8 +35,16 @@ struct PointStory {
   let bureau: Bureau
   var chain: MemoryChain { bureau.chain }
 
-  init(sheets: [String]? = sheets) async throws {
-    nation = try await Nation { manifest in
+  /// - Parameters:
+  ///   - isNextYear: It is March 2026, and not October 2025.
+  ///   - isAlone: The nation has no other chain, so the story has no invoices.
+  init(sheets: [String]? = sheets, isNextYear: Bool = false, isAlone: Bool = false) async throws {
+    nation = try await Nation(daysLater: isNextYear ? 145 : 0) { manifest in
+      if isAlone {
+        manifest.chains.removeLast(manifest.chains.count - 1)
+        manifest.routers = []
+        manifest.channels = []
+      }
       for id in ["a", "b"] {
         try manifest.chains[0].participants?.add(id, of: id, roles: ["archivist"])
       }
@@ -66,12 +74,16 @@ struct PointStory {
   )
     async throws -> String
   {
-    let number = nation["finance"].names(in: InvoiceContract.name).count + 1
+    let isAlone = nation.chains.count == 1
+    let earlier =
+      isAlone
+      ? chain.names(in: Settlements.name) : nation["finance"].names(in: InvoiceContract.name)
+    let number = earlier.count + 1
     let bill = Bill(number, of: Visit(number).person, fen: total * 100) {
       ($0.hospital, $0.funds) = (hospital, ["310100": pooled * 100])
       change(&$0)
     }
-    try await nation.record(bill)
+    try await isAlone ? nation.recordSettlement(of: bill) : nation.record(bill)
     return bill.settlement
   }
 
@@ -81,7 +93,7 @@ struct PointStory {
   }
 
   @discardableResult
-  func `import`(_ table: String, as member: String = "insurance") async throws
+  func `import`(_ table: String, as member: String = "insurance", fund: String? = nil) async throws
     -> RecordImport<Statements>.Outcome
   {
     let session = chain[member]
@@ -92,6 +104,7 @@ struct PointStory {
     records.clock = session.clock
     var reading = CaseReading()
     reading.region = "460000"
+    reading.fund = fund
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).csv")
     defer { try? FileManager.default.removeItem(at: file) }
     try Data(table.utf8).write(to: file)
@@ -128,7 +141,7 @@ struct PointStory {
     }
   }
 
-  /// - Parameter period: A month of 2025 from 1, or the year.
+  /// - Parameter period: A month of 2025 from 1, any month as yyyymm, or a year.
   func steps(_ period: Int, as member: String) throws -> WholeMonth {
     WholeMonth(
       try #require(MonthOrYear("\(period > 12 ? period : 202_500 + period)")), in: chain[member])
@@ -146,6 +159,35 @@ struct PointStory {
       step, .of(member), despiteDifferences: false, totalFen: nil)
   }
 
+  /// The last reviewer passes the objections to a hospital's claims by its name.
+  @discardableResult
+  func override(_ period: Int = 9, of hospital: String = a, because reason: String = "已核实")
+    async throws -> MonthReport
+  {
+    var named = try steps(period, as: "review-2")
+    named.institutions = [hospital]
+    return try await named.decide(
+      .approve, Decision(reason: reason, by: Bureau.staff("review-2")), despiteDifferences: true,
+      totalFen: nil)
+  }
+
+  /// Takes a period through its claims and both reviews, and gives all that stopped any of them.
+  func objections(_ period: Int = 9) async throws -> String {
+    let made = try await claim(period)
+    try await namePayees(period)
+    let reports = try await [made, decide(.review, period), decide(.approve, period)]
+    return reports.flatMap(\.refusals).joined(separator: "\n")
+  }
+
+  /// The pooled money that a hospital's approved claims grant, by region.
+  func granted(to hospital: String = a) throws -> [String: Int64] {
+    let claims = try chain.records(ClaimState.self, Claims.name).map(\.state)
+      .filter { $0.isGranted && $0.facts.institution == hospital }
+    return Dictionary(claims.flatMap(\.regions).map { ($0.code, $0.fen) }, uniquingKeysWith: +)
+  }
+
+  func debts() async throws -> [Int64] { try await chain["insurance"].allDebts(by: nil).map(\.fen) }
+
   func namePayees(_ period: Int) async throws {
     let rows = [Self.a, Self.b].map {
       "\($0),\(Visit.hospitalName),\(Visit.account(ofInstitution: $0))"
@@ -158,12 +200,17 @@ struct PointStory {
   }
 
   /// Takes a period through its claims and both reviews.
+  /// - Parameter objection: A part of the objection that hospital A's last review overrides.
   /// - Returns: The approved amounts, as `A month 100.00`.
   @discardableResult
-  func approveAll(_ period: Int = 9) async throws -> [String] {
+  func approveAll(_ period: Int = 9, despite objection: String? = nil) async throws -> [String] {
     let made = try await claim(period)
     try await namePayees(period)
-    let reports = try await [made, decide(.review, period), decide(.approve, period)]
+    var reports = try await [made, decide(.review, period), decide(.approve, period)]
+    if let objection {
+      #expect(reports[2].refusals.first?.contains(objection) == true, "\(reports[2].refusals)")
+      reports[2] = try await override(period)
+    }
     #expect(reports.flatMap(\.refusals).filter { !$0.hasPrefix("claim.cleared") } == [])
     return reports[2].rows.filter(\.isChanged).map { row in
       let words = [
@@ -174,6 +221,7 @@ struct PointStory {
   }
 
   /// Issues the year's statements, has them confirmed, and approves the clearings.
+  @discardableResult
   func clear() async throws -> [String] {
     #expect(try await claim(2_025).refusals == [])
     try await confirm()
@@ -247,7 +295,7 @@ struct PointStory {
 
   /// A typed and confirmed statement of hospital A's year.
   /// - Returns: It as a claim's basis.
-  func typeYear(_ fen: Int64) async throws -> String {
+  func typeYear(_ fen: Int64, confirms: Bool = true) async throws -> String {
     let (session, name) = (chain["insurance"], "460000:G\(chain.names(in: Statements.name).count)")
     let facts = StatementFacts.with {
       ($0.sort, $0.recipient, $0.insurance, $0.period) = (.grouping, Self.a, "310", 202_512)
@@ -256,8 +304,26 @@ struct PointStory {
       )
     }
     try await session.submit(session.issue([(name, facts)], updates: false, by: ""))
-    try await confirm()
+    if confirms { try await confirm() }
     return "statement/\(name)"
+  }
+
+  /// The clerk publishes a plan's next value by hand.
+  /// - Returns: Its name.
+  func typeValue(_ known: PlanValue, as figure: Figure) async throws -> String {
+    let clerk = chain["insurance"]
+    let count = chain.names(in: Publications.asset("").namespace).count {
+      $0.hasPrefix("\(known.plan)-DZ")
+    }
+    let name = "\(known.plan)-DZ\(count + 1)"
+    let typed = PlanValue(
+      plan: known.plan, through: known.through, stays: known.stays, points: known.points,
+      pooledFen: known.pooledFen, othersFen: known.othersFen, value: figure)
+    let facts = PublicationFacts(
+      .plan, title: "点值 \(known.value)", document: "", from: 20_250_101, until: 20_251_231)
+    try await clerk.submit(
+      clerk.publish(name, facts, documents: [typed.sortedJSON()], by: Bureau.staff("insurance")))
+    return name
   }
 
   /// Both reviewers take one claim through the gate.
@@ -296,21 +362,19 @@ func failure(of work: () async throws -> Void) async -> String {
 
 extension Bureau {
   func publishPlan(
-    _ name: String, _ sheets: [String], sort: PublicationFacts.Sort = .plan
+    _ name: String, _ sheets: [String], sort: PublicationFacts.Sort = .plan, year: UInt32 = 2_025
   ) async throws {
     let session = chain["insurance"]
+    let facts = PublicationFacts(
+      sort, title: "方案", document: "", from: year * 10_000 + 101, until: 0)
     try await session.submit(
       session.publish(
-        name, PublicationFacts(sort, title: "方案", document: "", from: 20_250_101, until: 0),
-        documents: sheets.map { Array($0.utf8) }, by: Bureau.staff("insurance")))
+        name, facts, documents: sheets.map { Array($0.utf8) }, by: Bureau.staff("insurance")))
     try await approvePlan(name)
   }
 
   func approvePlan(_ publication: String) async throws {
-    let (session, asset) = (chain["review-1"], Publications.asset(publication))
-    let record = try await session.ledger.existingRecord(asset).record
-    _ = try await Publications.plan(
-      "approve", with: publication, record, .of("review-1"), in: session)
-    try await step("approve", asset, as: "review-1")
+    try await FrontEnd.commandLine.take(
+      "approve", Publications.asset(publication), .of("review-1"), in: chain["review-1"])
   }
 }

@@ -15,7 +15,7 @@ import Wording
   @Test(
     "Two hospitals' year: months, value, clearing, a refund and a late stay")
   func wholeYear() async throws {
-    let story = try await PointStory()
+    let story = try await PointStory(isNextYear: true)
     let (a, b) = (PointStory.a, PointStory.b)
     let stays = try await [
       story.settle(9_000, 6_300), story.settle(26_000, 18_200), story.settle(4_000, 2_800),

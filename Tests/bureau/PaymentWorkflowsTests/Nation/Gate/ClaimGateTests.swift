@@ -1,11 +1,14 @@
 import BuiltinContracts
+import Clocks
 import Documents
 import Foundation
 import LedgerClient
 import LedgerModel
 import NetworkLayout
+import SwiftProtobuf
 import TestSupport
 import Testing
+import Wire
 
 @testable import BureauStories
 @testable import ChainWorkflows
@@ -33,6 +36,7 @@ import Testing
       .refuses: "refuses", .refusesLastReview: "refuses the last review",
       .refusesApproval: "refuses `approve` and `complete`",
       .refusesWholeMonth: "refuses in a whole month", .overridable: "overridable", .warns: "warns",
+      .overridableByName: "overridable by name",
     ]
     let file = Checkout.root.appending(path: "docs/spec/35-claims.md")
     let stated = try String(contentsOf: file, encoding: .utf8)
@@ -217,6 +221,32 @@ private struct GateStory {
       _ = try await payMonth()
       try await trial(clearing(askedFen: 10_000), says: "the records give 500.00")
         .expect(first: .warns, last: .warns)
+    case "claim.above_bills":
+      _ = try await payMonth()
+      let name = try await claim(
+        "MANUAL", ["askedFen": 6_000_000, "basis": "task/460000:M1", "period": 202_509])
+      try await trial(name, says: "on bills of 1000.00").expect(
+        first: .warns, last: .overridableByName)
+    case "claim.prepayment":
+      let name = try await claim(
+        "PREPAYMENT", ["askedFen": 6_000_000, "basis": "task/460000:Z1", "period": 202_509])
+      try await trial(name, says: "Its bills of 2024").expect(first: .warns, last: .warns)
+    case "claim.one_author":
+      _ = try await payMonth()
+      try await trial(clearing(askedFen: 10_000, isOwn: true), says: "issued and confirmed")
+        .expect(first: .warns, last: .overridableByName)
+    case "claim.settled_twice":
+      try await settle(1)
+      let name = try await claimMonth()
+      // The reviewers cannot open the second one, which another hospital's claim pays.
+      try await settle(2) {
+        $0.person = Visit(1).person
+        $0.hospital = PointStory.b
+      }
+      try await trial(name).expect(first: .refuses, last: .refuses)
+    case "claim.above_bill", "claim.bed_days", "claim.row_ended", "claim.value_changed",
+      "claim.above_fund":
+      try await playPoints()
     case "claim.month_unread":
       try await settle(1)
       try await trial(claimMonth(), says: "lacks the chain's index key")
@@ -295,6 +325,53 @@ private struct GateStory {
       try await bureau.approve(name)
       #expect(await code { try await bureau.pick([name]) } == cause)
     default: Issue.record("the row \(cause) has no story")
+    }
+  }
+
+  /// The causes that need a plan and case tables.
+  private func playPoints() async throws {
+    let hasBudget = ["claim.value_changed", "claim.above_fund"].contains(cause)
+    let story = try await PointStory.alone(
+      PointStory.plain(budget: hasBudget ? "9000,100%,0%" : ",,"))
+    func trial(_ period: Int, says words: String) async throws -> GateTrial {
+      let name = try await #require(story.claim(period).rows.last?.claimName)
+      return GateTrial(
+        nation: story.nation, bureau: story.bureau, name: name, row: cause, cause: cause,
+        words: words)
+    }
+    let stay = try await story.settle(9_000, 6_300) {
+      $0.reply = ["setl_begn_date": "2025-09-01", "setl_end_date": "2025-09-10"]
+    }
+    try await story.group("\(stay),G1,,")
+    if hasBudget { try await story.value() }
+    try await story.approveAll()
+    switch cause {
+    case "claim.above_bill":
+      try await story.group("\(story.settle(1_000, 700)),KF,20,")
+      try await story.claim()
+      try await story.pass("460000:YJ-202509-310-\(PointStory.a)-2")
+      try await trial(9, says: "five times").expect(first: .warns, last: .overridableByName)
+    case "claim.bed_days":
+      let outcome = try await story.import("结算ID,病组编码,床日\n\(stay),KF,12", as: "review-3")
+      try #require(outcome.recorded == 1, "\(outcome.refused)")
+      try await story.confirm()
+      try await trial(9, says: "its papers state 10").expect(first: .refuses, last: .refuses)
+    case "claim.row_ended":
+      try await story.group("\(stay),G1,,1.1")
+      try await trial(9, says: "gives more").expect(first: .warns, last: .overridableByName)
+    case "claim.value_changed":
+      try await story.claim(2_025)
+      try await story.confirm()
+      let trial = try await trial(2_025, says: "but now")
+      try await story.group("\(story.settle(9_000, 6_300, at: PointStory.b)),G1,,")
+      try await trial.expect(first: .refuses, last: .refuses)
+    default:
+      try await story.clear()
+      try await story.group("\(story.settle(9_000, 6_300)),G1,,")
+      try await story.claim(2_025)
+      try await story.confirm()
+      try await trial(2_025, says: "the value divided").expect(
+        first: .warns, last: .overridableByName)
     }
   }
 
@@ -391,8 +468,37 @@ private struct GateStory {
     try await claim("RECOVERY", ["askedFen": -100, "corrects": month, "period": period])
   }
 
-  private func clearing(askedFen: Int64) async throws -> String {
-    let basis = try await bureau.stateYear(of: Visit(1).hospital, dueFen: 60_000, in: nation)
+  /// The bureau answers for the hospital, and the statement's issuer confirms it.
+  private func stateOwnYear() async throws -> String {
+    try bureau.chain.decide([
+      .with {
+        $0.setRegister.kind = "institution"
+        $0.setRegister.organisation = "bureau"
+      }
+    ])
+    let handler = bureau.chain["insurance"]
+    let facts = StatementFacts.with {
+      $0.sort = .grouping
+      $0.recipient = Visit(1).hospital
+      $0.insurance = "310"
+      $0.period = 202_512
+      $0.dueMs = handler.clock.nowMs() + 4 * 86_400_000
+      $0.lines = [StatementLine("DRG", fen: 60_000)]
+    }
+    try await handler.submit(handler.issue([("460000:G", facts)], updates: false, by: ""))
+    let asset = Statements.asset("460000:G")
+    let refusal = await failure {
+      try await FrontEnd.commandLine.take("confirm", asset, .of("insurance"), in: handler)
+    }
+    #expect(refusal.contains("statement.same_person"))
+    try await bureau.step("confirm", asset, as: "insurance")
+    return "\(asset)"
+  }
+
+  private func clearing(askedFen: Int64, isOwn: Bool = false) async throws -> String {
+    let basis =
+      try await isOwn
+      ? stateOwnYear() : bureau.stateYear(of: Visit(1).hospital, dueFen: 60_000, in: nation)
     return try await claim("CLEARING", ["askedFen": askedFen, "basis": basis, "period": 202_512])
   }
 

@@ -14,7 +14,7 @@ import Wording
 
 /// Takes an assessed claim to the gate by every way, real and rehearsed.
 struct GateTrial {
-  enum Effect { case silent, warns, overridable, refuses }
+  enum Effect { case silent, warns, overridable, overridableByName, refuses }
   /// `rowAlone` is a gate without the other rows, so the row must ask for its own facts.
   private enum Way: CaseIterable { case step, command, file, counter, month, rowAlone }
 
@@ -52,10 +52,14 @@ struct GateTrial {
   {
     for way in Way.allCases {
       let effect = way == .month ? inMonth ?? alone : alone
+      let isOverridable = [.overridable, .overridableByName].contains(effect)
       for (insists, rehearses) in [(false, true), (true, true), (false, false), (true, false)]
       where !rehearses || [.step, .command, .rowAlone].contains(way) {
         var decision = Decision.of(member)
         decision.despiteDifferences = insists
+        if effect == .overridableByName {
+          decision.institutions = [PointStory.a, Visit(1).hospital]
+        }
         let notes = Mutex("")
         let count = bureau.chain.calls.count
         var session = bureau.chain[member]
@@ -81,7 +85,7 @@ struct GateTrial {
         #expect(rehearses || skipped.isEmpty, label)
         guard !skipped.contains(cause) else { continue }
         #expect(
-          (refusal != nil) == (effect == .refuses || effect == .overridable && !insists), label)
+          (refusal != nil) == (effect == .refuses || isOverridable && !insists), label)
         #expect(said.contains(words) == (effect != .silent), label)
       }
     }

@@ -58,7 +58,20 @@ import Testing
     try await setLine("全体")
     let (name, bank) = ("460000:MD1", chain["bank"])
     let due = CalendarDate(daysSince1970: bank.today.daysSince1970 + 9)
-    for _ in 0..<2 { _ = try await check().issue(name, to: "bank", due: due, by: nil) }
+    func step(as member: String) async throws -> AidCheck.ListStage? {
+      try await check(as: member).issue(name, to: "bank", due: due, by: Bureau.staff(member)).list
+    }
+    for _ in 0..<2 { #expect(try await step(as: "insurance") == .issued) }
+    let added = try await objection {
+      _ = try await Statements.addReader("bank", to: Statements.asset(name), in: chain["insurance"])
+    }
+    #expect(added.contains("statement.not_released"))
+    #expect(
+      try chain.value(StatementState.self, Statements.asset(name))?.head.contents(
+        readableBy: "bank"
+      ).count == 0)
+    for _ in 0..<2 { #expect(try await step(as: "review-1") == .released) }
+    for _ in 0..<2 { #expect(try await step(as: "insurance") == .shared) }
     let state = try await bank.ledger.existing(StatementState.self, Statements.asset(name))
     let list = try #require(try await bank.open(derived: [(name, state)], by: nil).first)
       .inputs(AidList.self)
@@ -103,8 +116,8 @@ import Testing
     #expect(state.status == .withdrawn && state.head.readers.isEmpty)
   }
 
-  private func check() throws -> AidCheck {
-    try AidCheck(year: 2_025, thresholds: "460000:JZ", in: province.handler)
+  private func check(as member: String = "insurance") throws -> AidCheck {
+    try AidCheck(year: 2_025, thresholds: "460000:JZ", in: chain[member])
   }
 
   private func setLine(_ identity: String, most: Int64 = 200_000) async throws {

@@ -1,0 +1,170 @@
+internal import BuiltinContracts
+internal import ChainWorkflows
+internal import ClaimWorkflows
+internal import Documents
+internal import LedgerClient
+internal import LedgerModel
+internal import LightVerifier
+internal import RecordWorkflows
+internal import Wire
+internal import Wording
+
+/// The figures of an institution's year that one person's word, or a changed record, may have made
+/// too high (PT10). An objection that an approval has passed is not raised again.
+struct YearAudit: Sendable {
+  /// A stay that is due more than so many times its bill needs a reviewer's reason.
+  private static let billsMax: Int64 = 5
+  /// The most days between two rows that may be of one stay.
+  private static let daysApartMax: Int = 62
+  private static let namedMax: Int = 20
+
+  /// The stays with more bed days than their papers state.
+  private(set) var overstays: [Words] = []
+  /// The owners of papers with bed days that the member cannot open, by settlement.
+  private(set) var closedPapers: [String: String] = [:]
+  /// By fund: the final rows that have ended in the institution's favour.
+  private(set) var favours: [RecordFund: [Words]] = [:]
+  /// The stays that are due far more than their bills.
+  private(set) var outliers: [Words] = []
+  private(set) var notes: [Words] = []
+  /// The papers that the reviewers must open for the same comparison.
+  private(set) var papers: [AssetID] = []
+
+  /// - Parameter isPaidByPoints: The claim pays the stays' points. A month pays only their shares.
+  init(
+    of year: inout InstitutionYear, isPaidByPoints: Bool, by person: String?, in session: Session
+  )
+    async throws
+  {
+    guard year.hasTables else { return }
+    var steps = DecidingSteps(on: session.ledger)
+    for change in try await FavouredRows(in: year, on: session.ledger).changes {
+      let approval = try await steps.lastApproval(in: year, of: change.fund, isCalculated: false)
+      guard try await steps.last(of: change.records) > approval else { continue }
+      favours[change.fund, default: []].append(change.words)
+    }
+    favours = favours.mapValues { Array($0.prefix(Self.namedMax)) }
+    guard isPaidByPoints else { return }
+    try await compareDays(in: &year, by: person, in: session)
+    try await findOutliers(in: year, &steps)
+    noteChoices(in: year)
+  }
+
+  /// Everything for the handler, who can mend most of it before the review.
+  var all: [Words] {
+    overstays + outliers + RecordFund.allCases.flatMap { favours[$0] ?? [] }
+  }
+
+  private mutating func compareDays(
+    in year: inout InstitutionYear, by person: String?, in session: Session
+  ) async throws {
+    let byDay = year.stays.indices.filter { year.stays[$0].weighing?.formula == .days }
+    let settlements = byDay.map { year.stays[$0].settlements.compactMap { year.named[$0] } }
+    let stated = try await StayPapers(of: Array(settlements.joined()), by: person, in: session)
+    papers = stated.records
+    closedPapers = stated.closed
+    for (index, settlements) in zip(byDay, settlements) {
+      let stay = year.stays[index]
+      let most = stated.days(of: settlements)
+      year.stays[index].hasUnstatedDays = most == nil
+      guard let most, let days = stay.days, days > most, overstays.count < Self.namedMax else {
+        continue
+      }
+      overstays.append(
+        "\(stay.settlements[0]) has \(days) bed days in its rows, and its papers state \(most): "
+          + "import its row again")
+    }
+  }
+
+  private mutating func findOutliers(in year: InstitutionYear, _ steps: inout DecidingSteps)
+    async throws
+  {
+    for stay in year.stays where stay.dueFen > Self.billsMax * stay.totalFen {
+      let tables = stay.settlements.compactMap(year.rows.table(grouping:)).map(Statements.asset)
+      let prices = year.plans.filter { $0.name == stay.plan }
+        .flatMap { [$0.name] + $0.values.map(\.name) }.map(Publications.asset)
+      let approval = try await steps.lastApproval(in: year, of: .pooled, isCalculated: true)
+      guard outliers.count < Self.namedMax, try await steps.last(of: tables + prices) > approval
+      else { continue }
+      outliers.append(
+        "\(stay.settlements[0]) is due \(Fen(rawValue: stay.dueFen)) yuan, which is over five "
+          + "times its bill of \(Fen(rawValue: stay.totalFen)): check its row and the value of a "
+          + "point")
+    }
+  }
+
+  private mutating func noteChoices(in year: InstitutionYear) {
+    let chosen = year.stays.filter(\.isChosen).map { $0.settlements[0] }
+    if !chosen.isEmpty {
+      notes.append(
+        "people chose the 病例系数, 核定点数 or 床日 of \(chosen.count) stays of "
+          + "\(year.party.institution): \(InstitutionYear.some(of: chosen)). 'month show --stays' "
+          + "lists them first")
+    }
+    let repeated = Self.repeatedStays(in: year)
+    guard !repeated.isEmpty else { return }
+    notes.append(
+      "\(repeated.count) rows have the patient and group of an earlier one, and no 就诊ID tells them "
+        + "apart: \(InstitutionYear.some(of: repeated)). Import them with that column")
+  }
+
+  /// The stays that may be a further part of their patient's last one.
+  private static func repeatedStays(in year: InstitutionYear) -> [String] {
+    let numbered = Set(year.rows.stays.filter { $0.visit != nil }.flatMap(\.settlements))
+    let grouped = year.stays.filter { $0.weighing != nil && $0.weighing?.formula != .days }
+    let byPatient = Dictionary(grouping: grouped) { year.named[$0.settlements[0]]?.patient }
+    return byPatient.filter { $0.key != nil }.values.flatMap { stays in
+      let sorted = stays.sorted { ($0.date, $0.settlements[0]) < ($1.date, $1.settlements[0]) }
+      return zip(sorted, sorted.dropFirst()).filter { first, second in
+        let near = TreatmentDays.around(first.date, before: 0, after: daysApartMax)
+        let areNumbered = numbered.isSuperset(of: first.settlements + second.settlements)
+        return first.group == second.group && near ~= second.date && !areNumbered
+      }.map { $1.settlements[0] }
+    }.sorted()
+  }
+}
+
+/// The moments of the steps that change an institution's due. Each trail is read once.
+struct DecidingSteps {
+  private static let operations: Set<String> = [
+    "put", "revoke", "refund", "void", "confirm", "uphold", "approve", "withdraw", Annulment.method,
+  ]
+
+  private let ledger: RemoteLedger
+  private var trails: [AssetID: [AssetEvent]] = [:]
+
+  init(on ledger: RemoteLedger) { self.ledger = ledger }
+
+  /// The last such step with any of these records.
+  mutating func last(of records: [AssetID]) async throws -> EventMoment {
+    var newest = EventMoment()
+    for record in records {
+      let steps = try await trail(of: record).filter { Self.operations.contains($0.operation) }
+      newest = steps.map(EventMoment.init).reduce(newest, max)
+    }
+    return newest
+  }
+
+  /// The last approval of a month, adjustment or clearing of a fund that still holds.
+  /// - Parameter isCalculated: Leaves the months out.
+  mutating func lastApproval(in year: InstitutionYear, of fund: RecordFund, isCalculated: Bool)
+    async throws -> EventMoment
+  {
+    let claims = year.granted(in: fund).filter { _, claim in
+      claim.facts.isAdjustment || claim.facts.business == .clearing
+        || (claim.facts.isMonthly && !isCalculated)
+    }
+    let names = Set(claims.map(\.name))
+    guard !names.isEmpty else { return EventMoment() }
+    return try await trail(of: year.party.month.month(of: fund).year).filter {
+      $0.operation == "claim" && names.contains(RecordListed(stored: $0.details)?.record ?? "")
+    }.map(EventMoment.init).reduce(EventMoment(), max)
+  }
+
+  private mutating func trail(of asset: AssetID) async throws -> [AssetEvent] {
+    if let known = trails[asset] { return known }
+    let events = try await ledger.events(of: asset, since: 0)
+    trails[asset] = events
+    return events
+  }
+}

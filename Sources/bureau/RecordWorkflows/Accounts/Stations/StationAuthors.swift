@@ -1,0 +1,84 @@
+internal import BuiltinContracts
+package import ChainWorkflows
+package import LedgerClient
+package import LedgerModel
+internal import LightVerifier
+internal import Wire
+
+// A station's region decides whose records its staff read, so two people enter it. The contract
+// has no confirmation for such an entry, so the second person sets it again.
+
+extension Station {
+  static let unconfirmed: Refusal.Code = Refusal.Code(
+    "station.unconfirmed",
+    "one person entered the station's region, so the station waits: a second handler of its bureau "
+      + "checks the region, and runs 'account confirm station' with the named entry")
+}
+
+extension [AssetEvent] {
+  /// Whether two members, with different people, have given a station's entry its present region.
+  fileprivate func haveTwoAuthors(of station: AccountStanding) -> Bool {
+    var authors: [(member: String, person: String)] = []
+    for event in self where event.operation == AccountMethods.setStanding.name {
+      guard let call = AccountSetStanding(stored: event.details), call.standing.kind == .station,
+        call.standing.number == station.number
+      else { continue }
+      authors.append((event.actor, call.operator.lowercased()))
+      if call.standing.place != station.place { authors = [] }
+    }
+    return authors.contains { first in
+      authors.contains { second in
+        first.member != second.member && (first.person.isEmpty || first.person != second.person)
+      }
+    }
+  }
+}
+
+extension Session {
+  /// Whether two people have entered the region of a station's entry in an account.
+  func isConfirmed(_ station: AccountStanding, in account: AssetID) async throws -> Bool {
+    let events = try await ledger.events(of: account, since: 0)
+    let start = events.lastIndex { $0.operation == Annulment.method } ?? 0
+    return Array(events[start...]).haveTwoAuthors(of: station)
+  }
+
+  /// The cause of a to-do, while a station of the member's bureau waits for its second person.
+  package func unconfirmedStation(in account: AssetID) async throws -> LedgerClientFault? {
+    let state = try await AccountState(stored: visible([account]).values.first?.value)
+    let stations = (state?.standings ?? []).filter {
+      $0.kind == .station && $0.holds(from: LedgerDay(today))
+    }
+    for station in stations where try await !isConfirmed(station, in: account) {
+      guard try await ledger.member(station.by).organisation == member().organisation else {
+        continue
+      }
+      return LedgerClientFault(Station.unconfirmed, "number", station.number)
+    }
+    return nil
+  }
+
+  /// The second person's entry of a station.
+  func confirmation(of station: AccountStanding, in account: AssetID) throws -> Plan {
+    guard station.by != identity.member else {
+      throw LedgerClientFault.foreseen("record.same_member", "member", station.by)
+    }
+    return AccountMethods.setStanding {
+      $0.record = account.key
+      $0.standing = station
+      $0.standing.by = ""
+      $0.standing.status = AccountStanding().status
+    }
+  }
+}
+
+extension AssetEvent {
+  /// Whether it enters, changes or ends a station's entry.
+  package var changesStation: Bool {
+    switch operation {
+    case AccountMethods.setStanding.name:
+      AccountSetStanding(stored: details)?.standing.kind == .station
+    case AccountMethods.endStanding.name: AccountStandingStep(stored: details)?.kind == .station
+    default: false
+    }
+  }
+}
