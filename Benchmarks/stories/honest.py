@@ -1,6 +1,6 @@
 """Counts how many of a month's honest settlements need a person, and times that month on one node.
 
-usage: Benchmarks/story BUILD honest [SETTLEMENTS [INSTITUTIONS]]      default: 100000 200
+usage: Benchmarks/story BUILD honest [SETTLEMENTS [INSTITUTIONS [PERCENT]]]      default: 100000 200 100
 
 No settlement repeats another, so each doubt is a false alarm. The mix is an assumption: it is
 neither measured at a bureau nor tuned to a result. Of 1,000 invented persons, drawn from one seed:
@@ -14,8 +14,9 @@ neither measured at a bureau nor tuned to a result. Of 1,000 invented persons, d
     7  have a stay with one or two interim settlements and a last one. In a third of them the last
        two are of one day. Independently, a third have totals within 2% of one amount
 
-A visit is a `mdtrt_id`. Each person goes to one institution, and the institution of rank n gets
-patients in proportion to 1/n. Three in five persons have the employees' insurance.
+A visit is a `mdtrt_id`. PERCENT of the outpatients have a fee line in each settlement, with a serial
+number of its own. Each person goes to one institution, and the institution of rank n gets patients
+in proportion to 1/n. Three in five persons have the employees' insurance.
 """
 
 import collections
@@ -128,7 +129,7 @@ def yuan(fen: int) -> str:
     return f"{Decimal(fen) / 100:.2f}"
 
 
-def replies(institutions: int) -> Iterator[tuple[str, str]]:
+def replies(institutions: int, percent: int) -> Iterator[tuple[str, str]]:
     """The kind of each settlement's person, and the reply to it (2207, or 2304 for a stay)."""
     draw = random.Random(SEED)
     sizes = list(itertools.accumulate(1 / rank for rank in range(1, institutions + 1)))
@@ -149,12 +150,16 @@ def replies(institutions: int) -> Iterator[tuple[str, str]]:
             info |= {"med_type": bill.care} | amounts(bill, is_employee)
             if bill.care == INPATIENT:
                 info |= {"mid_setl_flag": "1" if bill.is_interim else "0"}
-            yield kind.__name__, json.dumps({"infcode": 0, "output": {"setlinfo": info}})
+            output: dict[str, Any] = {"setlinfo": info}
+            if person % 100 < percent and bill.care != INPATIENT:
+                line = {"feedetl_sn": f"F{person}-{number}", "det_item_fee_sumamt": yuan(bill.fen)}
+                output["feedetail"] = [line]
+            yield kind.__name__, json.dumps({"infcode": 0, "output": output})
 
 
-def record(world: World, settlements: int, institutions: int) -> None:
+def record(world: World, settlements: int, institutions: int, percent: int) -> None:
     kinds: collections.Counter[str] = collections.Counter()
-    left = itertools.islice(replies(institutions), settlements)
+    left = itertools.islice(replies(institutions, percent), settlements)
     file = world.folder.with_name("settlements.zip")
     seconds = 0.0
     while part := list(itertools.islice(left, SETTLEMENTS_IN_A_FILE)):
@@ -189,13 +194,13 @@ def measure(world: World, step: str, *options: str) -> list[dict[str, Any]]:
     return rows
 
 
-def main(settlements: int = 100_000, institutions: int = 200) -> None:
+def main(settlements: int = 100_000, institutions: int = 200, percent: int = 100) -> None:
     world = World("--participants", ROOT / "genesis/fund.json", "--desks", "none")
     try:
         world.start()
-        record(world, settlements, institutions)
+        record(world, settlements, institutions, percent)
         claimed = measure(world, "claim", "--place", "460000", *by("insurance"))
-        doubts = sum(row.get("doubtCount", 0) for row in claimed)
+        doubts = sum(len(row.get("doubts", [])) for row in claimed)
         for step, (status, member) in REVIEWS.items():
             rows = month(world, "show")
             fen = sum(row["grantedFen"] for row in rows if row.get("status", "").upper() == status)
@@ -206,4 +211,4 @@ def main(settlements: int = 100_000, institutions: int = 200) -> None:
 
 
 if __name__ == "__main__":
-    main(*counts(2))
+    main(*counts(3))

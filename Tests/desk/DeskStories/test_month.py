@@ -363,6 +363,10 @@ class Month(unittest.TestCase):
         self.assertEqual(self.first.refusal("/v1/aid", asked)[0], 403)
         listed = asked | {"recipient": "civil-affairs", "dueDate": DUE}
         self.assertEqual(self.handler.done("/v1/aid/460000:MD", listed)["over"], 2)
+        with self.assertRaisesRegex(AssertionError, "civil-affairs"):
+            self.world.yilian("statement", "open", "460000:MD", "--as", "civil-affairs")
+        self.first.done("/v1/aid/460000:MD", listed)
+        self.handler.done("/v1/aid/460000:MD", listed)
         self.assertEqual(self.first.done("/v1/statement/460000:MD/check", {})["verdict"], "AGREE")
         self.assertIn(
             "P3", self.world.yilian("statement", "show", "460000:MD", "--as", "civil-affairs")

@@ -73,6 +73,7 @@ def station(unit, place, channel, role):
     of = "--unit", unit, "--place", place
     world.yilian("account", "open", *of)
     world.yilian("account", "set", "station", "S", *of, "--scope", channel, "--from", 20250101)
+    world.yilian("account", "confirm", "station", "S", "--unit", unit, *by("review-1"))
     world.yilian("account", "set", "right", "R", *of, "--scope", role, "--from", 20250101)
     return clerk(unit, unit)
 

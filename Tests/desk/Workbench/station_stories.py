@@ -30,6 +30,7 @@ class Stations(Story):
         yilian("account open --unit T1 --place 460107")
         entry = "--place 460107 --from 20250101 --scope"
         yilian(f"account set station S --unit T1 {entry} 镇街端")
+        yilian("account confirm station S --unit T1", *network.by("insurance-review"))
         yilian(f"account set right R --unit T1 {entry} 镇街经办")
         yilian(f"account set enrolment E --person {PERSON} {entry} 390")
         yilian(f"account confirm enrolment E --person {PERSON}", *network.by("insurance-review"))

@@ -46,6 +46,9 @@ def opened():
     earlier.opened()
     compare("points")
     found = [residents(station) for station in STATIONS]
+    expect("a station waits for the confirmation of its region", found == [[], []], found)
+    on("hainan", "account confirm in/units.csv --as review-1 --operator staff:R1")
+    found = [residents(station) for station in STATIONS]
     expect("each station finds only its residents", found == [[MOVING, STAYING], []], found)
 
 

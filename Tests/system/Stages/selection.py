@@ -41,7 +41,7 @@ def end_to_end(names):
 SWIFT = {
     "seeds": [
         *suites("Flows", "FaultyNation/faults"),
-        *suites("PaymentWorkflows", "History/guarded"),
+        *suites("PaymentWorkflows", "History/guarded HospitalHistory/slips"),
         *suites("Simulator", "Seed/run"),
     ],
     "end-to-end": end_to_end("Commands Validators Backups/oneNode ForeignChainStories/story"),

@@ -196,6 +196,7 @@ class Tiers:
             self.in_memory("histories"),
             self.in_memory("guarded-money", "YILIAN_TEST_SAFEGUARDS=all", tests=money),
             self.search("history-seeds", suites("PaymentWorkflows", "History/guarded"), 20),
+            self.search("hospital-seeds", suites("PaymentWorkflows", "HospitalHistory/slips"), 10),
             *(
                 self.in_memory(f"nation-{part}")
                 for part in ("variants", "bills", "debts", "authors", "policies", "faults")
