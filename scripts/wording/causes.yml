@@ -33,6 +33,18 @@ attribute.unconfirmed:
 chain.upgrade_needed:
   - "the chain lacks protocol version 4 or a safeguard, and this step waits for them: its governors run 'yilian chain upgrade'"
   - 本链未启用第 4 版规则，或有保障措施未开启，暂不能办理此步骤：请本链的治理代表运行 'yilian chain upgrade'
+claim.above_bill:
+  - "a stay is due more than five times its bill: check its row and the value of a point. If they are right, approve with --despite-differences, --institution and --reason"
+  - 有病例的应付金额超过其医疗费总额的五倍：请核对该行和点值。确实无误的，加 --despite-differences、--institution 和 --reason 通过
+claim.above_bills:
+  - "the institution's claims of the year exceed 1.5 times its bills by more than 50,000 yuan: check the figures that they rest on. If they are right, approve with --despite-differences, --institution and --reason"
+  - 该机构本年度的核定金额比其医疗费总额的 1.5 倍还多出 5 万元以上：请核对所依据的数字。确实无误的，加 --despite-differences、--institution 和 --reason 通过
+claim.above_fund:
+  - "the clearings together pass the fund that the value divided: publish a new plan, or approve with --despite-differences, --institution and --reason"
+  - 各次清算合计超过了计算点值时分配的基金：请发布新方案，或加 --despite-differences、--institution 和 --reason 通过
+claim.bed_days:
+  - "a stay has more bed days than its papers state: import its row again, and claim again"
+  - 有病例的床日多于其单据所载的天数：请重新导入该行，再重新申报
 claim.care_waits:
   - "the province of care, or a channel on the way, cannot hold back a visitor's share: the named chain needs 'yilian chain upgrade', and a channel needs it at both ends. The province of care then runs 'month clear' and 'month approve' for this month"
   - 就医省或途经的通道无法暂缓支付异地患者的基金支付额：所指的链须运行 'yilian chain upgrade'，通道则须两端都运行。此后由就医省对本月运行 'month clear' 和 'month approve'
@@ -54,15 +66,27 @@ claim.month_unread:
 claim.never_paid:
   - "the month takes back a late settlement that no month paid: make a further CLEARING. If that month's out-of-province settlements have changed too, first approve it with --despite-differences; the clearing then repays the hospital"
   - 本月扣回的迟到结算从未经月结支付：请再次清算。如该月异地结算也有变动，请先加 --despite-differences 通过，再由清算补付医院
+claim.one_author:
+  - "one member issued and confirmed the year's statement: refuse the claim, and have a second person confirm a new statement"
+  - 年度对账单由同一成员下发并确认：请不予支付，并由第二人确认新的对账单
 claim.other_sum:
   - "the other province claims a different sum: run 'month clear' again in both provinces"
   - 对方省份申报的金额不同：请两省都重新运行 'month clear'
+claim.prepayment:
+  - "a warning that shows a typed prepayment beside last year's bills: compare the two before you approve"
+  - 提示手工填报的周转金及上年的医疗费总额：请在终审前比较
 claim.recovery_repeated:
   - "an earlier RECOVERY without a basis may have collected the debt that this month deducts: unless both are due, annul that RECOVERY, or repay it by a MAKE_UP that has only a basis"
   - 本月扣回的欠款可能已由一笔未写依据的追回收回：除非两笔都应收，否则请撤销该追回，或用只写依据的补差退还
 claim.recovery_undone:
   - "the clearing pays a RECOVERY back: check that the year's statement deducts that amount, then approve with --despite-differences"
   - 清算会退还已追回的款项：请核实年度对账单已扣除该金额，再加 --despite-differences 通过
+claim.row_ended:
+  - "a final group or finding has lapsed, or was replaced, in the institution's favour: import the missing row, or approve with --despite-differences, --institution and --reason"
+  - 已确定的分组或扣款已失效或被替换，且对该机构有利：请导入缺少的行，或加 --despite-differences、--institution 和 --reason 通过
+claim.settled_twice:
+  - "two settlements may be of one treatment: revoke the repeated one, or give 'month claim' a reason with --distinct"
+  - 两笔结算可能属于同一次治疗：请撤销重复的一笔，或在 'month claim' 中用 --distinct 给出理由
 claim.settlement_noted:
   - "a warning that a settlement differs, or is unknown to its invoice's chain: look at it before you approve"
   - 提示某笔结算有差异，或票据来源链尚不知道该结算：请在终审前查看
@@ -72,12 +96,18 @@ claim.settlements_differ:
 claim.share_unknown:
   - "the invoice's chain has not reserved a fund's share: wait for its answer, or run 'settlement upload'"
   - 票据来源链尚未预留基金支付额：请等待其答复，或运行 'settlement upload'
+claim.stay_twice:
+  - "two rows earn points for one visit: import them with the column 就诊ID, and claim again"
+  - 两行为同一次就诊计算了点数：请带“就诊ID”列重新导入，再重新申报
 claim.table_closed:
   - "the member cannot open a case table: its owner runs 'month claim' again, or 'statement add-reader'"
   - 该成员打不开病例表：请其保管方重新运行 'month claim'，或运行 'statement add-reader'
 claim.typed_clearing:
-  - "a typed clearing differs from what the institution's plan gives: run 'month claim YEAR', or approve it with --despite-differences"
-  - 手工填报的清算与该机构方案算得的金额不符：请运行 'month claim YEAR'，或加 --despite-differences 通过
+  - "a typed clearing differs from what the institution's plan gives: run 'month claim YEAR', or approve it with --despite-differences, --institution and --reason"
+  - 手工填报的清算与该机构方案算得的金额不符：请运行 'month claim YEAR'，或加 --despite-differences、--institution 和 --reason 通过
+claim.value_changed:
+  - "the records do not give the value of a point now: run 'publication value' again, have it approved, and claim the year again"
+  - 按现有记录算不出该点值：请重新运行 'publication value'，经批准后重新申报该年度
 compare.differs:
   - "an invoice and its settlement differ: replace the wrong one, or have two people accept or release the pair"
   - 票据与结算不符：请更换有误的一方，或由两人认可差异或解除关联
@@ -195,6 +225,9 @@ provider.slow:
 provider.wrong_answer:
   - "the identity provider's answer is malformed, too long, or about another check: tell its administrator"
   - 核验机构的答复格式有误、过长或不属于本次核验：请通知其管理员
+publication.plan_noted:
+  - "a warning about how a plan is read, such as a mean cost that it does not state: check that before you approve"
+  - 提示方案的读取方式，如未写明的次均费用：请在批准前核对
 record.unusable_file:
   - "the file was read, but is no record of this kind: the message says why"
   - 文件已读取，但不能作为此类记录：原因见提示
@@ -213,6 +246,9 @@ router.unknown_channel:
 statement.not_calculated:
   - "a warning: the member may not read the inputs of this derived statement, so it was not calculated again"
   - 提示：该成员无权读取此对账单的计算依据，因此未重新计算
+statement.not_released:
+  - "no reviewer has released the list to that recipient: a reviewer repeats 'account aid --list', and then its issuer does"
+  - 该名单尚未经审核人放行给此接收方：请审核人重复 'account aid --list'，再由下发人重复一次
 statement.other_figures:
   - "the derived statement does not follow from its inputs: dispute it, and let its issuer issue it again"
   - 对账单与其计算依据不符：请提出异议，由出具方重新下发

@@ -45,6 +45,8 @@ private let faulty: [(Int, String, String)] = [
     #expect(read.groups["G1"]?.first?.isMeanAssumed == true && read.paysByItem("G9", at: "A"))
     let inWan = terms.replacing("预算", with: "预算（万元）") + "310,100,95%,0.5,2,100%,是,4,3000,85%,15%"
     #expect(try plan([0: inWan]).terms.budget?.fen == 3_000_000_000)
+    let fault = #expect(throws: DocumentFault.self) { try plan([2: groups + "\nKF,康复床日,5"]) }
+    #expect(fault?.remedy.contains("按床日") == true)
   }
 
   @Test("A stored plan is read as it was, although a new one would be refused")

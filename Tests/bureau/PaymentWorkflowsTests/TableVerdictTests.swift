@@ -65,6 +65,7 @@ import Wording
         "险种,点值,预付比例,低倍率,高倍率,追加比例,偏差乘系数,点数小数位", "310,100,95%,0.5,2,100%,是,4",
         "390,100,95%,0.5,2,100%,是,4"
       )
+    case .distinct: ("结算ID,理由", "460000:S1,两个科室", "460000:S2,")
     case .claimList: ("受理单号,统筹区", "C1,460000", "110000:C2,460000")
     }
   }
@@ -84,7 +85,8 @@ import Wording
     let others =
       kind == .plan ? [["医疗机构,系数", "H1,1"], ["病组编码,基准点数,次均费用", "G1,100,10000"]] : []
     var faulty = [Self.workbook(sheets: [[head, row, bad]] + others)]
-    if kind != .claimList {
+    // A further sheet with one column is no table.
+    if ![.claimList, .distinct].contains(kind) {
       let further = [head, row].map { String($0.drop { $0 != "," }.dropFirst()) }
       faulty.append(Self.workbook(sheets: [[head, row], further] + others))
     }
@@ -121,7 +123,7 @@ import Wording
     let known: Set = [
       "CatalogueReader", "ClaimTable", "EnrolmentTable", "MeaningTable", "PaperTable", "PayeeTable",
       "PaymentTable", "CaseRows", "CasePlan+Reading", "MoveTable", "RightsTable",
-      "PolicyTable", "RecordTable", "SettlementLine", "WholeMonth+Paying",
+      "PolicyTable", "RecordTable", "SettlementLine", "WholeMonth+Paying", "WholeMonth+Twins",
       // It is a `FileContent`, and its import refuses single rows. `ArchiveFilingTests` has both.
       "ArchiveDescription+Table",
     ]
@@ -324,6 +326,8 @@ import Wording
     case .plan:
       let facts = PublicationFacts(.plan, title: "示例", document: "", from: day.number, until: 0)
       _ = try await session.publish("460000:DRG", facts, documents: [file])
+    case .distinct:
+      try DistinctTable(ByteSource(file, choices: TableChoices())).notes.forEach(noted)
     case .claimList: _ = try Claims.names(in: file, noted: noted)
     }
     return notes.withLock { $0 }

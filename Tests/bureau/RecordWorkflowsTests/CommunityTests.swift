@@ -55,13 +55,15 @@ private struct City {
     ["身份证号,统筹区,险种,开始日期,社区编码"] + numbers.map { "\(person($0)),460105,390,\(day),\(unit)" }
   }
 
-  func confirmStation(of unit: String, as member: String = "review-1") async throws {
+  func confirmStation(_ number: String = "S", of unit: String, as member: String = "review-1")
+    async throws
+  {
     let session = chain[member]
     let account = try await Accounts.asset(session.account(of: .unit(unit)))
     let value = try #require(try await session.visible([account]).values.first)
     try await session.submit(
       session.change(
-        accountOf: .unit(unit), .confirm((.station, "S"), reason: ""),
+        accountOf: .unit(unit), .confirm((.station, number), reason: ""),
         basedOn: UInt32(Accounts.version(of: value))))
   }
 
@@ -316,6 +318,9 @@ extension EntryTables.Report {
     try await city.confirmStation(of: "A")
     _ = try await city.permit("findPerson", at: "A")
     #expect(try await handler.unconfirmedStation(in: account) == nil)
+    try await city.set(.station, "S", of: .unit("A"), scope: "社区端", until: 20_250_102, in: "460100")
+    try await city.change(.unit("A"), wider)
+    #expect(try await city.find(1, at: "A") == "station.unconfirmed")
   }
 
   @Test("A unit works while it is one station, and has an agreement if it ever had one")
@@ -334,6 +339,7 @@ extension EntryTables.Report {
     #expect(try await city.find(1, at: "A") == nil)
 
     try await city.set(.station, "S2", of: .unit("B"), scope: "镇街端")
+    try await city.confirmStation("S2", of: "B")
     #expect(try await city.find(1, at: "B") == "station.not_admitted")
     try await city.change(.unit("B"), .end((.station, "S"), reason: ""))
     #expect(try await city.find(1, at: "B") == nil)

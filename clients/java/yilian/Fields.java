@@ -454,6 +454,7 @@ public final class Fields {
     public ClaimApprove() { super(Map.of()); }
     public ClaimApprove(Map<String, ?> copied) { super(copied); }
     public ClaimApprove despiteDifferences(boolean value) { fields.put("despiteDifferences", value); return this; }
+    public ClaimApprove institutions(List<String> value) { fields.put("institutions", value); return this; }
     public ClaimApprove reason(String value) { fields.put("reason", value); return this; }
     public ClaimApprove version(long value) { fields.put("version", value); return this; }
   }
@@ -577,6 +578,7 @@ public final class Fields {
     public ClaimDecide() { super(Map.of()); }
     public ClaimDecide(Map<String, ?> copied) { super(copied); }
     public ClaimDecide despiteDifferences(boolean value) { fields.put("despiteDifferences", value); return this; }
+    public ClaimDecide institutions(List<String> value) { fields.put("institutions", value); return this; }
     public ClaimDecide reason(String value) { fields.put("reason", value); return this; }
     public ClaimDecide version(long value) { fields.put("version", value); return this; }
   }
@@ -1258,6 +1260,7 @@ public final class Fields {
   public static final class MonthClaim extends Body {
     public MonthClaim() { super(Map.of()); }
     public MonthClaim(Map<String, ?> copied) { super(copied); }
+    public MonthClaim distinct(List<MonthClaimDistinct> value) { fields.put("distinct", value); return this; }
     public MonthClaim dueDate(long value) { fields.put("dueDate", value); return this; }
     public MonthClaim fund(String value) { fields.put("fund", value); return this; }
     public MonthClaim institutions(List<String> value) { fields.put("institutions", value); return this; }
@@ -1266,14 +1269,29 @@ public final class Fields {
     public MonthClaim reason(String value) { fields.put("reason", value); return this; }
   }
 
+  public static final class MonthClaimDistinct extends Body {
+    public MonthClaimDistinct() { super(Map.of()); }
+    public MonthClaimDistinct(Map<String, ?> copied) { super(copied); }
+    public MonthClaimDistinct reason(String value) { fields.put("reason", value); return this; }
+    public MonthClaimDistinct settlement(String value) { fields.put("settlement", value); return this; }
+  }
+
   public static final class MonthClear extends Body {
     public MonthClear() { super(Map.of()); }
     public MonthClear(Map<String, ?> copied) { super(copied); }
+    public MonthClear distinct(List<MonthClearDistinct> value) { fields.put("distinct", value); return this; }
     public MonthClear fund(String value) { fields.put("fund", value); return this; }
     public MonthClear institutions(List<String> value) { fields.put("institutions", value); return this; }
     public MonthClear insurance(String value) { fields.put("insurance", value); return this; }
     public MonthClear place(String value) { fields.put("place", value); return this; }
     public MonthClear reason(String value) { fields.put("reason", value); return this; }
+  }
+
+  public static final class MonthClearDistinct extends Body {
+    public MonthClearDistinct() { super(Map.of()); }
+    public MonthClearDistinct(Map<String, ?> copied) { super(copied); }
+    public MonthClearDistinct reason(String value) { fields.put("reason", value); return this; }
+    public MonthClearDistinct settlement(String value) { fields.put("settlement", value); return this; }
   }
 
   public static final class MonthPay extends Body {

@@ -394,8 +394,8 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names for its
-   * recipient.
+   * POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names. A
+   * reviewer's request releases it, and the issuer's next one lets its recipient read it.
    */
   public JsonObject aidList(String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
@@ -403,8 +403,8 @@ public final class Routes {
   }
 
   /**
-   * POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names for its
-   * recipient.
+   * POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names. A
+   * reviewer's request releases it, and the issuer's next one lets its recipient read it.
    */
   public JsonObject aidList(String key, Map<String, ?> fields, String idempotencyKey)
       throws NotProven, Refused, Unanswered {
@@ -1730,7 +1730,15 @@ public final class Routes {
    */
   public JsonObject debts()
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "debts", "", null, Map.of(), null);
+    return debts(Map.of());
+  }
+
+  /**
+   * GET /v1/debts. The money that was paid too much, and is not repaid, set off or written off.
+   */
+  public JsonObject debts(Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "debts", "", null, parameters, null);
   }
 
   /**
@@ -4453,7 +4461,8 @@ public final class Routes {
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-   * claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights.
+   * claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights,
+   * distinct.
    */
   public JsonObject tablePreview(String key, byte[] file)
       throws NotProven, Refused, Unanswered {
@@ -4463,7 +4472,8 @@ public final class Routes {
   /**
    * POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
    * its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-   * claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights.
+   * claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights,
+   * distinct.
    */
   public JsonObject tablePreview(String key, byte[] file, Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {

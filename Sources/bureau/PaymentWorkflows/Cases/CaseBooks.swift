@@ -110,9 +110,10 @@ struct CaseBooks: Sendable {
         institutionName = state.facts.institutionName
       }
     }
+    let copied = try await ledger.settlements(named: rows.copied).filter(\.state.isInForce)
     var year = InstitutionYear(
       party, plans: plans.listing(party.institution, party.insurance), statements: statements,
-      rows: rows, named: kept, totals: allSettlements ? totals : nil)
+      rows: rows, named: kept, copied: copied, totals: allSettlements ? totals : nil)
     year.months = months
     year.institutionName = institutionName
     year.claims = try await ledger.claims(of: [party.month.debtor], inYears: [party.year])

@@ -24,6 +24,8 @@ package enum CaseColumn {
   static let mean: TableColumn = TableColumn("次均费用", "例均费用", "mean")
   static let byDay: TableColumn = TableColumn("按床日", "byDay")
   static let settlement: TableColumn = TableColumn("结算ID", "setl_id", "settlement")
+  /// Only shown: the import finds these settlements itself.
+  static let otherYear: TableColumn = TableColumn("跨年结算", "others")
   static let visit: TableColumn = TableColumn("就诊ID", "mdtrt_id", "visit")
   static let days: TableColumn = TableColumn("床日", "床日数", "days")
   static let factor: TableColumn = TableColumn("病例系数", "factor")

@@ -62,6 +62,7 @@ private struct CaseImport {
   private var seenSettlements: Set<String> = []
   private var seenFindings: Set<CaseTable.Finding.Key> = []
   private var stays: StayChecks = StayChecks()
+  private var splitNotes: [Words] = []
   private var leftOut: [Words] = []
   /// The settlements with a finding above the fund's share, and those whose rows are replaced.
   private var excessive: [String] = []
@@ -99,7 +100,7 @@ private struct CaseImport {
     var notes = leftOut.prefix(Self.notesMax) + (leftOut.count > Self.notesMax ? [more] : [])
     guard !tables.isEmpty else { throw FileFault(reason: "no row counts: \(notes.first ?? "")") }
     let records = try await statements(dueMs: dueMs, of: agency, standing)
-    notes += stays.notes
+    notes += splitNotes
     if !excessive.isEmpty {
       notes.append(
         "warning: \(excessive.count) findings are above the fund's share of their settlement, and "
@@ -278,6 +279,8 @@ private struct CaseImport {
   {
     var records: [NewRecord] = []
     let byParty = Dictionary(grouping: tables, by: \.key.party)
+    var split = SplitStays(of: tables)
+    defer { splitNotes = split.notes }
     for parties in byParty.keys.sorted().chunks(of: CaseBooks.partiesAtOnce) {
       let today = session.today
       let issued = try await ledger.each(of: parties) {
@@ -297,11 +300,13 @@ private struct CaseImport {
         let known = NewestRows(counting[index], opened)
         var taken = Set(issued[index].map(\.name))
         try await stays.compare(with: known, of: party, on: ledger)
-        let counted = try await stays.visitsWithPoints(beside: party, by: person, in: session)
-        for (month, table) in byParty[party, default: []].sorted(by: {
-          $0.key.period < $1.key.period
-        }) {
-          for part in try Self.parts(of: stays.countingOnce(table, after: counted)) {
+        var own = Dictionary(uniqueKeysWithValues: byParty[party, default: []].map { ($0, $1) })
+          .mapValues(known.keepingVisits)
+        try await split.tie(
+          &own, of: party, byDay: stays.paidByDay, by: person.isEmpty ? nil : person, in: session)
+        for (month, table) in own.sorted(by: { $0.key.period < $1.key.period }) {
+          try StayChecks.checkRepeats(in: table, of: known)
+          for part in try Self.parts(of: table) {
             var call = StatementIssue()
             let earlier = known.statement(having: part)
             replaced += known.replaced(by: part)

@@ -175,6 +175,11 @@ extension CasePlan {
     for row in rows {
       let code = try row.groupCode()
       let group = try Group(row, value: terms.value)
+      if group.isMeanAssumed, row.mentions("床日"), try row.isYes(Column.byDay) == nil {
+        throw row.refusal(
+          of: Column.group,
+          remedy: "The row speaks of 床日: add the column 按床日, and write 是 or 否 in it.")
+      }
       guard code != CaseTable.byItem else {
         throw row.refusal(of: Column.group, remedy: "Leave it out: such stays get no points.")
       }

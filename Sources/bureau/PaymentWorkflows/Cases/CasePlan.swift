@@ -71,6 +71,14 @@ package struct CasePlan: Sendable {
     /// The formula with the stay's figures, before its 病例系数.
     package let terms: String
     package let points: Figure
+
+    /// What is left after another part of the stay has earned some points.
+    func less(_ earned: Figure) -> Weighing {
+      let left = Figure(max(points, earned).exact - earned.exact, decimals: Figure.decimals)
+      return Weighing(
+        formula: formula, base: base, coefficient: coefficient, mean: mean,
+        terms: "\(terms) − \(earned)", points: left ?? .zero)
+    }
   }
 
   /// 100 % in basis points.

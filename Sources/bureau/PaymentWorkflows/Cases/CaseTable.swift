@@ -19,6 +19,16 @@ struct CaseTable: Codable, Equatable, Sendable {
     var points: Figure?
     /// 就诊ID: the rows that have the same one are one stay.
     var visit: String?
+    /// The rows of its stay in another year, as the import found them (`SplitStays`).
+    var others: [Stay]?
+
+    var copies: [Stay] { others ?? [] }
+
+    var withoutCopies: Stay {
+      var row = self
+      row.others = nil
+      return row
+    }
   }
 
   struct Finding: Codable, Equatable, Sendable {
@@ -69,6 +79,7 @@ extension CaseTable {
       facts.sort == .list ? table.findings.isEmpty : table.stays.isEmpty,
       table.findings.allSatisfy({ 0...Records.Limit.amountFen ~= $0.fen }),
       table.stays.allSatisfy({ Set($0.settlements).count == $0.settlements.count }),
+      table.stays.flatMap(\.copies).flatMap(\.settlements).allSatisfy(\.isRecordName),
       table.plans.allSatisfy(\.isRecordName), table.settlements.allSatisfy(\.isRecordName),
       table.lines == facts.lines
     else { return nil }
@@ -98,6 +109,7 @@ extension CaseTable {
         ("factor", Column.factor, stay.factor.map { "\($0)" }),
         ("points", Column.points, stay.points.map { "\($0)" }),
         ("visit", Column.visit, stay.visit),
+        ("others", Column.otherYear, stay.others?.flatMap(\.settlements).joined(separator: " ")),
       ])
     }
     let found = findings.map { finding in
@@ -129,6 +141,7 @@ extension [CaseTable.Stay] {
       stays[place].days = row.days.map { $0 + (earlier.days ?? 0) } ?? earlier.days
       stays[place].factor = row.factor ?? earlier.factor
       stays[place].points = row.points ?? earlier.points
+      stays[place].others = row.others ?? earlier.others
     }
     return stays
   }

@@ -31,6 +31,7 @@ struct DueCheck: Sendable {
   private(set) var isCalculated: Bool = false
   /// The stays with more bed days than their papers state, or whose papers a maker withholds.
   private(set) var overstays: [Words] = []
+  private(set) var repeats: [Words] = []
   private(set) var favours: [Words] = []
   private(set) var outliers: [Words] = []
   /// Why the value of a plan does not carry the clearing.
@@ -135,6 +136,7 @@ struct DueCheck: Sendable {
         "the bed days of \(InstitutionYear.some(of: withheld)) are not compared: the handler runs "
           + "'month claim' again, which lets reviewers read their papers")
     }
+    repeats = audit.repeats
     outliers = audit.outliers
     let pending = year.statements.filter { $1.isCaseTable && $1.isPending }.map(\.name)
     if !pending.isEmpty {

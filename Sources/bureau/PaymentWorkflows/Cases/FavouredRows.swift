@@ -38,8 +38,15 @@ struct FavouredRows {
   }
 
   private func change(ofGroup row: CaseTable.Stay, in table: String) -> Change? {
+    var row = row
+    let ended = row.settlements.filter { year.named[$0]?.state.isInForce == false }
+    // The newest row of a 就诊ID groups its whole stay.
+    if ended.isEmpty, row.visit != nil, let stay = stays[row.settlements[0]],
+      stay.weighing?.formula != .days, Set(stay.settlements).isSuperset(of: row.settlements)
+    {
+      row.settlements = stay.settlements
+    }
     let kept = row.settlements.compactMap { year.named[$0] }
-    let ended = kept.filter { !$0.state.isInForce }.map(\.name)
     let isReplaced = row.settlements.contains { year.rows.table(grouping: $0) != table }
     guard kept.count == row.settlements.count, isReplaced || !ended.isEmpty,
       let before = year.isByItem(row) ? PaidStay(kept, row: row) : year.price(row, kept)
@@ -108,8 +115,8 @@ struct FavouredRows {
 
 extension RemoteLedger {
   /// For each ended settlement, those in force that may be its treatment again: its patient's at
-  /// the institution, from its day of care on and with at least half its total. A settlement of
-  /// the same day with a total within a yuan counts under any patient.
+  /// the institution, from its day of care on and with at least half its total. A total within a
+  /// yuan counts on any near day, and on the same day under any patient.
   fileprivate func successors(of ended: [KeptSettlement]) async throws -> [String: [String]] {
     guard !ended.isEmpty else { return [:] }
     let ofPatients = try await records(
@@ -127,8 +134,9 @@ extension RemoteLedger {
     for (index, old) in ended.enumerated() {
       let facts = old.state.facts
       let ofPatient = ofPatients[index].filter { _, new in
-        new.facts.institution == facts.institution && new.facts.date >= old.careDate
-          && new.facts.totalFen * 2 >= facts.totalFen
+        let isLater = new.facts.date >= old.careDate && new.facts.totalFen * 2 >= facts.totalFen
+        let isAlike = abs(new.facts.totalFen - facts.totalFen) < Treatment.roundingFen
+        return new.facts.institution == facts.institution && (isLater || isAlike)
       }
       let ofDay = ofDays[index].filter {
         abs($1.facts.totalFen - facts.totalFen) < Treatment.roundingFen

@@ -43,6 +43,8 @@ struct InstitutionYear: Sendable {
   /// The rows of its final tables, and the settlements that these name: in force or ended.
   let rows: NewestRows
   let named: [String: KeptSettlement]
+  /// The other years' settlements of its stays, as far as they are in force.
+  private let copied: [String: KeptSettlement]
   /// The claims of all funds, the oldest first.
   var claims: Named<ClaimState> = []
   /// The later years' granted claims, which may have set this year's debts off.
@@ -68,11 +70,12 @@ struct InstitutionYear: Sendable {
   /// - Parameter named: The own insured's settlements that the rows name.
   init(
     _ party: YearParty, plans: [PublishedPlan], statements: Named<StatementState>,
-    rows: NewestRows, named: [String: KeptSettlement], totals: Totals?
+    rows: NewestRows, named: [String: KeptSettlement], copied: [KeptSettlement], totals: Totals?
   ) {
     let settlements = named.filter(\.value.state.isInForce)
     self.rows = rows
     self.named = named
+    self.copied = Dictionary(copied.map { ($0.name, $0) }) { $1 }
     self.party = party
     self.plans = plans
     self.statements = statements
@@ -145,10 +148,11 @@ struct InstitutionYear: Sendable {
     var stay = PaidStay(staySettlements, row: row)
     let matches = plans(having: row)
     guard matches.count == 1, let published = matches.first,
-      let weighing = published.plan.weigh(row, at: party.institution, totalFen: stay.totalFen),
+      let weighing = weigh(row, totalFen: stay.totalFen, under: published.plan),
       let due = CasePlan.dueFen(
         weighing.points, at: published.value, othersFen: stay.totalFen - stay.pooledFen)
     else { return nil }
+    stay.otherYear = otherPart(of: row)
     stay.plan = published.name
     stay.weighing = weighing
     stay.value = published.value
@@ -157,7 +161,31 @@ struct InstitutionYear: Sendable {
     return stay
   }
 
-  /// The same, and notes why a row stops the institution.
+  /// The part of a stay that another year pays.
+  private func otherPart(of row: CaseTable.Stay) -> PaidStay.Part? {
+    let rows = row.copies.filter { $0.settlements.allSatisfy { copied[$0] != nil } }
+    return rows.joiningVisits.first.map { joined in
+      PaidStay.Part(row: joined, settlements: joined.settlements.compactMap { copied[$0] })
+    }
+  }
+
+  /// The points of the whole stay, less those of its part in another year.
+  private func weigh(_ row: CaseTable.Stay, totalFen: Int64, under plan: CasePlan)
+    -> CasePlan.Weighing?
+  {
+    let institution = party.institution
+    guard let other = otherPart(of: row), !plan.paysByDay(row, at: institution) else {
+      return plan.weigh(row, at: institution, totalFen: totalFen)
+    }
+    let otherFen = other.settlements.map(\.state.facts.totalFen).sum
+    guard let joined = [other.row, row].joiningVisits.first,
+      let whole = plan.weigh(joined, at: institution, totalFen: totalFen + otherFen),
+      let earned = plan.weigh(other.row, at: institution, totalFen: otherFen)
+    else { return plan.weigh(row, at: institution, totalFen: totalFen) }
+    return whole.less(earned.points)
+  }
+
+  /// Prices a row, and notes why it stops the institution.
   private mutating func priced(_ row: CaseTable.Stay, _ staySettlements: [KeptSettlement])
     -> PaidStay?
   {

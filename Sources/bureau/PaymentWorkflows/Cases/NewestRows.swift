@@ -72,7 +72,19 @@ struct NewestRows: Sendable {
   var settlements: Set<String> {
     Set(stayPositions.keys).union(findingPositions.keys.map(\.settlement))
   }
+  /// The other years' settlements that the rows' copies name.
+  var copied: [String] { Set(stays.flatMap(\.copies).flatMap(\.settlements)).sorted() }
   var plans: Set<String> { Set(tables.flatMap(\.plans)) }
+
+  /// A table whose rows keep their earlier 就诊ID if they state none, so a regrouping splits no stay.
+  func keepingVisits(in table: CaseTable) -> CaseTable {
+    var table = table
+    for (index, stay) in table.stays.enumerated() where stay.visit == nil {
+      let earlier = stay.settlements.compactMap { stayPositions[$0] }
+      table.stays[index].visit = earlier.compactMap { tables[$0.table].stays[$0.row].visit }.first
+    }
+    return table
+  }
 
   /// The settlements whose rows a table would replace by others.
   func replaced(by table: CaseTable) -> [String] {

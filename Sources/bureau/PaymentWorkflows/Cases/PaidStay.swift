@@ -12,6 +12,17 @@ package struct PaidStay: Encodable, Sendable {
     package let fen: Int64
   }
 
+  /// A stay's row and settlements in another year.
+  struct Part: Sendable {
+    let row: CaseTable.Stay
+    let settlements: [KeptSettlement]
+  }
+
+  private enum CodingKeys: CodingKey {
+    case settlements, date, region, totalFen, pooledFen, group, days, factor, plan, weighing, value
+    case advanceBp, dueFen, findings, hasUnstatedDays, deductedFen
+  }
+
   package let settlements: [String]
   /// The day of its last settlement.
   package let date: UInt32
@@ -28,6 +39,7 @@ package struct PaidStay: Encodable, Sendable {
   package internal(set) var weighing: CasePlan.Weighing?
   package internal(set) var value: Figure?
   var advanceBp: UInt32?
+  var otherYear: Part?
   /// The amount that the pooled fund owes for it, before deductions.
   package internal(set) var dueFen: Int64
   package private(set) var findings: [Finding] = []

@@ -7,8 +7,8 @@ internal import LedgerModel
 internal import RecordWorkflows
 internal import Wording
 
-/// The checks of a grouper's rows that need more than one row: the rows of one 就诊ID, and bed days
-/// beside the stay's own papers (PT4).
+/// The checks of the rows that need more than one row: the rows of one 就诊ID, bed days
+/// beside the stay's own papers, and repeated findings (PT4).
 struct StayChecks {
   /// The first row of an 就诊ID.
   private struct Visit {
@@ -21,17 +21,7 @@ struct StayChecks {
   /// The rows that are paid by the day, and are not compared yet.
   private var byDay: [(row: HeadedRow, days: Int, settlements: [KeptSettlement])] = []
   /// The settlements of all such rows: each of them earns its own days.
-  private var paidByDay: Set<String> = []
-  /// The settlements whose stays have earned their points in another year.
-  private var continued: [String] = []
-
-  var notes: [Words] {
-    guard !continued.isEmpty else { return [] }
-    let note: Words =
-      "\(continued.count) stays have earned their points in another year, so their rows get 0 as "
-      + "核定点数: \(InstitutionYear.some(of: continued))"
-    return [note]
-  }
+  private(set) var paidByDay: Set<String> = []
 
   mutating func add(
     _ stay: CaseTable.Stay, of settlements: [KeptSettlement], in row: HeadedRow, isByDay: Bool
@@ -59,7 +49,10 @@ struct StayChecks {
   /// Refuses a row with more bed days than its stay's papers state.
   mutating func checkDays(by person: String, in session: Session) async throws {
     defer { byDay = [] }
-    guard session.dryRun == nil else { return }
+    guard session.dryRun == nil else {
+      if !byDay.isEmpty { session.notify("a dry run opens no paper, and so compares no bed days") }
+      return
+    }
     let papers = try await StayPapers(
       of: byDay.flatMap(\.settlements), by: person.isEmpty ? nil : person, in: session)
     for (row, days, settlements) in byDay {
@@ -85,42 +78,21 @@ struct StayChecks {
     }
   }
 
-  /// Those of an institution's 就诊ID that have a row with points in the year before or after.
-  func visitsWithPoints(beside party: YearParty, by person: String, in session: Session)
-    async throws -> Set<String>
-  {
-    guard let own = visits[party], session.dryRun == nil else { return [] }
-    var numbers: Set<String> = []
-    for year in [party.year - 1, party.year + 1] where year <= session.thisYear {
-      let tables = try await session.ledger.statements(
-        to: party.institution, about: year, today: session.today
-      ).filter { _, table in
-        table.isCaseTable && table.facts.sort == .list && table.facts.insurance == party.insurance
-          && (table.isAgreed || table.isPending)
+  /// Refuses a finding that the ledger has already, once with and once without its fee line.
+  static func checkRepeats(in table: CaseTable, of known: NewestRows) throws {
+    let keys = Set(table.findings.map(\.key))
+    let earlier = Dictionary(
+      grouping: known.findings.filter { $0.fen > 0 && !keys.contains($0.key) }, by: \.settlement)
+    for finding in table.findings where known.finding(finding.key)?.row != finding {
+      let isRepeated = earlier[finding.settlement, default: []].contains {
+        $0.rule == finding.rule && $0.fund == finding.fund && $0.fen == finding.fen
+          && ($0.line == nil) != (finding.line == nil)
       }
-      let opened = try await session.open(tables: tables, by: person.isEmpty ? nil : person)
-      let rows = NewestRows(tables, opened).stays.filter {
-        own[$0.visit ?? ""] != nil && $0.group != CaseTable.byItem && $0.points != .zero
-      }
-      let inForce = try await Set(
-        session.ledger.settlements(named: rows.flatMap(\.settlements)).filter(\.state.isInForce)
-          .map(\.name))
-      numbers.formUnion(rows.filter { inForce.isSuperset(of: $0.settlements) }.compactMap(\.visit))
+      guard isRepeated else { continue }
+      throw FileFault(
+        reason: "\(finding.settlement) has this finding already, and only one of the two has a "
+          + "明细流水号: leave the row out. If they are two, add the earlier row to the table")
     }
-    return numbers
-  }
-
-  /// The table, in which the stays that have earned their points in another year get none.
-  mutating func countingOnce(_ table: CaseTable, after counted: Set<String>) -> CaseTable {
-    var table = table
-    for (index, stay) in table.stays.enumerated() {
-      guard let visit = stay.visit, counted.contains(visit), stay.group != CaseTable.byItem,
-        paidByDay.isDisjoint(with: stay.settlements)
-      else { continue }
-      table.stays[index].points = .zero
-      continued += stay.settlements
-    }
-    return table
   }
 
   private static func check(_ settlement: KeptSettlement, isOf visit: Visit, in row: HeadedRow)

@@ -26,8 +26,7 @@ enum CaseCause {
     "the named payments leave their institution's account below 0, by the yuan in brackets, or "
       + "their plan gives no due any more: use 'fund stop' for them. 'claim debts' names the "
       + "period that owes: run 'month claim' for it, or for its year if that is cleared. Then "
-      + "wait for "
-      + "that money, or set it off by giving the institution's open claims to 'fund pick'")
+      + "wait for that money, or set it off by giving the institution's open claims to 'fund pick'")
 }
 
 extension Session {

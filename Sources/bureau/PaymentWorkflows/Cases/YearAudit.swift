@@ -20,6 +20,8 @@ struct YearAudit: Sendable {
 
   /// The stays with more bed days than their papers state.
   private(set) var overstays: [Words] = []
+  /// The rows that earn points for a visit which an earlier row has.
+  private(set) var repeats: [Words] = []
   /// The owners of papers with bed days that the member cannot open, by settlement.
   private(set) var closedPapers: [String: String] = [:]
   /// By fund: the final rows that have ended in the institution's favour.
@@ -46,20 +48,24 @@ struct YearAudit: Sendable {
     favours = favours.mapValues { Array($0.prefix(Self.namedMax)) }
     guard isPaidByPoints else { return }
     try await compareDays(in: &year, by: person, in: session)
+    try await compareVisits(in: year, by: person, in: session)
     try await findOutliers(in: year, &steps)
     noteChoices(in: year)
   }
 
   /// Everything for the handler, who can mend most of it before the review.
   var all: [Words] {
-    overstays + outliers + RecordFund.allCases.flatMap { favours[$0] ?? [] }
+    overstays + repeats + outliers + RecordFund.allCases.flatMap { favours[$0] ?? [] }
   }
 
   private mutating func compareDays(
     in year: inout InstitutionYear, by person: String?, in session: Session
   ) async throws {
     let byDay = year.stays.indices.filter { year.stays[$0].weighing?.formula == .days }
-    let settlements = byDay.map { year.stays[$0].settlements.compactMap { year.named[$0] } }
+    let settlements = byDay.map { index in
+      let stay = year.stays[index]
+      return (stay.otherYear?.settlements ?? []) + stay.settlements.compactMap { year.named[$0] }
+    }
     let stated = try await StayPapers(of: Array(settlements.joined()), by: person, in: session)
     papers = stated.records
     closedPapers = stated.closed
@@ -67,9 +73,8 @@ struct YearAudit: Sendable {
       let stay = year.stays[index]
       let most = stated.days(of: settlements)
       year.stays[index].hasUnstatedDays = most == nil
-      guard let most, let days = stay.days, days > most, overstays.count < Self.namedMax else {
-        continue
-      }
+      let days = (stay.days ?? 0) + (stay.otherYear?.row.days ?? 0)
+      guard let most, days > most, overstays.count < Self.namedMax else { continue }
       overstays.append(
         "\(stay.settlements[0]) has \(days) bed days in its rows, and its papers state \(most): "
           + "import its row again")
@@ -95,23 +100,45 @@ struct YearAudit: Sendable {
 
   private mutating func noteChoices(in year: InstitutionYear) {
     let chosen = year.stays.filter(\.isChosen).map { $0.settlements[0] }
-    if !chosen.isEmpty {
-      notes.append(
-        "people chose the 病例系数, 核定点数 or 床日 of \(chosen.count) stays of "
-          + "\(year.party.institution): \(InstitutionYear.some(of: chosen)). 'month show --stays' "
-          + "lists them first")
-    }
-    let repeated = Self.repeatedStays(in: year)
-    guard !repeated.isEmpty else { return }
+    guard !chosen.isEmpty else { return }
     notes.append(
-      "\(repeated.count) rows have the patient and group of an earlier one, and no 就诊ID tells them "
-        + "apart: \(InstitutionYear.some(of: repeated)). Import them with that column")
+      "people chose the 病例系数, 核定点数 or 床日 of \(chosen.count) stays of "
+        + "\(year.party.institution): \(InstitutionYear.some(of: chosen)). 'month show --stays' "
+        + "lists them first")
   }
 
-  /// The stays that may be a further part of their patient's last one.
-  private static func repeatedStays(in year: InstitutionYear) -> [String] {
+  /// Opens the settlements of the rows that may be of one stay, since they name its 就诊ID too.
+  private mutating func compareVisits(
+    in year: InstitutionYear, by person: String?, in session: Session
+  ) async throws {
+    let pairs = Self.repeatedStays(in: year)
+    guard !pairs.isEmpty else { return }
+    let settlements = pairs.flatMap { [$0.first, $0.second] }.compactMap { year.named[$0] }
+    let visits = try await session.visits(of: settlements, for: "同次住院核对", by: person)
+    papers += settlements.map { Settlements.asset($0.name) }
+    var unknown: [String] = []
+    for (first, second) in pairs {
+      guard let number = visits[first]?.number, let other = visits[second]?.number else {
+        unknown.append(second)
+        continue
+      }
+      guard number == other, repeats.count < Self.namedMax else { continue }
+      repeats.append(
+        "\(first) and \(second) are of one visit, and each earns its points: import their rows "
+          + "with the column 就诊ID")
+    }
+    guard !unknown.isEmpty else { return }
+    notes.append(
+      "\(unknown.count) rows have the patient and group of an earlier one, and no 就诊ID tells them "
+        + "apart: \(InstitutionYear.some(of: unknown)). Import them with that column")
+  }
+
+  /// The stays that may be a further part of their patient's last one, by their first settlements.
+  private static func repeatedStays(in year: InstitutionYear) -> [(first: String, second: String)] {
     let numbered = Set(year.rows.stays.filter { $0.visit != nil }.flatMap(\.settlements))
-    let grouped = year.stays.filter { $0.weighing != nil && $0.weighing?.formula != .days }
+    let grouped = year.stays.filter { stay in
+      stay.weighing.map { $0.formula != .days && $0.points != .zero } ?? false
+    }
     let byPatient = Dictionary(grouping: grouped) { year.named[$0.settlements[0]]?.patient }
     return byPatient.filter { $0.key != nil }.values.flatMap { stays in
       let sorted = stays.sorted { ($0.date, $0.settlements[0]) < ($1.date, $1.settlements[0]) }
@@ -119,52 +146,7 @@ struct YearAudit: Sendable {
         let near = TreatmentDays.around(first.date, before: 0, after: daysApartMax)
         let areNumbered = numbered.isSuperset(of: first.settlements + second.settlements)
         return first.group == second.group && near ~= second.date && !areNumbered
-      }.map { $1.settlements[0] }
-    }.sorted()
-  }
-}
-
-/// The moments of the steps that change an institution's due. Each trail is read once.
-struct DecidingSteps {
-  private static let operations: Set<String> = [
-    "put", "revoke", "refund", "void", "confirm", "uphold", "approve", "withdraw", Annulment.method,
-  ]
-
-  private let ledger: RemoteLedger
-  private var trails: [AssetID: [AssetEvent]] = [:]
-
-  init(on ledger: RemoteLedger) { self.ledger = ledger }
-
-  /// The last such step with any of these records.
-  mutating func last(of records: [AssetID]) async throws -> EventMoment {
-    var newest = EventMoment()
-    for record in records {
-      let steps = try await trail(of: record).filter { Self.operations.contains($0.operation) }
-      newest = steps.map(EventMoment.init).reduce(newest, max)
-    }
-    return newest
-  }
-
-  /// The last approval of a month, adjustment or clearing of a fund that still holds.
-  /// - Parameter isCalculated: Leaves the months out.
-  mutating func lastApproval(in year: InstitutionYear, of fund: RecordFund, isCalculated: Bool)
-    async throws -> EventMoment
-  {
-    let claims = year.granted(in: fund).filter { _, claim in
-      claim.facts.isAdjustment || claim.facts.business == .clearing
-        || (claim.facts.isMonthly && !isCalculated)
-    }
-    let names = Set(claims.map(\.name))
-    guard !names.isEmpty else { return EventMoment() }
-    return try await trail(of: year.party.month.month(of: fund).year).filter {
-      $0.operation == "claim" && names.contains(RecordListed(stored: $0.details)?.record ?? "")
-    }.map(EventMoment.init).reduce(EventMoment(), max)
-  }
-
-  private mutating func trail(of asset: AssetID) async throws -> [AssetEvent] {
-    if let known = trails[asset] { return known }
-    let events = try await ledger.events(of: asset, since: 0)
-    trails[asset] = events
-    return events
+      }.map { (first: $0.settlements[0], second: $1.settlements[0]) }
+    }.sorted { $0.second < $1.second }
   }
 }

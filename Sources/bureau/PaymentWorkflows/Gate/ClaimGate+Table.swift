@@ -99,6 +99,9 @@ extension ClaimGate {
     Row("claim.bed_days", "PT10", at: ClaimStep.reviews, .refuses, files: .caseTables) {
       try await $0.dueCheck()?.overstays ?? []
     },
+    Row("claim.stay_twice", "PT4", at: ClaimStep.reviews, .refuses, files: .caseTables) {
+      try await $0.dueCheck()?.repeats ?? []
+    },
     Row("claim.above_fund", "PT3", at: ClaimStep.reviews, .overridableByName, files: .caseTables) {
       [try await $0.dueCheck()?.excessOverFund]
     },
@@ -108,7 +111,9 @@ extension ClaimGate {
     Row("claim.one_author", "CL27", at: ClaimStep.reviews, .overridableByName) {
       [try await $0.unconfirmedYear()]
     },
-    Row("claim.typed_clearing", "CL27", at: ClaimStep.reviews, .overridable, files: .caseTables) {
+    Row(
+      "claim.typed_clearing", "CL27", at: ClaimStep.reviews, .overridableByName, files: .caseTables
+    ) {
       [try await $0.dueCheck()?.difference]
     },
     Row("claim.due_noted", "CL27", at: ClaimStep.reviews, .warns, files: .caseTables) {

@@ -102,7 +102,7 @@ extension TableKind {
       } else if try EnrolmentTable.form.file(source) != nil {
         kind = .account
       } else {
-        kind = first(of: .moves, .rights, .claimPayees, .monthPayees, .claimList)
+        kind = first(of: .moves, .rights, .claimPayees, .monthPayees, .claimList, .distinct)
       }
     }
     guard let kind else { return nil }
@@ -116,6 +116,7 @@ extension TableKind {
     case .account: ("enrolmentTable", "table of enrolments", EnrolmentTable.form.title + "表")
     case .moves: (rawValue, "table of moves", "参保转移表")
     case .rights: (rawValue, "table of rights", "事项权限表")
+    case .distinct: (rawValue, "table of reasons", "非重复结算理由表")
     case .payees: ("payeeTable", "payee table", "收款明细表")
     case .policy: ("policyTable", "table of a policy", PolicyTable.title + "表")
     case .paper: ("paperTable", "table of paper invoices", PaperInvoice.title + "表")

@@ -8,7 +8,7 @@ internal import Wording
 /// Every table that a command imports. A preview calls the import's own reader, and has no checks.
 package enum TableKind: String, CaseIterable, Sendable {
   case claim, account, payees, answer, catalogue, policy, paper, settlements
-  case claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights
+  case claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights, distinct
 
   package var sought: SoughtTable {
     switch self {
@@ -16,6 +16,7 @@ package enum TableKind: String, CaseIterable, Sendable {
     case .account: EnrolmentTable.form.sought
     case .moves: MoveTable.sought
     case .rights: RightsTable.sought
+    case .distinct: DistinctTable.sought
     case .payees: PayeeTable.sought
     case .answer: .bankAnswer
     case .catalogue: .catalogue
@@ -46,6 +47,7 @@ package enum TableKind: String, CaseIterable, Sendable {
     case .account: return try EnrolmentTable.form.read(source, options)
     case .moves: reading.notes = try MoveTable(source, rowsMax: options.rowsMax).notes
     case .rights: reading.notes = try RightsTable(source).notes
+    case .distinct: reading.notes = try DistinctTable(source).notes
     case .catalogue: return try ItemsFile(source, named: name, as: [.catalogue], options).reading
     case .policy: return try ItemsFile(source, named: name, as: [.policy], options).reading
     case .codes:

@@ -109,7 +109,6 @@ extension WholeMonth {
 
   /// The year's case tables, whichever agency issued them.
   func caseTables() async throws -> Named<StatementState> {
-    guard try await ledger.standing().settings.has(.benefits) else { return [] }
     var names: Set<String> = []
     let years = year...max(year, min(year + UInt32(RemoteLedger.yearsLate), session.thisYear))
     let lists = Statements.list(of: "recipient").namespace

@@ -17,7 +17,18 @@ extension WholeMonth {
   /// - Parameter region: The region code of the claims' names.
   package func claim(in region: String, _ decision: Decision) async throws -> MonthReport {
     let agency = try await handler(of: region)
-    guard !isYear else { return try await clearYear(in: region, of: agency, decision) }
+    var report =
+      try await isYear
+      ? clearYear(in: region, of: agency, decision) : claimMonth(in: region, of: agency, decision)
+    let notes = distinct.notes(beside: report.rows)
+    for note in notes { session.notify("note: \(note)") }
+    if !notes.isEmpty { report.notes = notes }
+    return report
+  }
+
+  private func claimMonth(in region: String, of agency: String, _ decision: Decision) async throws
+    -> MonthReport
+  {
     try await session.requireKeeper()
     let parties = try await partiesWithTables(of: agency)
     var month = self

@@ -13,17 +13,22 @@ internal import Wording
 package struct DistinctTable: Sendable {
   private static let reason: TableColumn = CaseColumn.reason
   private static let settlement: TableColumn = CaseColumn.settlement
+  static let sought: SoughtTable = SoughtTable(
+    [settlement, reason], needing: [settlement, reason])
 
+  private(set) var notes: [Note] = []
   /// By a settlement's name, or by its number alone.
   private var reasons: [String: String] = [:]
 
   package init() {}
 
   /// Reads a table with 结算ID and 理由.
-  package init(_ file: [UInt8], choices: TableChoices = TableChoices()) throws {
-    let source = ByteSource(file, choices: choices)
+  package init(_ source: ByteSource) throws {
     guard let table = try HeadedTable.one(in: source, with: Self.settlement, beside: [Self.reason])
-    else { throw Objection.usage("the file of reasons is no table with the columns 结算ID and 理由") }
+    else {
+      if let fault = try Self.sought.lack(in: source) { throw fault }
+      throw Objection.usage("the file of reasons is no table with the columns 结算ID and 理由")
+    }
     try table.need([Self.reason])
     var rows = try table.rows()
     while let row = try rows.next() {
@@ -31,6 +36,7 @@ package struct DistinctTable: Sendable {
       _ = try row.need(Self.settlement, row.name(Self.settlement))
       for number in try row.list(Self.settlement) where number != "+" { add(reason, for: number) }
     }
+    notes = table.notes + rows.notes
   }
 
   /// - Parameter settlement: Its name, or its number alone.
@@ -40,6 +46,16 @@ package struct DistinctTable: Sendable {
 
   fileprivate func reason(for name: String) -> String? {
     reasons[name] ?? reasons[name.withoutRegion]
+  }
+
+  /// What was not read, and the reasons that answer none of these rows' doubts.
+  func notes(beside rows: [MonthRow]) -> [Words] {
+    let doubted = rows.flatMap(\.doubts).joined()
+    let unused = Set(reasons.keys).subtracting(doubted).subtracting(doubted.map(\.withoutRegion))
+    let words: Words =
+      "no doubt of this run names these settlements, so their reasons are not kept: "
+      + "\(InstitutionYear.some(of: unused.sorted()))"
+    return notes.map(Words.init(note:)) + (unused.isEmpty ? [] : [words])
   }
 }
 

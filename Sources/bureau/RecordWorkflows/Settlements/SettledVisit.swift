@@ -8,7 +8,7 @@ internal import LedgerModel
 /// The visit that a settlement pays for, as far as its sealed messages name it.
 package struct SettledVisit: Sendable {
   /// 就诊ID.
-  private var number: String?
+  package private(set) var number: String?
   private var isInterim: Bool = false
   /// 结算开始日期 and 结算结束日期.
   private var settledDays: ClosedRange<UInt32>?

@@ -25,6 +25,9 @@ package struct HeadedRow: Sendable {
     return text
   }
 
+  /// Whether any cell has a word, also in a column that is not read.
+  package func mentions(_ word: String) -> Bool { row.texts().contains { $0.contains(word) } }
+
   /// The texts of all of the table's columns that could be this one.
   func texts(_ column: TableColumn) throws(DocumentFault) -> [String] {
     try headings[column].map { place throws(DocumentFault) in

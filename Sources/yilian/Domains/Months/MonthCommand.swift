@@ -31,7 +31,10 @@ struct DistinctOption: ParsableArguments {
 
   func added(to month: WholeMonth) throws -> WholeMonth {
     var month = month
-    if let distinct { month.distinct = try DistinctTable(Files.read(URL(filePath: distinct))) }
+    if let distinct {
+      month.distinct = try DistinctTable(
+        ByteSource(Files.read(URL(filePath: distinct)), choices: TableChoices()))
+    }
     return month
   }
 }

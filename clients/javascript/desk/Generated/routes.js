@@ -482,8 +482,8 @@ export class Routes {
     return this.#caller.json('POST', 'restore/confirm', { fields });
   }
 
-  debts() {
-    return this.#caller.json('GET', 'debts', {  });
+  debts(parameters) {
+    return this.#caller.json('GET', 'debts', { parameters });
   }
 
   decisions() {

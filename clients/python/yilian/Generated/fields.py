@@ -329,6 +329,7 @@ ClaimAnnulReview = TypedDict("ClaimAnnulReview", {
 
 ClaimApprove = TypedDict("ClaimApprove", {
     "despiteDifferences": "bool",
+    "institutions": "list[str]",
     "reason": "str",
     "version": "int",
 }, total=False)
@@ -426,6 +427,7 @@ ClaimCorrect = TypedDict("ClaimCorrect", {
 
 ClaimDecide = TypedDict("ClaimDecide", {
     "despiteDifferences": "bool",
+    "institutions": "list[str]",
     "reason": "str",
     "version": "int",
 }, total=False)
@@ -943,6 +945,7 @@ MonthApprove = TypedDict("MonthApprove", {
 }, total=False)
 
 MonthClaim = TypedDict("MonthClaim", {
+    "distinct": "list[MonthClaimDistinct]",
     "dueDate": "int",
     "fund": "str",
     "institutions": "list[str]",
@@ -951,12 +954,23 @@ MonthClaim = TypedDict("MonthClaim", {
     "reason": "str",
 }, total=False)
 
+MonthClaimDistinct = TypedDict("MonthClaimDistinct", {
+    "reason": "str",
+    "settlement": "str",
+}, total=False)
+
 MonthClear = TypedDict("MonthClear", {
+    "distinct": "list[MonthClearDistinct]",
     "fund": "str",
     "institutions": "list[str]",
     "insurance": "str",
     "place": "str",
     "reason": "str",
+}, total=False)
+
+MonthClearDistinct = TypedDict("MonthClearDistinct", {
+    "reason": "str",
+    "settlement": "str",
 }, total=False)
 
 MonthPay = TypedDict("MonthPay", {

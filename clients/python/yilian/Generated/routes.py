@@ -139,8 +139,8 @@ class Routes:
         return self._caller.json("POST", "aid", fields=fields)
 
     def aid_list(self, key: str, fields: typed.AidList | dict, idempotency_key: str | None = None) -> dict:
-        """POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names for its
-        recipient."""
+        """POST /v1/aid/{key}. The same, and issues a LIST statement that seals their names. A
+        reviewer's request releases it, and the issuer's next one lets its recipient read it."""
         return self._caller.json("POST", "aid/{key}", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
     def application(self, key: str) -> dict:
@@ -584,10 +584,10 @@ class Routes:
         unlocks the logins."""
         return self._caller.json("POST", "restore/confirm", fields=fields)
 
-    def debts(self) -> dict:
+    def debts(self, parameters: dict | None = None) -> dict:
         """GET /v1/debts. The money that was paid too much, and is not repaid, set off or written
         off."""
-        return self._caller.json("GET", "debts")
+        return self._caller.json("GET", "debts", parameters=parameters)
 
     def decisions(self) -> dict:
         """GET /v1/decisions. The newest proposals that are no longer open, and how each ended."""
@@ -1498,7 +1498,8 @@ class Routes:
     def table_preview(self, key: str, file: bytes, parameters: dict | None = None) -> dict:
         """POST /v1/tables/{key}. Reads a table as its import does, and records nothing. The key is
         its kind: claim, account, payees, answer, catalogue, policy, paper, settlements,
-        claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights."""
+        claimPayees, monthPayees, claimList, codes, groups, findings, plan, moves, rights,
+        distinct."""
         return self._caller.json("POST", "tables/{key}", key=key, file=file, parameters=parameters)
 
     def todos(self) -> dict:

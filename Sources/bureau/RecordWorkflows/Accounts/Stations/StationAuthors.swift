@@ -16,7 +16,8 @@ extension Station {
 }
 
 extension [AssetEvent] {
-  /// Whether two members, with different people, have given a station's entry its present region.
+  /// Whether two members, with different people, have given a station's entry its present region
+  /// and days. An entry that is prolonged or revived could bring an earlier region back.
   fileprivate func haveTwoAuthors(of station: AccountStanding) -> Bool {
     var authors: [(member: String, person: String)] = []
     for event in self where event.operation == AccountMethods.setStanding.name {
@@ -24,13 +25,20 @@ extension [AssetEvent] {
         call.standing.number == station.number
       else { continue }
       authors.append((event.actor, call.operator.lowercased()))
-      if call.standing.place != station.place { authors = [] }
+      if !call.standing.covers(station) { authors = [] }
     }
     return authors.contains { first in
       authors.contains { second in
         first.member != second.member && (first.person.isEmpty || first.person != second.person)
       }
     }
+  }
+}
+
+extension AccountStanding {
+  fileprivate func covers(_ other: AccountStanding) -> Bool {
+    let lastsAsLong = untilDate == 0 || (other.untilDate != 0 && untilDate >= other.untilDate)
+    return place == other.place && lastsAsLong
   }
 }
 

@@ -12,7 +12,7 @@ import { refusal } from './refusals.js';
 
 /** The objections that pass only with the institution's code and a reason. */
 export const BY_NAME = ['claim.above_bills', 'claim.above_bill', 'claim.above_fund', 'claim.row_ended',
-  'claim.one_author'];
+  'claim.one_author', 'claim.typed_clearing'];
 
 /** @type {(required: boolean) => any} */
 export const institutionsControl = (required) => control({ name: 'institutions', type: 'string',

@@ -216,7 +216,7 @@ private struct GateStory {
       try await bureau.publishPlan(
         PointStory.plan, PointStory.sheets)
       try await trial(clearing(askedFen: 10_000), says: "the records give 500.00")
-        .expect(first: .warns, last: .overridable)
+        .expect(first: .warns, last: .overridableByName)
     case "claim.due_noted":
       _ = try await payMonth()
       try await trial(clearing(askedFen: 10_000), says: "the records give 500.00")
@@ -241,11 +241,11 @@ private struct GateStory {
       // The reviewers cannot open the second one, which another hospital's claim pays.
       try await settle(2) {
         $0.person = Visit(1).person
-        $0.hospital = PointStory.b
+        $0.hospital = PointStory.a
       }
       try await trial(name).expect(first: .refuses, last: .refuses)
     case "claim.above_bill", "claim.bed_days", "claim.row_ended", "claim.value_changed",
-      "claim.above_fund":
+      "claim.above_fund", "claim.stay_twice":
       try await playPoints()
     case "claim.month_unread":
       try await settle(1)
@@ -352,10 +352,22 @@ private struct GateStory {
       try await story.pass("460000:YJ-202509-310-\(PointStory.a)-2")
       try await trial(9, says: "five times").expect(first: .warns, last: .overridableByName)
     case "claim.bed_days":
-      let outcome = try await story.import("结算ID,病组编码,床日\n\(stay),KF,12", as: "review-3")
+      let outcome = try await story.import("结算ID,病组编码,床日\n\(stay),KF,12", as: "review-1")
       try #require(outcome.recorded == 1, "\(outcome.refused)")
       try await story.confirm()
       try await trial(9, says: "its papers state 10").expect(first: .refuses, last: .refuses)
+    case "claim.stay_twice":
+      for day in [20_250_912, 20_250_920] as [UInt32] {
+        let part = try await story.settle(9_000, 6_300) {
+          $0.person = Visit(9).person
+          $0.day = day
+          $0.reply["mdtrt_id"] = "M9"
+        }
+        try await story.group("\(part),G1,,")
+      }
+      try await story.claim()
+      try await story.pass("460000:YJ-202509-310-\(PointStory.a)-2")
+      try await trial(9, says: "of one visit").expect(first: .refuses, last: .refuses)
     case "claim.row_ended":
       try await story.group("\(stay),G1,,1.1")
       try await trial(9, says: "gives more").expect(first: .warns, last: .overridableByName)

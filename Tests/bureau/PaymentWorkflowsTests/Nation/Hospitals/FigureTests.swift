@@ -79,7 +79,7 @@ import Wording
     let refused = try await story.import("结算ID,病组编码,床日\n\(stay),KF,11").refused
     #expect("\(refused)".contains("at most the 10 days"))
     // A clerk who cannot open the settlement compares nothing.
-    #expect(try await story.import("结算ID,病组编码,床日\n\(stay),KF,20", as: "review-3").recorded == 1)
+    #expect(try await story.import("结算ID,病组编码,床日\n\(stay),KF,20", as: "review-1").recorded == 1)
     try await story.confirm()
     #expect(try await story.objections().contains("has 20 bed days in its rows"))
     #expect(try await story.override().refusals == [])

@@ -84,8 +84,10 @@ import Wording
     try await story.settle(1_000, 600, at: PointStory.b)
     #expect(try await story.claim().rows.map { $0.refusal == nil } == [false, true])
     var month = try story.steps(9, as: "insurance")
-    month.distinct = try DistinctTable(Array("结算ID,理由\nS2,上午下午各一次".utf8))
-    #expect(try await month.claim(in: "460000", .of("insurance")).refusals == [])
+    month.distinct = try DistinctTable(ByteSource(Array("结算ID,理由\nS2,上午下午各一次\nT9,错号".utf8)))
+    let made = try await month.claim(in: "460000", .of("insurance"))
+    #expect(made.refusals == [])
+    #expect(made.notes?.last?.description.hasSuffix("are not kept: T9") == true)
     for step in [WholeMonth.Step.review, .approve] {
       let warnings = try await story.decide(step).rows.flatMap(\.warnings)
       #expect(warnings.count { "\($0.text)".contains("they are two: 审核; 上午下午各一次") } == 1)
@@ -132,6 +134,7 @@ import Wording
       try await story.settle(6_000, 4_200) {
         $0.person = Visit(1).person
         $0.day = day
+        $0.reply["mdtrt_id"] = ""
       }
     }
     try await story.settle(6_000, 4_200)

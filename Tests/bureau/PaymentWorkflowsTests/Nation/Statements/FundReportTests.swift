@@ -193,8 +193,9 @@ import Wording
     let batch = try await pick(approved(), on: 20_251_109)
     let plan = try await chain["review-1"].review(batch: batch, step: "review", .of("review-1"))
     #expect(
-      plan.warnings.map { "\($0.text)".contains("460200 cost 60300.00") }
-        == (margin < 0 ? [true] : []))
+      plan.warnings.map(\.cause) == (margin < 0 ? ["fund.over_budget"] : []) + ["fund.distant_date"]
+    )
+    #expect("\(plan.warnings[0].text)".contains("460200 cost 60300.00") == (margin < 0))
   }
 
   private func approved() throws -> [String] {
