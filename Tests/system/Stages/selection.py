@@ -80,7 +80,7 @@ SWIFT = {
         *suites("NodeCore", "Mutilation/altered"),
     ],
     "histories": [
-        *suites("PaymentWorkflows", "History"),
+        *suites("PaymentWorkflows", "History HospitalHistory"),
         *suites("Execution", "ArrivalOrder MoneyHistory Twin GovernanceTwin FrozenRules/planted"),
         *suites("Relay", "HubHistory IdentityTwin RelayTwin Country RouterWorld"),
     ],

@@ -72,7 +72,7 @@ package struct CasePlan: Sendable {
     package let terms: String
     package let points: Figure
 
-    /// What is left after another part of the stay has earned some points.
+    /// The points that are left after another part of the stay has earned some.
     func less(_ earned: Figure) -> Weighing {
       let left = Figure(max(points, earned).exact - earned.exact, decimals: Figure.decimals)
       return Weighing(

@@ -69,11 +69,12 @@ extension ClaimGate {
     },
 
     // An institution's bills bound its money, whatever its plans, tables and statements say.
-    Row("claim.above_bills", "CL32", at: ClaimStep.reviews, .overridableByName) {
-      [try await $0.bound()?.objection]
-    },
+    // The stay comes first, because its refusal names the row to mend.
     Row("claim.above_bill", "CL32", at: ClaimStep.reviews, .overridableByName, files: .caseTables) {
       try await $0.dueCheck()?.outliers ?? []
+    },
+    Row("claim.above_bills", "CL32", at: ClaimStep.reviews, .overridableByName) {
+      [try await $0.bound()?.objection]
     },
     Row("claim.prepayment", "CL32", at: ClaimStep.reviews, .warns) {
       [try await BillBound.note(onPrepayment: $0.claim, on: $0.session.ledger)]

@@ -48,7 +48,7 @@ package struct DistinctTable: Sendable {
     reasons[name] ?? reasons[name.withoutRegion]
   }
 
-  /// What was not read, and the reasons that answer none of these rows' doubts.
+  /// Names the parts that were not read, and the reasons that answer none of these rows' doubts.
   func notes(beside rows: [MonthRow]) -> [Words] {
     let doubted = rows.flatMap(\.doubts).joined()
     let unused = Set(reasons.keys).subtracting(doubted).subtracting(doubted.map(\.withoutRegion))

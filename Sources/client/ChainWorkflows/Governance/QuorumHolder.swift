@@ -1,7 +1,7 @@
 internal import LedgerModel
 package import Wording
 
-/// Who runs so many validators that it can sign blocks and proofs without the others.
+/// An organisation with so many validators that it can sign blocks and proofs without the others.
 ///
 /// A quorum is more than half of the validators, so there is one such holder at most.
 package struct QuorumHolder {

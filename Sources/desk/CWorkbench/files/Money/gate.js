@@ -26,8 +26,9 @@ export async function gateVerdict({ kind, key, value }, step) {
   // The calculation shows all warnings of a claim with invoices and a payee.
   const isShown = value.facts.invoices.length > 0 && value.payee?.enteredBy;
   if (isShown || !['review', 'decide', 'approve'].includes(step ?? '')) return {};
-  const institutions = [value.facts.institution].filter(Boolean);
-  const body = step === 'review' ? {} : { despiteDifferences: true, institutions, reason: '-' };
+  const { institution } = value.facts;
+  const naming = institution ? { institutions: [institution], reason: '-' } : {};
+  const body = step === 'review' ? {} : { despiteDifferences: true, ...naming };
   return call('POST', `${pathOf(kind, key)}/${step}?rehearse=true`, body)
     .catch((problem) => ({ problem }));
 }

@@ -12,17 +12,18 @@ import Wording
 @testable import PaymentWorkflows
 @testable import RecordWorkflows
 
-/// Each test has a gate with no other rows than those by which the bills bound the money.
+/// Each test has a gate with no other row than one by which the bills bound the money.
 @Suite(.judged) struct BillBoundTests {
   /// The refusal of the last review.
   private func refusal(
-    of name: String, in story: PointStory, _ decision: Decision = .of("review-2")
+    of name: String, in story: PointStory, _ decision: Decision = .of("review-2"),
+    by cause: String = "claim.above_bills"
   ) async throws -> String? {
     var claim = try #require(try story.bureau.claim(name))
     claim.status = .reviewed
     var gate = try await ClaimGate(
       .approve, decision, claims: [(name, claim)], in: story.chain["review-2"])
-    gate.rows.removeAll { $0.rule != "CL32" }
+    gate.rows.removeAll { $0.cause != cause }
     guard case .failure(let error) = try await gate.verdict(on: claim, named: name).plan else {
       return nil
     }
@@ -38,7 +39,9 @@ import Wording
     let story = try await PointStory.alone()
     try await story.group("\(story.settle(4_000, 2_800)),KF,\(days),")
     let expected = days > 60 ? "gets 1498800.00 yuan for 2025, on bills of 4000.00" : "five times"
-    #expect(try await refusal(of: adjustment(in: story), in: story)?.contains(expected) == true)
+    let cause = days > 60 ? "claim.above_bills" : "claim.above_bill"
+    let found = try await refusal(of: adjustment(in: story), in: story, by: cause)
+    #expect(found?.contains(expected) == true)
   }
 
   @Test("A value that spreads a year's budget over one stay is stopped")

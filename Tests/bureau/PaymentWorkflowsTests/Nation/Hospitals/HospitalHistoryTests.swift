@@ -16,6 +16,9 @@ import Testing
     #expect(nation.judge.findings == [], "\(told.joined(separator: "\n"))")
   }
 
+  @Test("The refusal of a row that is a hundred times too large names that row")
+  func kept() async throws { try await slips(seed: 183) }
+
   @Test("Fifty seeds draw each slip of each record")
   func drawn() {
     let slips = (1...50 as ClosedRange<UInt64>).flatMap { seed in
