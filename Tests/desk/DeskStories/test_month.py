@@ -363,10 +363,10 @@ class Month(unittest.TestCase):
         self.assertEqual(self.first.refusal("/v1/aid", asked)[0], 403)
         listed = asked | {"recipient": "civil-affairs", "dueDate": DUE}
         self.assertEqual(self.handler.done("/v1/aid/460000:MD", listed)["over"], 2)
-        with self.assertRaisesRegex(AssertionError, "civil-affairs"):
-            self.world.yilian("statement", "open", "460000:MD", "--as", "civil-affairs")
-        self.first.done("/v1/aid/460000:MD", listed)
-        self.handler.done("/v1/aid/460000:MD", listed)
+        reviewer = self.world.desk("review-1").colleague("releaser", "clerk,reviewer,keeper")
+        people = self.handler, reviewer, self.handler
+        stages = [person.done("/v1/aid/460000:MD", listed)["list"] for person in people]
+        self.assertEqual(stages, ["ISSUED", "RELEASED", "SHARED"])
         self.assertEqual(self.first.done("/v1/statement/460000:MD/check", {})["verdict"], "AGREE")
         self.assertIn(
             "P3", self.world.yilian("statement", "show", "460000:MD", "--as", "civil-affairs")
