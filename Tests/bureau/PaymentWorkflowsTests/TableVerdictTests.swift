@@ -152,6 +152,13 @@ import Wording
     #expect(code(.paper, Self.workbook(rows + ["合计,,,,,,,,,,60000"])) == "document.amounts_differ")
   }
 
+  @Test("A plan whose figures would fit a line of settlements is read as a plan")
+  func planOfFractions() throws {
+    let terms = [Self.sample(.plan).head, "310,100,0.95,0.5,2,0.8,是,4"]
+    let file = Self.workbook(terms, ["医疗机构,系数", "H1,1"], ["病组编码,基准点数", "G1,100"])
+    #expect(try read(file)?.kind.key == "plan")
+  }
+
   @Test("A policy's further sheet with amounts refuses it, however few its headings")
   func smallSheet() {
     let (head, row, _) = Self.sample(.policy)

@@ -89,6 +89,8 @@ extension TableKind {
       case .catalogue, .cataloguePage: kind = .catalogue
       case .settlements(let table) where !file.headings.isEmpty && !table.isResult:
         kind = first(of: .paper, .groups, .findings, .plan) ?? .settlements
+      // A plan's row of figures also passes for a line of a list without headings.
+      case .settlements: kind = first(of: .plan)
       default: break
       }
     case .success: break
