@@ -1,11 +1,13 @@
 """The month's and the claim's pages explain each stay, and the month's page clears a year."""
 
 import json
+import re
 
 import network
-from benefit_stories import Office, yilian
+from benefit_stories import PERSON, Office, yilian
 from clerk import PHONE, WIDE
 from network import FIXTURES
+from waiting import eventually
 
 HOME, HOSPITAL = network.FOLDER / "points", "H46010000012"
 PARTY = f"310-{HOSPITAL}-1"
@@ -86,3 +88,71 @@ class Points(Office):
         self.claims(handler, 2025, "年度清算")
         handler.sees(f"NQ-2025-{PARTY}", "10680.00")
         handler.inspect("year")
+
+    def settles_far_below_its_points(self, month, *further):
+        """A stay of 1,000 yuan gets 100 points. Further settlements are one person's twins."""
+        facts = FACTS | {"date": month * 100 + 10, "totalFen": 100_000}
+        facts |= {"pooledFen": 70_000, "cashFen": 30_000}
+        lines = [{"name": f"460100:S{month}", "facts": facts}]
+        lines += [{"name": name, "person": PERSON, "facts": facts} for name in further]
+        (HOME / "s.jsonl").write_text("\n".join(map(json.dumps, lines)), "utf-8")
+        (HOME / "stays.csv").write_text(f"结算ID,病组编码,核定点数\nS{month},FM19,100", "utf-8")
+        yilian(
+            f"settlement import {HOME}/s.jsonl",
+            f"statement import {HOME}/stays.csv --place 460100",
+            home=HOME,
+        )
+        network.vouch("statement", "confirm", f"460100:BZ-{month}-{PARTY}", "hospital", HOME)
+
+    def statuses(self, month):
+        rows = network.ask("review-1", f"/v1/months/{month}", home=HOME)["rows"]
+        return [row["status"] for row in rows]
+
+    def reviews(self, month):
+        for sort in ("YJ", "TZ"):
+            network.vouch("claim", "review", f"460100:{sort}-{month}-{PARTY}", "review-2", HOME)
+
+    def overrides(self, reviewer):
+        reviewer.front.get_by_label(
+            reviewer.words("已知有差异，仍然通过|Approve despite differences")
+        ).check()
+        reviewer.fills(institutions=HOSPITAL, reason="特例单议")
+        reviewer.inspect("override-by-name")
+        with reviewer.page.expect_response(re.compile("/(approve|decide)$")) as answer:
+            reviewer.presses("确认|Confirm")
+        self.assertEqual(answer.value.status, 200)
+
+    def test_reasons_answer_twins_and_objections_to_an_institution(self):
+        self.settles_far_below_its_points(202510, "460100:T1", "460100:T2")
+        handler = self.person("insurance", "zh", PHONE)
+        self.claims(handler, 202510, "一键月结")
+        handler.sees("460100:T1 + 460100:T2")
+        handler.presses("一键月结")
+        handler.fills(**{"place": "460100", "460100:T2": "上午下午各一次"})
+        handler.inspect("month-twins")
+        with handler.page.expect_response("**/claim"):
+            handler.presses("确认")
+        self.reviews(202510)
+
+        reviewer = self.person("review-1", "en", WIDE)
+        reviewer.page.goto("/month/202510")
+        reviewer.front.get_by_role("button", name="Approve").first.click()
+        reviewer.presses("Confirm")
+        reviewer.sees("over five times its bill", "上午下午各一次")
+        reviewer.front.get_by_role("button", name="Approve").first.click()
+        self.overrides(reviewer)
+        self.assertEqual(self.statuses(202510), ["APPROVED", "APPROVED"])
+
+        self.settles_far_below_its_points(202511)
+        yilian("month claim 202511 --place 460100", home=HOME)
+        self.reviews(202511)
+        network.vouch("claim", "approve", f"460100:YJ-202511-{PARTY}", "review-1", HOME)
+        reviewer = self.person("review-1", "zh", PHONE)
+        reviewer.page.goto(f"/claim/460100:TZ-202511-{PARTY}")
+        reviewer.presses("终审通过")
+        reviewer.presses("确认")
+        reviewer.sees("460100:S202511 应付 9700.00 元")
+        reviewer.was_answered(422)
+        self.overrides(reviewer)
+        # The page has decided, and a flow completes the approval.
+        eventually(lambda: self.statuses(202511) == ["APPROVED", "APPROVED"])

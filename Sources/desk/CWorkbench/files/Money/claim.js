@@ -219,11 +219,11 @@ function dueButton(record, papers, gate, stated) {
     const confirm = (notes, above) => ask(title, question, async (values, say) => {
       // A page without a calculation learns of these objections only from the step itself.
       const problem = await take(record, step, { version, ...values }, say).then(() => null, (error) => {
-        if (!['claim.other_payer', ...BY_NAME].includes(error.code)) throw error;
+        if (!['claim.other_payer', ...BY_NAME].includes(error.cause ?? error.code)) throw error;
         return error;
       });
       document.querySelector('dialog')?.close();
-      await (problem ? confirm([problem], refusal(problem)) : goOn(record));
+      await (problem ? confirm([{ code: problem.cause ?? problem.code }], refusal(problem)) : goOn(record));
     }, { controls: overrideControls(gate, notes), above });
     return mainButton(title, () => confirm(papers.calculation?.notes));
   }
