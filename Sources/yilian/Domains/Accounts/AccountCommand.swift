@@ -155,6 +155,11 @@ struct ShowAccount: RegistrarCommand {
     if let account = record as? AccountState, account.hasCheck {
       Terminal.print("checked", account.checkOrigin)
     }
+    if case .refused(let code, let field, let value, let remedy) =
+      try await session.unconfirmedStation(in: Accounts.asset(name))
+    {
+      session.notify("warning: \(Words.refusal(code, field, value, remedy))")
+    }
     Terminal.print("proven", ProvenState(header).words)
   }
 }
