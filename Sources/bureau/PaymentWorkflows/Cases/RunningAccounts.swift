@@ -25,7 +25,8 @@ struct RunningAccounts: Sendable {
   /// The newest calculated statement of each year.
   private var newest: [YearParty: String] = [:]
 
-  /// Reads the accounts that can be negative: those with case tables, a clearing or a debt.
+  /// Reads the accounts that can be negative: those with case tables, a clearing, a RECOVERY or a
+  /// debt.
   /// - Parameters:
   ///   - paying: The claims that a batch pays out; `nil` to read all accounts of the agency.
   init(paying: [ClaimFacts]?, by person: String?, in session: Session) async throws {
@@ -51,7 +52,8 @@ struct RunningAccounts: Sendable {
     let owing = try await ledger.owingClaims(among: ledger.debtList()).filter {
       !$1.facts.institution.isEmpty && $1.facts.business != .between && isWanted($1.facts.party)
     }
-    let years = parties.union(owing.map(\.value.facts.party))
+    let recoveries = try await ledger.openRecoveries(of: paid, upTo: session.thisYear)
+    let years = parties.union((owing + recoveries).map(\.value.facts.party).filter(isWanted))
     let concerned = Set(years.map(\.month.debtor))
     let paidYears = (paying ?? []).filter { concerned.contains($0.debtor.payer) }.map(\.party)
     for (year, parties) in Dictionary(grouping: years.union(paidYears), by: \.year) {
@@ -180,11 +182,13 @@ extension Debtor {
 }
 
 extension ClaimState {
-  /// Whether it is a month, an adjustment, a clearing, or a claim in the place of an adjustment.
+  /// Whether it is an institution's month, clearing, RECOVERY or adjustment, or corrects the last.
+  /// A RECOVERY of a second payment is left out: that payment's claims have the debt.
   var isInAccount: Bool {
-    let takesDeduction = facts.business == .recovery && facts.basisRecord == .findings
+    let takesBack =
+      facts.business == .recovery && !facts.institution.isEmpty && facts.basisPayment == nil
     return facts.business == .month || facts.business == .clearing || facts.isAdjustment
-      || takesDeduction || CaseRecord(naming: facts.corrects) == .adjustment
+      || takesBack || CaseRecord(naming: facts.corrects) == .adjustment
   }
 
   /// Its grant, without the debt that the fund has given up.

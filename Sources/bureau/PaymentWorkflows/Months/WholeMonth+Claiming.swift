@@ -164,6 +164,13 @@ extension WholeMonth {
   }
 }
 
+extension String {
+  /// Whether a whole month's steps give this name to a monthly claim.
+  var namesWholeMonthsClaim: Bool {
+    wholeMatch(of: /\d{6}:YJ(\.[A-Za-z]+)?-\d{6}-.+-\d{1,9}/) != nil
+  }
+}
+
 extension ClaimFacts {
   /// `REGION:YJ-PERIOD-INSURANCE-INSTITUTION-N`, with a further fund's name after `YJ`. Two runs
   /// choose the same name, so the ledger takes only one of their claims.

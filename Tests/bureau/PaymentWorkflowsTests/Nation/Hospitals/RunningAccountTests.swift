@@ -101,6 +101,36 @@ extension PointStory {
     #expect(try await story.review(paying: story.approvedClaims()).refusal == "fund.unadjusted")
   }
 
+  @Test(
+    "A typed RECOVERY is a debt, which the next year's month waits for or sets off",
+    arguments: [false, true])
+  func typedRecovery(isSetOff: Bool) async throws {
+    let story = try await PointStory.alone(nil)
+    try await story.settle(9_000, 6_300)
+    try await story.approveAll()
+    try await story.pay()
+    let recovery = try await story.type(
+      "RECOVERY", -50_000, basis: "task/460000:JC-1", period: 202_509)
+    try await story.pass(recovery)
+    #expect(try await story.debts() == [50_000])
+    try await story.settle(2_000, 1_200) { $0.day = 20_260_110 }
+    try await story.approveAll(202_601)
+    let open = try story.approvedClaims()
+    guard isSetOff else {
+      let month = open.filter { $0.contains(":YJ-") }
+      return #expect(try await story.review(paying: month).refusal == "fund.unadjusted")
+    }
+    let entry = try PayeeEntry(
+      claim: recovery, name: Visit.hospitalName, account: Visit.account(ofInstitution: PointStory.a)
+    )
+    for member in ["insurance", "review-1"] {
+      let session = story.chain[member]
+      try await session.submit(session.namePayee(entry, .of(member), replaces: false).plan)
+    }
+    #expect(try await story.finish(story.bureau.pick(open)) == [70_000])
+    #expect(try await story.debts() == [])
+  }
+
   @Test("A clearing charges each city the due of its own insured")
   func clearingByCity() async throws {
     let story = try await PointStory.alone(PointStory.plain(advance: "80%"))
