@@ -43,7 +43,7 @@ struct DueCheck: Sendable {
   /// Calculates again each claim that rests on case tables, or clears a year.
   /// - Parameters:
   ///   - isLast: The step approves them, so their months must be approved.
-  ///   - withTables: The institutions whose monthly claims are looked at too.
+  ///   - withTables: The years whose rows are looked at for monthly claims too.
   static func all(
     of claims: Named<ClaimState>, isLast: Bool, withTables: Set<YearParty> = [], by person: String?,
     in session: Session
@@ -51,8 +51,10 @@ struct DueCheck: Sendable {
     async throws -> [String: DueCheck]
   {
     let due = claims.filter { _, claim in
-      claim.facts.needsDueCheck
-        || (claim.facts.business == .month && withTables.contains(claim.facts.party))
+      let party = claim.facts.party
+      return claim.facts.needsDueCheck
+        || (claim.facts.business == .month
+          && !withTables.isDisjoint(with: [party, party.lastYear]))
     }
     guard !due.isEmpty, try await session.ledger.hasFunds() else { return [:] }
     var checks: [String: DueCheck] = [:]
@@ -64,6 +66,10 @@ struct DueCheck: Sendable {
       books.period = group.month.number
       let byParty = Dictionary(grouping: claims, by: \.value.facts.party)
       var raising: [YearParty] = []
+      var lastBooks: CaseBooks?
+      if byParty.keys.contains(where: { withTables.contains($0.lastYear) }) {
+        lastBooks = try await CaseBooks(of: group.month.year - 1, by: person, in: session)
+      }
       for parties in byParty.keys.sorted().chunks(of: CaseBooks.partiesAtOnce) {
         let years = try await books.permittedYears(
           of: parties, allSettlements: group.isClearing, in: session)
@@ -71,6 +77,14 @@ struct DueCheck: Sendable {
           try await Self.all(of: byParty[read.0] ?? [], in: read.1, isLast, by: person, in: session)
         }
         for ofParty in ofParties { checks.merge(ofParty) { $1 } }
+        let following = years.compactMap { try? $0?.get() }.filter {
+          withTables.contains($0.party.lastYear)
+        }
+        for (party, favours) in try await lastBooks?.favours(carriedInto: following) ?? [:] {
+          for (name, claim) in byParty[party] ?? [] where claim.facts.isMonthly {
+            checks[name]?.favours += favours[claim.facts.fund] ?? []
+          }
+        }
         raising += zip(parties, years).filter { (try? $1?.get().raisesPoints) == true }.map(\.0)
       }
       guard group.isClearing else { continue }

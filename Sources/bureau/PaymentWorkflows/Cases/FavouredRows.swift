@@ -11,26 +11,57 @@ internal import Wording
 /// Finds the final rows that have lapsed or were replaced in the institution's favour. Two parties
 /// made such a row final, and a clerk's step ends it (PT10).
 struct FavouredRows {
-  struct Change {
+  private struct Change {
     let fund: RecordFund
     let words: Words
     /// The tables and settlements whose steps brought it about.
     let records: [AssetID]
   }
 
+  private static let namedMax: Int = 20
+
   private let year: InstitutionYear
   /// By ended settlement: those that may have taken its place.
   private let successors: [String: [String]]
+  /// The years whose rows may have taken the place of this year's.
+  private let years: [InstitutionYear]
   private let stays: [String: PaidStay]
+  /// The successors in the next year, if only their changes are wanted.
+  private let carried: Set<AssetID>?
 
-  init(in year: InstitutionYear, on ledger: RemoteLedger) async throws {
+  /// - Parameter next: The next year, to find only the rows whose stays are settled again in it.
+  init(in year: InstitutionYear, carriedInto next: InstitutionYear?, on ledger: RemoteLedger)
+    async throws
+  {
     self.year = year
-    stays = Dictionary(year.stays.flatMap { stay in stay.settlements.map { ($0, stay) } }) { $1 }
+    years = [year, next].compactMap(\.self)
+    let all = years.flatMap(\.stays)
+    stays = Dictionary(all.flatMap { stay in stay.settlements.map { ($0, stay) } }) { $1 }
     let ended = year.named.values.filter { !$0.state.isInForce }.sorted { $0.name < $1.name }
-    successors = try await ledger.successors(of: ended)
+    let found = try await ledger.successors(of: ended)
+    successors = found.mapValues { Set($0.map(\.name)).sorted() }
+    carried = next.map { next in
+      let later = found.values.joined().filter { $1.facts.day.year == next.party.year }
+      return Set(later.map { Settlements.asset($0.name) })
+    }
   }
 
-  var changes: [Change] {
+  /// By fund: the changes that no approval of these years has passed.
+  func unanswered(_ steps: inout DecidingSteps) async throws -> [RecordFund: [Words]] {
+    var words: [RecordFund: [Words]] = [:]
+    for change in changes where carried?.isDisjoint(with: change.records) != true {
+      var approval = EventMoment()
+      for year in years {
+        let last = try await steps.lastApproval(in: year, of: change.fund, isCalculated: false)
+        approval = max(approval, last)
+      }
+      guard try await steps.last(of: change.records) > approval else { continue }
+      words[change.fund, default: []].append(change.words)
+    }
+    return words.mapValues { Array($0.prefix(Self.namedMax)) }
+  }
+
+  private var changes: [Change] {
     var seen: Set<String> = []
     let ofGroups = year.rows.allStays.compactMap(change(ofGroup:in:))
     let ofFindings = year.rows.allFindings.compactMap(change(ofFinding:in:))
@@ -57,7 +88,7 @@ struct FavouredRows {
     let points = Figure.sum(now.compactMap(\.weighing?.points)) ?? .zero
     // A stay that is settled again with other costs, and keeps its points, has lost nothing.
     let keepsPoints = before.weighing.map { points != .zero && points <= $0.points } ?? false
-    let tables = names.compactMap(year.rows.table(grouping:)).filter { $0 != table }
+    let tables = years.flatMap { names.compactMap($0.rows.table(grouping:)) }.filter { $0 != table }
     guard !names.isEmpty, now.map(\.gainFen).sum > before.gainFen, !keepsPoints, !areUpheld(tables)
     else { return nil }
     let name = row.settlements[0]
@@ -83,8 +114,10 @@ struct FavouredRows {
         fund: fund, words: words, records: records([table, newest.table], [], [row.settlement]))
     }
     let names = successors[row.settlement] ?? []
-    let later = year.rows.findings.filter { names.contains($0.settlement) && $0.fund == row.fund }
-    let tables = later.compactMap { year.rows.finding($0.key)?.table }
+    let later = years.flatMap(\.rows.findings).filter {
+      names.contains($0.settlement) && $0.fund == row.fund
+    }
+    let tables = years.flatMap { year in later.compactMap { year.rows.finding($0.key)?.table } }
     let ownFen = year.rows.findings.filter {
       $0.settlement == row.settlement && $0.fund == row.fund
     }
@@ -104,7 +137,7 @@ struct FavouredRows {
   private func areUpheld(_ tables: [String]) -> Bool {
     !tables.isEmpty
       && tables.allSatisfy { name in
-        year.statements.contains { $0.name == name && $0.value.status == .upheld }
+        years.flatMap(\.statements).contains { $0.name == name && $0.value.status == .upheld }
       }
   }
 
@@ -117,7 +150,9 @@ extension RemoteLedger {
   /// For each ended settlement, those in force that may be its treatment again: its patient's at
   /// the institution, from its day of care on and with at least half its total. A total within a
   /// yuan counts on any near day, and on the same day under any patient.
-  fileprivate func successors(of ended: [KeptSettlement]) async throws -> [String: [String]] {
+  fileprivate func successors(of ended: [KeptSettlement]) async throws -> [String: Named<
+    SettlementState
+  >] {
     guard !ended.isEmpty else { return [:] }
     let ofPatients = try await records(
       SettlementState.self, of: Settlements.name,
@@ -130,7 +165,7 @@ extension RemoteLedger {
       let names = try await ledger.listed(in: [list]).drop { $0 != old.name }
       return try await ledger.read(SettlementState.self, names.map(Settlements.asset))
     }
-    var successors: [String: [String]] = [:]
+    var successors: [String: Named<SettlementState>] = [:]
     for (index, old) in ended.enumerated() {
       let facts = old.state.facts
       let ofPatient = ofPatients[index].filter { _, new in
@@ -141,7 +176,7 @@ extension RemoteLedger {
       let ofDay = ofDays[index].filter {
         abs($1.facts.totalFen - facts.totalFen) < Treatment.roundingFen
       }
-      successors[old.name] = Set((ofPatient + ofDay).filter(\.value.isInForce).map(\.name)).sorted()
+      successors[old.name] = (ofPatient + ofDay).filter(\.value.isInForce)
     }
     return successors
   }

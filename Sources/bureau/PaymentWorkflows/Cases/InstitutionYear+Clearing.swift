@@ -86,6 +86,11 @@ extension InstitutionYear {
 
   var clearingLines: [ClaimRegion] { clearingRegions.lines }
 
+  /// Whether the year's newest clearing rests on a typed statement.
+  var isClearedByHand: Bool {
+    claims.contains { $0 == months.first?.clearing && $1.facts.basisRecord != .clearing }
+  }
+
   /// Whether a clearing is the year's first, or states more for points than the last one did.
   var raisesPoints: Bool {
     let basis = claims.first { $0.name == months.first?.clearing }?.value.facts.basis

@@ -18,6 +18,8 @@ struct PlanShare: Sendable {
   private(set) var totalFen: Int64 = 0
   /// At the value in force, before deductions.
   private(set) var dueFen: Int64 = 0
+  /// The amount by which a typed clearing has granted more than the records give.
+  private(set) var typedFen: Int64 = 0
 
   init(of read: CaseBooks.Year, in published: PublishedPlan, through month: LedgerMonth) throws {
     guard case .success(let year) = read else {
@@ -36,6 +38,7 @@ struct PlanShare: Sendable {
     pooledFen = counted.map(\.pooledFen).sum
     totalFen = counted.map(\.totalFen).sum
     dueFen = counted.map(\.dueFen).sum
+    if year.isClearedByHand { typedFen = max(0, -year.clearingFen) }
   }
 }
 
@@ -90,9 +93,11 @@ struct ValueVerdicts: Sendable {
     }
     // Each stay's worth is rounded to the fen.
     let limitFen = fundFen + Int64(value.stays)
-    var clearedFen = cleared.compactMap { shares[$0]?.dueFen }.sum
+    var clearedFen = cleared.compactMap { shares[$0] }.map { $0.dueFen + $0.typedFen }.sum
     for party in parties {
-      let fen = clearedFen + (cleared.contains(party) ? 0 : shares[party]?.dueFen ?? 0)
+      guard let share = shares[party] else { continue }
+      // A further clearing takes the excess of a typed one back.
+      let fen = clearedFen + (cleared.contains(party) ? -share.typedFen : share.dueFen)
       guard fen > limitFen else {
         clearedFen = fen
         continue

@@ -40,12 +40,8 @@ struct YearAudit: Sendable {
   {
     guard year.hasTables else { return }
     var steps = DecidingSteps(on: session.ledger)
-    for change in try await FavouredRows(in: year, on: session.ledger).changes {
-      let approval = try await steps.lastApproval(in: year, of: change.fund, isCalculated: false)
-      guard try await steps.last(of: change.records) > approval else { continue }
-      favours[change.fund, default: []].append(change.words)
-    }
-    favours = favours.mapValues { Array($0.prefix(Self.namedMax)) }
+    favours = try await FavouredRows(in: year, carriedInto: nil, on: session.ledger)
+      .unanswered(&steps)
     guard isPaidByPoints else { return }
     try await compareDays(in: &year, by: person, in: session)
     try await compareVisits(in: year, by: person, in: session)

@@ -100,15 +100,14 @@ extension ClaimGate {
       guard known.dueCheck == nil, calculatesDue else { return known.dueCheck }
       guard step != .complete || !claim.facts.isMonthly else { return nil }
       calculatesDue = false
-      let year = claim.facts.party.year
-      if claim.facts.business == .month, month != nil, known.withTables[year] == nil,
-        let period = MonthOrYear("\(year)")
+      let period = claim.facts.period
+      if claim.facts.business == .month, month != nil, known.withTables[period] == nil,
+        let first = claim.facts.periodMonth.firstDate
       {
-        let tables = try await WholeMonth(period, in: session).caseTables()
-        known.withTables[year] = Set(tables.map(\.value.facts.party))
+        known.withTables[period] = try await WholeMonth(first, in: session).auditedYears()
       }
       let checks = try await DueCheck.all(
-        of: [(name, claim)], isLast: step != .review, withTables: known.withTables[year] ?? [],
+        of: [(name, claim)], isLast: step != .review, withTables: known.withTables[period] ?? [],
         by: person, in: session)
       known.dueCheck = checks[name]
       return known.dueCheck

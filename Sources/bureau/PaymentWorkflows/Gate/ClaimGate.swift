@@ -31,11 +31,11 @@ struct ClaimGate {
   private var dues: [String: DueCheck] = [:]
   private var bounds: [String: BillBound] = [:]
   private var settings: ChainSettings?
-  /// By year: the institutions that have case tables.
+  /// By month: the years whose case tables its review looks at.
   private var withTables: [UInt32: Set<YearParty>] = [:]
 
   /// A gate for the claims of a whole month, whose rows the caller has read.
-  /// - Parameter parties: The institutions that have case tables of its year.
+  /// - Parameter parties: The years whose case tables its review looks at.
   init(
     _ step: ClaimStep, _ decision: Decision, month monthRows: [MonthRow],
     withTables parties: Set<YearParty>, in session: Session
@@ -47,7 +47,7 @@ struct ClaimGate {
     for row in monthRows where row.calculated == nil { months[row.month.facts] = row }
     try await readBankStops(of: monthRows.compactMap(\.open))
     let due = monthRows.compactMap(\.open).filter { step.isDue(for: $1) }
-    for (_, claim) in due { withTables[claim.facts.party.year] = parties }
+    for (_, claim) in due { withTables[claim.facts.period] = parties }
     dues = try await DueCheck.all(
       of: due, isLast: step != .review, withTables: parties, by: decision.person, in: session)
     let bounded = due.filter { BillBound.limits($1) }.map { ($0, $1, dues[$0]?.months) }

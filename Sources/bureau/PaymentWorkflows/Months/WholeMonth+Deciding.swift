@@ -49,7 +49,7 @@ extension WholeMonth {
     let calculated = rows.indices.filter { rows[$0].calculated != nil }
     let plain = rows.indices.filter { !owingProvinces.contains($0) && rows[$0].calculated == nil }
     let hasMonths = isReview && plain.contains { waits(rows[$0], for: step) }
-    let withTables = try await hasMonths ? Set(caseTables().map(\.value.facts.party)) : []
+    let withTables = try await hasMonths ? auditedYears() : []
     var done = 0
     for turn in [plain, owingProvinces, calculated] {
       for indices in turn.chunks(of: Plan.claimsAtOnce) {
@@ -92,7 +92,7 @@ extension WholeMonth {
   }
 
   /// Asks the gate about each waiting claim of a batch, and submits the step for those that pass.
-  /// - Parameter withTables: The institutions that have case tables.
+  /// - Parameter withTables: The years whose case tables the review looks at.
   private func take(
     _ step: Step, _ decision: Decision, with batch: inout [MonthRow], _ withTables: Set<YearParty>
   ) async throws {

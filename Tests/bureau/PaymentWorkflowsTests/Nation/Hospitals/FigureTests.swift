@@ -70,6 +70,35 @@ import Wording
       try await story.approveAll(2_025, despite: "the value divided") == ["A clearing 14000.00"])
   }
 
+  @Test("A typed clearing that a reviewer has passed counts against the plan's fund")
+  func typedAboveFund() async throws {
+    let story = try await PointStory.alone(Self.budget)
+    for hospital in [PointStory.a, PointStory.b] {
+      try await story.group("\(story.settle(10_000, 7_000, at: hospital)),G1,,")
+    }
+    try await story.approveAll()
+    try await story.value()
+    let advancedFen = try #require(story.granted()["460100"])
+    let typed = try await story.type(
+      "CLEARING", 2_000_000 - advancedFen, basis: story.typeYear(2_000_000))
+    for (step, member) in [(ClaimStep.review, "review-1"), (.approve, "review-2")] {
+      var decision = Decision.of(member)
+      decision.despiteDifferences = true
+      decision.institutions = [PointStory.a]
+      let claim = try #require(try story.bureau.claim(typed))
+      try await story.chain[member].submit(
+        ClaimGate.plan(step, with: claim, named: typed, decision, in: story.chain[member]))
+    }
+    var year = try story.steps(2_025, as: "insurance")
+    year.institutions = [PointStory.b]
+    _ = try await year.claim(in: "460000", .of("insurance"))
+    try await story.confirm()
+    _ = try await year.claim(in: "460000", .of("insurance"))
+    try await story.decide(.review, 2_025)
+    let refusals = try await story.decide(.approve, 2_025).refusals
+    #expect(refusals.first?.contains("get 34000.00 yuan") == true, "\(refusals)")
+  }
+
   @Test("Bed days above the stated stay are refused, at the import and at the gate")
   func bedDays() async throws {
     let story = try await PointStory.alone()
@@ -139,6 +168,28 @@ import Wording
     #expect(try await story.override().refusals == [])
     try await story.settle(100, 60)
     #expect(try await story.approveAll() == ["A month 60.00"], "it is not asked twice")
+  }
+
+  @Test(
+    "The next year's month answers for a row that lapsed before its own month was claimed",
+    arguments: ["a finding", "a group"], [false, true])
+  func liftedOverNewYear(row: String, isImportedAgain: Bool) async throws {
+    let story = try await PointStory.alone()
+    try await story.bureau.publishPlan("460100:DRG2026", PointStory.plain(), year: 2_026)
+    func decide(on stay: String) async throws {
+      try await row == "a group" ? story.group("\(stay),G1,,") : story.find("\(stay),R7,统筹,5000")
+    }
+    let stay = try await story.settle(20_000, 18_200) { $0.day = 20_251_220 }
+    try await decide(on: stay)
+    try await story.bureau.step("revoke", Settlements.asset(stay), as: "insurance")
+    let again = try await story.settle(20_000, 18_200) {
+      $0.person = Visit(1).person
+      $0.day = 20_260_105
+    }
+    if isImportedAgain { try await decide(on: again) }
+    try await story.approveAll(202_601, despite: isImportedAgain ? nil : "\(stay) has lapsed")
+    try await story.settle(100, 60) { $0.day = 20_260_205 }
+    #expect(try await story.approveAll(202_602) == ["A month 60.00"], "it is not asked twice")
   }
 
   @Test("A row that a reviewer upholds replaces a final one without an objection")
