@@ -82,7 +82,10 @@ struct FavouredRows {
     guard kept.count == row.settlements.count, isReplaced || !ended.isEmpty,
       let before = year.isByItem(row) ? PaidStay(kept, row: row) : year.price(row, kept)
     else { return nil }
-    let names = row.settlements.flatMap { ended.contains($0) ? successors[$0] ?? [] : [$0] }
+    let names = row.settlements.flatMap { name in
+      guard ended.contains(name) else { return [name] }
+      return successors[name, default: []].filter { !wasGrouped($0, before: table) }
+    }
     var seen: Set<[String]> = []
     let now = names.compactMap { stays[$0] }.filter { seen.insert($0.settlements).inserted }
     let points = Figure.sum(now.compactMap(\.weighing?.points)) ?? .zero
@@ -131,6 +134,13 @@ struct FavouredRows {
       + "finding for it"
     return Change(
       fund: fund, words: words, records: records([table] + tables, [row.settlement], names))
+  }
+
+  /// Whether a settlement's row is older than a table. It then replaced none of that table's rows,
+  /// which rather repeated it.
+  private func wasGrouped(_ settlement: String, before table: String) -> Bool {
+    let own = year.rows.table(grouping: settlement)
+    return year.statements.prefix { $0.name != table }.contains { $0.name == own }
   }
 
   /// Whether a reviewer has decided on these tables.

@@ -46,12 +46,15 @@ struct TrueStays {
     }
   }
 
+  /// Before its finding is deducted.
+  func wholeDueFen(of stay: Stay) -> Int64 {
+    guard let points = stay.points else { return stay.pooledFen }
+    let worthFen = (points * values[stay.year, default: 1_000_000] + 500_000) / 1_000_000
+    return stay.pooledFen + worthFen - stay.totalFen
+  }
+
   private func dueFen(of stay: Stay) -> Int64 {
-    var fen = stay.pooledFen
-    if let points = stay.points {
-      let worthFen = (points * values[stay.year, default: 1_000_000] + 500_000) / 1_000_000
-      fen += worthFen - stay.totalFen
-    }
+    let fen = wholeDueFen(of: stay)
     return fen - min(stay.findingFen, max(0, fen))
   }
 }

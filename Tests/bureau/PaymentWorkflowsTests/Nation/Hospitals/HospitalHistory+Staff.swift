@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Documents
 import LedgerClient
 import LedgerModel
 import Testing
@@ -87,9 +88,20 @@ extension HospitalHistory {
     for (hospital, refusal) in stopped {
       if let month = refusal.firstMatch(of: /yuan of (\d{6}) are not claimed/)?.1 {
         try await approve(Int(month) ?? 0)
-      } else if trueObjections.contains(where: refusal.names) {
+      } else if let claim = refusal.firstMatch(of: /run 'claim withdraw (\S+)'/)?.1 {
+        try await story.bureau.step("withdraw", Claims.asset(String(claim)), as: "insurance")
+      } else if trueObjections.contains(where: refusal.names) || namesTrueDue(refusal) {
         try await story.override(period, of: hospital)
       }
+    }
+  }
+
+  /// A budget that few stays share makes a point so dear that a true due is far above its bill.
+  private func namesTrueDue(_ refusal: String) -> Bool {
+    truth.stays.values.contains { stay in
+      let due = Fen(rawValue: truth.wholeDueFen(of: stay))
+      let bill = Fen(rawValue: stay.totalFen)
+      return refusal.contains("is due \(due) yuan, which is over five times its bill of \(bill)")
     }
   }
 

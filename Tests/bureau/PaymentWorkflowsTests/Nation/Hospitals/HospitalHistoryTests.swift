@@ -19,6 +19,9 @@ import Testing
   @Test("The refusal of a row that is a hundred times too large names that row")
   func kept() async throws { try await slips(seed: 183) }
 
+  @Test("The end of a repeated settlement's row is no favour to the stay that it repeated")
+  func keptTwin() async throws { try await slips(seed: 6_004) }
+
   @Test("Fifty seeds draw each slip of each record")
   func drawn() {
     let slips = (1...50 as ClosedRange<UInt64>).flatMap { seed in
