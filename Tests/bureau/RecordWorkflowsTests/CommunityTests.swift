@@ -323,6 +323,31 @@ extension EntryTables.Report {
     #expect(try await city.find(1, at: "A") == "station.unconfirmed")
   }
 
+  @Test(
+    "A table confirms no station for its first person, and refuses only that row",
+    .enabled(if: TestRules.reach(4)))
+  func samePerson() async throws {
+    let handler = city.chain["insurance"]
+    for (unit, person) in [("C001", "staff:H1"), ("C002", "staff:H2")] {
+      try await city.change(.unit(unit), .open(region: "460105", insurance: ""))
+      let station = AccountChange.set(
+        (.station, "S"), region: "460100", from: 20_250_101, until: 0, scope: "社区端",
+        institution: "", isChosen: false)
+      try await handler.submit(
+        handler.naming(person, in: handler.change(accountOf: .unit(unit), station)))
+    }
+    let rows = ["C001", "C002"].map { "\($0),统一社会信用代码,460100,基层站点,S,社区端,2025-01-01" }
+    let table = City.table("身份证号,证件类型,统筹区,登记类别,登记编号,范围,开始日期", rows)
+    func confirm(by person: String) async throws -> [String] {
+      try await EntryTables(in: city.chain["review-1"], by: person)
+        .confirm(table, region: nil, reason: "").words
+    }
+    let first = try await confirm(by: "staff:H1")
+    #expect(first == ["record.same_staff", "confirmed"])
+    let second = try await confirm(by: "staff:R1")
+    #expect(second == ["confirmed", "known"])
+  }
+
   @Test("A unit works while it is one station, and has an agreement if it ever had one")
   func admission() async throws {
     try await city.enrol([1], in: "A")

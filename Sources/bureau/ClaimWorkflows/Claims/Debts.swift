@@ -195,6 +195,11 @@ extension Session {
     let claim = try await ledger.netting(
       ledger.existing(ClaimState.self, Claims.asset(name)), named: name)
     if claim.owedFen == 0, claim.debt.writtenOffFen == fen { return true }
+    guard claim.facts.business != .recovery else {
+      throw Objection(
+        "claim.other_debt: a RECOVERY is not written off: collect it, or end it with 'claim "
+          + "annulReview' before its year is cleared")
+    }
     guard claim.owedFen > 0 || !claim.facts.paysMonth else {
       throw Objection(
         "claim.other_debt: claim the month again, and write off that negative claim once it is "

@@ -77,7 +77,11 @@ extension Session {
   /// that the bank gets only the balance. So do a month and its adjustment. All months and
   /// clearings of a province or an institution share one, if money goes both ways.
   private static func netted(_ names: [String], _ claims: [String: ClaimState]) -> [[String]] {
-    let shared = claims.filter { $1.facts.isMonthly || $1.isInAccount }
+    let shared = claims.filter { _, claim in
+      // The contract gives a RECOVERY that corrects a claim a payment of its own.
+      let standsAlone = claim.facts.business == .recovery && !claim.facts.corrects.isEmpty
+      return claim.facts.isMonthly || (claim.isInAccount && !standsAlone)
+    }
     let nettedDebtors = Dictionary(grouping: shared.values, by: \.facts.debtor).filter {
       Set($1.map { $0.grantedFen < 0 }).count > 1
     }

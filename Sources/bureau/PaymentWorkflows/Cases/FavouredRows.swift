@@ -23,35 +23,42 @@ struct FavouredRows {
   private let year: InstitutionYear
   /// By ended settlement: those that may have taken its place.
   private let successors: [String: [String]]
+  /// The successors that are settled in the next year.
+  private let carried: Set<AssetID>
   /// The years whose rows may have taken the place of this year's.
-  private let years: [InstitutionYear]
-  private let stays: [String: PaidStay]
-  /// The successors in the next year, if only their changes are wanted.
-  private let carried: Set<AssetID>?
+  private var years: [InstitutionYear] = []
+  private var stays: [String: PaidStay] = [:]
 
-  /// - Parameter next: The next year, to find only the rows whose stays are settled again in it.
-  init(in year: InstitutionYear, carriedInto next: InstitutionYear?, on ledger: RemoteLedger)
-    async throws
-  {
+  init(in year: InstitutionYear, on ledger: RemoteLedger) async throws {
     self.year = year
-    years = [year, next].compactMap(\.self)
-    let all = years.flatMap(\.stays)
-    stays = Dictionary(all.flatMap { stay in stay.settlements.map { ($0, stay) } }) { $1 }
     let ended = year.named.values.filter { !$0.state.isInForce }.sorted { $0.name < $1.name }
     let found = try await ledger.successors(of: ended)
     successors = found.mapValues { Set($0.map(\.name)).sorted() }
-    carried = next.map { next in
-      let later = found.values.joined().filter { $1.facts.day.year == next.party.year }
-      return Set(later.map { Settlements.asset($0.name) })
+    let later = found.values.joined().filter { $1.facts.day.year == year.party.year + 1 }
+    carried = Set(later.map { Settlements.asset($0.name) })
+    add(year)
+  }
+
+  /// Whether the next year's rows are needed.
+  var crossesNewYear: Bool { !carried.isEmpty }
+
+  mutating func add(_ year: InstitutionYear) {
+    years.append(year)
+    for stay in year.stays {
+      for name in stay.settlements { stays[name] = stay }
     }
   }
 
-  /// By fund: the changes that no approval of these years has passed.
-  func unanswered(_ steps: inout DecidingSteps) async throws -> [RecordFund: [Words]] {
+  /// By fund: the changes that no approval has passed.
+  /// - Parameter forNextYear: Takes only the changes that favour a settlement of the next year,
+  ///   whose approvals then count too.
+  func unanswered(forNextYear: Bool, _ steps: inout DecidingSteps) async throws
+    -> [RecordFund: [Words]]
+  {
     var words: [RecordFund: [Words]] = [:]
-    for change in changes where carried?.isDisjoint(with: change.records) != true {
+    for change in changes where !forNextYear || !carried.isDisjoint(with: change.records) {
       var approval = EventMoment()
-      for year in years {
+      for year in forNextYear ? years : [year] {
         let last = try await steps.lastApproval(in: year, of: change.fund, isCalculated: false)
         approval = max(approval, last)
       }

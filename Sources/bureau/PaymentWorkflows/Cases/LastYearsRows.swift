@@ -31,7 +31,9 @@ extension CaseBooks {
       switch pair.0 {
       case .success(let year):
         var steps = DecidingSteps(on: ledger)
-        return try await FavouredRows(in: year, carriedInto: pair.1, on: ledger).unanswered(&steps)
+        var favoured = try await FavouredRows(in: year, on: ledger)
+        favoured.add(pair.1)
+        return try await favoured.unanswered(forNextYear: true, &steps)
       case .failure(let objection):
         return Dictionary(RecordFund.allCases.map { ($0, [objection.reason]) }) { $1 }
       }
@@ -43,5 +45,9 @@ extension CaseBooks {
 extension YearParty {
   var lastYear: YearParty {
     YearParty(institution: institution, insurance: insurance, year: year &- 1)
+  }
+
+  var nextYear: YearParty {
+    YearParty(institution: institution, insurance: insurance, year: year + 1)
   }
 }

@@ -22,6 +22,8 @@ struct Overpayments: Sendable {
   private var obstacle: Objection?
   /// The amounts that the refused claims' institutions would owe.
   private var owedFen: [Debtor: Int64] = [:]
+  /// Their claims that take money back, and are not in this batch's outward payments.
+  private var owing: [Debtor: [String]] = [:]
   private let claims: [String: ClaimState]
 
   /// - Parameter outward: The claims of the payments that go out.
@@ -33,6 +35,9 @@ struct Overpayments: Sendable {
     let accounts = try await RunningAccounts(
       paying: claims.values.map(\.facts), by: person, in: session)
     owedFen = accounts.balances(after: Array(claims.values)).filter { $1 < 0 }.mapValues { -$0 }
+    for (name, claim) in accounts.claims where claim.takesMoneyBack && outward[name] == nil {
+      owing[claim.facts.debtor, default: []].append(name)
+    }
     let unread = Dictionary(
       accounts.unread.sorted { $0.key < $1.key }.map { ($0.month.debtor, $1) }
     ) { $1 }
@@ -65,8 +70,9 @@ struct Overpayments: Sendable {
   func check() throws {
     if let obstacle { throw obstacle }
     let payments = refused.compactMap { claims[$0] }.map { claim in
-      owedFen[claim.facts.debtor].map { "\(claim.payment) (\(Fen(rawValue: -$0)))" }
-        ?? claim.payment
+      guard let fen = owedFen[claim.facts.debtor] else { return claim.payment }
+      let parts = ["\(Fen(rawValue: -fen))"] + owing[claim.facts.debtor, default: []].sorted()
+      return "\(claim.payment) (\(parts.joined(separator: " ")))"
     }
     guard !payments.isEmpty else { return }
     let named = Set(payments).sorted().prefix(Self.namedMax)

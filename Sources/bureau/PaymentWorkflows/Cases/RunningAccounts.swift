@@ -191,6 +191,9 @@ extension ClaimState {
       || takesBack || CaseRecord(naming: facts.corrects) == .adjustment
   }
 
+  /// Whether it asks for money of the account that has not come.
+  var takesMoneyBack: Bool { isInAccount && [.approved, .paying].contains(status) && openFen < 0 }
+
   /// Its grant, without the debt that the fund has given up.
   fileprivate var openFen: Int64 { grantedFen + (grantedFen < 0 ? debt.writtenOffFen : 0) }
 }

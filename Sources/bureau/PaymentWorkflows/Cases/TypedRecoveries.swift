@@ -24,9 +24,7 @@ extension RemoteLedger {
       }
     let typed = names.filter { CaseRecord(naming: $0) == nil && !$0.namesWholeMonthsClaim }
     return try await read(ClaimState.self, typed.map(Claims.asset)).filter { _, claim in
-      let isOpen = [.approved, .paying].contains(claim.status)
-      return isOpen && claim.facts.business == .recovery && claim.isInAccount
-        && !claim.head.hasOrigin
+      claim.facts.business == .recovery && claim.takesMoneyBack && !claim.head.hasOrigin
     }
   }
 

@@ -24,9 +24,10 @@ enum CaseCause {
   static let unadjusted: Refusal.Code = Refusal.Code(
     "fund.unadjusted",
     "the named payments leave their institution's account below 0, by the yuan in brackets, or "
-      + "their plan gives no due any more: use 'fund stop' for them. 'claim debts' names the "
-      + "period that owes: run 'month claim' for it, or for its year if that is cleared. Then "
-      + "wait for that money, or set it off by giving the institution's open claims to 'fund pick'")
+      + "their plan gives no due any more: use 'fund stop' for them. If the brackets name no "
+      + "claim that owes, run 'month claim' for the period of the deduction, or for its year if "
+      + "that is cleared. Then wait for that money, or set it off by giving the institution's "
+      + "open claims to 'fund pick'")
 }
 
 extension Session {

@@ -40,8 +40,14 @@ struct YearAudit: Sendable {
   {
     guard year.hasTables else { return }
     var steps = DecidingSteps(on: session.ledger)
-    favours = try await FavouredRows(in: year, carriedInto: nil, on: session.ledger)
-      .unanswered(&steps)
+    var favoured = try await FavouredRows(in: year, on: session.ledger)
+    if favoured.crossesNewYear {
+      var books = try await CaseBooks(of: year.party.nextYear.year, by: person, in: session)
+      let read = try await books.years(of: [year.party.nextYear], allSettlements: false)
+      // Without the next year's rows, the objection stays.
+      if case .success(let next) = read.first { favoured.add(next) }
+    }
+    favours = try await favoured.unanswered(forNextYear: false, &steps)
     guard isPaidByPoints else { return }
     try await compareDays(in: &year, by: person, in: session)
     try await compareVisits(in: year, by: person, in: session)

@@ -34,7 +34,8 @@ extension Session {
   /// Plans a change of a person's or unit's account.
   /// - Parameter version: The account's version that a confirmation or a move is based on.
   package func change(
-    accountOf owner: AccountOwner, _ change: AccountChange, basedOn version: UInt32? = nil
+    accountOf owner: AccountOwner, _ change: AccountChange, basedOn version: UInt32? = nil,
+    by person: String? = nil
   ) async throws -> Plan {
     switch change {
     case .open, .set, .confirm, .checkIdentity, .tag(_, _, ends: false): try owner.checkNumber()
@@ -91,7 +92,8 @@ extension Session {
       return links.reduce(setting) { $1 + $0 }
     case .confirm(let entry, let reason):
       let step = AccountStandingStep(entry, of: name, reason: reason)
-      return try await confirm(step, by: AccountMethods.confirmStanding, basedOn: version)
+      return try await confirm(
+        step, by: AccountMethods.confirmStanding, basedOn: version, as: person)
     case .end(let entry, let reason):
       return AccountMethods.endStanding { $0 = .init(entry, of: name, reason: reason) }
     case .move(let number):

@@ -22,7 +22,7 @@ extension Session {
   ///   entry that was set only once, because nobody can have seen other terms of it.
   package func confirm(
     _ step: AccountStandingStep, by method: MethodHandle<AccountStandingStep>,
-    basedOn version: UInt32?
+    basedOn version: UInt32?, as person: String? = nil
   ) async throws -> Plan {
     var plan = method { $0 = step }
     let asset = Accounts.asset(step.record)
@@ -32,7 +32,7 @@ extension Session {
     guard let trail = try await ledger.trail(of: asset).fact else { return plan }
     let seenTerms = AccountState(stored: trail.current.value)?.terms(of: entry) ?? []
     if kind == .station, let station = seenTerms.first {
-      plan = try confirmation(of: station, in: asset)
+      plan = try await confirmation(of: station, in: asset, by: person)
     }
     let replacement = trail.events.filter { $0.sets(entry) }.dropFirst().last
     let current = Accounts.version(of: trail.current)

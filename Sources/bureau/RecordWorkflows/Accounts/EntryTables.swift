@@ -99,8 +99,13 @@ package struct EntryTables: Sendable {
       throw FileFault(Self.otherEntry, "number", entry.number)
     }
     if entry.kind == .station, try await !session.isConfirmed(newest, in: Accounts.asset(name)) {
-      let plan = try session.confirmation(of: newest, in: Accounts.asset(name))
-      return (Row(place: place, account: name, outcome: .confirmed), plan)
+      do {
+        let plan = try await session.confirmation(of: newest, in: Accounts.asset(name), by: person)
+        return (Row(place: place, account: name, outcome: .confirmed), plan)
+      } catch LedgerClientFault.refused(let code, let field, let value, let remedy) {
+        throw FileFault(
+          code: code, place: field, value: "\(value)", remedy: Words(finished: remedy))
+      }
     }
     guard newest.status == .proposed || entry.kind.choosesRow else {
       return (Row(place: place, account: name, outcome: .known), nil)

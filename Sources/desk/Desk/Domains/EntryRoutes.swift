@@ -81,7 +81,8 @@ extension Step {
     step.workflow = { desk, call, asset in
       var arguments = try call.read(AccountStandingStep.self)
       arguments.record = asset.key
-      return try await desk.session.confirm(arguments, by: handle, basedOn: call.version())
+      return try await desk.session.confirm(
+        arguments, by: handle, basedOn: call.version(), as: call.user.person)
     }
     return step
   }

@@ -40,7 +40,8 @@ struct EntryTableOptions: ParsableArguments {
   func run(_ change: AccountChange, of owner: AccountOwner, in session: Session, done: Words)
     async throws
   {
-    let step = try await session.change(accountOf: owner, change, basedOn: basedOn)
+    let step = try await session.change(
+      accountOf: owner, change, basedOn: basedOn, by: staff.person)
     let plan = try await session.naming(staff.person, in: step)
     try await options.run(plan, in: session, done: done)
   }

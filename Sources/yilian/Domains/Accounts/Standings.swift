@@ -97,10 +97,6 @@ struct ConfirmStanding: RegistrarCommand {
     let entry = (try choice(kind.lowercased(), "KIND", of: AccountStanding.Kind.allCases), number)
     try await entries.run(
       .confirm(entry, reason: reason), of: owner, in: session, done: "confirmed \(kind) \(number)")
-    guard entry.0 == .station, !entries.options.rehearse else { return }
-    // The ledger also takes the entry from its first person under another member's key.
-    let account = try await Accounts.asset(session.account(of: owner))
-    if let cause = try await session.unconfirmedStation(in: account) { throw cause }
   }
 }
 

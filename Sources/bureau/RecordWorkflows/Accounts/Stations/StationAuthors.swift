@@ -15,23 +15,29 @@ extension Station {
       + "checks the region, and runs 'account confirm station' with the named entry")
 }
 
+/// A member that has set a station's entry, with its person's staff number if the ledger has one.
+private struct StationAuthor {
+  let member: String
+  let person: String
+
+  func differs(from other: StationAuthor) -> Bool {
+    member != other.member && (person.isEmpty || person != other.person)
+  }
+}
+
 extension [AssetEvent] {
-  /// Whether two members, with different people, have given a station's entry its present region
-  /// and days. An entry that is prolonged or revived could bring an earlier region back.
-  fileprivate func haveTwoAuthors(of station: AccountStanding) -> Bool {
-    var authors: [(member: String, person: String)] = []
+  /// Those who have given a station's entry its present region and days. An entry that is prolonged
+  /// or revived could bring an earlier region back.
+  fileprivate func authors(of station: AccountStanding) -> [StationAuthor] {
+    var authors: [StationAuthor] = []
     for event in self where event.operation == AccountMethods.setStanding.name {
       guard let call = AccountSetStanding(stored: event.details), call.standing.kind == .station,
         call.standing.number == station.number
       else { continue }
-      authors.append((event.actor, call.operator.lowercased()))
+      authors.append(StationAuthor(member: event.actor, person: call.operator.lowercased()))
       if !call.standing.covers(station) { authors = [] }
     }
-    return authors.contains { first in
-      authors.contains { second in
-        first.member != second.member && (first.person.isEmpty || first.person != second.person)
-      }
-    }
+    return authors
   }
 }
 
@@ -45,9 +51,16 @@ extension AccountStanding {
 extension Session {
   /// Whether two people have entered the region of a station's entry in an account.
   func isConfirmed(_ station: AccountStanding, in account: AssetID) async throws -> Bool {
+    let authors = try await authors(of: station, in: account)
+    return authors.contains { authors.contains(where: $0.differs) }
+  }
+
+  private func authors(of station: AccountStanding, in account: AssetID) async throws
+    -> [StationAuthor]
+  {
     let events = try await ledger.events(of: account, since: 0)
     let start = events.lastIndex { $0.operation == Annulment.method } ?? 0
-    return Array(events[start...]).haveTwoAuthors(of: station)
+    return Array(events[start...]).authors(of: station)
   }
 
   /// The cause of a to-do, while a station of the member's bureau waits for its second person.
@@ -66,9 +79,17 @@ extension Session {
   }
 
   /// The second person's entry of a station.
-  func confirmation(of station: AccountStanding, in account: AssetID) throws -> Plan {
+  func confirmation(of station: AccountStanding, in account: AssetID, by person: String?)
+    async throws -> Plan
+  {
     guard station.by != identity.member else {
       throw LedgerClientFault.foreseen("record.same_member", "member", station.by)
+    }
+    let staff = try await ledger.lateOperator(person)
+    let own = StationAuthor(member: identity.member, person: staff.lowercased())
+    let authors = try await authors(of: station, in: account)
+    guard authors.isEmpty || authors.contains(where: own.differs) else {
+      throw LedgerClientFault.foreseen("record.same_staff", "operator", staff)
     }
     return AccountMethods.setStanding {
       $0.record = account.key

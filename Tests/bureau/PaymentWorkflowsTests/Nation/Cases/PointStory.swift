@@ -279,14 +279,16 @@ struct PointStory {
   }
 
   /// A typed claim of hospital A, assessed.
-  func type(_ business: String, _ fen: Int64, basis: String, period: Int = 202_512) async throws
+  func type(
+    _ business: String, _ fen: Int64, basis: String, period: Int = 202_512, corrects: String = ""
+  ) async throws
     -> String
   {
     let name = "460000:T\(chain.names(in: Claims.name).count)"
     let facts: [String: Any] = [
       "business": business, "agency": "bureau", "insurance": "310", "period": period,
       "institution": Self.a, "date": chain["insurance"].today.number, "askedFen": fen,
-      "basis": basis,
+      "basis": basis, "corrects": corrects,
     ]
     try await bureau.importClaim(["name": name, "facts": facts], updates: false)
     try await bureau.assessAsAsked(name)

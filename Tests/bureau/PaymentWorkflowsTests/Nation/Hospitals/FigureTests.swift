@@ -190,6 +190,9 @@ import Wording
     try await story.approveAll(202_601, despite: isImportedAgain ? nil : "\(stay) has lapsed")
     try await story.settle(100, 60) { $0.day = 20_260_205 }
     #expect(try await story.approveAll(202_602) == ["A month 60.00"], "it is not asked twice")
+    try await story.settle(100, 50) { $0.day = 20_251_205 }
+    let december = try await story.approveAll(12, despite: isImportedAgain ? nil : "has lapsed")
+    #expect(december == ["A month 50.00"])
   }
 
   @Test("A row that a reviewer upholds replaces a final one without an objection")

@@ -131,6 +131,28 @@ extension PointStory {
     #expect(try await story.debts() == [])
   }
 
+  @Test("A RECOVERY that corrects a claim is named by the refusal, and collected by itself")
+  func correctingRecovery() async throws {
+    let story = try await PointStory.alone(nil)
+    try await story.settle(9_000, 6_300)
+    try await story.approveAll()
+    let september = try #require(story.approvedClaims().first)
+    try await story.pay()
+    let recovery = try await story.type(
+      "RECOVERY", -50_000, basis: "", period: 202_509, corrects: september)
+    try await story.pass(recovery)
+    let refusal = await failure {
+      _ = try await story.chain["insurance"].confirmsWriteOff(50_000, of: recovery)
+    }
+    #expect(refusal.contains("claim annulReview"))
+    try await story.settle(2_000, 1_200) { $0.day = 20_251_010 }
+    try await story.approveAll(10)
+    #expect(try await story.review(paying: story.approvedClaims()).refusal == "fund.unadjusted")
+    let batch = try #require(story.chain.names(in: Funds.name).last)
+    let named = await failure { try await story.bureau.review(batch, "approve", as: "review-3") }
+    #expect(named.contains("(-500.00 \(recovery))"), "\(named)")
+  }
+
   @Test("A clearing charges each city the due of its own insured")
   func clearingByCity() async throws {
     let story = try await PointStory.alone(PointStory.plain(advance: "80%"))
