@@ -218,7 +218,9 @@ import Testing
     #expect(try await office.debts() == (rules == 4 ? [Visit.shareFen] : []))
     #expect(words(in: office) == (rules == 4 ? [] : ["-236.89"]))
     try await office.nation.upgrade()
-    #expect(await code { try await office.pay(further) } == Self.unpaid(rules: rules))
+    // The RECOVERY is open again, so the hospital's account already stops the batch's review.
+    let stop = await code { try await office.pay(further) }
+    #expect(stop == (rules == 4 ? "fund.unadjusted" : Self.unpaid(rules: rules)))
     try await office.record(Visit(3, isSettled: true))
     let refusal = await code { try await office.bureau.approveMonth(of: visit) }
     #expect(refusal == (rules == 4 ? nil : "claim.bank_word"))
