@@ -220,7 +220,7 @@ import Testing
     try await office.nation.upgrade()
     // The RECOVERY is open again, so the hospital's account already stops the batch's review.
     let stop = await code { try await office.pay(further) }
-    #expect(stop == (rules == 4 ? "fund.unadjusted" : Self.unpaid(rules: rules)))
+    #expect(stop == Self.unpaid(rules: rules, otherwise: "fund.unadjusted"))
     try await office.record(Visit(3, isSettled: true))
     let refusal = await code { try await office.bureau.approveMonth(of: visit) }
     #expect(refusal == (rules == 4 ? nil : "claim.bank_word"))
@@ -228,8 +228,10 @@ import Testing
   }
 
   /// An approval from before the upgrade is checked again, so its batch stops before the order.
-  private static func unpaid(rules: UInt64) -> String {
-    rules == 4 ? "fund.not_approved" : "fund.earlier_approval"
+  private static func unpaid(rules: UInt64, otherwise code: String = "fund.not_approved")
+    -> String
+  {
+    rules == 4 ? code : "fund.earlier_approval"
   }
 
   /// The first claim is paid, and its invoice reversed.
