@@ -1,32 +1,19 @@
 internal import BuiltinContracts
 internal import Cryptography
 internal import Documents
-internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import LightVerifier
-internal import NetworkLayout
 internal import Wording
 internal import Workflows
 
-/// A proof as it was handed over: a bundle, or a certificate that carries one.
-struct ProofFile {
-  let bundle: [UInt8]
-  /// The lines with which files are compared; `nil` if it has none.
-  private(set) var digests: String?
-
-  /// - Parameter digests: The path of such lines beside a bundle.
-  init(_ path: String, digests: String?) throws {
-    let bytes = try Files.read(URL(filePath: path))
-    let attached = try FileForm.attachments(of: bytes)
-    guard let bundle = attached == nil ? bytes : attached?["proof.bundle"] else {
-      throw Failure.refused(
-        "NOT PROVEN: \(path) carries no proof: use the certificate as it was issued")
-    }
-    self.bundle = bundle
-    let lines = try digests.map { try Files.read(URL(filePath: $0)) }
-    self.digests = (lines ?? attached?["digests.txt"] ?? attached?["blindings.txt"]).map {
-      String(decoding: $0, as: UTF8.self)
+extension ProvenFact {
+  /// The value that it proves, alone or with its trail.
+  var provenValue: ProvenValue? {
+    switch self {
+    case .value(let value): value
+    case .trail(let trail): trail.current
+    default: nil
     }
   }
 }
@@ -55,6 +42,10 @@ extension VerifiedBundle {
       alerts += record.alerts.map { "\(name): \($0)" }
       if record.hasEnded { alerts.append("\(name) is \(record.statusInWords)") }
       notices += record.gaps.map { "\(name): \($0)" }
+      // An invoice's money ends with this sentence.
+      if let origin = record.originWords, !(record is InvoiceState) {
+        notices.append("\(name): \(origin)")
+      }
     }
     for case .absence(let asset) in facts {
       guard let hashed = asset.hashed else { continue }

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import yilian.Fact;
 import yilian.Limits;
 import yilian.NotProven;
@@ -26,6 +27,8 @@ final class Judge {
     String[] earlier;
     boolean legacy;
     boolean names;
+    boolean read;
+    Map<String, String> compare;
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -43,6 +46,7 @@ final class Judge {
         : new Limits(given.get("bytes"), given.get("items"), given.get("signatures"));
     try {
       var verifier = new Verifier(Base64.getDecoder().decode(question.genesis), limits);
+      if (question.read) return read(verifier, question);
       for (String earlier : question.earlier == null ? new String[0] : question.earlier) {
         try {
           verifier.verify(Base64.getDecoder().decode(earlier));
@@ -57,9 +61,30 @@ final class Judge {
     } catch (NotProven error) {
       var words = Pattern.compile("_(.)").matcher(error.fault().name().toLowerCase(ROOT));
       String fault = words.replaceAll(word -> word.group(1).toUpperCase(ROOT));
+      if (question.read) return Map.of("refused", fault, "reason", error.reason());
       if (!question.names) return Map.of("refused", fault);
       return Map.of("refused", fault, "chain", error.reason().replaceFirst(".* ", ""));
     }
+  }
+
+  private static Map<String, Object> read(Verifier verifier, Question question) throws Exception {
+    byte[] file = Base64.getDecoder().decode(question.bundle);
+    String[] about = question.about;
+    var found = about == null ? verifier.records(file)
+        : Stream.ofNullable(verifier.record(file, about[0], about[1])).toList();
+    if (question.compare != null) {
+      byte[] content = Base64.getDecoder().decode(question.compare.get("content"));
+      String name = question.compare.get("name");
+      String digests = question.compare.get("digests");
+      return Map.of("finding", digests == null ? verifier.compare(found.get(0), content, name)
+          : verifier.compare(found.get(0), content, name, digests));
+    }
+    var gson = new GsonBuilder().serializeNulls().create();
+    return Map.of("records", found.stream().map(record -> {
+      var fields = gson.toJsonTree(record).getAsJsonObject();
+      List.of("events", "header", "proof").forEach(fields::remove);
+      return fields;
+    }).toList());
   }
 
   private static Object plain(Object thing) throws Exception {

@@ -1,6 +1,7 @@
 """Compares the verdicts of four verifiers with the vectors. scripts/test-clients runs it."""
 
 import argparse
+import functools
 import hashlib
 import itertools
 import json
@@ -15,6 +16,7 @@ from pathlib import Path
 import legacy
 import mutants
 import oracle
+import records
 import vectors
 
 JUDGES = {
@@ -120,6 +122,9 @@ def check_vectors(yilian, cases):
         answers = zip(cases, ask(command, cases), strict=True)
         yield report(title, [(case["name"], found, case["verdict"]) for case, found in answers])
     yield from check_legacy(yilian, list(legacy.cases()))
+    judges = {title: functools.partial(ask, command) for title, command in JUDGES.items()}
+    ask_acts = functools.partial(ask, ["node", "conformance/acts.mjs"])
+    yield from itertools.starmap(report, records.results(yilian, judges, ask_acts))
     yield report("examples", list(example_results(named["sm/trail"])))
 
 

@@ -25,10 +25,26 @@ def plain(thing):
     return str(thing) if type(thing) is int else thing
 
 
+def read(verifier, question):
+    file = b64decode(question["bundle"])
+    found = [verifier.record(file, *question["about"])] if "about" in question else verifier.records(file)
+    if compared := question.get("compare"):
+        content = b64decode(compared["content"])
+        return {"finding": vars(verifier.compare(found[0], content, compared["name"], compared["digests"]))}
+    names = "kind key value money origin complete digests".split()
+    return {"records": [
+        {name: getattr(record, name) for name in names} | {"trail": [
+            {name.replace("_ms", "Ms"): value for name, value in vars(entry).items()} for entry in record.trail]}
+        for record in found if record]}
+
+
 for question in map(json.loads, sys.stdin):
     try:
         limits = yilian.Limits(**question.get("limits", {}))
         verifier = yilian.Verifier(b64decode(question["genesis"]), limits)
+        if question.get("read"):
+            print(json.dumps(read(verifier, question)))
+            continue
         for earlier in question.get("earlier", []):
             with contextlib.suppress(yilian.NotProven):
                 verifier.verify(b64decode(earlier))
@@ -37,4 +53,5 @@ for question in map(json.loads, sys.stdin):
         print(json.dumps({"proven": plain(answer)}))
     except yilian.NotProven as error:
         chain = {"chain": error.reason.split()[-1]} if question.get("names") else {}
-        print(json.dumps({"refused": error.fault.value} | chain))
+        reason = {"reason": error.reason} if question.get("read") else {}
+        print(json.dumps({"refused": error.fault.value} | chain | reason))

@@ -24,5 +24,11 @@
   </dependencies>
   <build>
     <sourceDirectory>yilian</sourceDirectory>
+    <resources>
+      <resource>
+        <directory>../examples</directory>
+        <targetPath>yilian/examples</targetPath>
+      </resource>
+    </resources>
   </build>
 </project>

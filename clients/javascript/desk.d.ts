@@ -1,8 +1,10 @@
 import type { RouteFields, Routes } from './desk/Generated/routes.js';
-import type { Event, Header, Receipt, Verifier } from './index.js';
+import type { ProvenRecord, Receipt, Verifier } from './index.js';
+
+export type { ProvenRecord };
 
 /**
- * A client of a desk; clients/README.md says what it proves, and what not.
+ * A client of a desk; docs/spec/41-desk.md says what it proves, and what not.
  * Every method may reject with `Refused`, `Unanswered` or `NotProven`.
  */
 export class Desk {
@@ -21,18 +23,19 @@ export class Desk {
   step(
     kind: string, key: string, name: string, fields: object, idempotencyKey: string,
   ): Promise<Step>;
-  /** Opens the sealed files. They are not proven. */
+  /** Opens the files, and checks them against the proven record. */
   open(
-    kind: string, key: string, fields: { purpose: string; authorisation?: string },
+    kind: string, key: string,
+    fields: { purpose: string; authorisation?: string; version?: number },
   ): Promise<File[]>;
 }
 
 export interface Options {
   /** Of a proven state; by default 300. */
   ageMaxSeconds?: number;
-  /** A trusted answer to `GET /v1/desk`; without it this desk is asked. */
+  /** A trusted answer to `GET /v1/desk`, in the place of this library's schemas. */
   description?: object;
-  /** Its province completes a bare number; by default the description's region. */
+  /** Its province completes a bare number; by default the region of the desk's member. */
   region?: string;
   /**
    * Hosts that a proxy or a private line protects. Beyond loopback, `http://` to any other host
@@ -45,17 +48,6 @@ export interface Options {
 export type Fields = RouteFields;
 
 export type Query = Record<string, string | number | boolean>;
-
-export interface ProvenRecord {
-  key: string;
-  /** In the desk's spelling. A number is a `bigint` only where a `number` would be inexact. */
-  value: Record<string, any>;
-  /** Only a trail has them, oldest first: all of them if `complete`. */
-  events: Event[];
-  complete: boolean;
-  header: Header;
-  proof: Uint8Array;
-}
 
 /** What became of a file. With the outcome `other` it has neither key nor record. */
 export interface Row {
@@ -70,8 +62,11 @@ export interface Row {
 export interface Page { records: ProvenRecord[]; cursor: string | null }
 /** A step that was taken now or `already`, and the record, with its trail unless withheld. */
 export interface Step { receipt: Receipt; already: boolean; record: ProvenRecord }
-/** An opened file; `type` is the ending of its name. */
-export interface File { type: string; content: Uint8Array }
+/**
+ * An opened file; `type` is the ending of its name. Unless `proven`, it is the desk's word. `name`
+ * is its name in an archive's list of documents.
+ */
+export interface File { type: string; content: Uint8Array; proven: boolean; name: string | null }
 
 /** The desk or the contract says no: `code` is for programs, `remedy` for people. */
 export class Refused extends Error {
@@ -84,4 +79,7 @@ export class Refused extends Error {
 }
 
 /** No attempt got a verdict. What was asked for may have happened. */
-export class Unanswered extends Error {}
+export class Unanswered extends Error {
+  /** Of a stream of events: where it goes on, as the parameter `lastEventId`. */
+  readonly lastEventId?: string;
+}

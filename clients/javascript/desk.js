@@ -1,11 +1,16 @@
 // A client of a desk (docs/guides/desk.md). desk.d.ts documents the interface.
 
 import { ask, checkAddress, lines, Refused, send, Unanswered } from './desk/connection.js';
-import { agrees, readValue } from './desk/description.js';
+import { agrees } from './desk/description.js';
+import { follow } from './desk/events.js';
 import { Routes, WORKFLOWS } from './desk/Generated/routes.js';
-import { completed, filed } from './desk/keys.js';
-import { hex } from './src/bytes.js';
+import { hex, unbase64 } from './src/bytes.js';
+import { descriptionOf, GENERATED } from './src/description.js';
 import { check, NotProven } from './src/errors.js';
+import { completed, filed } from './src/keys.js';
+import { checkedFiles } from './src/opened.js';
+import { versionsOf } from './src/originals.js';
+import { readRecord } from './src/records.js';
 import { decode } from './src/wire.js';
 
 export { Refused, Unanswered };
@@ -17,7 +22,6 @@ const AS_JSON = { 'Content-Type': 'application/json' };
 const namespace = (kind) => (kind === 'publication' ? 'public.publication' : kind);
 const expect = (condition, reason) => check(condition, 'otherAnswer', reason);
 const path = (...parts) => parts.map(encodeURIComponent).join('/');
-const unbase64 = (text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
 // It is no secret, and Node.js 18 has no global `crypto`.
 const drawnKey = () => `${Date.now()}-${Math.random()}`;
 
@@ -37,8 +41,8 @@ export class Desk {
     this.routes = new Routes(caller(root, bearer));
     this.#verifier = verifier;
     this.#ageMaxSeconds = ageMaxSeconds;
-    this.#description = description;
-    this.#region = region;
+    this.#description = description && descriptionOf(description);
+    this.#region = region || (description ? description.region ?? '' : null);
   }
 
   record(kind, content, parameters = {}) {
@@ -120,13 +124,32 @@ export class Desk {
   open(kind, key, fields) {
     const body = JSON.stringify(fields);
     return this.#withKey(kind, key, async (whole) => {
-      const { files } = await this.#ask(path(kind, whole, 'open'), body, AS_JSON);
-      return files.map(({ type, content }) => ({ type, content: unbase64(content) }));
+      const seen = this.#logSize;
+      const answer = await this.#ask(path(kind, whole, 'open'), body, AS_JSON);
+      const proof = unbase64(answer.proof);
+      const proven = await this.#fresh(proof, seen);
+      const fact = proven.about(namespace(kind), whole);
+      expect(fact.kind !== 'absence', `'${whole}' is not on the ledger`);
+      const { header } = proven;
+      const record = readRecord(await this.#described(kind), kind, { fact, header, proof });
+      const contents = (fields.version ?? null) === null
+        ? record.value.head.contents : await this.#contents(record, Number(fields.version));
+      return checkedFiles(this.#verifier.hashes, record, contents, answer);
     });
   }
 
+  /** Only the trail has the contents of an earlier version, and `listing` may withhold it. */
+  async #contents(opened, version) {
+    const { record } = version === opened.value.head.version ? { record: opened }
+      : await this.#read(opened.kind, opened.key, ['trail'], ['trail', 'value']);
+    return versionsOf(record).contents.get(version);
+  }
+
   #withKey(kind, given, work) {
-    const region = async () => this.#region || (await this.#described()).region;
+    const region = async () => {
+      this.#region ??= (await this.#ask('desk')).region ?? '';
+      return this.#region;
+    };
     return wellFormed(async () => {
       const whole = await completed(kind, namespace(kind), given, region);
       const exists = (key) => this.#read(kind, key, [], ['value']).then(
@@ -140,9 +163,10 @@ export class Desk {
     });
   }
 
-  async #described() {
-    this.#description ??= await this.#ask('desk');
-    return this.#description;
+  /** The desk is believed only about a kind that this library does not know. */
+  async #described(kind) {
+    if (this.#description) return this.#description;
+    return Object.hasOwn(GENERATED.kinds, kind) ? GENERATED : descriptionOf(await this.#ask('desk'));
   }
 
   /** Receipts name no record: only an event shows that one of these transactions wrote it. */
@@ -212,11 +236,10 @@ export class Desk {
     return proven;
   }
 
-  async #decoded(kind, claim, { fact, header, proof }) {
-    const { current = fact, events = [], complete = false } = fact;
-    const value = readValue(await this.#described(), kind, current.value);
-    expect(agrees(value, claim.value), `'${current.key}' has another value in its proof`);
-    return { key: current.key, value, events, complete, header, proof };
+  async #decoded(kind, claim, proven) {
+    const record = readRecord(await this.#described(kind), kind, proven);
+    expect(agrees(record.value, claim.value), `'${record.key}' has another value in its proof`);
+    return record;
   }
 }
 
@@ -236,9 +259,12 @@ function caller(root, bearer) {
     file: (...call) => wellFormed(
       async () => new Uint8Array(await (await fetched(...call)).arrayBuffer())),
     async* stream(_, route, { parameters = {} }) {
-      for await (const line of lines(root + route + split(parameters).query, bearer)) {
-        if (!line.startsWith('data: ')) continue;
-        yield await wellFormed(async () => JSON.parse(line.slice('data: '.length)));
+      const connect = ({ lastEventId, ...others }) => lines(root + route + split(others).query,
+        { ...bearer, ...lastEventId && { 'Last-Event-ID': lastEventId } });
+      try {
+        yield* follow(connect, parameters);
+      } catch (error) {
+        throw asKnown(error);
       }
     },
   };
@@ -250,10 +276,14 @@ function sentType({ operation, details }) {
   return decode(details, (r) => [r.text(1), r.uint64(2), r.text(3), r.bytes(4)])[2];
 }
 
+function asKnown(error) {
+  if ([NotProven, Refused, Unanswered].some((type) => error instanceof type)) return error;
+  return new NotProven('malformed', `this is no answer of a desk: ${error}`);
+}
+
 function wellFormed(work) {
   return work().catch((error) => {
-    if ([NotProven, Refused, Unanswered].some((type) => error instanceof type)) throw error;
-    throw new NotProven('malformed', `this is no answer of a desk: ${error}`);
+    throw asKnown(error);
   });
 }
 

@@ -4,8 +4,8 @@
 import { readFileSync } from 'node:fs';
 // @ts-ignore
 import { argv } from 'node:process';
-import { Verifier } from './index.js';
-import { suites } from './node.js';
+import { Verifier } from 'yilian';
+import { suites } from 'yilian/node';
 
 const [genesis, bundle, invoice] = argv.slice(2);
 const verifier = await Verifier.trust(readFileSync(genesis), suites);

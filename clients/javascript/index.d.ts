@@ -5,10 +5,68 @@ export class Verifier {
   static trust(genesis: Uint8Array, suites: Suites, limits?: Limits): Promise<Verifier>;
   readonly chainId: Uint8Array;
   /**
-   * Returns what a binary `ProofBundle` proves. Rejects with `NotProven` if any part fails.
+   * Returns what a bundle or a certificate (PDF) proves. Rejects with `NotProven` if any part fails.
    * Pass `legacy` only if you know that the chain runs the programs of commit 4ac7929.
    */
   verify(bundle: Uint8Array, options?: Format): Promise<Proven>;
+  /** Verifies a bundle or a certificate, and reads each record that it proves. */
+  records(file: Uint8Array): Promise<ProvenRecord[]>;
+  /** The same for the record that you asked for; `null` if it is proven to be absent. */
+  record(file: Uint8Array, kind: string, key: string): Promise<ProvenRecord | null>;
+  /**
+   * Says whether a file is one of the record's, in any version. `digests` is the text of
+   * `archive show --digests`, or a blinding in hexadecimal; a certificate with originals has its
+   * own. With a `name`, swapped documents are found too.
+   */
+  compare(record: ProvenRecord, content: Uint8Array, name?: string, digests?: string): Promise<Finding>;
+}
+
+export interface ProvenRecord {
+  kind: string;
+  key: string;
+  /** In the desk's spelling. A number is a `bigint` only where a `number` would be inexact. */
+  value: Record<string, any>;
+  /** Only a trail has them, oldest first: all of them if `complete`. */
+  events: Event[];
+  complete: boolean;
+  /** The same events, read. */
+  trail: Entry[];
+  /** Of an invoice or a claim. */
+  money: Money | null;
+  /** Of a copy. What happened to the record later may stand only on that chain. */
+  origin: { chain: string; channel: string } | null;
+  /** What a certificate with originals discloses, for `compare`. */
+  digests: string | null;
+  header: Header;
+  proof: Uint8Array;
+}
+
+/** An event, read. `details` is `null` if its form is not known; `packet` unless one did it. */
+export interface Entry {
+  sequence: bigint;
+  timeMs: bigint;
+  operation: string;
+  actor: string;
+  details: Record<string, any> | null;
+  packet: Record<string, any> | null;
+}
+
+/** An invoice has the first four, and a claim the others. What nobody knows is `null`. */
+export interface Money {
+  amountFen?: number;
+  fundsFen?: number | null;
+  reimbursedFen?: number;
+  remainingFen?: number | null;
+  askedFen?: number;
+  grantedFen?: number;
+  paidFen?: number;
+}
+
+/** `versions` have the file, and `document` is its name in the record's list of documents. */
+export interface Finding {
+  verdict: 'original' | 'misnamed' | 'foreign' | 'notComparable';
+  versions: number[];
+  document: string | null;
 }
 
 export interface Format { legacy?: boolean }
@@ -29,7 +87,7 @@ export type Fault =
   | 'badGenesis' | 'tooLarge' | 'malformed' | 'otherChain' | 'otherValidators' | 'unknownEpoch'
   | 'brokenLink' | 'notLinked' | 'contradiction' | 'notFinalised' | 'notInIndex'
   | 'absenceNotShown' | 'wrongValue' | 'brokenTrail' | 'notInLog' | 'notConsistent' | 'otherAnswer'
-  | 'tooOld';
+  | 'tooOld' | 'otherKind' | 'wrongFile';
 
 /** All the cryptography that a verifier needs. */
 export interface Suite {

@@ -3,6 +3,7 @@
 package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible {
   package enum Cause: String, CaseIterable, Sendable {
     case malformed
+    case oldNode = "old_node"
     case trustRoot = "trust_root"
     case mapping
     case altered
@@ -54,6 +55,7 @@ package struct ForeignFault: Error, Hashable, Sendable, CustomStringConvertible 
   package var remedy: String {
     switch cause {
     case .malformed: "use the data as a node of that chain gives it"
+    case .oldNode: "ask a node of FISCO BCOS 3.2 or later: older proofs are not read"
     case .trustRoot: "correct the trust root: see docs/spec/38-foreign-chains.md"
     case .mapping:
       "have the record corrected, or correct the mapping in the trust root; use passOver there "

@@ -426,6 +426,12 @@ static const unsigned char file_static_Styles_network_css[] = {
 static const unsigned char file_static_Styles_reports_css[] = {
 #embed "files/Styles/reports.css"
 };
+static const unsigned char file_static_actWords_js[] = {
+#embed "files/actWords.js"
+};
+static const unsigned char file_static_acts_js[] = {
+#embed "files/acts.js"
+};
 static const unsigned char file_static_api_js[] = {
 #embed "files/api.js"
 };
@@ -489,8 +495,14 @@ static const unsigned char file_static_typed_js[] = {
 static const unsigned char file_static_verifier_index_js[] = {
 #embed "../../../clients/javascript/index.js"
 };
+static const unsigned char file_static_verifier_src_Generated_schemas_js[] = {
+#embed "../../../clients/javascript/src/Generated/schemas.js"
+};
 static const unsigned char file_static_verifier_src_bytes_js[] = {
 #embed "../../../clients/javascript/src/bytes.js"
+};
+static const unsigned char file_static_verifier_src_description_js[] = {
+#embed "../../../clients/javascript/src/description.js"
 };
 static const unsigned char file_static_verifier_src_epochs_js[] = {
 #embed "../../../clients/javascript/src/epochs.js"
@@ -498,14 +510,32 @@ static const unsigned char file_static_verifier_src_epochs_js[] = {
 static const unsigned char file_static_verifier_src_errors_js[] = {
 #embed "../../../clients/javascript/src/errors.js"
 };
+static const unsigned char file_static_verifier_src_files_js[] = {
+#embed "../../../clients/javascript/src/files.js"
+};
 static const unsigned char file_static_verifier_src_items_js[] = {
 #embed "../../../clients/javascript/src/items.js"
+};
+static const unsigned char file_static_verifier_src_keys_js[] = {
+#embed "../../../clients/javascript/src/keys.js"
 };
 static const unsigned char file_static_verifier_src_messages_js[] = {
 #embed "../../../clients/javascript/src/messages.js"
 };
+static const unsigned char file_static_verifier_src_money_js[] = {
+#embed "../../../clients/javascript/src/money.js"
+};
 static const unsigned char file_static_verifier_src_names_js[] = {
 #embed "../../../clients/javascript/src/names.js"
+};
+static const unsigned char file_static_verifier_src_opened_js[] = {
+#embed "../../../clients/javascript/src/opened.js"
+};
+static const unsigned char file_static_verifier_src_originals_js[] = {
+#embed "../../../clients/javascript/src/originals.js"
+};
+static const unsigned char file_static_verifier_src_records_js[] = {
+#embed "../../../clients/javascript/src/records.js"
 };
 static const unsigned char file_static_verifier_src_suites_js[] = {
 #embed "../../../clients/javascript/src/suites.js"
@@ -668,6 +698,8 @@ static const struct {
     {"/static/Styles/money.css", file_static_Styles_money_css, sizeof file_static_Styles_money_css},
     {"/static/Styles/network.css", file_static_Styles_network_css, sizeof file_static_Styles_network_css},
     {"/static/Styles/reports.css", file_static_Styles_reports_css, sizeof file_static_Styles_reports_css},
+    {"/static/actWords.js", file_static_actWords_js, sizeof file_static_actWords_js},
+    {"/static/acts.js", file_static_acts_js, sizeof file_static_acts_js},
     {"/static/api.js", file_static_api_js, sizeof file_static_api_js},
     {"/static/contents.js", file_static_contents_js, sizeof file_static_contents_js},
     {"/static/csv.js", file_static_csv_js, sizeof file_static_csv_js},
@@ -689,12 +721,20 @@ static const struct {
     {"/static/timeline.js", file_static_timeline_js, sizeof file_static_timeline_js},
     {"/static/typed.js", file_static_typed_js, sizeof file_static_typed_js},
     {"/static/verifier/index.js", file_static_verifier_index_js, sizeof file_static_verifier_index_js},
+    {"/static/verifier/src/Generated/schemas.js", file_static_verifier_src_Generated_schemas_js, sizeof file_static_verifier_src_Generated_schemas_js},
     {"/static/verifier/src/bytes.js", file_static_verifier_src_bytes_js, sizeof file_static_verifier_src_bytes_js},
+    {"/static/verifier/src/description.js", file_static_verifier_src_description_js, sizeof file_static_verifier_src_description_js},
     {"/static/verifier/src/epochs.js", file_static_verifier_src_epochs_js, sizeof file_static_verifier_src_epochs_js},
     {"/static/verifier/src/errors.js", file_static_verifier_src_errors_js, sizeof file_static_verifier_src_errors_js},
+    {"/static/verifier/src/files.js", file_static_verifier_src_files_js, sizeof file_static_verifier_src_files_js},
     {"/static/verifier/src/items.js", file_static_verifier_src_items_js, sizeof file_static_verifier_src_items_js},
+    {"/static/verifier/src/keys.js", file_static_verifier_src_keys_js, sizeof file_static_verifier_src_keys_js},
     {"/static/verifier/src/messages.js", file_static_verifier_src_messages_js, sizeof file_static_verifier_src_messages_js},
+    {"/static/verifier/src/money.js", file_static_verifier_src_money_js, sizeof file_static_verifier_src_money_js},
     {"/static/verifier/src/names.js", file_static_verifier_src_names_js, sizeof file_static_verifier_src_names_js},
+    {"/static/verifier/src/opened.js", file_static_verifier_src_opened_js, sizeof file_static_verifier_src_opened_js},
+    {"/static/verifier/src/originals.js", file_static_verifier_src_originals_js, sizeof file_static_verifier_src_originals_js},
+    {"/static/verifier/src/records.js", file_static_verifier_src_records_js, sizeof file_static_verifier_src_records_js},
     {"/static/verifier/src/suites.js", file_static_verifier_src_suites_js, sizeof file_static_verifier_src_suites_js},
     {"/static/verifier/src/trees.js", file_static_verifier_src_trees_js, sizeof file_static_verifier_src_trees_js},
     {"/static/verifier/src/verifier.js", file_static_verifier_src_verifier_js, sizeof file_static_verifier_src_verifier_js},

@@ -20,7 +20,7 @@ struct YilianDesk: AsyncParsableCommand {
     version: ProgramVersion.text,
     subcommands: [
       Create.self, Run.self, Operator.self, BackUp.self, CheckBackup.self, RestoreBackup.self,
-      StandIn.self, PrintOpenAPI.self,
+      StandIn.self, PrintOpenAPI.self, PrintSchemas.self,
     ])
 
   static func main() async { await runProgram() }

@@ -23,8 +23,11 @@ package struct ProofCertificate: Sendable {
   /// The amounts with which the first page begins, and sentences about them.
   package typealias Money = (figures: [(label: String, yuan: String)], lines: [String])
 
-  /// An event of the trail, in words.
-  package typealias Event = (timeMs: UInt64, operation: String, actor: String, height: UInt64)
+  /// An entry of the history, in words.
+  package typealias Act = (timeMs: UInt64, act: String, yuan: String, actor: String, height: UInt64)
+
+  /// The entries, the oldest first, and the number of events in the proof that they stand for.
+  package typealias Trail = (acts: [Act], events: Int, isComplete: Bool)
 
   package typealias Attachment = (name: String, text: String)
 
@@ -34,20 +37,22 @@ package struct ProofCertificate: Sendable {
   private let record: (kind: String, key: String)
   private let money: Money
   private let facts: Worksheet
-  private let trail: (events: [Event], isComplete: Bool)
+  private let trail: Trail
   private let block: Block
   private let issuer: String
   private let code: String
   /// Bad news about the record, which stands above everything else.
   package var alerts: [String] = []
+  /// Names the origin of a copy.
+  package var origin: String?
 
   /// - Parameters:
   ///   - facts: One row, under the names of its values. The first is the key, and is left out.
-  ///   - trail: The events in the proof, the oldest first; none if it has only the value.
+  ///   - trail: Empty if the proof has only the value.
   ///   - code: The text of the QR code.
   package init(
     of record: (kind: String, key: String), money: Money, facts: Worksheet,
-    trail: (events: [Event], isComplete: Bool), in block: Block, issuer: String, code: String
+    trail: Trail, in block: Block, issuer: String, code: String
   ) {
     (self.record, self.facts, self.trail) = (record, facts, trail)
     (self.block, self.issuer, self.code, self.money) = (block, issuer, code, money)
@@ -71,10 +76,10 @@ package struct ProofCertificate: Sendable {
       let text = Self.text(of: cell)
       return text.isEmpty ? nil : Outline(texts: ["name": column.heading, "value": text])
     }
-    let events = trail.events.suffix(Self.eventsMax).map { event in
+    let events = trail.acts.suffix(Self.eventsMax).map { act in
       Outline(texts: [
-        "time": Self.beijingTime(event.timeMs), "operation": event.operation, "actor": event.actor,
-        "height": "\(event.height)",
+        "time": Self.beijingTime(act.timeMs), "operation": act.act, "yuan": act.yuan,
+        "actor": act.actor, "height": "\(act.height)",
       ])
     }
     let figures = money.figures.map { Outline(texts: ["name": $0.label, "value": $0.yuan]) }
@@ -85,13 +90,13 @@ package struct ProofCertificate: Sendable {
       "time": Self.beijingTime(block.timeMs), "height": "\(block.height)", "digest": block.digest,
       "chain": block.chain.name, "chainID": block.chain.id, "votes": "\(block.signed.votes)",
       "validators": "\(block.signed.validators)", "blindings": comparesOriginals ? "yes" : nil,
-      "shortened": events.count < trail.events.count ? "\(events.count)" : nil,
+      "shortened": events.count < trail.acts.count ? "\(events.count)" : nil, "origin": origin,
     ]).with("facts", .list(stated)).with("events", .list(events)).with("figures", .list(figures))
   }
 
   private var trailWords: String {
-    guard !trail.events.isEmpty else { return "所附证明不含轨迹" }
-    return "所附证明含 \(trail.events.count) 条轨迹，\(trail.isComplete ? "一条不缺" : "更早的不在其中")"
+    guard trail.events > 0 else { return "所附证明不含轨迹" }
+    return "所附证明含 \(trail.events) 条轨迹，\(trail.isComplete ? "一条不缺" : "更早的不在其中")"
   }
 
   private static func text(of cell: Worksheet.Cell) -> String {
@@ -123,6 +128,7 @@ package struct ProofCertificate: Sendable {
         {"text": "记录：{kind} {key}\n出具单位：{issuer}\n截至 {time}（北京时间），账本中有此记录。\n\#
     {validators} 家验证方中 {votes} 家签名。{trail}。", "width": 4, "size": 4},
         {"text": "{code}", "qr": 30, "align": "right"}]},
+      {"when": "origin", "frame": "box", "cells": [{"text": "{origin}", "size": 4}]},
       {"title": "金额（元）", "each": "figures", "across": 2, "frame": "grid", "cells": [
         {"text": "{name}", "width": 5, "size": 4, "colour": "1F4470"},
         {"text": "{value}", "width": 4, "size": 5.5, "align": "right"}]},
@@ -140,7 +146,8 @@ package struct ProofCertificate: Sendable {
         {"text": "不证明登记的事属实，不证明之后没有变化，也不证明经办的是哪一个人（链只证明单位和岗位）。"}]},
       {"title": "附录：轨迹", "each": "events", "frame": "grid", "cells": [
         {"head": "时间", "text": "{time}", "width": 4},
-        {"head": "事件", "text": "{operation}", "width": 5},
+        {"head": "事件", "text": "{operation}", "width": 6},
+        {"head": "金额（元）", "text": "{yuan}", "width": 3, "align": "right"},
         {"head": "办理单位", "text": "{actor}", "width": 6},
         {"head": "区块", "text": "{height}", "width": 2, "align": "right"}]},
       {"when": "shortened", "cells": [{"text": "只印出最近 {shortened} 条。"}]}]}

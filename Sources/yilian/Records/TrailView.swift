@@ -20,6 +20,8 @@ struct TrailOptions: ParsableArguments {
   @Option(help: "Write the self-contained proof here; check it with 'yilian verify'.")
   var bundle: String?
 
+  @Flag(help: .events) var events = false
+
   @Flag(help: .json) var json = false
 
   func validate() throws {
@@ -44,11 +46,18 @@ struct TrailOptions: ParsableArguments {
     if json { return try Terminal.json(view) }
     let record = BuiltinContracts.record(trail.current.value, in: asset.namespace)
     for alert in record?.alerts ?? [] { Terminal.print("WARNING", alert) }
-    view.show()
+    if let origin = record?.originWords { Terminal.print("note", origin) }
+    show(view)
     if let bundle {
       Terminal.print("proof", "\(bundle), \(saved.count) bytes")
     }
   }
+
+  func show(_ view: TrailView) { (events ? view.withoutHistory : view).show() }
+}
+
+extension ArgumentHelp {
+  static var events: ArgumentHelp { "Show each raw event, in the place of one line for each act." }
 }
 
 /// A proven trail as shown.
@@ -76,18 +85,27 @@ struct TrailView: Encodable {
     var predecessor: String?
   }
 
+  /// The chain that recorded what this record is a copy of.
+  struct Origin: Encodable {
+    var chain: String
+    var channel: String
+  }
+
   var asset: String
+  var origin: Origin?
   /// Whether the events are all that there are, and not only the newest.
   var complete: Bool
   /// Events on the ledger.
   var total: UInt64
   var proven: ProvenState
   var events: [Event]
+  /// The same events as acts. Only a record has them.
+  var history: [TrailHistory.Entry]?
   /// A publication's changed cells.
   var changes: PublicationHistory?
 
   /// - Parameter most: Shows only so many of the newest events.
-  init(_ trail: ProvenTrail, header: BlockHeader, most: Int = .max) {
+  init(_ trail: ProvenTrail, header: BlockHeader, most: Int = .max, isLegacy: Bool = false) {
     let shown = trail.events.suffix(most)
     asset = "\(trail.current.asset)"
     complete = shown.first?.sequence == 0
@@ -110,6 +128,21 @@ struct TrailView: Encodable {
         outcome: event.bankOutcome ?? event.checkOutcome ?? outcome,
         changes: isUpdate ? notes[event.sequence] : nil, predecessor: event.origin?.chainID.hex)
     }
+    // The values of a legacy chain have another schema.
+    let value = trail.current
+    guard !isLegacy, let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
+    else { return }
+    history = TrailHistory(shown, of: value).entries
+    if record.head.hasOrigin {
+      let head = record.head
+      origin = Origin(chain: head.origin.chain.octets.hex, channel: head.origin.channel)
+    }
+  }
+
+  var withoutHistory: TrailView {
+    var view = self
+    view.history = nil
+    return view
   }
 
   /// The arguments of a step or check, which are the details of its event in the record.
@@ -133,8 +166,7 @@ struct TrailView: Encodable {
     return step.messageType.isEmpty ? nil : step.messageType
   }
 
-  func show() {
-    Terminal.print("trail of \(asset)")
+  private var eventRows: [[Words]] {
     var rows: [[Words]] = [["#", "TIME", "HEIGHT", "OPERATION", "MEMBER", "TRANSACTION"]]
     let showsOpenings = events.contains { $0.purpose != nil }
     if showsOpenings { rows[0].append("OPENED FOR") }
@@ -149,7 +181,12 @@ struct TrailView: Encodable {
       }
       rows.append(row)
     }
-    Terminal.print(table: rows)
+    return rows
+  }
+
+  func show() {
+    Terminal.print("trail of \(asset)")
+    Terminal.print(table: history.map(rows(of:)) ?? eventRows)
     for (event, next) in zip(events, events.dropFirst().map(\.predecessor) + [nil]) {
       guard let chain = event.predecessor, chain != next else { continue }
       Terminal.print("events up to \(event.sequence) were carried over from chain \(chain)")
@@ -169,5 +206,8 @@ struct TrailView: Encodable {
         ? "complete: \(events.count) events, none missing, added or altered"
         : "the newest \(events.count) of \(total) events, none missing, added or altered")
     Terminal.print("", proven.words)
+    if let history, history.count < events.count || events.contains(where: { $0.purpose != nil }) {
+      Terminal.print("note", "--events shows each event, and the purpose of each reading")
+    }
   }
 }

@@ -47,7 +47,9 @@ struct OpenChannel: AsyncParsableCommand {
     try check(deadline: deadline)
     try await withLedger(connection) { ledger in
       let change = try options.change()
-      let terms = try change.terms(id, await ledger.terms(id).terms, of: ledger.genesis)
+      let former = try await ledger.terms(id).terms
+      let terms = try change.terms(id, former, of: ledger.genesis)
+      let ending = (former?.grounds ?? []).filter { !terms.grounds.contains($0) }.map(\.words)
       let isCompared = options.chain != nil || !other.other.isEmpty
       var registers = isCompared ? try await missingRegisters(of: terms, on: ledger) : []
       if let root = change.trustRoot {
@@ -58,10 +60,11 @@ struct OpenChannel: AsyncParsableCommand {
         terms, with: registers, hours: deadline
       ) {
         if !json { TermsView(terms).show() }
+        for rule in ending where !json { Terminal.print("ends", rule) }
         for register in registers where !json { Terminal.print(register.words) }
         return try await connection.governors(on: ledger)
       }
-      try show(terms, decision, ceded: ceded, json: json)
+      try show(terms, decision, ceded: ceded, ending: ending, json: json)
     }
   }
 
@@ -237,10 +240,12 @@ struct TermsOptions: ParsableArguments {
 
 /// Shows what became of a channel's terms.
 private func show(
-  _ terms: WireChannelRecord, _ decision: DecisionView?, ceded: CededInvoices? = nil, json: Bool
+  _ terms: WireChannelRecord, _ decision: DecisionView?, ceded: CededInvoices? = nil,
+  ending: [Words] = [], json: Bool
 ) throws {
   var view = TermsView(terms)
   view.ceded = ceded
+  view.ending = ending.isEmpty ? nil : ending
   view.decision = decision
   if json { return try Terminal.json(view) }
   if let missing = decision?.missing { Terminal.print(missing) }

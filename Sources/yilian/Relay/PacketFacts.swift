@@ -64,9 +64,9 @@ struct KeptFacts: PacketFacts {
   private var headers: [UInt64: BlockHeader] = [:]
 
   /// - Throws: `ProofFault` for the first answer that is not proven.
-  init(_ proofs: WireChainProofs, genesis: Genesis) throws(ProofFault) {
+  init(_ proofs: WireChainProofs, genesis: Genesis, by verifier: LightVerifier) throws(ProofFault) {
     self.genesis = genesis
-    var verifier = LightVerifier(genesis: genesis)
+    var verifier = verifier
     for bundle in proofs.bundles {
       let verified = try verifier.verify(bundle)
       // Headers that were asked for one by one come without the way to their epoch.

@@ -23,6 +23,8 @@ struct TermsView: Encodable {
   var remoteRouters: [Router]
   /// What leaves this chain without its owner.
   var grounds: [Words]
+  /// The former sharing rules that these terms end.
+  var ending: [Words]?
   /// Of a channel to a place without a chain: its name, and who speaks for it here.
   var place: String?
   var gateway: String?

@@ -1,6 +1,4 @@
 internal import ArgumentParser
-internal import BuiltinContracts
-internal import ForeignChains
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
@@ -31,76 +29,40 @@ struct VerifyPacket: AsyncParsableCommand {
   func run() async throws {
     do {
       let own = try Genesis(file: URL(filePath: destination))
-      if let foreign = try ForeignProof(saved: Files.read(URL(filePath: file)), genesis: own) {
-        return try show(foreign)
+      let bytes = try ProofFile.bytes(at: file)
+      if let foreign = try ForeignProof(saved: bytes, genesis: own) {
+        return try show(ForeignView(foreign))
       }
-      let proof = try read()
+      let proof = try read(bytes)
       guard let source else {
         throw Failure.usage("name the genesis document of the packet's source with --source")
       }
-      guard let name = PacketName(argument: "\(proof.channel):\(proof.sequence)") else {
-        throw Failure.refused("NOT PROVEN: \(file) does not name a packet")
-      }
-      let tracer = PacketTracer(
-        name: name, source: try facts(proof.source, source),
-        destination: try facts(proof.destination, destination))
-      let trace = try await trace(with: tracer, format: proof.format)
-      if json { try Terminal.json(trace) } else { trace.show() }
-      guard trace.isSound else {
-        throw Failure.refused("NOT PROVEN: the two chains do not agree on packet \(name)")
-      }
+      let trace = try await PacketTrace(
+        proof, named: file, source: facts(proof.source, source),
+        destination: facts(proof.destination, destination))
+      try show(trace)
+      try trace.checkSoundness()
     } catch {
       throw Failure(error)
     }
   }
 
-  private func trace(with tracer: PacketTracer, format: UInt32) async throws -> PacketTrace {
-    guard format == WirePacketProof.oneSideFormat else { return try await tracer.trace() }
-    let sentAt = RelayContract.sent(tracer.name.channel, tracer.name.sequence)
-    let hasSource = (try? await tracer.source.trail(of: sentAt)) != nil
-    return try await hasSource ? tracer.traceAtSource() : tracer.traceAtDestination()
+  private func show(_ view: some ProofView) throws {
+    if json { try Terminal.json(view) } else { view.show() }
   }
 
-  private struct ForeignView: Encodable {
-    let packet: String
-    let messageType: String
-    let body: ForeignValue?
-    let provenBy: ForeignGrade
-  }
-
-  private func show(_ proof: ForeignProof) throws {
-    let packet = proof.packet
-    let view = ForeignView(
-      packet: "\(packet.channel):\(packet.sequence)", messageType: packet.messageType,
-      body: StandardDocument.fields(of: packet.body.octets, type: packet.messageType),
-      provenBy: proof.grade)
-    if json { return try Terminal.json(view) }
-    Terminal.print(table: [
-      ["packet", "\(view.packet), \(view.messageType)"],
-      ["body", "\(String(decoding: view.body?.json ?? [], as: UTF8.self))"],
-      ["proven by", proof.grade.words],
-    ])
-  }
-
-  private func read() throws -> WirePacketProof {
-    let proof: WirePacketProof
+  private func read(_ bytes: [UInt8]) throws -> WirePacketProof {
     do {
-      proof = try WirePacketProof(
-        strict: Files.read(URL(filePath: file)), limit: Limits.bundleBytes)
-    } catch let fault as WireFault {
-      throw Failure.refused("NOT PROVEN: \(file): \(ModelFault.wire(fault))")
+      return try WirePacketProof(strict: bytes, limit: Limits.bundleBytes)
+    } catch {
+      throw Failure.refused("NOT PROVEN: \(file): \(ModelFault.wire(error))")
     }
-    guard 1...WirePacketProof.oneSideFormat ~= proof.format else {
-      throw Failure.refused(
-        "NOT PROVEN: \(file) has format \(proof.format): this version reads formats 1 and 2")
-    }
-    return proof
   }
 
   private func facts(_ proofs: WireChainProofs, _ path: String) throws -> KeptFacts {
     let genesis = try Genesis(file: URL(filePath: path))
     do throws(ProofFault) {
-      return try KeptFacts(proofs, genesis: genesis)
+      return try KeptFacts(proofs, genesis: genesis, by: LightVerifier(genesis: genesis))
     } catch {
       throw Failure.refused(
         "NOT PROVEN: the part of \(genesis.name) in \(file): \(error); check that \(path) is the "

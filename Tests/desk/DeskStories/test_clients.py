@@ -53,6 +53,18 @@ def recorded():
     return key
 
 
+def without_blinding(file):
+    return {name: value for name, value in file.items() if name != "blinding"}
+
+
+def zipped(files):
+    archive = io.BytesIO()
+    with zipfile.ZipFile(archive, "w") as folder:
+        for name, content in files.items():
+            folder.writestr(name, content)
+    return archive.getvalue()
+
+
 def output(*command, **options):
     done = subprocess.run(command, capture_output=True, timeout=300, **options)
     assert done.returncode == 0, f"{command}: {(done.stdout + done.stderr).decode()}"
@@ -121,7 +133,7 @@ class Library:
             self.assertEqual((row["key"], row["outcome"]), (key, outcome))
         self.assertEqual(row["record"]["value"]["facts"]["amountFen"], 29290)
         files = self.call("open", "invoice", key, {"purpose": "核对"})
-        self.assertEqual(files, [{"type": "xml", "content": file.hex()}])
+        self.assertEqual(files, [{"type": "xml", "content": file.hex(), "proven": True, "name": None}])
         self.connect(insurer)
         post, claim = ("step", "invoice", key, "post"), {"amountFen": 10000, "postingId": "X-1"}
         self.assertEqual([self.call(*post, claim, key + end)["already"] for end in "aab"], [False, False, True])
@@ -158,11 +170,8 @@ class Library:
         serial = str(next(NUMBERS))[-3:]
         # The second number looks like an identity number.
         for number in f"J042-YB·2026-D30-{serial}1", f"46010020260305{serial}1":
-            file = io.BytesIO()
-            with zipfile.ZipFile(file, "w") as folder:
-                for name, content in package(number, {"1.png": page(1)}).items():
-                    folder.writestr(name, content)
-            [row] = self.call("record", "archive", file.getvalue().hex(), {"place": "460100"})
+            file = zipped(package(number, {"1.png": page(1)}))
+            [row] = self.call("record", "archive", file.hex(), {"place": "460100"})
             self.assertRegex(row["key"], "^460100:[0-9a-f]{32}$")
             for method in "show", "trail":
                 self.assertEqual(self.call(method, "archive", f"460100:{number}")["key"], row["key"])
@@ -196,6 +205,64 @@ class Library:
         self.assertEqual(self.call("show", "invoice", self.key), "WRONG_VALUE")
         self.assertEqual(self.call("search", "invoice", {}, None), "OTHER_ANSWER")
         self.assertEqual(self.call("show", "invoice", self.key)["value"]["facts"]["amountFen"], 29290)
+
+    def test_an_opened_file_that_was_changed_on_the_way_is_refused(self):
+        purpose = {"purpose": "核对"}
+        own, other = (finance.done(f"/v1/invoice/{key}/open", purpose) for key in (self.key, self.other))
+        [file] = own["files"]
+        changed = file | {"content": base64.b64encode(base64.b64decode(file["content"]) + b" ").decode()}
+        for name, lie, fault in [
+            ("changed", own | {"files": [changed]}, "WRONG_FILE"),
+            ("changed, without its blinding", own | {"files": [without_blinding(changed)]}, "WRONG_FILE"),
+            ("true, without its blinding", own | {"files": [without_blinding(file)]}, "WRONG_FILE"),
+            ("one more", own | {"files": [file, without_blinding(changed)]}, "WRONG_FILE"),
+            ("none", own | {"files": []}, "WRONG_FILE"),
+            ("another record's file", own | {"files": other["files"]}, "WRONG_FILE"),
+            ("another record's answer", other, "OTHER_ANSWER"),
+        ]:
+            self.deceive((200, lie))
+            self.assertEqual(self.call("open", "invoice", self.key, purpose), fault, name)
+
+    def test_each_version_of_an_archive_opens_with_its_documents_proven(self):
+        number, pages = f"V{next(NUMBERS)}", {f"{place}.png": page(place, 16) for place in range(1, 5)}
+        key, purpose = f"460100:{number}", {"purpose": "审计"}
+        versions = {1: {"1.png": page(9, 16)}, 2: pages}
+        for version, documents in versions.items():
+            insurance.done(f"/v1/archive?place=460100&update={str(version > 1).lower()}", zipped(package(number, documents)))
+        self.connect(insurance)
+        for version, documents in [*versions.items(), (None, pages)]:
+            files = self.call("open", "archive", key, purpose | ({"version": version} if version else {}))
+            self.assertEqual([file["proven"] for file in files], [True] * (len(documents) + 1))
+            self.assertEqual({file["name"]: bytes.fromhex(file["content"]) for file in files[1:]}, documents)
+        own, earlier = (insurance.done(f"/v1/archive/{key}/open", purpose | more) for more in ({}, {"version": 1}))
+        main, first, second, *_ = own["files"]
+        self.assertNotIn("blinding", first)
+        for name, lie in [
+            ("another page", own | {"files": [main, first | {"content": earlier["files"][1]["content"]}]}),
+            ("another page's name", own | {"files": [main, first | {"name": second["name"]}]}),
+            ("a page as the main file", own | {"files": [first]}),
+            ("no list", own | {"digests": ""}),
+            ("an earlier version", earlier),
+        ]:
+            self.deceive((200, lie))
+            self.assertEqual(self.call("open", "archive", key, purpose), "WRONG_FILE", name)
+
+    def test_a_published_file_is_checked_by_its_digest(self):
+        key, file = f"460000:P{next(NUMBERS)}", world.folder.with_name("notice.txt")
+        file.write_bytes(b"notice")
+        world.yilian("publication", "publish", key, "--sort", "policy", "--title", "通知", "--from", 20250101, "--file", file,
+                     "--operator", "staff:H1")
+        self.connect(insurance)
+        self.assertEqual([one["proven"] for one in self.call("open", "publication", key, {})], [True])
+        own = insurance.done(f"/v1/publication/{key}/open", {})
+        self.deceive((200, own | {"files": [own["files"][0] | {"content": "AAAA"}]}))
+        self.assertEqual(self.call("open", "publication", key, {}), "WRONG_FILE")
+
+    def test_a_forged_description_is_not_asked_for(self):
+        self.deceive()
+        self.call("connect", f"http://127.0.0.1:{self.proxy.server_port}", "any", 300, None)
+        self.assertEqual(self.call("show", "invoice", self.key)["money"]["amountFen"], 29290)
+        self.assertNotEqual(self.proxy.last_path, "/v1/desk")
 
     def test_a_proof_of_something_else_is_refused(self):
         own, absent = finance.done(self.path), finance.ask("/v1/invoice/46060225:0000000000").body

@@ -140,9 +140,12 @@ extension EndToEnd {
           try verified.json()["provenBy"]["signers"].all.map(\.text) == [
             "peer0.a (A)", "peer0.b (B)",
           ], "\(verified)")
+        let general = ["verify", file.path, "--genesis", world.network.genesis.path, "--json"]
+        #expect(try await Programs.run(Programs.yilian, general).output == verified.output)
         var bytes = try Files.read(file)
         bytes[bytes.count - 9] ^= 1
         try Files.write(bytes, to: file)
+        #expect(try await Programs.run(Programs.yilian, general).status == 1)
         #expect(try await Programs.run(Programs.yilian, verify).status == 1)
       }
     }

@@ -8,6 +8,7 @@ import socket
 import subprocess
 import tempfile
 import unittest
+import zipfile
 from pathlib import Path
 from urllib.request import ProxyHandler, build_opener
 from xml.etree import ElementTree
@@ -111,6 +112,28 @@ class Installed(unittest.TestCase):
         self.tool("/usr/bin/python3", "-m", "venv", "venv")
         self.tool("venv/bin/pip", "install", "--quiet", source)
         self.quick_start("python/quickstart.py", "venv/bin/python")
+        [metadata] = self.folder.glob("venv/lib/*/site-packages/yilian-*.dist-info/METADATA")
+        self.follow_readme(metadata.read_text(), ["first.py", "audit.py"], "venv/bin/python")
+
+    def follow_readme(self, readme, names, *command):
+        """Runs the first two programs of an installed package's README."""
+        first, printed, audit = re.findall(r"```\w+\n(.*?)```", readme, re.DOTALL)[:3]
+        self.assertLessEqual(len(first.splitlines()), 10)
+        for name, program in zip(names, [first, audit]):
+            (self.folder / name).write_text(program)
+        self.assertEqual(self.tool(*command, names[0]), printed)
+        examples = SHARE / "clients/examples"
+        lines = self.tool(*command, names[1], examples / "genesis.json", examples).splitlines()
+        verdicts = [" ".join(line.split()[:3]) for line in lines]
+        self.assertEqual(
+            verdicts,
+            [
+                "0002.png is not",
+                "archive.pdf proves archive",
+                "genesis.json is not",
+                "invoice.bundle proves invoice",
+            ],
+        )
 
     def swift(self, programs):
         key = NET / "keys/finance.key", NET / "passphrase"
@@ -146,6 +169,12 @@ class Clients(Installed):
         self.tool("npm", "install", "--offline", "--no-audit", "--prefix", ".", package(".tgz"))
         self.assertTrue((self.folder / "node_modules/yilian/node_modules/elliptic").is_dir())
         self.quick_start("javascript/quickstart.mjs", "node", "--no-global-search-paths")
+        readme = (self.folder / "node_modules/yilian/README.md").read_text()
+        self.follow_readme(readme, ["first.mjs", "audit.mjs"], "node", "--no-global-search-paths")
+        shutil.copy(SHARE / "clients/javascript/example.js", self.folder / "example.mjs")
+        files = [SHARE / "clients/examples" / name for name in ("genesis.json", "invoice.bundle")]
+        said = self.tool("node", "example.mjs", *files, "46060225:7766385917")
+        self.assertEqual(said.splitlines()[0], "0 putBlue insurance")
 
     def test_the_jar_with_the_versions_of_its_pom(self):
         jars = [package(".jar")]
@@ -154,7 +183,10 @@ class Clients(Installed):
             # Debian leaves the target's version of Java out of Bouncy Castle's name.
             folder = Path("/usr/share/maven-repo", *group.split("."), name.split("-")[0], version)
             jars += folder.glob("*.jar")
-        self.quick_start("java/QuickStart.java", "java", "-cp", ":".join(map(str, jars)))
+        java = ["java", "-cp", ":".join(map(str, jars))]
+        self.quick_start("java/QuickStart.java", *java)
+        readme = zipfile.Path(package(".jar"), "META-INF/README.md").read_text()
+        self.follow_readme(readme, ["First.java", "Audit.java"], *java)
 
     def test_the_swift_examples_as_this_package_builds_them(self):
         self.swift(Path(os.environ["YILIAN_PROGRAMS"]))

@@ -1,7 +1,6 @@
 package yilian;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Arrays;
@@ -11,8 +10,6 @@ import java.util.stream.Stream;
 
 /** Sends the requests of {@link Routes}. A body is a map of fields, the bytes of a file, or null. */
 final class Caller {
-  private static final String DATA = "data: ";
-
   private final Connection connection;
 
   Caller(Connection connection) {
@@ -42,10 +39,7 @@ final class Caller {
   Stream<JsonObject> stream(
       String method, String path, String key, Object body, Map<String, ?> parameters, String once)
       throws NotProven, Refused, Unanswered {
-    var request = request(method, path, key, body, parameters, once);
-    return Desk.wellFormed(() -> connection.lines(request))
-        .filter(line -> line.startsWith(DATA))
-        .map(line -> JsonParser.parseString(line.substring(DATA.length())).getAsJsonObject());
+    return Events.follow(connection, path, parameters);
   }
 
   private HttpRequest.Builder request(

@@ -14,18 +14,18 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** Requests to a desk. Nothing here is proven. */
 final class Connection {
@@ -91,17 +91,25 @@ final class Connection {
   }
 
   /** Returns the lines of an answer that does not end. It is not repeated. */
-  Stream<String> lines(HttpRequest.Builder builder) throws NotProven, Refused, Unanswered {
+  Lines lines(HttpRequest.Builder builder) throws NotProven, Refused, Unanswered {
+    var lines = new Lines();
+    var status = new CompletableFuture<Integer>();
+    var response = http.sendAsync(builder.build(), head -> {
+      status.complete(head.statusCode());
+      return BodySubscribers.fromLineSubscriber(lines);
+    });
+    response.whenComplete((whole, error) -> {
+      if (error != null) status.completeExceptionally(error);
+    });
     try {
-      var request = builder.timeout(Duration.ofSeconds(TIMEOUT_SECONDS)).build();
-      var response = http.send(request, BodyHandlers.ofLines());
-      int status = response.statusCode();
-      if (status == 200) return response.body();
-      try (var lines = response.body()) {
-        if (isAway(status)) throw new IOException("status " + status);
-        throw new Refused(status, parsed(lines.findFirst().orElse("")));
+      int code = status.get(Lines.SILENCE_SECONDS, SECONDS);
+      if (code == 200) return lines;
+      try (lines) {
+        if (isAway(code)) throw new IOException("status " + code);
+        throw new Refused(code, parsed(lines.next()));
       }
-    } catch (IOException error) {
+    } catch (ExecutionException | IOException | TimeoutException error) {
+      response.cancel(true);
       throw new Unanswered(error);
     } catch (InterruptedException error) {
       Thread.currentThread().interrupt();
@@ -159,7 +167,7 @@ final class Connection {
     }
   }
 
-  private static boolean isAway(int status) {
+  static boolean isAway(int status) {
     return status == 408 || status == 429 || status >= 500;
   }
 

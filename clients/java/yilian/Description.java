@@ -1,10 +1,9 @@
 package yilian;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -12,9 +11,10 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Reads proven values by the schemas of {@code GET /v1/desk}, into the desk's spelling. */
+/** Reads proven values and the details of events by their schemas, into the desk's spelling. */
 final class Description {
   private static final Set<String> NUMBERS = Set.of("bool", "uint32", "uint64", "sint64");
   private static final Set<String> TEXTS = Set.of("string", "bytes");
@@ -22,32 +22,87 @@ final class Description {
 
   private record Field(int number, String name, String type, boolean isRepeated) {}
 
-  private final Map<String, String> messages = new HashMap<>();
+  private static final JsonObject TABLES =
+      JsonParser.parseString(String.join("", Schemas.LINES)).getAsJsonObject();
+  static final Description GENERATED = new Description();
+
+  private final Map<String, JsonObject> kinds = new HashMap<>();
   private final Map<String, Map<Long, Field>> schemas = new HashMap<>();
 
-  /** Empty if the desk's member has none, or the desk does not say. */
-  final String region;
+  private Description() {
+    TABLES.getAsJsonObject("kinds").asMap()
+        .forEach((name, kind) -> kinds.put(name, kind.getAsJsonObject()));
+    take(TABLES, each -> {
+      JsonArray parts = each.getAsJsonArray();
+      return new Field(
+          parts.get(0).getAsInt(), parts.get(1).getAsString(), parts.get(2).getAsString(),
+          parts.get(3).getAsBoolean());
+    });
+  }
 
-  Description(JsonObject document) {
-    region = document.get("region") instanceof JsonPrimitive code ? code.getAsString() : "";
-    for (JsonElement kind : document.getAsJsonArray("kinds")) {
-      messages.put(text(kind, "name"), text(kind, "value"));
+  /** Reads an answer to {@code GET /v1/desk}. */
+  Description(JsonObject answer) {
+    for (JsonElement kind : answer.getAsJsonArray("kinds")) {
+      kinds.put(text(kind, "name"), kind.getAsJsonObject());
     }
+    take(answer, each -> new Field(
+        Integer.parseInt(text(each, "number")), text(each, "name"), text(each, "type"),
+        Boolean.parseBoolean(text(each, "repeated"))));
+  }
+
+  private void take(JsonObject document, Function<JsonElement, Field> read) {
     for (var schema : document.getAsJsonObject("schemas").entrySet()) {
       var fields = new TreeMap<Long, Field>();
       for (JsonElement each : schema.getValue().getAsJsonArray()) {
-        var field = new Field(
-            Integer.parseInt(text(each, "number")), text(each, "name"), text(each, "type"),
-            Boolean.parseBoolean(text(each, "repeated")));
+        Field field = read.apply(each);
         fields.put((long) field.number, field);
       }
       schemas.put(schema.getKey(), fields);
     }
   }
 
+  boolean has(String kind) {
+    return kinds.containsKey(kind);
+  }
+
+  String namespace(String kind) {
+    return has(kind) ? text(kinds.get(kind), "namespace") : kind;
+  }
+
+  /** Returns the kind whose records are in a namespace, or null. */
+  String kindOf(String namespace) {
+    return kinds.keySet().stream().filter(kind -> namespace(kind).equals(namespace))
+        .findFirst().orElse(null);
+  }
+
   /** Refuses a field that the schema lacks: leaving one out must not hide it. */
   JsonObject value(String kind, byte[] data) throws NotProven {
-    return content(messages.get(kind), data).getAsJsonObject();
+    return content(text(kinds.get(kind), "value"), data).getAsJsonObject();
+  }
+
+  /** Reads an event's packet and its details (docs/spec/25-records.md, "Reading a trail"). */
+  static Entry entry(String kind, Event event) {
+    if (!GENERATED.has(kind)) return new Entry(event, null, null);
+    JsonObject packet = unlessOther(TABLES.get("packet"), event.details());
+    boolean isKnown =
+        packet != null && TABLES.getAsJsonArray("messageTypes").contains(packet.get("messageType"));
+    // A record's own step has the same first fields, but begins with the record's name.
+    if (!isKnown || text(packet, "channel").equals(event.key())) {
+      JsonElement own = GENERATED.kinds.get(kind).getAsJsonObject("details").get(event.operation());
+      JsonElement type = own == null ? TABLES.get("otherwise") : own;
+      return new Entry(event, unlessOther(type, event.details()), null);
+    }
+    byte[] body = HexFormat.of().parseHex(packet.remove("body").getAsString());
+    JsonElement type = TABLES.getAsJsonObject("bodies").get(text(packet, "messageType"));
+    return new Entry(event, type == null || body.length == 0 ? null : unlessOther(type, body), packet);
+  }
+
+  private static JsonObject unlessOther(JsonElement type, byte[] data) {
+    try {
+      return GENERATED.content(type.getAsString(), data).getAsJsonObject();
+    } catch (NotProven other) {
+      return null;
+    }
   }
 
   /** Tells whether a claim has all that is proven. A newer desk may know further fields. */
@@ -67,7 +122,7 @@ final class Description {
   }
 
   private JsonElement content(String type, byte[] data) throws NotProven {
-    if (type.equals("string")) return new JsonPrimitive(new String(data, UTF_8));
+    if (type.equals("string")) return new JsonPrimitive(Reader.text(data));
     if (type.equals("bytes")) return new JsonPrimitive(HexFormat.of().formatHex(data));
     return Reader.decode(data, r -> {
       var message = new JsonObject();

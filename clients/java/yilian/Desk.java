@@ -6,6 +6,8 @@ import static yilian.Fault.TOO_OLD;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.math.BigDecimal;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -23,12 +25,13 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A client of a desk (docs/guides/desk.md), which threads may share. clients/README.md says what it
- * proves, and what not.
+ * A client of a desk (docs/guides/desk.md), which threads may share. docs/spec/41-desk.md says
+ * what it proves, and what not.
  */
 public final class Desk {
   /**
-   * The description is a trusted answer to {@code GET /v1/desk}; if null, this desk is asked.
+   * The description is a trusted answer to {@code GET /v1/desk}; if null, values are read by this
+   * library's schemas.
    * A proxy or a private line protects the protected hosts. Beyond loopback, {@code http://} to any
    * other host throws an {@link IllegalArgumentException}.
    */
@@ -40,10 +43,18 @@ public final class Desk {
     }
   }
 
-  /** A proven record. Only a trail has events, oldest first: all of them if complete. */
+  /**
+   * A proven record. Only a trail has events, oldest first: all of them if complete. The trail has
+   * the same events, read. Only an invoice and a claim have money, and only a copy has an origin. A
+   * certificate with originals has digests, with which {@link Verifier#compare} compares files.
+   */
   public record ProvenRecord(
       String key, JsonObject value, List<Event> events, boolean complete, Header header,
-      byte[] proof) {}
+      byte[] proof, String kind, List<Entry> trail, Map<String, Long> money, Origin origin,
+      String digests) {}
+
+  /** Of a copy. What happened to the record later may stand only on that chain. */
+  public record Origin(String chain, String channel) {}
 
   /** Hits of a search. There may be more unless the cursor is null. */
   public record Page(List<ProvenRecord> records, String cursor) {}
@@ -55,8 +66,11 @@ public final class Desk {
   /** A step that was taken now or already, and the record, with its trail unless withheld. */
   public record Step(Receipt receipt, boolean already, ProvenRecord record) {}
 
-  /** An opened file; its type is the ending of its name. */
-  public record File(String type, byte[] content) {}
+  /**
+   * An opened file; its type is the ending of its name. Unless proven, it is the desk's word. The
+   * name is that in an archive's list of documents, or null.
+   */
+  public record File(String type, byte[] content, boolean proven, String name) {}
 
   /** A record or null, the fact that proves it, and the desk's answer. */
   private record Found(ProvenRecord record, Fact fact, JsonObject answer) {}
@@ -75,11 +89,11 @@ public final class Desk {
   private final Connection connection;
   private final Verifier verifier;
   private final Duration ageMax;
-  private final String region;
+  private final Description description;
   private final AtomicLong logSize = new AtomicLong();
-  private volatile Description description;
+  private volatile String region;
 
-  /** Takes states of up to 300 seconds, and the desk's word for the names of fields. */
+  /** Takes states of up to 300 seconds. */
   public Desk(String url, String token, Verifier verifier) {
     this(url, token, verifier, (String) null);
   }
@@ -96,9 +110,10 @@ public final class Desk {
     this(url, token, verifier, options, null);
   }
 
-  /** The region's province completes a bare number; if null, that of the description does. */
+  /** The region's province completes a bare number; if null, that of the desk's member does. */
   public Desk(String url, String token, Verifier verifier, Options options, String region) {
-    this.region = region;
+    boolean isGiven = region != null && !region.isEmpty();
+    this.region = isGiven ? region : regionOf(options.description);
     connection = new Connection(url, token, options.http, options.protectedHosts);
     this.verifier = verifier;
     ageMax = options.ageMax;
@@ -198,34 +213,61 @@ public final class Desk {
     });
   }
 
-  /** Opens the sealed files for a "purpose", maybe under an "authorisation". Not proven. */
+  /** Opens the files for a "purpose", maybe under an "authorisation", and checks them. */
   public List<File> open(String kind, String key, Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
-    var request = connection.post(fields, kind, completed(kind, key), "open");
+    String whole = completed(kind, key);
+    var request = connection.post(fields, kind, whole, "open");
     return wellFormed(() -> {
-      var files = new ArrayList<File>();
-      for (JsonElement file : connection.ask(request).getAsJsonArray("files")) {
-        files.add(new File(text(file, "type"), unbase64(text(file, "content"))));
-      }
-      return files;
+      long seen = logSize.get();
+      JsonObject answer = connection.ask(request);
+      byte[] proof = unbase64(text(answer, "proof"));
+      Proven proven = fresh(proof, seen);
+      Fact fact = proven.about(namespace(kind), whole);
+      OTHER_ANSWER.unless(!(fact instanceof Fact.Absence), "'" + whole + "' is not on the ledger");
+      ProvenRecord record = decoded(kind, fact, proven.header(), proof);
+      Object version = fields.get("version");
+      List<JsonElement> contents = version == null ? Records.list(record.value, "head", "contents")
+          : contents(record, new BigDecimal(version.toString()).longValue());
+      return Opened.checked(verifier.suite, record, contents, answer);
     });
   }
 
+  /** Only the trail has the contents of an earlier version, and "listing" may withhold it. */
+  private List<JsonElement> contents(ProvenRecord record, long version)
+      throws NotProven, Refused, Unanswered {
+    if (version != Records.number(record.value, "head", "version")) {
+      var request = connection.request(Map.of(), record.kind, record.key, "trail");
+      record = read(record.kind, record.key, request, Set.of(Fact.Trail.class, Fact.Value.class)).record;
+    }
+    return new Originals(record).contents.get(version);
+  }
+
   private String completed(String kind, String key) throws NotProven, Refused, Unanswered {
-    String whole = Keys.completed(
-        kind, namespace(kind), key,
-        () -> region == null || region.isEmpty() ? wellFormed(this::described).region : region);
-    return Keys.filed(kind, whole, name -> {
+    String whole = Keys.completed(kind, namespace(kind), key, () -> {
+      if (region == null) region = wellFormed(() -> regionOf(describe()));
+      return region;
+    });
+    return Keys.<Refused, Unanswered>filed(kind, whole, name -> {
       var request = connection.request(Map.of(), kind, name);
       return wellFormed(() -> read(kind, name, request, Set.of(Fact.Value.class)).record) != null;
     });
   }
 
-  private Description described() throws NotProven, Refused, Unanswered {
-    if (description == null) {
-      description = new Description(connection.ask(connection.request(Map.of(), "desk")));
-    }
-    return description;
+  /** Empty if the desk's member has none, or the desk does not say; null without a description. */
+  private static String regionOf(JsonObject description) {
+    if (description == null) return null;
+    return description.get("region") instanceof JsonPrimitive code ? code.getAsString() : "";
+  }
+
+  private JsonObject describe() throws NotProven, Refused, Unanswered {
+    return connection.ask(connection.request(Map.of(), "desk"));
+  }
+
+  /** The desk is believed only about a kind that this library does not know. */
+  private Description described(String kind) throws NotProven, Refused, Unanswered {
+    if (description != null) return description;
+    return Description.GENERATED.has(kind) ? Description.GENERATED : new Description(describe());
   }
 
   private Row row(String kind, JsonElement row, Set<String> ids) throws NotProven, Unanswered {
@@ -348,10 +390,7 @@ public final class Desk {
 
   private ProvenRecord decoded(String kind, Fact fact, Header header, byte[] proof)
       throws NotProven, Refused, Unanswered {
-    Fact.Trail trail = fact instanceof Fact.Value current
-        ? new Fact.Trail(current, List.of(), false) : (Fact.Trail) fact;
-    JsonObject value = described().value(kind, trail.current().value());
-    return new ProvenRecord(trail.key(), value, trail.events(), trail.complete(), header, proof);
+    return Records.read(described(kind), kind, fact, header, new ProofFile(proof, null));
   }
 
   private static ProvenRecord compared(ProvenRecord record, JsonElement claim) throws NotProven {
@@ -362,7 +401,7 @@ public final class Desk {
 
   /** Not asked of the desk: in another namespace it could prove any record absent. */
   private static String namespace(String kind) {
-    return kind.equals("publication") ? "public.publication" : kind;
+    return Description.GENERATED.namespace(kind);
   }
 
   private static byte[] unbase64(String text) {

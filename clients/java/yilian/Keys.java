@@ -15,11 +15,16 @@ final class Keys {
       "\\d{6}(18|19|20)\\d{2}(0[1-9]|1[0-2])\\d{5}[\\dXx]";
 
   /** Says whether the ledger is proven to have a record under a key. */
-  interface Lookup {
-    boolean exists(String key) throws NotProven, Refused, Unanswered;
+  interface Lookup<A extends Exception, B extends Exception> {
+    boolean exists(String key) throws NotProven, A, B;
   }
 
   private Keys() {}
+
+  static String withoutKind(String kind, String namespace, String given) {
+    boolean hasKind = given.startsWith(kind + "/") || given.startsWith(namespace + "/");
+    return hasKind ? given.substring(given.indexOf('/') + 1) : given;
+  }
 
   /**
    * What cannot be completed stays as it is.
@@ -27,8 +32,7 @@ final class Keys {
    */
   static String completed(String kind, String namespace, String given, Desk.Work<String> region)
       throws NotProven, Refused, Unanswered {
-    boolean hasKind = given.startsWith(kind + "/") || given.startsWith(namespace + "/");
-    String key = hasKind ? given.substring(given.indexOf('/') + 1) : given;
+    String key = withoutKind(kind, namespace, given);
     if (!REGIONAL.contains(kind) || !key.matches("[^:]+")) return key;
     String code = region.run();
     // The counter and applications name a record after its province.
@@ -39,8 +43,8 @@ final class Keys {
    * The ledger keeps some numbers as their hashes (docs/spec/25-records.md, J9).
    * It is asked only for a number that may be an identity number, which can have either name.
    */
-  static String filed(String kind, String key, Lookup ledger)
-      throws NotProven, Refused, Unanswered {
+  static <A extends Exception, B extends Exception> String filed(
+      String kind, String key, Lookup<A, B> ledger) throws NotProven, A, B {
     if (!REGIONAL.contains(kind) || !key.matches("(?s)\\d{6}:.+")) return key;
     String number = key.substring(7);
     String hashed = key.substring(0, 7) + sha256(number).substring(0, 32);

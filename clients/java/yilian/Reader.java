@@ -81,8 +81,12 @@ final class Reader {
   }
 
   String text(int number) throws NotProven {
+    return text(bytes(number));
+  }
+
+  static String text(byte[] bytes) throws NotProven {
     try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes(number))).toString();
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException error) {
       throw new NotProven(MALFORMED, "a text is not UTF-8");
     }

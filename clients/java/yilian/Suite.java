@@ -2,15 +2,18 @@ package yilian;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.nio.ByteBuffer;
 import org.bouncycastle.crypto.CipherParameters;
 import org.bouncycastle.crypto.Digest;
 import org.bouncycastle.crypto.Signer;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.digests.SM3Digest;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.crypto.macs.HMac;
 import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.crypto.params.ECPublicKeyParameters;
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
+import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithID;
 import org.bouncycastle.crypto.signers.DSADigestSigner;
 import org.bouncycastle.crypto.signers.ECDSASigner;
@@ -49,6 +52,24 @@ enum Suite {
 
   byte[] hashOfNothing() {
     return finish(newDigest());
+  }
+
+  byte[] digest(byte[] message) {
+    Digest digest = newDigest();
+    digest.update(message, 0, message.length);
+    return finish(digest);
+  }
+
+  /** docs/spec/10-sealing.md, C2. */
+  byte[] commitment(byte[] blinding, int schema, byte[] content) {
+    var mac = new HMac(newDigest());
+    byte[] start = ByteBuffer.allocate(6).put(Domain.SEALING.tag).put((byte) 1).putInt(schema).array();
+    mac.init(new KeyParameter(blinding));
+    mac.update(start, 0, start.length);
+    mac.update(content, 0, content.length);
+    byte[] commitment = new byte[mac.getMacSize()];
+    mac.doFinal(commitment, 0);
+    return commitment;
   }
 
   boolean isKey(byte[] key) {

@@ -3,6 +3,7 @@ package yilian;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static yilian.Fault.BAD_GENESIS;
 import static yilian.Fault.MALFORMED;
+import static yilian.Fault.OTHER_KIND;
 import static yilian.Fault.TOO_LARGE;
 
 import com.google.gson.JsonElement;
@@ -10,6 +11,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 
 /**
@@ -25,7 +27,7 @@ public final class Verifier {
   private record Bundle(byte[] signed, List<byte[]> items, List<byte[]> links) {}
 
   private final Limits limits;
-  private final Suite suite;
+  final Suite suite;
   private final Epoch first;
   private final byte[] chainId;
   private final boolean mayBeLegacy;
@@ -75,7 +77,7 @@ public final class Verifier {
   }
 
   /**
-   * Returns what a binary ProofBundle proves (P8).
+   * Returns what a bundle or a certificate (PDF) proves (P8).
    *
    * @throws NotProven if any part of it fails
    */
@@ -89,7 +91,71 @@ public final class Verifier {
     return verify(bytes, true);
   }
 
+  /** Verifies a bundle or a certificate, and reads each record that it proves. */
+  public List<Desk.ProvenRecord> records(byte[] file) throws NotProven {
+    ProofFile proof = ProofFile.unpacked(file, limits.bytes());
+    return records(verify(proof.bundle()), proof);
+  }
+
+  /** The same for the record that you asked for; null if it is proven to be absent. */
+  public Desk.ProvenRecord record(byte[] file, String kind, String key) throws NotProven {
+    ProofFile proof = ProofFile.unpacked(file, limits.bytes());
+    Proven proven = verify(proof.bundle());
+    var found = new HashMap<String, Desk.ProvenRecord>();
+    for (Desk.ProvenRecord record : records(proven, proof)) {
+      if (record.kind().equals(kind)) found.put(record.key(), record);
+    }
+    String namespace = Description.GENERATED.namespace(kind);
+    String written = Keys.withoutKind(kind, namespace, key);
+    String name = Keys.filed(kind, written, found::containsKey);
+    if (found.containsKey(name)) return found.get(name);
+    // A number that may be an identity number can have either name.
+    for (String absent : List.of(name, Keys.filed(kind, written, other -> !other.equals(written)))) {
+      boolean isAbsent = proven.about(namespace, absent) instanceof Fact.Absence;
+      OTHER_KIND.unless(isAbsent, "'" + kind + "' is no kind of record");
+    }
+    return null;
+  }
+
+  /**
+   * Says whether a file is one of the record's, in any version, by what its certificate with
+   * originals discloses. Unless the name is empty, swapped documents are found too.
+   */
+  public Finding compare(Desk.ProvenRecord record, byte[] content, String name) {
+    return compare(record, content, name, record.digests());
+  }
+
+  /** The same by the text of {@code archive show --digests}, or by a blinding in hexadecimal. */
+  public Finding compare(Desk.ProvenRecord record, byte[] content, String name, String digests) {
+    if (digests == null || Records.list(record.value(), "head", "contents").isEmpty()) {
+      return new Finding("notComparable", List.of(), null);
+    }
+    return new Originals(record).compare(suite, content, name, digests);
+  }
+
+  private static List<Desk.ProvenRecord> records(Proven proven, ProofFile file) throws NotProven {
+    OTHER_KIND.unless(!proven.legacy(), "this proof is of commit 4ac7929: `verify` gives its bytes");
+    var records = new ArrayList<Desk.ProvenRecord>();
+    for (Fact fact : proven.facts()) {
+      if (!(fact instanceof Fact.OfAsset asset) || fact instanceof Fact.Absence) continue;
+      String kind = Description.GENERATED.kindOf(asset.namespace());
+      if (kind == null) continue;
+      records.add(Records.read(Description.GENERATED, kind, fact, proven.header(), file));
+    }
+    return records;
+  }
+
   private Proven verify(byte[] bytes, boolean legacy) throws NotProven {
+    ProofFile file = ProofFile.unpacked(bytes, limits.bytes());
+    try {
+      return prove(file.bundle(), legacy);
+    } catch (NotProven error) {
+      file.refuseOtherKind();
+      throw error;
+    }
+  }
+
+  private Proven prove(byte[] bytes, boolean legacy) throws NotProven {
     TOO_LARGE.unless(bytes.length <= limits.bytes(), "the bundle has " + bytes.length + " bytes");
     Bundle bundle = Reader.decode(bytes, this::readBundle);
     MALFORMED.unless(!bundle.items.isEmpty(), "the bundle proves nothing");

@@ -6,6 +6,7 @@ const ANSWER_BYTES_MAX = 128 << 20;
 const ATTEMPTS = 5;
 const FIRST_PAUSE_MS = 750; // All pauses together outlast the ten seconds of the desk's rate limit.
 const TIMEOUT_MS = 120_000;
+const SILENCE_MS = 30_000; // A stream has a heartbeat every five seconds.
 const BYTES_PER_MS = 8; // What is sent or has arrived buys time at this rate.
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/;
 
@@ -22,7 +23,7 @@ export class Unanswered extends Error {
   name = 'Unanswered';
 }
 
-const isAway = (status) => status === 408 || status === 429 || status >= 500;
+export const isAway = (status) => status === 408 || status === 429 || status >= 500;
 
 /** Throws unless the address has TLS, is on loopback, or has a protected host. */
 export function checkAddress(url, protectedHosts) {
@@ -44,6 +45,8 @@ export async function ask(url, body, headers) {
 /** Yields the lines of an answer that does not end. It is not repeated. */
 export async function* lines(url, headers) {
   const [stop, decoder] = [new AbortController(), new TextDecoder()];
+  const watched = () => setTimeout(() => stop.abort(new Error('the desk is silent')), SILENCE_MS);
+  let watch = watched();
   try {
     const response = await fetch(url, { headers, redirect: 'manual', signal: stop.signal });
     if (isAway(response.status)) throw new Unanswered(`status ${response.status}`);
@@ -53,12 +56,16 @@ export async function* lines(url, headers) {
       const whole = (rest + decoder.decode(chunk, { stream: true })).split('\n');
       rest = whole.pop();
       check(rest.length <= ANSWER_BYTES_MAX, 'tooLarge', 'a line is too long');
+      // The time that the reader takes is no silence.
+      clearTimeout(watch);
       yield* whole;
+      watch = watched();
     }
   } catch (cause) {
     const isKnown = [NotProven, Refused, Unanswered].some((type) => cause instanceof type);
     throw isKnown ? cause : new Unanswered(cause.message, { cause });
   } finally {
+    clearTimeout(watch);
     stop.abort();
   }
 }

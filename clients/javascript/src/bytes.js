@@ -4,6 +4,12 @@ export const ZERO = new Uint8Array(32);
 export const utf8 = (text) => new TextEncoder().encode(text);
 export const hex = (bytes) => Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
 export const unhex = (text) => Uint8Array.from(text.match(/../g), (pair) => parseInt(pair, 16));
+export function unbase64(text) {
+  const letters = atob(text);
+  const bytes = new Uint8Array(letters.length);
+  for (let at = 0; at < bytes.length; at += 1) bytes[at] = letters.charCodeAt(at);
+  return bytes;
+}
 export const equal = (a, b) => a.length === b.length && a.every((byte, index) => byte === b[index]);
 export const integer = (bytes) => BigInt(`0x${hex(bytes)}`);
 export const bigEndian = (number, size) => unhex(number.toString(16).padStart(2 * size, '0'));

@@ -6,7 +6,8 @@ import { bigEndian, equal, hex, integer, join, unhex, utf8 } from './bytes.js';
 export const Domain = {
   logLeaf: 0x00, logNode: 0x01, indexLeafNode: 0x02, indexNode: 0x03,
   event: 0x10, indexLeaf: 0x11, value: 0x12, receipt: 0x13,
-  header: 0x21, genesis: 0x24, validatorSet: 0x25, assetKey: 0x27, closedPart: 0x3c,
+  header: 0x21, genesis: 0x24, validatorSet: 0x25, attachment: 0x26, assetKey: 0x27,
+  sealing: 0x2a, closedPart: 0x3c,
 };
 
 export const hash = async (suite, domain, ...parts) => suite.digest(join([domain], ...parts));

@@ -1,9 +1,14 @@
 // Proves whole bundles (docs/spec/05-proofs.md, P8). index.d.ts documents the interface.
 
+import { GENERATED } from './description.js';
 import { Epochs, makeEpoch } from './epochs.js';
 import { check, NotProven } from './errors.js';
+import { refuseOtherKind, unpacked } from './files.js';
 import { proveInAnyFormat } from './items.js';
+import { completed, filed } from './keys.js';
 import { readBundle } from './messages.js';
+import { compare, knownOf } from './originals.js';
+import { readRecord } from './records.js';
 import { Domain, hash } from './suites.js';
 import { decode } from './wire.js';
 
@@ -37,17 +42,74 @@ export class Verifier {
       throw error instanceof NotProven ? new NotProven('badGenesis', error.reason) : error;
     });
     const mayBeLegacy = !LATER_FIELDS.some((field) => fields.includes(field));
-    return new Verifier({ id, suite, suiteNumber, first, mayBeLegacy }, limits);
+    return new Verifier({ id, suite, suites, suiteNumber, first, mayBeLegacy }, limits);
   }
 
   get chainId() {
     return new Uint8Array(this.#chain.id);
   }
 
-  async verify(bundle, options) {
-    requireBytes(bundle);
+  /** For the desk's client, which checks files with them. */
+  get hashes() {
+    const { suite, suites } = this.#chain;
+    return { digest: (message) => suite.digest(message), suites };
+  }
+
+  async verify(file, options) {
+    requireBytes(file);
     const legacy = options?.legacy === true;
     check(this.#chain.mayBeLegacy || !legacy, 'badGenesis', 'it is of a later release');
+    const { bundle } = unpacked(file, this.#limits.bytes);
+    return this.#prove(bundle, legacy).catch((error) => {
+      refuseOtherKind(bundle);
+      throw error;
+    });
+  }
+
+  async records(file) {
+    return (await this.#read(file)).records;
+  }
+
+  async record(file, kind, given) {
+    const { proven, records } = await this.#read(file);
+    const namespace = GENERATED.kinds[kind]?.namespace ?? kind;
+    const key = await completed(kind, namespace, given, async () => '');
+    const named = (name) => records.find((one) => one.kind === kind && one.key === name);
+    const name = await filed(kind, key, async (one) => Boolean(named(one)));
+    if (named(name)) return named(name);
+    // A number that may be an identity number can have either name.
+    for (const absent of [name, await filed(kind, key, async (other) => other !== key)]) {
+      const isAbsent = proven.about(namespace, absent).kind === 'absence';
+      check(isAbsent, 'otherKind', `'${kind}' is no kind of record`);
+    }
+    return null;
+  }
+
+  async compare(record, content, name = '', digests = record.digests) {
+    requireBytes(content);
+    if (digests === null || !record.value.head?.contents.length) {
+      return { verdict: 'notComparable', versions: [], document: null };
+    }
+    return compare(this.hashes, await knownOf(this.hashes, record, digests), content, name);
+  }
+
+  async #read(file) {
+    requireBytes(file);
+    const { bundle: proof, digests } = unpacked(file, this.#limits.bytes);
+    const proven = await this.verify(proof);
+    check(!proven.legacy, 'otherKind', 'this proof is of commit 4ac7929: `verify` gives its bytes');
+    const { header } = proven;
+    const records = proven.facts.flatMap((fact) => {
+      const { kind: sort, namespace } = fact.current ?? fact;
+      const kind = Object.keys(GENERATED.kinds)
+        .find((name) => GENERATED.kinds[name].namespace === namespace);
+      if (sort !== 'value' || !kind) return [];
+      return readRecord(GENERATED, kind, { fact, header, proof, digests });
+    });
+    return { proven, records };
+  }
+
+  async #prove(bundle, legacy) {
     const limits = this.#limits;
     check(bundle.length <= limits.bytes, 'tooLarge', `the bundle has ${bundle.length} bytes`);
     // The facts point into these bytes, so the caller must be free to change its own.

@@ -14,6 +14,7 @@ ANSWER_BYTES_MAX = 128 << 20
 ATTEMPTS = 5
 FIRST_PAUSE_SECONDS = 0.75  # All pauses together outlast the ten seconds of the desk's rate limit.
 TIMEOUT_SECONDS = 120
+SILENCE_SECONDS = 30  # A stream has a heartbeat every five seconds.
 LOOPBACK = re.compile(r"localhost|::1|127(\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}")
 
 
@@ -32,6 +33,9 @@ class Refused(Exception):
 
 class Unanswered(Exception):
     """No attempt got a verdict. What was asked for may have happened."""
+
+    # Of a stream of events: where it goes on, as the parameter `lastEventId`.
+    last_event_id: str | None = None
 
 
 class Connection:
@@ -54,8 +58,8 @@ class Connection:
         """Yields the lines of an answer that does not end. It is not repeated."""
         headers = {"Authorization": f"Bearer {self._token}", **headers}
         try:
-            with self._response("GET", path, None, headers) as response:
-                if _is_away(response.status):
+            with self._response("GET", path, None, headers, SILENCE_SECONDS) as response:
+                if is_away(response.status):
                     raise Unanswered(f"status {response.status}")
                 if response.status != 200:
                     raise Refused(response.status, json.loads(response.read(ANSWER_BYTES_MAX)))
@@ -76,7 +80,7 @@ class Connection:
                 continue
             if status == 200:
                 return content
-            if not _is_away(status):
+            if not is_away(status):
                 raise Refused(status, json.loads(content))
             reason = f"status {status}"
         raise Unanswered(reason)
@@ -90,12 +94,12 @@ class Connection:
             return response.status, content
 
     @contextmanager
-    def _response(self, method, path, body, headers):
+    def _response(self, method, path, body, headers, timeout=TIMEOUT_SECONDS):
         url = self._url
         if url.scheme == "http":
-            http = HTTPConnection(url.netloc, timeout=TIMEOUT_SECONDS)
+            http = HTTPConnection(url.netloc, timeout=timeout)
         else:
-            http = HTTPSConnection(url.netloc, timeout=TIMEOUT_SECONDS, context=self._tls)
+            http = HTTPSConnection(url.netloc, timeout=timeout, context=self._tls)
         with closing(http):
             if isinstance(body, bytes):
                 # A file is sent in blocks, and the timeout holds for each.
@@ -106,5 +110,5 @@ class Connection:
                 yield response
 
 
-def _is_away(status):
+def is_away(status):
     return status in (408, 429) or status >= 500

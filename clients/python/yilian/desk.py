@@ -1,4 +1,4 @@
-"""A client of a desk (docs/guides/desk.md). clients/README.md says what it proves, and what not."""
+"""A client of a desk (docs/guides/desk.md). docs/spec/41-desk.md says what it proves."""
 
 import json
 import time
@@ -13,10 +13,14 @@ from uuid import uuid4
 from .connection import Connection, Refused
 from .description import Description, agrees
 from .errors import Fault, NotProven
+from .events import follow
 from .facts import Absence, LoggedEvent, LoggedReceipt, Trail, Value
 from .Generated.routes import WORKFLOWS, Routes
 from .keys import completed, filed
-from .messages import Event, Header, Receipt
+from .messages import Receipt
+from .opened import File, checked_files
+from .originals import versions_of
+from .records import Record, read_record
 from .verifier import Verifier
 from .wire import decode
 
@@ -24,18 +28,6 @@ from .wire import decode
 NAMESPACES = {"publication": "public.publication"}
 DONE_ALREADY = {"invoice.already_posted", "record.already_reader", "record.duplicate"}
 expect = Fault.OTHER_ANSWER.unless
-
-
-@dataclass(frozen=True)
-class Record:
-    """A proven record. Only a trail has `events`, oldest first: all of them if `complete`."""
-
-    key: str
-    value: dict
-    events: tuple[Event, ...]
-    complete: bool
-    header: Header
-    proof: bytes
 
 
 @dataclass(frozen=True)
@@ -66,14 +58,6 @@ class Step:
     record: Record
 
 
-@dataclass(frozen=True)
-class File:
-    """An opened file; `type` is the ending of its name."""
-
-    type: str
-    content: bytes
-
-
 class Desk:
     """Every method may raise `Refused`, `Unanswered` or `NotProven`."""
 
@@ -81,9 +65,9 @@ class Desk:
             self, url: str, token: str, verifier: Verifier, *, age_max_seconds: float = 300,
             description: dict | None = None, tls: SSLContext | None = None,
             region: str | None = None, protected_hosts: Collection[str] = ()):
-        """`description` is a trusted answer to `GET /v1/desk`; without it this desk is asked.
+        """`description` is a trusted answer to `GET /v1/desk`, in the place of this library's schemas.
 
-        A bare number is completed with the province of `region`, or else of the description's.
+        A bare number is completed with the province of `region`, or else of the desk's member.
         Beyond loopback, `http://` raises `ValueError` unless `protected_hosts` has its host.
         """
         connection = Connection(url, token, tls, protected_hosts)
@@ -91,8 +75,8 @@ class Desk:
         self._ask = connection.ask
         self._verifier = verifier
         self._age_max_seconds = age_max_seconds
-        self._description = None if description is None else Description(description)
-        self._region = region
+        self._description = None if description is None else Description.of_desk(description)
+        self._region = region or (None if description is None else description.get("region", ""))
         self._log_size = 0
 
     def record(self, kind: str, file: bytes, parameters: dict | None = None) -> list[Row]:
@@ -161,16 +145,34 @@ class Desk:
             return Step(receipt, already, self._written(kind, key, ids, fits))
 
     def open(self, kind: str, key: str, fields: dict) -> list[File]:
-        """Opens the sealed files for a `purpose`, maybe under an `authorisation`. Not proven."""
-        path, body = _path(kind, self._key(kind, key), "open"), json.dumps(fields).encode()
+        """Opens the files for a `purpose`, maybe under an `authorisation`, and checks them."""
+        key = self._key(kind, key)
+        path, body = _path(kind, key, "open"), json.dumps(fields).encode()
         with _well_formed():
-            answer = self._ask(path, body, {"Content-Type": "application/json"})
-            return [File(file["type"], b64decode(file["content"])) for file in answer["files"]]
+            seen, answer = self._log_size, self._ask(path, body, {"Content-Type": "application/json"})
+            proof = b64decode(answer["proof"])
+            proven = self._fresh(proof, seen)
+            fact = proven.about(NAMESPACES.get(kind, kind), key)
+            expect(not isinstance(fact, Absence), f"'{key}' is not on the ledger")
+            record = read_record(self._described(kind), kind, fact, proven.header, proof)
+            contents = record.value["head"]["contents"]
+            if fields.get("version") is not None:
+                contents = self._contents(record, int(fields["version"]))
+            return checked_files(self._verifier._suite, record, contents, answer)
+
+    def _contents(self, record, version):
+        """Only the trail has the contents of an earlier version, and `listing` may withhold it."""
+        if version != record.value["head"]["version"]:
+            path = _path(record.kind, record.key, "trail")
+            record = self._read(record.kind, record.key, path, Trail | Value)[0]
+        return versions_of(record)[0].get(version)
 
     def _key(self, kind: str, given: str) -> str:
         def region() -> str:
             with _well_formed():
-                return str(self._region or self._described().region)
+                if self._region is None:
+                    self._region = self._ask("desk").get("region", "")
+                return str(self._region)
 
         def exists(key: str) -> bool:
             try:
@@ -184,9 +186,11 @@ class Desk:
         whole = completed(kind, NAMESPACES.get(kind, kind), given, region)
         return filed(kind, whole, exists)
 
-    def _described(self) -> Description:
-        self._description = self._description or Description(self._ask("desk"))
-        return self._description
+    def _described(self, kind: str) -> Description:
+        """The desk is believed only about a kind that this library does not know."""
+        if self._description is None and kind in Description.generated().kinds:
+            return Description.generated()
+        return self._description or Description.of_desk(self._ask("desk"))
 
     def _row(self, kind, row, ids):
         outcome, record = row["outcome"], None
@@ -260,10 +264,9 @@ class Desk:
         return proven
 
     def _decoded(self, kind, claim, fact, header, proof):
-        trail = fact if isinstance(fact, Trail) else Trail(fact, (), complete=False)
-        key, value = trail.current.key, self._described().value(kind, trail.current.value)
-        expect(agrees(value, claim["value"]), f"'{key}' has another value in its proof")
-        return Record(key, value, trail.events, trail.complete, header, proof)
+        record = read_record(self._described(kind), kind, fact, header, proof)
+        expect(agrees(record.value, claim["value"]), f"'{record.key}' has another value in its proof")
+        return record
 
 
 class _Caller:
@@ -292,11 +295,12 @@ class _Caller:
             return self._connection.fetch(method, address, body, headers)
 
     def stream(self, _, path, parameters):
-        query, headers = _parameters(parameters or {})
+        def connect(given):
+            query, headers = _parameters(given)
+            return self._connection.lines(path + query, headers)
+
         with _well_formed():
-            for line in self._connection.lines(path + query, headers):
-                if line.startswith(b"data: "):
-                    yield json.loads(line.removeprefix(b"data: "))
+            yield from follow(connect, parameters or {})
 
 
 @contextmanager
@@ -325,4 +329,7 @@ def _parameters(parameters):
         for name, value in parameters.items()}
     personal = texts.keys() & {"about", "text"}
     headers = {f"yilian-{name}": quote(texts.pop(name)) for name in personal}
+    if parameters.get("lastEventId") is not None:
+        headers["Last-Event-ID"] = texts["lastEventId"]
+    texts.pop("lastEventId", None)
     return "?" + urlencode(texts, quote_via=quote), headers

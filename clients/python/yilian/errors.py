@@ -4,7 +4,7 @@ from enum import Enum
 
 
 class Fault(Enum):
-    """The kind of check that failed; clients/README.md explains each."""
+    """The kind of check that failed; docs/spec/41-desk.md explains each."""
 
     BAD_GENESIS = "badGenesis"
     TOO_LARGE = "tooLarge"
@@ -24,6 +24,8 @@ class Fault(Enum):
     NOT_CONSISTENT = "notConsistent"
     OTHER_ANSWER = "otherAnswer"
     TOO_OLD = "tooOld"
+    OTHER_KIND = "otherKind"
+    WRONG_FILE = "wrongFile"
 
     def unless(self, condition, reason):
         """Raises this fault unless the condition holds."""

@@ -1,6 +1,7 @@
 """The three suites: hashes from OpenSSL, Ed25519 from libsodium, SM2 and ECDSA from `ecdsa`."""
 
 import hashlib
+import hmac
 from enum import IntEnum
 
 import nacl.bindings
@@ -23,7 +24,9 @@ class Domain(IntEnum):
     HEADER = 0x21
     GENESIS = 0x24
     VALIDATOR_SET = 0x25
+    ATTACHMENT = 0x26
     ASSET_KEY = 0x27
+    SEALING = 0x2A
     CLOSED_PART = 0x3C
 
 
@@ -39,6 +42,11 @@ class Suite:
 
     def hash(self, domain, *parts):
         return self.digest(b"".join([bytes([domain]), *parts]))
+
+    def commitment(self, blinding, schema, content):
+        """docs/spec/10-sealing.md, C2."""
+        message = bytes([Domain.SEALING, 1]) + schema.to_bytes(4, "big") + content
+        return hmac.digest(blinding, message, self._hash_name)
 
 
 class Edwards(Suite):

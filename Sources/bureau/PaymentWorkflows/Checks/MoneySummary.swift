@@ -9,7 +9,7 @@ package import Wording
 
 /// The money of an invoice or a claim, with which certificates and `verify` begin.
 ///
-/// The checker's `money.js` says the same.
+/// The checker's `money.js` says the same, and the client libraries give the same figures.
 package struct MoneySummary: Encodable, Sendable {
   package struct Figure: Encodable, Sendable {
     /// The figure's name for programs.
@@ -24,6 +24,8 @@ package struct MoneySummary: Encodable, Sendable {
   package private(set) var figures: [Figure] = []
   /// The postings, and all else that decides a payment.
   package private(set) var lines: [Words] = []
+  /// Those of the lines that speak against paying what the figures leave.
+  package private(set) var cautions: [Words] = []
 
   /// - Parameters:
   ///   - nowMs: The time of the proof.
@@ -53,6 +55,11 @@ package struct MoneySummary: Encodable, Sendable {
     }
   }
 
+  private mutating func caution(_ line: Words) {
+    lines.append(line)
+    cautions.append(line)
+  }
+
   private mutating func add(_ invoice: InvoiceState, _ organisations: [String: String]) {
     figures = [
       Figure(name: "amount", label: "amount of the invoice", fen: invoice.facts.amountFen),
@@ -62,7 +69,7 @@ package struct MoneySummary: Encodable, Sendable {
     ]
     if invoice.lacksShare, !invoice.hasEnded {
       figures.removeAll { ["funds", "remaining"].contains($0.name) }
-      lines.append("The funds' share is not recorded, so the remaining amount is unknown.")
+      caution("The funds' share is not recorded, so the remaining amount is unknown.")
     }
     for posting in invoice.postings {
       let day = "\(CalendarDate(atMs: posting.timeMs))"
@@ -80,29 +87,26 @@ package struct MoneySummary: Encodable, Sendable {
 
   private mutating func addState(of invoice: InvoiceState, lockedUntil: String?) {
     if invoice.status == .annulled || invoice.use.annulled {
-      lines.append("It is annulled, and cannot be used.")
+      caution("It is annulled, and cannot be used.")
     } else if invoice.status == .reversed || !invoice.use.redNumber.isEmpty {
-      lines.append("A red invoice has reversed it, and it cannot be used.")
+      caution("A red invoice has reversed it, and it cannot be used.")
     } else if invoice.isRed {
-      lines.append("It is a red invoice, and cannot be used.")
+      caution("It is a red invoice, and cannot be used.")
     } else if invoice.link.ended {
-      lines.append("Its settlement was revoked or refunded, and it cannot be used.")
+      caution("Its settlement was revoked or refunded, and it cannot be used.")
     } else if let lockedUntil {
-      lines.append("It is locked for a reimbursement until \(lockedUntil).")
+      caution("It is locked for a reimbursement until \(lockedUntil).")
     } else {
       lines.append("It is neither reversed nor locked.")
     }
-    if !invoice.link.differing.isEmpty { lines.append("It differs from its settlement.") }
+    if !invoice.link.differing.isEmpty { caution("It differs from its settlement.") }
     if invoice.hasPaper {
       lines.append("The paper \(invoice.paper.code):\(invoice.paper.number) was given for it.")
     }
     if invoice.awaitsReport {
-      lines.append("A province may have claimed it as a paper, for an unknown amount.")
+      caution("A province may have claimed it as a paper, for an unknown amount.")
     }
-    if invoice.head.hasOrigin {
-      let chain = invoice.head.origin.chain.octets.prefix(4).hex
-      lines.append("This is a copy: chain \(chain), which recorded the invoice, has the last word.")
-    }
+    if let origin = invoice.originWords { lines.append(origin) }
   }
 
   private mutating func add(_ claim: ClaimState) {
@@ -116,7 +120,7 @@ package struct MoneySummary: Encodable, Sendable {
       Figure(name: "paid", label: "paid by the bank", fen: paidFen),
     ]
     if [.refused, .withdrawn, .annulled].contains(claim.status) {
-      lines.append("The claim has ended without a grant.")
+      caution("The claim has ended without a grant.")
     } else if !claim.isGranted {
       lines.append("The claim is not approved yet: its assessment may change.")
     }
@@ -125,7 +129,7 @@ package struct MoneySummary: Encodable, Sendable {
       lines.append("What remains of each invoice is in its own proof: \(invoices).")
     }
     if claim.status == .recovered {
-      lines.append("The payment was recovered.")
+      caution("The payment was recovered.")
     } else if claim.recovery.paidFen != 0 {
       lines.append("\(Fen(rawValue: claim.recovery.paidFen)) yuan of the payment have come back.")
     }

@@ -10,7 +10,7 @@ internal import Wire
 package import Wording
 
 /// Compares files with every version of a proven record, without a network and without a key. The
-/// workbench's Checker/originals.js does the same.
+/// client libraries do the same.
 /// - Source: docs/spec/30-archives.md, rule F7.
 package struct OriginalComparison {
   /// The verdict on one file.
@@ -87,9 +87,12 @@ package struct OriginalComparison {
     hasAllVersions =
       isCurrent && (head.version <= head.after + 1 || (isWholeTrail && !head.hasOrigin))
     let newest = (number: drafts.last?.number ?? head.version, contents: head.contents)
-    for (number, contents) in drafts.dropLast() + [newest] {
-      versions.append(version(number, of: contents, lines))
+    // Bare blindings are those of the newest version.
+    let named = lines.filter { $0.count > 1 }
+    for (number, contents) in drafts.dropLast() {
+      versions.append(version(number, of: contents, named))
     }
+    versions.append(version(newest.number, of: newest.contents, lines))
   }
 
   private func version(_ number: UInt32, of contents: [RecordContent], _ lines: [[Substring]])
@@ -107,7 +110,6 @@ package struct OriginalComparison {
       }
       if content.schema != DocumentList.schema {
         version.contents += disclosures.map { (content.schema, $0) }
-        // Bare blindings are those of the newest version.
         let isCoveredByBare = bare.count >= plain.count && lines.count == bare.count
         if !named.isEmpty || isCoveredByBare { uncovered -= 1 }
       } else if let list = disclosures.compactMap(proven).first {

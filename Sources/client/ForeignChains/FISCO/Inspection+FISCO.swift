@@ -27,6 +27,9 @@ extension Inspection {
   package static func proof(in receipt: ForeignValue) throws(ForeignFault) -> [[UInt8]] {
     let name = ["txReceiptProof", "receiptProof"].first { receipt[$0]?.elements != nil }
     guard let name else { return [] }
+    guard receipt[name]?.elements?.first?["left"] == nil else {
+      throw ForeignFault(.oldNode, "\(name) has the form of FISCO BCOS 3.0 and 3.1")
+    }
     return try receipt.list(name, \.hexadecimal)
   }
 

@@ -1,7 +1,6 @@
 // Opens what is sealed in a record. Contents live in their dialog only, and go when it closes.
 
 import { call, desk, fromBase64, hasRole, pathOf, randomName, request } from './api.js';
-import { compare, knownOf } from './Checker/originals.js';
 import { publicKey } from './Checker/sheet.js';
 import { download, h } from './dom.js';
 import { form, textControl } from './forms.js';
@@ -10,11 +9,10 @@ import { layoutView, printLayout } from './layout.js';
 import {
   badge, button, dialog, failure, message, note, pairs, recorded, section, table,
 } from './parts.js';
-import { isOriginal } from './Proofs/commitment.js';
-import { proven } from './Proofs/ledger.js';
+import { chain, proven } from './Proofs/ledger.js';
 import { redraw } from './router.js';
 import { isPermitted, take } from './steps.js';
-import { NotProven } from './verifier/index.js';
+import { checkedFiles } from './verifier/src/opened.js';
 import { t, word } from './words.js';
 
 /** Idempotency keys of openings without an answer: asking again is the same reading. */
@@ -39,18 +37,12 @@ async function once(path, reason) {
 
 export async function contents({ kind, key }, reason) {
   const answer = await once(`${pathOf(kind, key)}/open`, reason);
-  const record = await proven(kind, key, answer.proof);
-  // The list of an archive proves the files that have no commitment of their own.
-  const known = answer.digests
-    && await knownOf({ ...record, events: [] }, answer.digests.split('\n').filter(Boolean));
-  const isListed = async (bytes) =>
-    known && (await compare(known, new Blob([bytes]), '')).verdict === 'original';
-  const files = await Promise.all(answer.files.map(async ({ content, blinding, ...file }) => {
-    const bytes = fromBase64(content);
-    if (blinding && !await isOriginal(record, bytes, blinding)) {
-      throw new NotProven('otherCommitment', 'the file is not the one that was recorded');
-    }
-    return { ...file, bytes, grade: blinding || await isListed(bytes) ? 'original' : 'reported' };
+  const { value } = await proven(kind, key, answer.proof);
+  const checked = await checkedFiles(
+    chain.verifier.hashes, { kind: kind.name, key, value }, value.head.contents, answer);
+  const files = checked.map(({ type, name, content, proven: isProven }, place) => ({
+    type, name, bytes: content, grade: isProven ? 'original' : 'reported',
+    fields: answer.files[place].fields,
   }));
   return { files, use: answer.use, provenBy: answer.provenBy, documents: answer.documents };
 }

@@ -2,7 +2,6 @@
 
 import { link, recorded } from './parts.js';
 import { chain } from './Proofs/ledger.js';
-import { decode } from './verifier/src/wire.js';
 import { t } from './words.js';
 
 /** @typedef {Record<string, string>} Words */
@@ -85,22 +84,3 @@ export function packetTitle({ key, isSent }) {
 
 /** @param {PacketName} packet */
 export const packetLink = (packet) => link(packetAddress(packet), packetTitle(packet));
-
-/**
- * The packet that an event of a record names, or `null` if its details are no
- * `yilian.relay.v1.Step`.
- * @param {{ details: Uint8Array }} event
- */
-export function packetOf({ details }) {
-  try {
-    const { channel, sequence, type, failure } = decode(details, (/** @type {any} */ reader) => ({
-      channel: reader.text(1), sequence: reader.uint64(2), type: reader.text(3),
-      body: reader.bytes(4), failure: reader.uint32(5), result: reader.bytes(6),
-    }));
-    const key = `${channel}:${sequence}`;
-    return sequence > 0 ? { channel, key, type, failure: Object.keys(FAILURES)[failure - 1] }
-      : null;
-  } catch {
-    return null;
-  }
-}

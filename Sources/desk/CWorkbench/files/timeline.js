@@ -1,13 +1,14 @@
-// A record's proven events, newest first.
+// A record's proven history: one entry for each act, the newest first.
 
+import { actorOf, actTitle, copyNotice, historyOf, isFolded, readersOf } from './actWords.js';
 import { hasRole } from './api.js';
 import { h, joined } from './dom.js';
 import { inLine, member, personOf } from './kinds.js';
-import { failureInWords, otherChainOf, packetAddress, packetOf, typeInWords } from './messages.js';
-import { blockLink, button, dialog, icon, link, message, section, table } from './parts.js';
+import { failureInWords, otherChainOf, packetAddress, typeInWords } from './messages.js';
+import { blockLink, button, dialog, icon, link, message, recorded, section, table } from './parts.js';
 import { decode, fieldOf, fieldsOf, isMessage } from './Proofs/schemas.js';
 import { hex } from './verifier/src/bytes.js';
-import { counted, DAY_MS, duration, happened, t, time, word } from './words.js';
+import { counted, DAY_MS, duration, t, time, word } from './words.js';
 
 export const REASON = 'yilian.authorisations.v1.Reason';
 const COMMON_DETAILS = {
@@ -15,7 +16,6 @@ const COMMON_DETAILS = {
   removeReader: 'yilian.records.v1.RemoveReader',
 };
 const STEP = 'yilian.records.v1.Step';
-const OF_PACKETS = ['send', 'acknowledge', 'compensate'];
 /** Events of methods that take files, and so are not among a kind's steps: their details. */
 const FIRST_STEPS = { submit: 'Submit', generate: 'Generate', issue: 'Issue' };
 /** These repeat the heading or a section, or hold a person's tag or keys. */
@@ -29,10 +29,10 @@ function typeOf(kind, { operation, origin }) {
   return kind.details?.[operation] ?? (isPlain ? STEP : COMMON_DETAILS[operation]);
 }
 
-/** The details of an event. Its operator is left to the caller if `isOperatorSaid`. */
-export function detailsOf(kind, event, isOperatorSaid = false) {
+/** The details of an event. Its operator is left to the caller if `isOperatorSaid`, as is `said`. */
+export function detailsOf(kind, event, isOperatorSaid = false, said = []) {
   const type = typeOf(kind, event);
-  const fields = fieldsOf(type).filter(({ name }) => ![...UNSAID, 'operator'].includes(name));
+  const fields = fieldsOf(type).filter(({ name }) => ![...UNSAID, ...said, 'operator'].includes(name));
   const operator = !isOperatorSaid && operatorOf(kind, event);
   const parts = joined([fields.length > 0 && inLine(fields, decode(type, event.details)),
     operator && [word('operator'), t('：', ': '), operator]]);
@@ -55,29 +55,19 @@ export function operatorOf(kind, event) {
   }
 }
 
-/** Each event with the packets that left after it, as far as each has come. */
-function folded(events) {
-  const [steps, packets] = [[], new Map()];
-  for (const event of events) {
-    const packet = steps.length > 0 && OF_PACKETS.includes(event.operation) && packetOf(event);
-    if (!packet) steps.push({ event, packets: [] });
-    else if (packets.has(packet.key)) Object.assign(packets.get(packet.key), { packet, event });
-    else steps.at(-1).packets.push(packets.set(packet.key, { packet, event }).get(packet.key));
-  }
-  return steps;
-}
-
-function packetLine({ packet, event }) {
-  const other = otherChainOf(packet.channel);
+function deliveryLine({ channel, sequence, type, outcome, failure, event }) {
+  const other = otherChainOf(channel);
   const [tone, words] = {
-    send: ['wait', t(`已发往${other}，等回执`, `Sent to ${other}; no answer yet`)],
-    acknowledge: ['', t(`已同步${other}`, `Delivered to ${other}`)],
-    compensate: ['bad', t(`${other}没有收，已自动撤回`, `Not accepted by ${other}, and undone`)],
-  }[event.operation];
+    // A shared record's trail gets no event for the answer, unless that is a refusal.
+    sent: event.operation === 'share' ? ['', t(`已发往${other}`, `Sent to ${other}`)]
+      : ['wait', t(`已发往${other}，等回执`, `Sent to ${other}; no answer yet`)],
+    delivered: ['', t(`已同步${other}`, `Delivered to ${other}`)],
+    refused: ['bad', t(`${other}没有收，已自动撤回`, `Not accepted by ${other}, and undone`)],
+  }[outcome];
+  const address = packetAddress({ key: `${channel}:${sequence}`, isSent: true });
   return h(`small.${tone}`, joined([
-    seesPackets() ? link(packetAddress({ ...packet, isSent: true }), words) : words,
-    packet.type && typeInWords(packet.type), packet.failure && failureInWords(packet.failure),
-    time(event.timeMs),
+    seesPackets() ? link(address, words) : words, typeInWords(type),
+    outcome === 'refused' && failureInWords(failure), time(event.timeMs),
   ]));
 }
 
@@ -94,35 +84,50 @@ function isRepeat(kind, event, before) {
     && event.timeMs - before.timeMs < 60_000 && own.codes.length > 0 && other.codes.length > 0;
 }
 
+/** What an act says beside its title and who did it. */
+function particulars(kind, act) {
+  const [first] = act.events;
+  const isOwn = first && !first.packet && !isFolded(act);
+  const own = isOwn && detailsOf(kind, first.raw, true, ['amountFen']);
+  const readers = act.act !== 'use' && readersOf(act);
+  const isOfPosting = ['post', 'unpost', 'reportPayment'].includes(act.act);
+  const voucher = isOfPosting && act.reference
+    && [word('postingId'), t('：', ': '), recorded(act.reference)];
+  const type = act.act === 'receive' && first.packet && typeInWords(first.packet.messageType);
+  return own || joined([readers.length > 0 && readers, voucher, type]);
+}
+
+function entry(record, act) {
+  const { kind, isReported } = record;
+  const first = act.events[0]?.raw;
+  const dated = isFolded(act) ? act.events.at(-1).raw : first;
+  const differs = first && kind.differs?.(first, record);
+  const grade = isReported ? 'reported' : 'proven';
+  const operator = first && !act.from && !isFolded(act) && operatorOf(kind, first);
+  return h('li', h('time', dated ? transactionLink(dated, time(act.timeMs)) : time(act.timeMs)),
+    icon(differs ? 'mismatch' : grade), h('div',
+      h('strong', actTitle(act, kind), differs && t('：不符', ': they differ')),
+      h('small', joined([actorOf(act), operator, first?.origin && t('来自前身链', 'from its predecessor')])),
+      h('small', particulars(kind, act)), act.deliveries.map(deliveryLine)));
+}
+
 export function timeline(record) {
   const { kind, events, complete, isReported } = record;
-  const grade = isReported ? 'reported' : 'proven';
   const shown = events.filter((event, index) => !isRepeat(kind, event, events[index - 1]));
-  const entries = folded(shown).map(({ event, packets }, index, steps) => {
-    const pause = event.timeMs - (steps[index - 1]?.event ?? event).timeMs;
-    const differs = kind.differs?.(event, record);
-    const arrived = event.origin && event.operation === 'receive' && packetOf(event);
-    const origin = arrived ? otherChainOf(arrived.channel) : t('他链', 'another chain');
-    return [
-      h('li', h('time', transactionLink(event, time(event.timeMs))),
-        icon(differs ? 'mismatch' : grade), h('div',
-          h('strong', happened(event.operation, kind), differs && t('：不符', ': they differ')),
-          h('small', joined([member(event.actor), operatorOf(kind, event),
-            event.origin && t(`来自${origin}`, `from ${origin}`),
-            arrived?.type && typeInWords(arrived.type)])),
-          h('small', detailsOf(kind, event, true)), packets.map(packetLine))),
-      pause >= DAY_MS && h('li.pause', h('div', h('small', duration(pause)))),
-    ];
+  const entries = historyOf({ ...record, events: shown }).map((act, index, acts) => {
+    const pause = act.timeMs - (acts[index - 1] ?? act).timeMs;
+    return [entry(record, act), pause >= DAY_MS && h('li.pause', h('div', h('small', duration(pause))))];
   });
   const title = t(`${events.length} 条原始事件`, counted(events.length, 'raw event'));
   const raw = () => dialog(title, table(
-    [t('事件', 'Event'), t('区块', 'Block'), t('交易', 'Transaction')],
+    [t('事件', 'Event'), t('区块', 'Block'), t('交易', 'Transaction'), t('内容', 'Details')],
     events.map((event) => [
       h('code', `${event.sequence}\u00a0${event.operation}`), blockLink(event.height),
       transactionLink(event, h('code', hex(event.transactionId))),
+      joined([member(event.actor), time(event.timeMs), detailsOf(kind, event)]),
     ])));
   return section(t('轨迹', 'History'), button(title, raw, { key: 'E', look: 'plain' }),
-    h('ol.timeline', entries.reverse()),
+    copyNotice(record), h('ol.timeline', entries.reverse()),
     isReported && message('wait', t('这些事件是工作台所述。证明里有调阅用途，只给保管岗和审计岗。',
       "These events are unverified: their proof has purposes, which your position does not see.")),
     !complete && message('wait', t('更早的事件不在这份证明里。', 'This proof lacks earlier events.')));

@@ -28,6 +28,7 @@ export const glossary = {
   hit: ['检索命中', 'Search hit'], open: ['打开'], vote: ['表决'], propose: ['提案'],
   openForRecord: ['随记录开户', 'Open for a record', 'Opened for a record'],
   issueCode: ['出示授权码'], shareStanding: ['共享待遇状态'], giveUp: ['放弃转交'], skip: ['跳过'],
+  news: ['与他链互通状态', 'Status exchanged with another chain'],
   relay: ['跨链'], governance: ['共同决定'],
 };
 

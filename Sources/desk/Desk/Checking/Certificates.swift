@@ -18,13 +18,15 @@ extension Kind {
     let path = "/v1/\(name)/{key}/certificate"
     let plain = Route(
       method: "GET", path: path, name: "\(name)Certificate",
-      summary: "The record's facts and trail as PDF, with their proof attached."
+      summary: "The record's facts and trail as PDF, with their proof attached.",
+      types: [Desk.pdfType]
     ) { try await $0.certificate(self, $1, comparing: []) }
     let opening = Route(
       method: "POST", path: path, name: "\(name)CertificateOfOriginals",
       summary:
         "Opens the record, and answers with a certificate that its originals are compared by.",
-      roles: .only(.opener), body: .fields(Self.ground + ["use": .string]), once: .use
+      roles: .only(.opener), body: .fields(Self.ground + ["use": .string]),
+      types: [Desk.pdfType], once: .use
     ) { desk, call in
       let attachments = try await desk.readers.use(by: call.user) {
         try await desk.comparisons(of: asset(call.key), call)
@@ -36,6 +38,7 @@ extension Kind {
 }
 
 extension Desk {
+  static let pdfType: String = "application/pdf"
   /// As in the answer about a trail.
   private static let certifiedEventsMax = 16_384
 
@@ -87,30 +90,30 @@ extension Desk {
       let figures = (summary?.figures ?? []).map { ("\($0.label)", $0.yuan) }
       return (figures, (summary?.lines ?? []).map { "\($0)".plain })
     }
+    let record = BuiltinContracts.record(trail.current.value, in: kind.assets.namespace)
     let (alerts, notes) = Language.$current.withValue(.chinese) {
-      let record = BuiltinContracts.record(trail.current.value, in: kind.assets.namespace)
       let notes = trail.notes.mapValues { $0.map { "\($0)".plain }.joined(separator: "；") }
       return (((record?.alerts ?? []) + (record?.gaps ?? [])).map { "\($0)".plain }, notes)
     }
+    let origin = Language.$current.withValue(.chinese) { record?.originWords.map { "\($0)".plain } }
     let facts = kind.worksheet(of: [row], in: form)
     let block = block(header, of: bundle)
     let issuer = units[identity.member] ?? identity.member
     do {
       let file = try await blocking {
-        let worded = events.map { event -> ProofCertificate.Event in
-          let step = Glossary.chinese(event.operation, of: kind.name)
-          let operation = notes[event.sequence].map { "\(step)：\($0)" } ?? step
-          return (event.timeMs, operation, units[event.actor] ?? event.actor, event.height)
-        }
+        let names = CertifiedNames(kind: kind.name, units: units, organisations: organisations)
+        let acts = TrailHistory(events, of: trail.current).entries.map { names.act($0, notes) }
         var certificate = ProofCertificate(
           of: (Glossary.chinese(kind.name), key), money: money, facts: facts,
-          trail: (worded, events.first?.sequence == 0), in: block, issuer: issuer,
+          trail: (acts, events.count, events.first?.sequence == 0), in: block, issuer: issuer,
           code: code.joined(separator: ",")
         )
         certificate.alerts = alerts
+        // An invoice's money ends with this sentence.
+        certificate.origin = kind.name == InvoiceContract.name ? nil : origin
         return try certificate.pdf(proof: bytes, comparing: attachments)
       }
-      var response = WebResponse(contentType: "application/pdf", file)
+      var response = WebResponse(contentType: Self.pdfType, file)
       let name = [kind.name, key].filter { !$0.isEmpty }.joined(separator: "-")
         .map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
       response.headers["content-disposition"] = "attachment; filename=\"\(String(name)).pdf\""

@@ -58,7 +58,8 @@ extension Desk {
 
   static let policyTableRoute: Route = Route(
     method: "GET", path: "/v1/\(Publications.name)/{key}/table", name: "\(Publications.name)Table",
-    summary: "A policy's table as the workbook that the import of items reads."
+    summary: "A policy's table as the workbook that the import of items reads.",
+    types: [WorkbookWriter.contentType]
   ) { desk, call in
     try await workbook(
       PolicyTable.title, PolicyTable.columns, rows: desk.ledger.policyRows(of: call.key),
@@ -68,14 +69,16 @@ extension Desk {
   static let benefitRoutes: [Route] = [
     Route(
       method: "GET", path: "/v1/templates/policy", name: "policyTemplate",
-      summary: "An empty workbook with the columns of a policy's table."
+      summary: "An empty workbook with the columns of a policy's table.",
+      types: [WorkbookWriter.contentType]
     ) { _, _ in
       try await workbook(
         PolicyTable.title, PolicyTable.columns, examples: PolicyTable.exampleColumns)
     },
     Route(
       method: "GET", path: "/v1/templates/paper", name: "paperTemplate",
-      summary: "An empty workbook with the columns of paper invoices."
+      summary: "An empty workbook with the columns of paper invoices.",
+      types: [WorkbookWriter.contentType]
     ) { _, _ in try await workbook(PaperInvoice.title, PaperInvoice.columns) },
     Route(
       method: "POST", path: "/v1/papers", name: "papersEnter",

@@ -42,7 +42,7 @@ extension Desk {
     Route(
       method: "POST", path: "/v1/\(Statements.name)/{key}/layout", name: "\(Statements.name)Layout",
       summary: "Answers with a layout file of the statement's lines.",
-      body: .fields(["format": .choice(layoutFormats)])
+      body: .fields(["format": .choice(layoutFormats)]), types: layoutTypes
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.statementLayout(call) }
     },

@@ -11,6 +11,8 @@ internal import Workflows
 /// Which events a system of the member is told of. A notice is a node's word that something
 /// happened: who acts on it asks for the record, which is proven.
 struct Notices: Sendable {
+  static let type: String = "text/event-stream"
+
   let kinds: [Kind]
   /// All without them.
   let operations: [String]?
@@ -41,13 +43,21 @@ extension Desk {
     let size = try await ledger.status().logSize
     let proven = try await watch.look()
     let restores = watch.restores
-    let resumed = call.request.header("last-event-id").flatMap(restores.position(after:))
+    let resumed = try call.request.header("last-event-id").flatMap { id -> UInt64? in
+      guard !id.isEmpty else { return nil }
+      // Beginning elsewhere would lose events, and tell nobody.
+      guard let position = restores.position(after: id) else {
+        throw Problem.invalid(
+          "Last-Event-ID", .text(id), remedy: "send the stream's last id as it came")
+      }
+      return position
+    }
     let start = try resumed ?? call.number("from").map { UInt64($0) } ?? proven
     guard start <= max(size, proven) else {
       throw Problem.invalid(
         "from", .number(start), remedy: "give a whole number from \(0) to \(size)")
     }
-    var response = WebResponse(contentType: "text/event-stream", [])
+    var response = WebResponse(contentType: Notices.type, [])
     response.stream = { [self] write in
       do {
         try await streams.use(by: call.user) {

@@ -39,6 +39,8 @@ struct Route: Sendable {
   var body = Body.none
   /// The JSON Schema of the answer; `nil` for a file or stream.
   var answer: JSON?
+  /// The media types that an answer without a schema may have.
+  var types: [String] = []
   /// `nil` if it takes no `Idempotency-Key`.
   var once: Once?
   /// Most bytes of a body in JSON that carries a file.

@@ -39,7 +39,8 @@ extension Kind {
       method: "POST", path: "/v1/\(name)/{key}/layout", name: "\(name)Layout",
       summary: "Opens the record, and answers with a layout file that has its originals inside.",
       roles: .only(.opener),
-      body: .fields(ground + ["format": .choice(Desk.layoutFormats), "use": .string]), once: .use
+      body: .fields(ground + ["format": .choice(Desk.layoutFormats), "use": .string]),
+      types: Desk.layoutTypes, once: .use
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.layout(self, call) }
     }
@@ -61,6 +62,7 @@ extension Kind {
 
 extension Desk {
   static let layoutFormats = LayoutRenderer.Format.allCases.map(\.rawValue)
+  static let layoutTypes: [String] = layoutFormats.map { "application/\($0)" }
   static let openedFileFields: JSON = [
     "type": .string, "content": .file, "blinding": .digits,
     "fields": .array(.shape(["key": .string, "label": .string, "value": [:]])),

@@ -48,7 +48,7 @@ extension Desk {
     Route(
       method: "GET", path: "/v1/events", name: "events",
       summary: "Server-sent events about records, from now on or from a position. Not proven.",
-      parameters: ["from": .whole, "kind": .string, "operation": .string]
+      parameters: ["from": .whole, "kind": .string, "operation": .string], types: [Notices.type]
     ) { try await $0.events($1) },
     Route(
       method: "POST", path: "/v1/qr", name: "drawCode", summary: "The modules of a QR code.",

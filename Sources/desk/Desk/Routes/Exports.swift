@@ -23,7 +23,8 @@ extension Kind {
       method: "GET", path: "/v1/exports/\(name)", name: "\(name)Export",
       summary:
         "The same search as CSV or a workbook. The header `Yilian-Cursor` names the next page.",
-      parameters: filters + ExportForm.parameters
+      parameters: filters + ExportForm.parameters,
+      types: [Desk.csvType, WorkbookWriter.contentType]
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.export(self, call) }
     }
@@ -60,6 +61,7 @@ extension Kind {
 }
 
 extension Desk {
+  fileprivate static let csvType: String = "text/csv;charset=utf-8"
   /// Rows of one file.
   private static let exportedMax: Int64 = 10_000
 
@@ -77,7 +79,7 @@ extension Desk {
       response = WebResponse(contentType: WorkbookWriter.contentType, file)
     } else {
       let file = try await blocking { kind.csv(of: kind.rows(of: records, in: form), in: form) }
-      response = WebResponse(contentType: "text/csv;charset=utf-8", file)
+      response = WebResponse(contentType: Self.csvType, file)
     }
     response.headers["yilian-cursor"] = found.cursor
     return response.stating(found.progress)

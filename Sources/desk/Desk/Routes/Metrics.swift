@@ -13,7 +13,8 @@ extension Desk {
 
   static let metricsRoute: Route = Route(
     method: "GET", path: "/v1/metrics", name: "metrics",
-    summary: "Metrics of all posts, in the text format of Prometheus."
+    summary: "Metrics of all posts, in the text format of Prometheus.",
+    types: [Exposition.contentType]
   ) { desk, _ in
     let page = try await blocking(on: metricsLane) { desk.metrics }
     return WebResponse(contentType: Exposition.contentType, Array(page.text.utf8))

@@ -21,13 +21,19 @@ enum OpenAPI {
     }
     left += [RecordListed.protoMessageName, PublicationChange.protoMessageName]
     left += Packets.both.map(\.message)
+    return messages(reachedFrom: left)
+  }()
+
+  /// Some messages, with all messages and enumerations that they are made of.
+  static func messages(reachedFrom roots: [String]) -> [String] {
+    var left = roots
     var found: Set<String> = []
     while let next = left.popLast() {
       let fields = Schema.fields(of: next)
       if !fields.isEmpty, found.insert(next).inserted { left += fields.map(\.type) }
     }
     return found.sorted()
-  }()
+  }
 
   static let schemas =
     JSON(
@@ -42,6 +48,7 @@ enum OpenAPI {
       "Problem": .shape([
         "status": .whole, "code": .string, "field": .string, "value": .string, "remedy": .string,
         "cause": .string,
+        "proof": .file + ["description": "With `record.not_found`: the proof of the absence."],
       ])
     ]
 
@@ -85,6 +92,7 @@ enum OpenAPI {
     "owner": "The member who owns the records, if it is not the desk's own.",
     "update": "Give records that are there a new version.",
     "Idempotency-Key": "A request that repeats it within seven days gets the first outcome.",
+    "Last-Event-ID": "The last id that the stream gave. It goes on after that, whatever `from` is.",
     "Yilian-Text": "Words that the contents must have, percent-encoded.",
   ]
 
@@ -103,6 +111,9 @@ enum OpenAPI {
     if route.once != nil {
       parameters.append(["name": "Idempotency-Key", "in": "header", "schema": .string])
     }
+    if route.types == [Notices.type] {
+      parameters.append(["name": "Last-Event-ID", "in": "header", "schema": .string])
+    }
     for place in parameters.indices {
       let name = parameters[place]["name"]?.text ?? ""
       parameters[place]["description"] =
@@ -111,29 +122,36 @@ enum OpenAPI {
     var operation: JSON = [
       "operationId": .text(route.name), "summary": .text(route.summary),
       "tags": [.text(Kind.all.map(\.name).first(where: route.name.hasPrefix) ?? "desk")],
-      "parameters": .list(parameters), "responses": responses(route.answer, of: route.name),
+      "parameters": .list(parameters),
+      "responses": responses(route.answer, types: route.types, of: route.name),
       "x-roles": .list(route.roles.map(JSON.texts)),
     ]
     switch route.body {
     case .none: break
     case .fields(let fields):
       operation["requestBody"] = content(.shape(fields), route.name, "request")
-    case .file: operation["requestBody"] = binary + ["required": true]
+    case .file: operation["requestBody"] = files(["application/octet-stream"]) + ["required": true]
     }
     return operation
   }
 
-  private static func responses(_ schema: JSON?, of operation: String) -> JSON {
+  private static func responses(_ schema: JSON?, types: [String] = [], of operation: String) -> JSON
+  {
     let refusal = content(.problem, operation, "refusal", type: "application/problem+json")
     return [
-      "200": (schema.map { content($0, operation, "answer") } ?? binary) + ["description": "Done"],
+      "200": (schema.map { content($0, operation, "answer") } ?? files(types)) + [
+        "description": "Done"
+      ],
       "default": refusal + ["description": "Refused"],
     ]
   }
 
-  private static let binary: JSON = [
-    "content": ["application/octet-stream": ["schema": ["type": "string", "format": "binary"]]]
-  ]
+  private static func files(_ types: [String]) -> JSON {
+    let binary: JSON = ["type": "string", "format": "binary"]
+    return [
+      "content": JSON(types.map { ($0, ["schema": $0.hasPrefix("text/") ? .string : binary]) })
+    ]
+  }
 
   private static func content(
     _ schema: JSON, _ operation: String, _ part: String, type: String = "application/json"

@@ -1,5 +1,6 @@
 internal import Documents
 internal import HTTPServer
+internal import Layout
 internal import Workflows
 
 extension Importer {
@@ -19,7 +20,8 @@ extension Importer {
     guard let table else { return nil }
     return Route(
       method: "GET", path: "/v1/templates/\(kind.name)", name: "\(kind.name)Template",
-      summary: "An empty workbook with the columns that the import reads."
+      summary: "An empty workbook with the columns that the import reads.",
+      types: [WorkbookWriter.contentType]
     ) { _, _ in try await Desk.workbook(table.title, table.columns) }
   }
 }

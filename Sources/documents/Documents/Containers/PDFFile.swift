@@ -1,6 +1,6 @@
 /// A PDF file, read by Poppler's programs.
 struct PDFFile {
-  private static let package = "poppler-utils"
+  fileprivate static let package = "poppler-utils"
   /// Most embedded files that are looked at.
   private static let attachmentsMax = 16
 
@@ -130,10 +130,16 @@ struct PDFFile {
 }
 
 extension FileForm {
-  /// The files inside a PDF file, by their names; `nil` for a file of another form.
-  package static func attachments(of bytes: [UInt8]) throws(DocumentFault) -> [String: [UInt8]]? {
-    guard bytes.starts(with: "%PDF-".utf8) else { return nil }
-    let files = try PDFFile(bytes).attachments(within: Allowance(for: bytes))
-    return Dictionary(files) { first, _ in first }
+  /// The file of a name inside a PDF file. Nothing else of the PDF file is read or judged.
+  /// - Returns: `nil` if it has no such file that can be read.
+  package static func attachment(named name: String, in pdf: [UInt8]) throws(DocumentFault)
+    -> [UInt8]?
+  {
+    let unreadable: Int32 = 1
+    let missing: Int32 = 99
+    let bytes = try Sandbox(pdf).run(
+      "pdfdetach", ["-savefile", name, "-o", Sandbox.output, Sandbox.input],
+      package: PDFFile.package, succeeds: [0, unreadable, missing])
+    return bytes.isEmpty ? nil : bytes
   }
 }

@@ -134,7 +134,7 @@ struct VerifyAudit: ParsableCommand {
 
   func run() throws {
     let genesis = try Genesis(file: URL(filePath: genesis))
-    try output.show(AuditView(verifying: Files.read(URL(filePath: file)), genesis: genesis))
+    try output.show(AuditView(verifying: ProofFile.bytes(at: file), genesis: genesis))
   }
 }
 
@@ -149,7 +149,7 @@ struct AuditOutput: ParsableArguments {
       let written = URL(filePath: report).namesWorkbook ? view.longReport : view.report
       try written.write(to: report, isSecret: true)
     }
-    if json { try Terminal.json(view) } else { view.report.show() }
+    if json { try Terminal.json(view) } else { view.show() }
   }
 }
 

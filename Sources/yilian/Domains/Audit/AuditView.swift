@@ -59,6 +59,10 @@ struct AuditView: Encodable {
     do { findings = try AuditFindings(verifying: file, genesis: genesis) } catch {
       throw Failure.refused("NOT PROVEN: \(error)")
     }
+    self.init(findings, genesis)
+  }
+
+  init(_ findings: AuditFindings, _ genesis: Genesis) {
     (export, chain, chainName) = (findings.digest.hex, genesis.chainID.hex, genesis.name)
     (signer, organisation) = (findings.signer.id, findings.signer.organisation)
     (purpose, state) = (findings.purpose, ProvenState(findings.header))
@@ -127,6 +131,15 @@ struct AuditView: Encodable {
     }
     return caveats
   }
+}
+
+extension AuditView: ProofView {
+  var summary: Words {
+    "an audit export by \(signer) for \(purpose.quoted), with \(entries.count) entries; as of "
+      + "\(state.time) on \(chainName.quoted)"
+  }
+
+  func show() { report.show() }
 }
 
 extension AuditView.Scope {

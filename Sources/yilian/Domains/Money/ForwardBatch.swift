@@ -47,7 +47,7 @@ struct ShowBatchTrail: LedgerCommand {
       let view = TrailView(forwarded.trail, header: forwarded.header, most: trail.limit ?? .max)
       guard !trail.json else { return try Terminal.json(view) }
       Terminal.print("forwarded from chain \(forwarded.genesis.chainID.hex)")
-      view.show()
+      trail.show(view)
     }
   }
 }

@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -19,6 +20,7 @@ import yilian.Desk;
 import yilian.NotProven;
 import yilian.Refused;
 import yilian.Routes;
+import yilian.StreamEnded;
 import yilian.Unanswered;
 import yilian.Verifier;
 
@@ -51,6 +53,7 @@ final class Driver {
         case "open" -> desk.open(text(1), text(2), map(3));
         case "routes" -> Stream.of(Routes.class.getMethods()).map(Method::getName).toList();
         case "route" -> route();
+        case "follow" -> follow();
         case "protect" -> {
           var options = new Desk.Options(Duration.ofMinutes(5), null, http, Set.of(text(2)));
           desk = new Desk(text(1), "any", verifier, options);
@@ -74,6 +77,18 @@ final class Driver {
     } catch (IllegalArgumentException error) {
       return "MISUSED";
     }
+  }
+
+  private Object follow() throws NotProven, Refused, Unanswered {
+    var seen = new ArrayList<Object>();
+    try (var events = desk.routes().events(map(1))) {
+      events.limit(line.get(2).getAsLong()).forEach(seen::add);
+    } catch (StreamEnded ended) {
+      if (ended.getCause() instanceof Refused refused) throw refused;
+      if (ended.getCause() instanceof NotProven notProven) throw notProven;
+      seen.add("UNANSWERED " + ended.lastEventId);
+    }
+    return seen;
   }
 
   /** A list of numbers stands for a file, and a stream gives its first event. */

@@ -17,6 +17,17 @@ async function call(method, ...values) {
     if (name !== 'events') return desk.routes[name](...given);
     for await (const event of desk.routes.events(...given)) return event;
   }
+  if (method === 'follow') {
+    const [parameters, count] = values;
+    const events = [];
+    try {
+      for await (const event of desk.routes.events(parameters)) if (events.push(event) === count) break;
+    } catch (error) {
+      if (!(error instanceof Unanswered)) throw error;
+      events.push(`UNANSWERED ${error.lastEventId}`);
+    }
+    return events;
+  }
   if (method === 'protect') {
     desk = new Desk(values[0], 'any', verifier, { protectedHosts: [values[1]] });
     return null;

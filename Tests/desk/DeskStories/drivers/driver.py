@@ -1,4 +1,5 @@
 """Calls the client as each line of the input says, and prints a line of JSON. Argument: GENESIS"""
+import itertools
 import json
 import pathlib
 import re
@@ -22,6 +23,13 @@ for line in sys.stdin:
                 result = None
             case "record", kind, file, parameters:
                 result = desk.record(kind, bytes.fromhex(file), parameters)
+            case "follow", parameters, count:
+                result = []
+                try:
+                    for event in itertools.islice(desk.routes.events(parameters), count):
+                        result.append(event)
+                except Unanswered as error:
+                    result.append(f"UNANSWERED {error.last_event_id}")
             case "route", "events", parameters:
                 result = next(desk.routes.events(parameters))
             case "route", name, *arguments:

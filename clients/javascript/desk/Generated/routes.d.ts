@@ -589,7 +589,7 @@ export class Routes {
    * GET /v1/events. Server-sent events about records, from now on or from a position. Not
    * proven.
    */
-  events(parameters?: { 'from'?: number; 'kind'?: string; 'operation'?: string }): AsyncGenerator<Record<string, any>>;
+  events(parameters?: { 'from'?: number; 'kind'?: string; 'lastEventId'?: string; 'operation'?: string }): AsyncGenerator<Record<string, any>>;
   /**
    * POST /v1/scans. Files prints or scans as a business archive. With `record` and `version` it
    * updates one.
@@ -1824,7 +1824,7 @@ export type InvoicesUnlock = { 'code'?: string; 'number'?: string };
 export type InvoicesUnpost = { 'code'?: string; 'number'?: string; 'postingId'?: string };
 export type InvoicesUpload = { 'chain'?: string; 'id'?: string; 'otherFundsFen'?: number; 'pooledFen'?: number };
 export type InvoicesUse = { 'after'?: number; 'annulled'?: boolean; 'events'?: number; 'lockedUntilMs'?: number; 'postedFen'?: number; 'redCode'?: string; 'redNumber'?: string };
-export type Problem = { 'cause'?: string; 'code'?: string; 'field'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
+export type Problem = { 'cause'?: string; 'code'?: string; 'field'?: string; 'proof'?: string; 'remedy'?: string; 'status'?: number; 'value'?: string };
 export type PublicationsAgain = { 'deductibleFen'?: number };
 export type PublicationsBenefit = { 'capFen'?: number; 'deductibleFen'?: number; 'tiers'?: Array<PublicationsTier> };
 export type PublicationsChange = { 'codes'?: Array<string>; 'facts'?: PublicationsFacts; 'fromDate'?: number; 'operator'?: string; 'reason'?: string; 'record'?: string; 'withdraws'?: boolean };

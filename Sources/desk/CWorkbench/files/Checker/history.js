@@ -26,7 +26,7 @@ function detailsOf(type, { details }) {
  * The version and contents that an event brought; `null` if it brought none.
  * @param {any} event
  */
-export const draftOf = (event) =>
+const draftOf = (event) =>
   (['put', 'update'].includes(event.operation) ? detailsOf('checker.Drafting', event).draft : null);
 
 /** @param {any} check @returns {string} Empty if it has passed. */

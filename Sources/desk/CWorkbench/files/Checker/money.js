@@ -1,9 +1,10 @@
 // The money of a proven invoice or claim, with which the checker begins. As in MoneySummary.swift.
 
 import { h } from '../dom.js';
-import { endingOf, shares } from '../Domains/shares.js';
+import { endingOf } from '../Domains/shares.js';
 import { organisation } from '../kinds.js';
 import { recorded } from '../parts.js';
+import { moneyOf as figuresOf, shares } from '../verifier/src/money.js';
 import { amount, day, dayAt, t, time, yuan } from '../words.js';
 
 /** @typedef {{ figures: [string, number][], lines: unknown[], isWary: boolean }} Money */
@@ -22,7 +23,6 @@ function ofInvoice({ value, proof }) {
   const [{ fund, posted, left, elsewhere }, ended] = [shares(value), endingOf(value)];
   const heldMs = Math.max(Number(value.hold?.expiresMs ?? 0), Number(value.use?.lockedUntilMs ?? 0));
   const [isLocked, isUnknown] = [heldMs > proof.timeMs, value.lacksShare && !ended];
-  const origin = value.head?.origin && h('code', value.head.origin.chain.slice(0, 8));
   const differs = value.link?.differing.length > 0;
   const state = isLocked
     ? t(`已为报销锁定，到 ${time(heldMs)}。`, `It is locked for a reimbursement until ${time(heldMs)}.`)
@@ -44,22 +44,20 @@ function ofInvoice({ value, proof }) {
         && t(`他链单位已报销 ${yuan(elsewhere)}。`, `Units of other chains reimbursed ${yuan(elsewhere)}.`),
       ended ? [ended.brief, t('，不能使用。', '; it cannot be used.')] : state,
       differs && t('与结算不符。', 'It differs from its settlement.'),
-      origin && t(['这是副本，以开票的链 ', origin, ' 为准。'],
-        ['This is a copy: chain ', origin, ', which recorded the invoice, has the last word.']),
     ],
     isWary: posted > 0 || Boolean(ended) || isLocked || isUnknown || differs,
   };
 }
 
 /** @type {(record: any) => Money} */
-function ofClaim({ value: { status, facts, overpaid, recovery } }) {
-  const fen = facts.assessment?.grantedFen ?? 0;
-  const isPaid = ['PAID', 'RECOVERED'].includes(status);
-  const isGranted = isPaid || ['APPROVED', 'PAYING'].includes(status);
+function ofClaim({ value }) {
+  const { status, facts, recovery } = value;
+  const { grantedFen, paidFen } = figuresOf('claim', value);
+  const isGranted = ['APPROVED', 'PAYING', 'PAID', 'RECOVERED'].includes(status);
   const hasEnded = ['REFUSED', 'WITHDRAWN', 'ANNULLED'].includes(status);
   return {
-    figures: [[t('申请金额', 'Asked for'), facts.askedFen], [t('终审支付', 'Granted by the final review'), isGranted ? fen : 0],
-      [t('银行已付', 'Paid by the bank'), fen * (overpaid.length + Number(isPaid))]],
+    figures: [[t('申请金额', 'Asked for'), facts.askedFen], [t('终审支付', 'Granted by the final review'), grantedFen],
+      [t('银行已付', 'Paid by the bank'), paidFen]],
     lines: [
       !isGranted && (hasEnded ? t('报销单已终止，没有核准任何金额。', 'The claim has ended without a grant.')
         : t('尚未终审，核定金额可能改变。', 'The claim is not approved yet: its assessment may change.')),

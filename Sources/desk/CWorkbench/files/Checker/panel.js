@@ -116,6 +116,7 @@ export class Panel {
       const [absent] = fault === 'absenceNotShown' ? await absentIfLegacy(bundle) : [];
       this.verdict = () => {
         if (fault === 'otherChain') return verdicts.ofOtherChain(name, chain, Boolean(this.trust));
+        if (fault === 'otherKind') return verdicts.ofOtherKind(name);
         return absent ? verdicts.onlyIfLegacy(name, absent) : verdicts.refused(name, fault);
       };
     }

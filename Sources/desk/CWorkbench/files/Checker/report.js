@@ -1,5 +1,6 @@
 // Says what a checked proof shows, and what it does not.
 
+import { actorOf, actTitle, copyNotice, historyOf } from '../actWords.js';
 import { desk } from '../api.js';
 import { h, joined } from '../dom.js';
 import { factsOf, member, rowsOf, statusOf } from '../kinds.js';
@@ -7,7 +8,7 @@ import { badge, note, pairs, recorded, section, signedBy, table } from '../parts
 import { chain } from '../Proofs/ledger.js';
 import { decode } from '../Proofs/schemas.js';
 import { isHashed, isImpossible } from '../verifier/src/names.js';
-import { counted, duration, happened, t, time, word, yuan } from '../words.js';
+import { counted, duration, t, time, word, yuan } from '../words.js';
 import { failureOf, gapOf, notesOf } from './history.js';
 import { legacyInvoice } from './legacy.js';
 import { moneyBox, moneyOf } from './money.js';
@@ -87,23 +88,28 @@ export function sentence(facts, records) {
 function recordSections(record) {
   const { kind, value, events } = record;
   if (!value) return section(nameOf(record), badge('proven', t('证明不存在', 'Proven absent')));
-  const notes = notesOf(record);
-  const rows = events.map((/** @type {any} */ event, /** @type {number} */ at) => [
-    [happened(event.operation, kind), notes[at] && [t('：', ': '), recorded(notes[at])]],
-    time(Number(event.timeMs)), member(event.actor),
-  ]).slice(-EVENTS_MAX).reverse();
+  const notes = new Map(notesOf(record).map((text, at) => [events[at], text]));
+  const acts = historyOf(record);
+  const rows = acts.slice(-EVENTS_MAX).reverse().map((act) => {
+    const said = notes.get(act.events[0]?.raw);
+    return [[actTitle(act, kind), said && [t('：', ': '), recorded(said)]], time(act.timeMs), actorOf(act)];
+  });
+  const raw = h('details', h('summary', t(`${events.length} 条原始事件`, counted(events.length, 'raw event'))),
+    table([t('事件', 'Event'), t('时间', 'Time'), t('办理单位', 'By')],
+      events.slice(-EVENTS_MAX).reverse().map((/** @type {any} */ { sequence, operation, timeMs, actor }) =>
+        [h('code', `${sequence}\u00a0${operation}`), time(Number(timeMs)), member(actor)])));
   const money = moneyOf(record);
   return [
     section(nameOf(record), badge('proven', undefined), money && moneyBox(money), pairs([
       [word('check'), failureOf(record)], [word('status'), statusOf(record)], ...rowsOf(factsOf(kind), value.facts ?? {}),
       value.head && [word('owner'), member(value.head.owner)],
       !publicKey(record.key) && [t('是谁的', 'Whose'), t('本页不能说明', 'This page cannot tell')],
-      value.head?.origin && [t('来源', 'Origin'), t('他链记录的副本', 'A copy from another chain')],
-    ])),
+    ]), copyNotice(record)),
     rows.length > 0 && section(t('轨迹', 'History'), badge('proven', undefined),
       table([t('事件', 'Event'), t('时间', 'Time'), t('办理单位', 'By')], rows),
-      rows.length < events.length
-        && note(t(`只显示最近 ${rows.length} 条。`, `Only the latest ${rows.length} are shown.`))),
+      rows.length < acts.length
+        && note(t(`只显示最近 ${rows.length} 条。`, `Only the latest ${rows.length} are shown.`)),
+      raw),
   ];
 }
 

@@ -42,6 +42,13 @@ export const ofOtherChain = (name, id, takesGenesis) => verdict('wait',
     : t('请打开“核验证明”，把那条链的创世文件和证明一起拖进去；核验之前不要采信。',
       "Open \"Check a proof\", and drop that chain's genesis file with the proof. Do not rely on it before."));
 
+/** @param {string} name */
+export const ofOtherKind = (name) => verdict('wait',
+  t('这是另一类证明，在这里核验不了。', 'This is another kind of proof, and cannot be checked here.'),
+  named(name), t('报文的证明、外链证据和审计导出，请用命令核验：',
+    "Check a packet's proof, a foreign chain's evidence or an audit export with "),
+  h('code', 'yilian verify'));
+
 /** @param {string} name @param {string} asset */
 export const onlyIfLegacy = (name, asset) => verdict('wait',
   t('只有这条链仍用旧程序（4ac7929）时，证明才成立。', 'It holds only if the chain runs the programs of 4ac7929.'),

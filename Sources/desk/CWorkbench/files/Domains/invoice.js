@@ -10,7 +10,8 @@ import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { amount, DAY_MS, listed, t, time, word, yuan } from '../words.js';
 import { isIdentityNumber, personButton } from './account.js';
-import { endingOf, shares } from './shares.js';
+import { shares } from '../verifier/src/money.js';
+import { endingOf } from './shares.js';
 
 const named = (code, number) => ({ kind: kindNamed('invoice'), key: `${code}:${number}` });
 const isOurs = ({ unit, chain }) => unit === desk.organisation && !chain;

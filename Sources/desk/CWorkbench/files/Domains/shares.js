@@ -1,25 +1,6 @@
-// An invoice's money, for its page and for the checker. As in MoneySummary.swift.
+// Why an invoice cannot be used, for its page and for the checker. As in MoneySummary.swift.
 
 import { t, word } from '../words.js';
-
-/**
- * A copy also knows what was posted on its own chain.
- * @param {any} value
- */
-export function shares({
-  facts, link, postings, use, upload, postedShare, bill, awaitsReport, otherFundsFen = 0,
-}) {
-  const all = (/** @type {any} */ share) => (share?.pooledFen ?? 0) + (share?.otherFundsFen ?? 0);
-  const stated = Math.max(0, facts.settled?.pooledFen ?? 0) + otherFundsFen;
-  const reserved = Math.max(link?.reserved ? all(link) : 0, all(upload), stated, bill?.fundFen ?? 0);
-  const fund = Math.min(Math.max(0, facts.settled?.pooledFen || link?.pooledFen || 0, reserved),
-    Math.max(0, facts.amountFen));
-  const here = postings.reduce((/** @type {number} */ sum, /** @type {any} */ { amountFen }) =>
-    sum + amountFen, 0);
-  const posted = Math.max(here, (use?.postedFen ?? 0) - (postedShare?.fen ?? 0));
-  const left = awaitsReport ? 0 : Math.max(0, facts.amountFen - fund - posted);
-  return { fund, posted, left, elsewhere: posted - here };
-}
 
 /**
  * Why nothing at all can be paid on it, if that is so.

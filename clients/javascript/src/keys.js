@@ -1,6 +1,6 @@
 // Turns a key as people have it into the key under which the ledger has the record.
 
-import { hashedName, isHashed, isImpossible } from '../src/names.js';
+import { hashedName, isHashed, isImpossible } from './names.js';
 
 const REGIONAL = [
   'archive', 'budget', 'claim', 'fund', 'payment', 'publication', 'settlement', 'statement',

@@ -1,0 +1,80 @@
+"""A proven record as a program reads it (docs/spec/41-desk.md, "Client libraries")."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from .description import Description
+from .errors import Fault, NotProven
+from .facts import Trail, Value
+from .messages import Event, Header
+from .money import money_of
+
+
+@dataclass(frozen=True)
+class Entry:
+    """An event, read. `details` is `None` if its form is not known; `packet` unless one did it."""
+
+    sequence: int
+    time_ms: int
+    operation: str
+    actor: str
+    details: dict[str, Any] | None
+    packet: dict[str, Any] | None
+
+
+@dataclass(frozen=True)
+class Record:
+    """A proven record. Only a trail has `events`, oldest first: all of them if `complete`.
+
+    `trail` has the same events, read. Only an invoice and a claim have `money`. A copy has an
+    `origin`, and what happened to the record later may stand only on that chain. A certificate
+    with originals has `digests`, with which `Verifier.compare` compares files.
+    """
+
+    key: str
+    value: dict[str, Any]
+    events: tuple[Event, ...]
+    complete: bool
+    header: Header
+    proof: bytes
+    kind: str
+    trail: tuple[Entry, ...]
+    money: dict[str, int | None] | None
+    origin: dict[str, str] | None
+    digests: str | None
+
+
+def read_record(
+    description: Description,
+    kind: str,
+    fact: Value | Trail,
+    header: Header,
+    proof: bytes,
+    digests: str | None = None,
+) -> Record:
+    trail = fact if isinstance(fact, Trail) else Trail(fact, (), complete=False)
+    key = trail.current.key
+    try:
+        value = description.value(kind, trail.current.value)
+    except (NotProven, UnicodeDecodeError) as error:
+        reason = f"'{kind}/{key}' is proven, but its schemas do not fit it: use a later library"
+        raise NotProven(Fault.OTHER_KIND, reason) from error
+    origin = value.get("head", {}).get("origin")
+    return Record(
+        key=key,
+        value=value,
+        events=trail.events,
+        complete=trail.complete,
+        header=header,
+        proof=proof,
+        kind=kind,
+        trail=tuple(_entry(kind, event) for event in trail.events),
+        money=money_of(kind, value),
+        origin=origin and {"chain": origin["chain"], "channel": origin["channel"]},
+        digests=digests,
+    )
+
+
+def _entry(kind: str, event: Event) -> Entry:
+    packet, details = Description.generated().details(kind, event)
+    return Entry(event.sequence, event.time_ms, event.operation, event.actor, details, packet)
