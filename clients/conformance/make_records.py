@@ -16,7 +16,12 @@ from world import FIXTURES, PROGRAMS, ROOT, Desk, base_port, run
 
 INVOICE = "46060225:7766385917"
 ARCHIVE = "460100:JF-2026-0001"
-READERS = {"finance": "finance", "national": "insurance", "hainan": "insurance", "beijing": "insurance"}
+READERS = {
+    "finance": "finance",
+    "national": "insurance",
+    "hainan": "insurance",
+    "beijing": "insurance",
+}
 
 
 def yilian(line: str) -> str:
@@ -44,7 +49,9 @@ def save_stored(out: Path) -> None:
             eventually(lambda: succeeds(f"governance settings {place}"))
             (out / chain).mkdir()
             shutil.copy(f"nation/{chain}/genesis.json", out / chain)
-            found = re.findall(r'"key": "([\w:.-]+)", "kind": "(\w+)"', json.dumps(answers, sort_keys=True))
+            found = re.findall(
+                r'"key": "([\w:.-]+)", "kind": "(\w+)"', json.dumps(answers, sort_keys=True)
+            )
             for key, kind in sorted(set(found)):
                 file = out / chain / f"{kind}-{key.replace(':', '-')}.bundle"
                 if not succeeds(f"{kind} trail {key} --bundle {file} --as {member} {place}"):
@@ -105,7 +112,9 @@ def save_archive(out: Path, origin: str, desk: Desk) -> None:
     for kind, key in ("invoice", INVOICE), ("archive", ARCHIVE):
         certificate = desk.done(f"/v1/{kind}/{key}/certificate", {"purpose": "审计"})
         (out / f"origin/{kind}.pdf").write_bytes(certificate)
-    (out / "layout.pdf").write_bytes(desk.done(f"/v1/invoice/{INVOICE}/layout", {"purpose": "审计"}))
+    (out / "layout.pdf").write_bytes(
+        desk.done(f"/v1/invoice/{INVOICE}/layout", {"purpose": "审计"})
+    )
 
 
 def save_new(out: Path) -> None:
@@ -134,7 +143,12 @@ def main() -> None:
         with tarfile.open(ROOT / "clients/conformance/records.tar.xz", "w:xz") as cases:
             for entry in sorted(out.iterdir()):
                 cases.add(entry, entry.name)
-        shipped = ["origin/genesis.json", "origin/invoice.bundle", "origin/archive.pdf", "files/2/0002.png"]
+        shipped = [
+            "origin/genesis.json",
+            "origin/invoice.bundle",
+            "origin/archive.pdf",
+            "files/2/0002.png",
+        ]
         for name in shipped:
             shutil.copyfile(out / name, ROOT / "clients/examples" / Path(name).name)
 

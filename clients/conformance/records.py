@@ -39,7 +39,9 @@ class Cases:
             cases.extractall(folder)
         self.proofs = sorted([*folder.glob("*/*.bundle"), *folder.glob("*/*.pdf")])
         chain = bytes.fromhex(self.verify(folder / "origin/invoice.bundle")["chain"])
-        for original in [folder / name for name in OTHER_KINDS] + list(folder.glob("origin/invoice.*")):
+        for original in [folder / name for name in OTHER_KINDS] + list(
+            folder.glob("origin/invoice.*")
+        ):
             altered = bytearray(original.read_bytes())
             # Within the signed header of the first proof, which names its chain.
             place = altered.index(chain) + 50
@@ -91,7 +93,9 @@ def gist(record: Fields) -> Fields:
         "origin": record["origin"],
         "complete": record["complete"],
         "events": [[one["sequence"], one["operation"], one["actor"]] for one in trail],
-        "unread": [one["operation"] for one in trail if one["details"] is None and not one["packet"]],
+        "unread": [
+            one["operation"] for one in trail if one["details"] is None and not one["packet"]
+        ],
     }
 
 
@@ -168,8 +172,12 @@ def writers(command: Fields, path: str = "") -> Iterator[str]:
     """The options that write a proof: their names or their help say so."""
     for option in command.get("arguments", []):
         name = option.get("preferredName", {}).get("name", "")
-        is_named = name in ("bundle", "evidence", "proof") or (path.startswith("audit") and name == "out")
-        is_said = re.search(r"(?i)\b(write|save)s?\b.*\b(proof|evidence)", option.get("abstract", ""))
+        is_named = name in ("bundle", "evidence", "proof") or (
+            path.startswith("audit") and name == "out"
+        )
+        is_said = re.search(
+            r"(?i)\b(write|save)s?\b.*\b(proof|evidence)", option.get("abstract", "")
+        )
         if option["kind"] == "option" and (is_named or is_said):
             yield f"{path} --{name}"
     for below in command.get("subcommands", []):
@@ -183,25 +191,38 @@ def kinds(cases: Cases) -> Iterator[Result]:
     verdicts = cases.shown | cases.verdicts(*others, *altered, cases.folder / "layout.pdf")
     for file, verdict in verdicts.items():
         is_genuine = file in others or file in cases.proofs
-        yield cases.name(file), (verdict["proven"], "reason" in verdict), (is_genuine, not is_genuine)
+        yield (
+            cases.name(file),
+            (verdict["proven"], "reason" in verdict),
+            (is_genuine, not is_genuine),
+        )
     proven = {verdict["kind"] for verdict in verdicts.values() if verdict["proven"]}
     yield "the kinds", proven, {*WRITERS, "certificate"} - {"evidence"}
     dump = subprocess.check_output([cases.yilian, "--experimental-dump-help"])
     written = list(writers(json.loads(dump)["command"]))
     for kind, pattern in WRITERS.items():
-        yield f"a command writes the kind {kind}", any(re.fullmatch(pattern, one) for one in written), True
+        yield (
+            f"a command writes the kind {kind}",
+            any(re.fullmatch(pattern, one) for one in written),
+            True,
+        )
     for option in written:
         is_known = any(re.fullmatch(pattern, option) for pattern in WRITERS.values())
         yield f"`{option}` writes a kind that has a case", is_known, True
 
 
-def results(yilian: str, judges: dict[str, Ask], ask_acts: Ask) -> Iterator[tuple[str, list[Result]]]:
+def results(
+    yilian: str, judges: dict[str, Ask], ask_acts: Ask
+) -> Iterator[tuple[str, list[Result]]]:
     with tempfile.TemporaryDirectory() as folder:
         cases = Cases(yilian, Path(folder).resolve())
         yield "yilian verify, kinds of proof", list(kinds(cases))
         names, questions, findings = zip(*comparisons(cases))
         verdicts = {finding["verdict"] for finding in findings}
-        yield "verdicts on files", [("all", verdicts, {"original", "misnamed", "foreign", "notComparable"})]
+        yield (
+            "verdicts on files",
+            [("all", verdicts, {"original", "misnamed", "foreign", "notComparable"})],
+        )
         first: list[Fields] = []
         for title, ask in judges.items():
             yield f"{title}, records", [*reading(cases, ask, first), *asking(cases, ask)]

@@ -36,7 +36,10 @@ extension TrailView {
     var details: [Words] = entry.isUndone ? ["WITHOUT EFFECT"] : []
     if let reference = entry.reference { details.append("\(reference.quoted)") }
     if entry.act != "use", !entry.names.isEmpty { details.append("\(Self.readers(of: entry))") }
-    if let outcome = entry.events.first.flatMap(event)?.outcome { details.append("\(outcome)") }
+    let first = entry.events.first.flatMap(event)
+    if let outcome = first?.outcome { details.append("\(outcome)") }
+    let isPlainPacket = entry.act == "send" || entry.act == "receive"
+    if isPlainPacket, let type = first?.message { details.append("\(type)") }
     return details + entry.deliveries.map(\.words)
   }
 

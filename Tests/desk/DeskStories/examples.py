@@ -1,9 +1,10 @@
-"""With YILIAN_WRITE_FIXTURES=1, keeps one real exchange of each operation for the OpenAPI document."""
+"""Holds each answer's type to the OpenAPI document. With YILIAN_WRITE_FIXTURES=1, keeps one real exchange of each operation for it."""
 import atexit
 import json
 import os
 import pathlib
 import re
+import subprocess
 import urllib.parse
 
 FILE = pathlib.Path(__file__).resolve().parents[3] / "Sources/desk/CWorkbench/files/examples.json"
@@ -25,17 +26,23 @@ def fullness(answer):
     return sum(bool(value) for value in answer.values() if value is not True)
 
 
-def note(desk, method, path, body, answer):
-    if not IS_WRITING or "rehearse" in path:
+def note(method, path, body, answer):
+    is_json = answer.headers["content-type"].startswith("application/json")
+    is_kept = IS_WRITING and "rehearse" not in path
+    if not is_kept and (is_json or answer.status != 200):
         return
     if not routes:
-        with desk.open("/v1/openapi.json") as response:
-            routes.extend((verb.upper(), pattern.replace("{key}", "([^/]+)"), operation["operationId"])
-                          for pattern, verbs in json.load(response)["paths"].items()
-                          for verb, operation in verbs.items())
-    for verb, pattern, name in routes:
-        if verb != method or not (found := re.fullmatch(pattern, path.split("?")[0])):
-            continue
+        program = pathlib.Path(os.environ["YILIAN_PROGRAMS"], "yilian-desk")
+        routes.extend((verb.upper(), pattern.replace("{key}", "([^/]+)"), operation)
+                      for pattern, verbs in json.loads(subprocess.check_output([program, "openapi"]))["paths"].items()
+                      for verb, operation in verbs.items())
+    matches = [(operation, found) for verb, pattern, operation in routes
+               if verb == method and (found := re.fullmatch(pattern, path.split("?")[0]))]
+    stated = [kind for operation, _ in matches for kind in operation["responses"]["200"]["content"]]
+    if matches and answer.status == 200 and not is_json:
+        assert answer.headers["content-type"] in stated, f"{path}: {answer.headers['content-type']} is not in {stated}"
+    for operation, found in matches if is_kept else []:
+        name = operation["operationId"]
         example = kept.setdefault(name, {})
         if answer.status in (404, 409, 422):
             example.setdefault("refusal", shortened(answer.body))

@@ -244,7 +244,7 @@ class Hub(Stories):
         amount = self.post_at_once(invoice)
         eventually(
             lambda: (
-                self.nation.yilian("national", "invoice", "trail", *invoice).count(
+                self.nation.yilian("national", "invoice", "trail", "--events", *invoice).count(
                     "pass invoice.post"
                 )
                 == 2

@@ -666,7 +666,9 @@ class Newcomer(unittest.TestCase):
 
     def test_a_client_generated_from_the_openapi_document_records_and_proves_an_invoice(self):
         (self.folder / "api.json").write_text(json.dumps(finance.done("/v1/openapi.json")))
-        (self.folder / "unformatted.json").write_text('{"post_hooks": []}')
+        guide = (ROOT / "docs/guides/desk.md").read_text(encoding="utf-8")
+        configured = json.loads(guide.split("### A generated client")[1].split("```")[1].removeprefix("json"))
+        (self.folder / "unformatted.json").write_text(json.dumps(configured | {"post_hooks": []}))
         options = "--path api.json --config unformatted.json --meta none --output-path desk_api --fail-on-warning"
         output(GENERATOR / "python", "-m", "openapi_python_client", "generate", *options.split(), cwd=self.folder)
         key, file = new_invoice()

@@ -87,7 +87,7 @@ class Desk:
         with self.open(path, body, **headers) as response:
             is_json = "json" in response.headers["content-type"]
             answer = Answer(response.status, json.load(response) if is_json else response.read(), response.headers)
-        examples.note(self, headers.get("method", "GET" if body is None else "POST"), path, body, answer)
+        examples.note(headers.get("method", "GET" if body is None else "POST"), path, body, answer)
         return answer
 
     def done(self, path, body=None, **headers):

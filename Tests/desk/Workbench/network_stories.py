@@ -1,5 +1,7 @@
 """Blocks, transactions, and the words of Chinese pages. These stories record nothing."""
 
+import base64
+import tarfile
 from urllib.parse import urlsplit
 
 import network
@@ -54,6 +56,37 @@ class NetworkStories(Story):
         found = [error.split("'")[1] for error in clerk.errors]
         self.assertEqual(found, ["index", "beijing-finance:3"], clerk.errors)
         clerk.errors.clear()
+
+    def test_a_history_has_each_posting_once_with_its_amount_on_both_chains(self):
+        clerk = self.clerk("insurance", "zh").logs_in("/rules")
+        for chain, texts in [
+            ("origin", ["入账 106.08", "bureau", "撤销入账 10.00", "调阅 4"]),
+            ("copy", ["入账 106.08", "入账 25.00\u00a0元（不生效）", "此后的入账可能只记在那条链上"]),
+        ]:
+            with tarfile.open(network.FIXTURES / "../../clients/conformance/records.tar.xz") as cases:
+                names = [f"{chain}/genesis.json", f"{chain}/invoice.bundle"]
+                files = [base64.b64encode(cases.extractfile(name).read()).decode() for name in names]
+            clerk.front.evaluate(
+                """async (main, [genesis, proof]) => {
+                  const { fromBase64 } = await import('/static/api.js');
+                  const { proveWhole, trust } = await import('/static/Proofs/ledger.js');
+                  const { provenSections, recordsIn } = await import('/static/Checker/report.js');
+                  const { h } = await import('/static/dom.js');
+                  const { timeline } = await import('/static/timeline.js');
+                  await trust(genesis);
+                  const facts = await proveWhole(fromBase64(proof));
+                  const [record] = recordsIn(facts);
+                  main.replaceChildren(h('div.page', timeline(record)),
+                    h('div.report', provenSections(facts, [record])));
+                }""",
+                files,
+            )
+            for part in ".page", ".report":
+                for text in texts:
+                    expect(clerk.front.locator(part)).to_contain_text(text)
+            expect(clerk.front.locator(".timeline li", has_text="106.08")).to_have_count(1)
+            expect(clerk.front.locator(".timeline li")).to_have_count(7 if chain == "origin" else 6)
+            clerk.page.screenshot(path=f"/tmp/t/history-{chain}.png", full_page=True)
 
     def test_packets_fold_into_their_step_and_operators_have_names(self):
         clerk = self.clerk("insurance", "zh").logs_in("/rules")

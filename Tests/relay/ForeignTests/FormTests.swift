@@ -14,6 +14,13 @@ struct FormTests {
     String(repeating: byte, count: count)
   }
 
+  @Test("The proof of a FISCO BCOS 3.0 node is named as such, and not called malformed")
+  func oldProof() throws {
+    let receipt = try json(#"{"receiptProof": [{"left": [], "right": ["\#(hex("01"))"]}]}"#)
+    let fault = #expect(throws: ForeignFault.self) { try Inspection.proof(in: receipt) }
+    #expect(fault?.cause == .oldNode && fault?.remedy.contains("3.2 or later") == true)
+  }
+
   @Test(
     "Keccak-256 gives its known answers",
     arguments: [

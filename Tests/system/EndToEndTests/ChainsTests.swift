@@ -90,6 +90,10 @@ extension EndToEnd {
         !$0.hasPrefix("refused") && !$0.hasPrefix("proof ")
       }
       #expect(proven.output.split(separator: "\n") == shown)
+      let general = try await Programs.yilian("verify", file.path, "--genesis", b, "--genesis", a)
+      #expect(general.status == 0 && general.output == proven.output, "\(general)")
+      let half = try await Programs.yilian("verify", file.path, "--genesis", a)
+      #expect(half.status == 1 && half.error.contains("that chain's genesis file"), "\(half)")
       let swapped = try await verify(b, a)
       #expect(swapped.status == 1 && swapped.error.contains("NOT PROVEN"), "\(swapped)")
 

@@ -32,6 +32,10 @@ extension EndToEnd {
         try await changePolicy(chains, by: "withdraw 110000:P")
         try await chains.until("hainan", "publication lookup 110000:P C1", says: "withdrawn")
         #expect(try await chains.done("beijing", list).json()["sent"].all.count == before + 1)
+
+        let ended = try await chains.done("hainan", "channel open hainan-government --forward none")
+        let lines = ended.output.split(separator: "\n").filter { $0.hasPrefix("ends ") }
+        #expect(lines.count == 1 && lines[0].contains("档案归集"), "\(ended)")
       }
     }
 
@@ -52,7 +56,7 @@ extension EndToEnd {
           by: "publish 110000:P --sort policy --title 待遇 --from 20250101 --file "
             + "\(folder.path)/policy")
         try await chains.until(
-          "hainan", "publication trail 110000:P", says: " adopt ", times: adoptions)
+          "hainan", "publication trail 110000:P --events", says: " adopt ", times: adoptions)
         try await chains.done("hainan", "publication show 110000:P --files \(folder.path)/got")
         let got = try FileManager.default.contentsOfDirectory(
           at: folder.appending(path: "got"), includingPropertiesForKeys: nil)
@@ -107,7 +111,8 @@ extension EndToEnd {
         """
       try Data(line.utf8).write(to: folder.appending(path: "archive.jsonl"))
       try await chains.done("hainan", "archive import \(folder.path)/archive.jsonl")
-      try await chains.until("hainan", "archive trail 460000:A1", says: "compensate archive.put")
+      try await chains.until(
+        "hainan", "archive trail 460000:A1 --events", says: "compensate archive.put")
 
       try await chains.done("government", "\(open) archive.put archive.revoke")
       try await chains.until("government", "archive show 460000:A1", says: "not adopted yet")

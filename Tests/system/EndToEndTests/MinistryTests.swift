@@ -88,8 +88,10 @@ extension EndToEnd {
         try await world.chains.until(
           chain, "invoice show \(invoice(2))", says: "0.00 yuan, 49.13 remain")
       }
-      let trail = try await world.chains.done("beijing", "invoice trail \(invoice(2))")
+      let trail = try await world.chains.done("beijing", "invoice trail \(invoice(2)) --events")
       #expect(trail.output.contains("compensate"), "\(trail)")
+      let history = try await world.chains.done("beijing", "invoice trail \(invoice(2))")
+      #expect(history.output.contains("WITHOUT EFFECT"), "\(history)")
     }
 
     private func compare(_ world: MinistryWorld) async throws {

@@ -55,7 +55,8 @@ extension EndToEnd {
         ["invoice", "show"] + name + ["--as", "insurer", "--facts"])
       #expect(facts.status == 0, "\(facts)")
 
-      let trail = try await network.run(["invoice", "trail"] + name + ["--as", "finance"])
+      let trail = try await network.run(
+        ["invoice", "trail"] + name + ["--as", "finance", "--events"])
       #expect(trail.output.contains("理赔 4711 (desk 3)"), "\(trail)")
       let events = try await network.run(["invoice", "trail"] + name + ["--json"]).json()["events"]
       #expect(events.all.map { $0["operation"].text } == ["putBlue", "addReader", "use"])

@@ -116,7 +116,8 @@ extension EndToEnd {
       var trail = ""
       while !trail.contains("receive invoice.refuse"), ContinuousClock.now < end {
         trail = try await Programs.yilian(
-          "invoice", "trail", Samples.code, Samples.number(9), "--as", "clerk", "--dir", a
+          "invoice", "trail", Samples.code, Samples.number(9), "--events", "--as", "clerk", "--dir",
+          a
         ).output
       }
       #expect(trail.contains("receive invoice.refuse"), "\(trail)")

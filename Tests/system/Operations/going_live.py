@@ -211,7 +211,7 @@ class Nation(World):
             f"yilian fund report {shlex.quote(BATCH)} /mnt/invoices/answer.txt --as bank"
         )
         self.reaches("treasurer", self.claim, "PAID")
-        trail = self.on("finance", f"invoice trail {INVOICE} --as finance")
+        trail = self.on("finance", f"invoice trail {INVOICE} --events --as finance")
         shown = json.loads(self.on("finance", f"invoice show {INVOICE} --as finance --json"))
         assert len(re.findall("receive invoice.post ", trail)) == 1, trail
         assert shown["postedYuan"] == f"{CLAIM_FEN // 100}.{CLAIM_FEN % 100:02}", shown

@@ -40,7 +40,9 @@ def checked_files(
         is_main = place == 0
         candidates = (contents or [])[:1] if is_main else (contents or [])[1:]
         is_listed = ("" if is_main else name) in version.names(content)
-        is_committed = any(opens(suite, one, content, file.get("blinding", "")) for one in candidates)
+        is_committed = any(
+            opens(suite, one, content, file.get("blinding", "")) for one in candidates
+        )
         is_proven = is_listed or is_committed
         can_lack_blinding = is_of_packet or _is_unlisted_parcel(candidates, contents or [])
         is_excused = contents is None or (can_lack_blinding and "blinding" not in file)

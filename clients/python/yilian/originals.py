@@ -48,7 +48,9 @@ class Version:
         are_bare_enough = len(bare) == len(lines) and len(bare) >= len(contents)
         uncovered = len(contents)
         for content in contents:
-            named = [words[1:] for words in lines if words[1:] and words[0] == content["commitment"]]
+            named = [
+                words[1:] for words in lines if words[1:] and words[0] == content["commitment"]
+            ]
             if content["schema"] == LIST:
                 version._take_list(content, named)
             elif content["schema"] != PARCEL:

@@ -59,6 +59,9 @@ package struct TrailHistory: Sendable {
     "invoice.unlock": "unlock", "invoice.feedback": "reportPayment",
     "invoice.authorise": "addReader", "invoice.revoke": "removeReader", "invoice.status": "news",
     "bill.status": "news", "claim.status": "news",
+    "invoice.refuse": "refuseShare", "invoice.reserve": "reservePaper",
+    "bill.report": "reportPaper", "settlement.upload": "uploadSettlement",
+    "settlement.revoke": "unsettle", "settlement.reserve": "reserve",
   ]
   /// The steps that decide on the amount which an earlier event has stated.
   private static let deciding: Set<String> = [

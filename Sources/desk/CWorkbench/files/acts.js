@@ -19,6 +19,9 @@ const ACTS = new Map([
   ['invoice.unlock', 'unlock'], ['invoice.feedback', 'reportPayment'],
   ['invoice.authorise', 'addReader'], ['invoice.revoke', 'removeReader'],
   ['invoice.status', 'news'], ['bill.status', 'news'], ['claim.status', 'news'],
+  ['invoice.refuse', 'refuseShare'], ['invoice.reserve', 'reservePaper'],
+  ['bill.report', 'reportPaper'], ['settlement.upload', 'uploadSettlement'],
+  ['settlement.revoke', 'unsettle'], ['settlement.reserve', 'reserve'],
 ]);
 /** The steps that decide on the amount which an earlier event has stated. */
 const DECIDING = ['review', 'recheck', 'approve', 'decide', 'complete', 'annulReview', 'order',
