@@ -86,7 +86,6 @@ class NetworkStories(Story):
                     expect(clerk.front.locator(part)).to_contain_text(text)
             expect(clerk.front.locator(".timeline li", has_text="106.08")).to_have_count(1)
             expect(clerk.front.locator(".timeline li")).to_have_count(7 if chain == "origin" else 6)
-            clerk.page.screenshot(path=f"/tmp/t/history-{chain}.png", full_page=True)
 
     def test_packets_fold_into_their_step_and_operators_have_names(self):
         clerk = self.clerk("insurance", "zh").logs_in("/rules")

@@ -93,6 +93,7 @@ extension TrailHistory.Entry {
     case "matchPayer": "payer matched by phone"
     case "confirmPayer": "payer confirmed"
     case "confirmEvidence": "its origin's evidence checked"
+    case "copy": "copy arrived"
     case "refuseShare": "refused by the other chain"
     case "reservePaper": "its paper claimed"
     case "reportPaper": "its paper's postings reported"

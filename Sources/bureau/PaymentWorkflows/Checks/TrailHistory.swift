@@ -59,7 +59,7 @@ package struct TrailHistory: Sendable {
     "invoice.unlock": "unlock", "invoice.feedback": "reportPayment",
     "invoice.authorise": "addReader", "invoice.revoke": "removeReader", "invoice.status": "news",
     "bill.status": "news", "claim.status": "news",
-    "invoice.refuse": "refuseShare", "invoice.reserve": "reservePaper",
+    "invoice.share": "copy", "invoice.refuse": "refuseShare", "invoice.reserve": "reservePaper",
     "bill.report": "reportPaper", "settlement.upload": "uploadSettlement",
     "settlement.revoke": "unsettle", "settlement.reserve": "reserve",
   ]

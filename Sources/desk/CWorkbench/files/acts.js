@@ -19,6 +19,7 @@ const ACTS = new Map([
   ['invoice.unlock', 'unlock'], ['invoice.feedback', 'reportPayment'],
   ['invoice.authorise', 'addReader'], ['invoice.revoke', 'removeReader'],
   ['invoice.status', 'news'], ['bill.status', 'news'], ['claim.status', 'news'],
+  ['invoice.share', 'copy'],
   ['invoice.refuse', 'refuseShare'], ['invoice.reserve', 'reservePaper'],
   ['bill.report', 'reportPaper'], ['settlement.upload', 'uploadSettlement'],
   ['settlement.revoke', 'unsettle'], ['settlement.reserve', 'reserve'],

@@ -47,36 +47,17 @@ private enum Checker {
   }
 
   private static let declarations: [UInt8] = {
-    var schemas: [String: JSON] = [:]
-    var left = Kind.all.map(\.message)
-    while let message = left.popLast() {
-      let fields = Schema.fields(of: message)
-      guard !fields.isEmpty, schemas[message] == nil else { continue }
-      schemas[message] = .list(fields.map(json))
-      left += fields.map(\.type)
-    }
-    let kinds = Kind.all.map { kind -> JSON in
-      [
-        "name": .text(kind.name), "namespace": .text(kind.assets.namespace),
-        "value": .text(kind.message),
-      ]
+    // The page has the schemas themselves from the JavaScript client.
+    let labels = OpenAPI.messages(reachedFrom: Kind.all.map(\.message)).map { message in
+      let labelled = Schema.fields(of: message).filter { !$0.label.isEmpty }
+      return (message, JSON(labelled.map { ($0.name, .text($0.label)) }))
     }
     let all: JSON = [
-      "kinds": .list(kinds), "schemas": .object(schemas),
-      "words": .object(Glossary.entries.mapValues { JSON.texts($0) }),
+      "labels": JSON(labels), "words": .object(Glossary.entries.mapValues { JSON.texts($0) }),
     ]
     // No text may end the element that the offline page keeps this in.
     return all.encoded.flatMap { $0 == UInt8(ascii: "<") ? Array("\\u003c".utf8) : [$0] }
   }()
-
-  private static func json(_ field: Schema.Field) -> JSON {
-    var json: JSON = [
-      "name": .text(field.name), "number": .number(field.number), "type": .text(field.type),
-    ]
-    if field.isRepeated { json["repeated"] = true }
-    if !field.label.isEmpty { json["label"] = .text(field.label) }
-    return json
-  }
 
   /// `page.html` with its links replaced by what they name; the chain's data goes between.
   private static let offlineParts: (head: [UInt8], tail: [UInt8]) = {

@@ -33,9 +33,15 @@ struct Script {
     guard let bytes = Workbench.embedded(path) else { return nil }
     self.path = path
     var statement = ""
+    var isInTypes = false
     for bytes in bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false) {
       let line = String(decoding: bytes, as: UTF8.self)
-      if !statement.isEmpty || line.hasPrefix("import ") || line.hasPrefix("export {") {
+      // Only a type checker reads JSDoc, and the offline checker should stay small.
+      if isInTypes || line.drop(while: \.isWhitespace).hasPrefix("/**") {
+        let end = line.firstRange(of: "*/")?.upperBound
+        isInTypes = end == nil
+        if let end, end < line.endIndex { text += line[end...] + "\n" }
+      } else if !statement.isEmpty || line.hasPrefix("import ") || line.hasPrefix("export {") {
         statement += line
         guard line.hasSuffix(";") else { continue }
         link(statement)

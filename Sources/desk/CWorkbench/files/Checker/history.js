@@ -1,33 +1,15 @@
 // An archive's proven checks and updates, in words. As in ArchiveHistory.swift.
 
-import { desk } from '../api.js';
-import { decode } from '../Proofs/schemas.js';
+import { readDetails } from '../verifier/src/description.js';
 import { t } from '../words.js';
 
-const [PUT, CHECK] = ['checker.Put', 'checker.CheckCall'];
-/** The parts of the calls that are read here. A desk describes only the values of records. */
-const SCHEMAS = {
-  'checker.Draft': [
-    { name: 'version', number: 2, type: 'uint32' },
-    { name: 'contents', number: 4, type: 'yilian.records.v1.Content', repeated: true },
-  ],
-  'checker.Drafting': [{ name: 'draft', number: 1, type: 'checker.Draft' }],
-  [PUT]: [{ name: 'facts', number: 2, type: 'yilian.archives.v1.Facts' }],
-  [CHECK]: [{ name: 'check', number: 2, type: 'yilian.archives.v1.Check' }],
-};
-
-/** @param {string} type @param {any} event */
-function detailsOf(type, { details }) {
-  Object.assign(/** @type {any} */ (desk).schemas, SCHEMAS);
-  return decode(type, details);
-}
+const detailsOf = (/** @type {any} */ event) => readDetails('archive', event).details ?? {};
 
 /**
- * The version and contents that an event brought; `null` if it brought none.
+ * The version and contents that an event brought; nothing if it brought none.
  * @param {any} event
  */
-const draftOf = (event) =>
-  (['put', 'update'].includes(event.operation) ? detailsOf('checker.Drafting', event).draft : null);
+const draftOf = (event) => (['put', 'update'].includes(event.operation) ? detailsOf(event).draft : null);
 
 /** @param {any} check @returns {string} Empty if it has passed. */
 const lacksOf = ({ authentic, complete, usable, secure }) => [
@@ -80,7 +62,7 @@ const textsOf = ({ category, date, institution, years, matter }) => [
 
 /** @param {any} before @param {any} after */
 function changesOf(before, after) {
-  const [old, now] = [before, after].map((event) => textsOf(detailsOf(PUT, event).facts));
+  const [old, now] = [before, after].map((event) => textsOf(detailsOf(event).facts));
   const facts = now.flatMap(([label, value], at) => ((old[at][1] || '') === (value || '') ? []
     : `${label} ${old[at][1] || '–'} → ${value || '–'}`));
   const [was, is] = [before, after].map((event) => {
@@ -104,7 +86,7 @@ export function notesOf({ kind, events }) {
   return events.map((/** @type {any} */ event) => {
     if (kind.name !== 'archive') return '';
     if (event.operation === 'check') {
-      const lacks = lacksOf(detailsOf(CHECK, event).check ?? {});
+      const lacks = lacksOf(detailsOf(event).check ?? {});
       return lacks ? t(`未通过：${lacks}`, `failed: ${lacks}`) : t('通过', 'passed');
     }
     if (!draftOf(event)) return '';

@@ -4,6 +4,7 @@ import { desk } from '../api.js';
 import { $, fill, h, svg } from '../dom.js';
 import { failure, link, note } from '../parts.js';
 import { chain, trust } from '../Proofs/ledger.js';
+import { GENERATED } from '../verifier/src/description.js';
 import { glossary, t } from '../words.js';
 import { Panel } from './panel.js';
 
@@ -30,6 +31,19 @@ async function follow(genesis) {
     if (trusted) await trust(trusted);
     throw error;
   }
+}
+
+/**
+ * The kinds and schemas, as a desk describes them to a clerk.
+ * @param {Record<string, Record<string, string>>} labels By message and field.
+ */
+function declarations(labels) {
+  const kinds = Object.entries(GENERATED.kinds)
+    .map(([name, { namespace, value }]) => ({ name, namespace, value }));
+  const schemas = Object.entries(labels).map(([message, own]) => [message,
+    GENERATED.schemas[message].map((/** @type {any[]} */ [number, name, type, repeated]) =>
+      ({ number, name, type, repeated, label: own[name] }))]);
+  return { kinds, schemas: Object.fromEntries(schemas) };
 }
 
 const logo = () => svg('svg', { viewBox: '0 0 24 24', 'aria-hidden': 'true' },
@@ -64,9 +78,9 @@ function draw() {
 }
 
 async function start() {
-  const { genesis, kinds, schemas, words } = carried ? JSON.parse(carried)
+  const { genesis, labels, words } = carried ? JSON.parse(carried)
     : await (await fetch('/verify/chain.json')).json();
-  Object.assign(desk, { kinds, schemas });
+  Object.assign(desk, declarations(labels));
   Object.assign(glossary, words);
   await follow(genesis);
   await draw();

@@ -100,11 +100,11 @@ function recordSections(record) {
         [h('code', `${sequence}\u00a0${operation}`), time(Number(timeMs)), member(actor)])));
   const money = moneyOf(record);
   return [
-    section(nameOf(record), badge('proven', undefined), money && moneyBox(money), pairs([
+    section(nameOf(record), badge('proven', undefined), money && moneyBox(money), copyNotice(record), pairs([
       [word('check'), failureOf(record)], [word('status'), statusOf(record)], ...rowsOf(factsOf(kind), value.facts ?? {}),
       value.head && [word('owner'), member(value.head.owner)],
       !publicKey(record.key) && [t('是谁的', 'Whose'), t('本页不能说明', 'This page cannot tell')],
-    ]), copyNotice(record)),
+    ])),
     rows.length > 0 && section(t('轨迹', 'History'), badge('proven', undefined),
       table([t('事件', 'Event'), t('时间', 'Time'), t('办理单位', 'By')], rows),
       rows.length < acts.length

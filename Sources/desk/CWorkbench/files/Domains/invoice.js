@@ -195,6 +195,7 @@ export const invoice = {
     reportPaper: ['向来源链登记纸票入账', "Report a paper's postings"],
     tellPaper: ['通知报销纸票的省份', "Tell the paper's province"],
     'invoice.reserve': ['预留基金支付', "Funds' share reserved"],
+    'invoice.copy': ['副本送达', 'Copy', 'Copy arrived'],
     refuseShare: ['他链拒收', 'Refused by the other chain'],
     reservePaper: ['其纸票已用于报销', 'Its paper claimed'],
     uploadSettlement: ['上传结算', 'Its settlement reported'],
