@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import LedgerModel
 internal import LightVerifier
+internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -41,7 +42,7 @@ struct VerifyCommand: AsyncParsableCommand {
   func run() async throws {
     do {
       let chains = try TrustedChains(paths: genesis, areLegacy: legacy)
-      guard let path = files.first, files.count == 1, !VerdictList.holdsFiles(path) else {
+      guard let path = files.first, files.count == 1, !ProofFolder.holdsFiles(path) else {
         try refuseOptionsOfOneRecord()
         var list = VerdictList(chains: chains, isJSON: json)
         return try await list.check(files)
@@ -51,8 +52,7 @@ struct VerifyCommand: AsyncParsableCommand {
         try refuseOptionsOfOneRecord()
         return try await show(chains.view(of: file))
       }
-      let proven = try chains.verify(bundle)
-      try check(proven.bundle, of: proven.genesis, in: file)
+      try check(bundle, in: file, by: chains)
     } catch {
       throw Failure(error)
     }
@@ -64,11 +64,14 @@ struct VerifyCommand: AsyncParsableCommand {
       "--record, --compare and --digests are for one record: name only its proof or certificate")
   }
 
-  private func check(_ verified: VerifiedBundle, of genesis: Genesis, in file: ProofFile) throws {
+  private func check(_ bundle: WireProofBundle, in file: ProofFile, by chains: TrustedChains) throws
+  {
+    let proven = try chains.verify(bundle)
+    let verified = proven.bundle
     if let record { try verified.check(isOf: record) }
-    var view = BundleView(verified, of: genesis, isCertificate: file.kind == .certificate)
+    var view = chains.view(of: verified, on: proven.genesis, in: file)
     view.comparison = try compare.map {
-      try verified.compare($0, by: file.digests(orAt: digests), suite: genesis.suite)
+      try verified.compare($0, by: file.digests(orAt: digests), suite: proven.genesis.suite)
     }
     if events { view.trails = view.trails.map(\.withoutHistory) }
     try show(view)

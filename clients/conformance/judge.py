@@ -31,7 +31,7 @@ def read(verifier, question):
     if compared := question.get("compare"):
         content = b64decode(compared["content"])
         return {"finding": vars(verifier.compare(found[0], content, compared["name"], compared["digests"]))}
-    names = "kind key value money origin complete digests".split()
+    names = "kind key value money origin complete digests warnings".split()
     return {"records": [
         {name: getattr(record, name) for name in names} | {"trail": [
             {name.replace("_ms", "Ms"): value for name, value in vars(entry).items()} for entry in record.trail]}

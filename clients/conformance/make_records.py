@@ -65,9 +65,12 @@ def saved(folder: Path, files: dict[str, bytes]) -> Path:
     return folder
 
 
-def is_settled(place: str) -> bool:
-    history = json.loads(yilian(f"invoice trail {INVOICE} --json {place}"))["history"]
-    return all(one["outcome"] != "sent" for act in history for one in act["deliveries"])
+def is_settled(name: str, place: str) -> bool:
+    history = json.loads(yilian(f"invoice trail {name} --json {place}"))["history"]
+    waiting = {
+        one["type"] for act in history for one in act["deliveries"] if one["outcome"] == "sent"
+    }
+    return waiting <= {"invoice.share"}
 
 
 def save_invoice(out: Path, origin: str, copy: str) -> None:
@@ -85,15 +88,35 @@ def save_invoice(out: Path, origin: str, copy: str) -> None:
         f"invoice post {INVOICE} --amount 20.00 --posting H-1 {origin}",
     ]:
         yilian(line)
-        eventually(lambda: is_settled(copy))
+        eventually(lambda: is_settled(INVOICE, copy))
     succeeds(f"invoice post {INVOICE} --amount 25.00 --posting G-3 {over}")
-    eventually(lambda: is_settled(copy))
+    eventually(lambda: is_settled(INVOICE, copy))
     yilian(f"invoice trail {INVOICE} --bundle {out}/origin/invoice.bundle {origin}")
     yilian(f"invoice trail {INVOICE} --bundle {out}/origin/newest.bundle --limit 2 {origin}")
     yilian(f"invoice trail {INVOICE} --bundle {out}/copy/invoice.bundle {copy}")
     succeeds(f"invoice trail 46060225:0000000001 --bundle {out}/origin/absence.bundle {origin}")
     yilian(f"packet trace {CHANNEL}:1 --bundle {out}/packet.proof {origin}")
     yilian(f"audit export invoice/{INVOICE} --purpose 审计 --out {out}/audit.proof {origin}")
+
+
+def save_one_voucher(out: Path, origin: str, copy: str) -> None:
+    """Units of both chains use one voucher number, and the origin's unit uses it again."""
+    name = "46060225:4666342777"
+    [file] = FIXTURES.glob("invoices/0001-*.xml")
+    yilian(f"invoice import {file} {origin}")
+    yilian(f"invoice share {name} --channel {CHANNEL} --to archives {origin}")
+    eventually(lambda: succeeds(f"invoice trail {name} {copy}"))
+    for line in [
+        f"invoice post {name} --amount 1 --posting V {origin}",
+        f"invoice post {name} --amount 2 --posting V --channel {CHANNEL} --to insurance {copy}",
+        f"invoice unpost {name} --posting V {origin}",
+        f"invoice post {name} --amount 1 --posting V --channel {CHANNEL} --to archives {origin}",
+        f"invoice lock {name} --purpose 理赔 {origin}",
+    ]:
+        yilian(line)
+        eventually(lambda: is_settled(name, copy) and is_settled(name, origin))
+    yilian(f"invoice trail {name} --bundle {out}/origin/one-voucher.bundle {origin}")
+    yilian(f"invoice trail {name} --bundle {out}/copy/one-voucher.bundle {copy}")
 
 
 def save_archive(out: Path, origin: str, desk: Desk) -> None:
@@ -115,6 +138,8 @@ def save_archive(out: Path, origin: str, desk: Desk) -> None:
     (out / "layout.pdf").write_bytes(
         desk.done(f"/v1/invoice/{INVOICE}/layout", {"purpose": "审计"})
     )
+    succeeds(f"archive check {ARCHIVE} --not authentic {origin}")
+    yilian(f"archive trail {ARCHIVE} --bundle {out}/origin/failed.bundle {origin}")
 
 
 def save_new(out: Path) -> None:
@@ -130,6 +155,7 @@ def save_new(out: Path) -> None:
     try:
         yilian("network start --dir net")
         save_invoice(out, origin, "--dir net/government --as archives")
+        save_one_voucher(out, origin, "--dir net/government --as archives")
         save_archive(out, origin, Desk(Path("net/hainan/desk-insurance")))
     finally:
         yilian("network stop --dir net")

@@ -1,6 +1,7 @@
 """Holds what the libraries and the workbench read in records.tar.xz to `yilian verify`."""
 
 import json
+import os
 import re
 import subprocess
 import tarfile
@@ -27,6 +28,12 @@ WRITERS = {
     "packet": r"packet trace --bundle",
     "audit": r"audit (export|incident) --out",
     "evidence": r"(invoice show|packet open) --evidence",
+}
+# The command's sentences for the warnings of the libraries.
+WARNINGS = {
+    "ended": r"cannot be used|' is (annulled|revoked|withdrawn|refused)",
+    "locked": "It is locked",
+    "checkFailed": "check.* failed",
 }
 ACT_FIELDS = "act events actor unit from fen reference names deliveries isUndone".split()
 
@@ -69,6 +76,9 @@ class Cases:
 def as_read(shown: Fields) -> list[Fields]:
     """What a library must read where the command shows this."""
     records = []
+    said = "\n".join(
+        shown.get("alerts", []) + [line for one in shown["money"] for line in one["lines"]]
+    )
     for trail in shown["trails"]:
         figures = [one["figures"] for one in shown["money"] if one["record"] == trail["asset"]]
         events = [[one["sequence"], one["operation"], one["actor"]] for one in trail["events"]]
@@ -80,6 +90,7 @@ def as_read(shown: Fields) -> list[Fields]:
                 "complete": trail["complete"],
                 "events": events,
                 "unread": [],
+                "warnings": [name for name, words in WARNINGS.items() if re.search(words, said)],
             }
         )
     return records
@@ -91,6 +102,7 @@ def gist(record: Fields) -> Fields:
         "name": f"{record['kind']}/{record['key']}",
         "money": {name: fen for name, fen in (record["money"] or {}).items() if fen is not None},
         "origin": record["origin"],
+        "warnings": record["warnings"],
         "complete": record["complete"],
         "events": [[one["sequence"], one["operation"], one["actor"]] for one in trail],
         "unread": [
@@ -107,10 +119,28 @@ def reading(cases: Cases, ask: Ask, first: list[Fields]) -> Iterator[Result]:
         found = [gist(record) for record in answer.get("records", [])]
         yield cases.name(file), found, as_read(cases.shown[file]["proof"])
         yield f"{cases.name(file)}, whole", answer, whole
+    records = [record for answer in answers for record in answer["records"]]
+    yield "each warning", {name for one in records for name in one["warnings"]}, set(WARNINGS)
+
+
+def postings(cases: Cases, answers: list[Fields]) -> Iterator[Result]:
+    """The postings that a whole history leaves in force are those of the invoice's value."""
+    signs = {"post": 1, "unpost": -1}
+    for file, answer in zip(cases.proofs, answers, strict=True):
+        for record, trail in zip(answer["records"], cases.shown[file]["proof"]["trails"]):
+            if record["kind"] == "invoice" and record["complete"]:
+                done = [
+                    act for act in trail["history"] if act["act"] in signs and not act["isUndone"]
+                ]
+                told = sum(signs[act["act"]] * act.get("fen", 0) for act in done)
+                posted = sum(one["amountFen"] for one in record["value"]["postings"])
+                yield cases.name(file), told, posted
 
 
 def asking(cases: Cases, ask: Ask) -> Iterator[Result]:
     origin = cases.folder / "origin"
+    addition = b"12 0 obj\n<< >>\nendobj\n"
+    (cases.folder / "appended.pdf").write_bytes((origin / "invoice.pdf").read_bytes() + addition)
     wanted = [
         ("invoice.pdf", "invoice", INVOICE, [f"invoice/{INVOICE}"]),
         ("archive.bundle", "archive", f"archive/{ARCHIVE}", [f"archive/{ARCHIVE}"]),
@@ -118,6 +148,7 @@ def asking(cases: Cases, ask: Ask) -> Iterator[Result]:
         ("invoice.pdf", "invoice", "46060225:0000000001", "otherAnswer"),
         ("invoice.bundle", "claim", INVOICE, "otherAnswer"),
         ("../altered-invoice.pdf", "invoice", INVOICE, "notFinalised"),
+        ("../appended.pdf", "invoice", INVOICE, "otherKind"),
         ("../layout.pdf", "invoice", INVOICE, "otherKind"),
     ]
     files = [(origin / name).resolve() for name, *_ in wanted]
@@ -151,7 +182,9 @@ def comparisons(cases: Cases) -> Iterator[tuple[str, Fields, Fields]]:
         file = cases.folder / "origin" / proof
         options = [f"--digests={files / digests}"] if digests else []
         for document in documents:
-            [finding] = cases.verify(file, "--compare", document, *options)["comparison"]["files"]
+            comparison = cases.verify(file, "--compare", document, *options)["comparison"]
+            [finding] = comparison["files"]
+            finding["newest"] = comparison["isNewest"]
             compared = {"content": document.read_bytes(), "name": finding.pop("file")}
             compared["digests"] = digests and (files / digests).read_bytes().decode()
             name = f"{cases.name(document)} by {proof} and {digests}"
@@ -211,6 +244,43 @@ def kinds(cases: Cases) -> Iterator[Result]:
         yield f"`{option}` writes a kind that has a case", is_known, True
 
 
+def folders(cases: Cases) -> Iterator[Result]:
+    """Nothing in a folder is passed over, and nothing hides the verdict on another file."""
+    folder = cases.folder / "received"
+    (folder / "below").mkdir(parents=True)
+    genuine = (cases.folder / "origin/invoice.bundle").read_bytes()
+    altered = (cases.folder / "altered-invoice.bundle").read_bytes()
+    for name, content in {
+        "below/good": genuine,
+        "empty": b"",
+        "~$altered": altered,
+        os.fsdecode("发票".encode("gbk")): altered,
+        ".hidden": b"",
+        "Thumbs.db": b"pictures",
+        "genesis.json": (cases.folder / "origin/genesis.json").read_bytes(),
+    }.items():
+        (folder / name).write_bytes(content)
+    with (folder / "huge").open("wb") as huge:
+        huge.truncate(1 << 36)
+    os.mkfifo(folder / "pipe")
+    for link, target in ("dangling", "nowhere"), ("linked", "below"), ("below/loop", ".."):
+        (folder / link).symlink_to(target)
+    answer = cases.verify(folder)
+    found = {str(Path(one["file"]).relative_to(folder)): one["proven"] for one in answer["files"]}
+    [unnamed] = [name for name in found if "\ufffd" in name]
+    refused = dict.fromkeys(["dangling", "empty", "huge", "pipe", "~$altered", unnamed], False)
+    yield "each file", found, refused | {"below/good": True, "linked/good": True}
+    yield "the sum", (answer["proven"], answer["notProven"]), (False, len(refused))
+    for path, code in ("below/good", 0), ("linked/good", 0), (".", 1):
+        genesis = f"--genesis={folder}/genesis.json"
+        command = [cases.yilian, "verify", folder / "below/good", folder / path, genesis]
+        yield (
+            f"exit code with {path}",
+            subprocess.run(command, capture_output=True).returncode,
+            code,
+        )
+
+
 def results(
     yilian: str, judges: dict[str, Ask], ask_acts: Ask
 ) -> Iterator[tuple[str, list[Result]]]:
@@ -228,4 +298,6 @@ def results(
             yield f"{title}, records", [*reading(cases, ask, first), *asking(cases, ask)]
             found = [answer["finding"] for answer in ask(list(questions))]
             yield f"{title}, originals", list(zip(names, found, findings, strict=True))
+        yield "yilian verify, postings in histories", list(postings(cases, first))
+        yield "yilian verify, folders", list(folders(cases))
         yield "the workbench's histories", list(acts(cases, ask_acts))

@@ -258,14 +258,24 @@ function caller(root, bearer) {
     json: (...call) => wellFormed(async () => JSON.parse(await (await fetched(...call)).text())),
     file: (...call) => wellFormed(
       async () => new Uint8Array(await (await fetched(...call)).arrayBuffer())),
-    async* stream(_, route, { parameters = {} }) {
+    stream(_, route, { parameters = {} }) {
+      const stop = new AbortController();
       const connect = ({ lastEventId, ...others }) => lines(root + route + split(others).query,
-        { ...bearer, ...lastEventId && { 'Last-Event-ID': lastEventId } });
-      try {
-        yield* follow(connect, parameters);
-      } catch (error) {
-        throw asKnown(error);
-      }
+        { ...bearer, ...lastEventId && { 'Last-Event-ID': lastEventId } }, stop.signal);
+      const events = (async function* known() {
+        try {
+          yield* follow(connect, parameters, stop.signal);
+        } catch (error) {
+          throw asKnown(error);
+        }
+      })();
+      // A generator's own `return` would wait for the next event.
+      const end = events.return.bind(events);
+      events.return = (value) => {
+        stop.abort();
+        return end(value);
+      };
+      return events;
     },
   };
 }

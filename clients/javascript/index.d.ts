@@ -18,7 +18,9 @@ export class Verifier {
    * `archive show --digests`, or a blinding in hexadecimal; a certificate with originals has its
    * own. With a `name`, swapped documents are found too.
    */
-  compare(record: ProvenRecord, content: Uint8Array, name?: string, digests?: string): Promise<Finding>;
+  compare(
+    record: ProvenRecord, content: Uint8Array, name?: string, digests?: string | Uint8Array,
+  ): Promise<Finding>;
 }
 
 export interface ProvenRecord {
@@ -37,6 +39,8 @@ export interface ProvenRecord {
   origin: { chain: string; channel: string } | null;
   /** What a certificate with originals discloses, for `compare`. */
   digests: string | null;
+  /** Bad news about it. */
+  warnings: Array<'ended' | 'locked' | 'checkFailed'>;
   header: Header;
   proof: Uint8Array;
 }
@@ -67,6 +71,8 @@ export interface Finding {
   verdict: 'original' | 'misnamed' | 'foreign' | 'notComparable';
   versions: number[];
   document: string | null;
+  /** Whether the newest version has it. */
+  newest: boolean;
 }
 
 export interface Format { legacy?: boolean }
@@ -87,7 +93,7 @@ export type Fault =
   | 'badGenesis' | 'tooLarge' | 'malformed' | 'otherChain' | 'otherValidators' | 'unknownEpoch'
   | 'brokenLink' | 'notLinked' | 'contradiction' | 'notFinalised' | 'notInIndex'
   | 'absenceNotShown' | 'wrongValue' | 'brokenTrail' | 'notInLog' | 'notConsistent' | 'otherAnswer'
-  | 'tooOld' | 'otherKind' | 'wrongFile';
+  | 'tooOld' | 'otherKind' | 'otherCommitment';
 
 /** All the cryptography that a verifier needs. */
 export interface Suite {

@@ -12,16 +12,20 @@ extension TrailView {
         let number = (entry.isFolded ? entry.events.last : entry.events.first).map { "\($0)" } ?? ""
         let yuan = entry.fen.map { "\(Fen(rawValue: $0))" } ?? ""
         return [
-          "\(number)", "\(isoTime(entry.timeMs))", entry.words, "\(yuan)", Self.actor(of: entry),
+          "\(number)", "\(isoTime(entry.timeMs))", entry.words, "\(yuan)", actor(of: entry),
           "\(details(of: entry).map(\.description).joined(separator: "; "))",
         ]
       }
   }
 
   /// A router only delivers what somebody did on another chain.
-  private static func actor(of entry: TrailHistory.Entry) -> Words {
-    if entry.act == "use" { return "\(readers(of: entry))" }
-    guard let channel = entry.from else { return "\(entry.actor)" }
+  private func actor(of entry: TrailHistory.Entry) -> Words {
+    if entry.act == "use" { return "\(Self.readers(of: entry))" }
+    guard let channel = entry.from else {
+      let details = entry.events.first.flatMap(event)?.details
+      let person = details?.entries.first { $0.key == "operator" }?.value.words
+      return person.map { "\(entry.actor) (\($0))" } ?? "\(entry.actor)"
+    }
     guard let unit = entry.unit, !unit.isEmpty else { return "the chain behind \(channel)" }
     return "\(unit), over \(channel)"
   }
@@ -45,5 +49,12 @@ extension TrailView {
 
   private func event(_ sequence: UInt64) -> Event? {
     events.first.map { events[Int(sequence - $0.sequence)] }
+  }
+}
+
+extension TrailView.Event {
+  /// Whether its details tell a reader no more than its row in the history does.
+  var hasOnlyItsOperator: Bool {
+    (details?.entries ?? []).allSatisfy { $0.key == "operator" || $0.key == "commitment" }
   }
 }

@@ -192,7 +192,8 @@ struct TrailView: Encodable {
       Terminal.print("events up to \(event.sequence) were carried over from chain \(chain)")
     }
     for event in events {
-      let lines = OutlineText.lines(event.details ?? Outline())
+      let isSaid = history != nil && event.hasOnlyItsOperator
+      let lines = isSaid ? [] : OutlineText.lines(event.details ?? Outline())
       if !lines.isEmpty || event.changes != nil {
         Terminal.print("\(event.sequence) \(event.operation)")
       }

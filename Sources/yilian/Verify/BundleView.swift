@@ -22,7 +22,10 @@ struct BundleView: ProofView {
   var trails: [TrailView]
   let alerts: [Words]?
   let notices: [Words]?
-  var comparison: OriginalComparison.Result?
+  var comparison: OriginalComparison.Result? {
+    didSet { comparisonAgrees = comparison?.agrees }
+  }
+  private(set) var comparisonAgrees: Bool?
   let summary: Words
 
   var warnings: [Words] {
@@ -30,7 +33,11 @@ struct BundleView: ProofView {
       + money.flatMap { money in money.cautions.map { "\(money.record.quoted): \($0)" } }
   }
 
-  init(_ verified: VerifiedBundle, of genesis: Genesis, isCertificate: Bool) {
+  /// - Parameter others: The names of the chains whose genesis files were given, by their ids.
+  init(
+    _ verified: VerifiedBundle, of genesis: Genesis, isCertificate: Bool,
+    among others: [[UInt8]: String]
+  ) {
     let header = verified.header
     chain = genesis.chainID.hex
     chainName = genesis.name
@@ -51,9 +58,15 @@ struct BundleView: ProofView {
     let pages: [Words] = isCertificate ? ["the certificate's printed pages are not checked"] : []
     let news = verified.news
     alerts = news.alerts.isEmpty ? nil : news.alerts
-    notices = news.notices.isEmpty && pages.isEmpty ? nil : news.notices + pages
+    let copied = Set(values.compactMap(Self.origin))
+    let origins = copied.sorted { $0.hex < $1.hex }.compactMap { id -> Words? in
+      guard let name = others[id] else { return nil }
+      return "chain \(id.prefix(4).hex) is \(name.quoted)"
+    }
+    let notes = news.notices + origins + pages
+    notices = notes.isEmpty ? nil : notes
     let asOf: Words = "as of \(state.time) on \(genesis.name.quoted)"
-    summary = Self.joined(Self.gists(of: verified, money) + [asOf] + pages, by: "; ")
+    summary = Self.joined(Self.gists(of: verified, money) + origins + [asOf] + pages, by: "; ")
   }
 
   func show() {
@@ -77,9 +90,7 @@ struct BundleView: ProofView {
       guard let value = fact.provenValue, !verified.isLegacy else { return sentence(fact) }
       let figures = money.first { $0.record == "\(value.asset)" }?.figures ?? []
       var parts: [Words] = ["\(name(value.asset))"] + figures.map { "\($0.label) \($0.yuan) yuan" }
-      let head = BuiltinContracts.record(value.value, in: value.asset.namespace)?.head
-      if let head, head.hasOrigin {
-        let chain = head.origin.chain.octets.prefix(4).hex
+      if let chain = origin(of: value)?.prefix(4).hex {
         parts.append("a copy from chain \(chain), where it may have changed since")
       }
       return joined(parts, by: ", ")
@@ -88,6 +99,12 @@ struct BundleView: ProofView {
     let more: Words = "\(further) further facts"
     if further > 0 { gists.append(more) }
     return gists
+  }
+
+  /// The chain of a copy's original.
+  private static func origin(of value: ProvenValue) -> [UInt8]? {
+    let head = BuiltinContracts.record(value.value, in: value.asset.namespace)?.head
+    return head?.hasOrigin == true ? head?.origin.chain.octets : nil
   }
 
   private static func joined(_ parts: [Words], by separator: String) -> Words {

@@ -36,7 +36,7 @@ struct TrustedChains {
     switch file.content {
     case .bundle(let bundle):
       let proven = try verify(bundle)
-      return BundleView(proven.bundle, of: proven.genesis, isCertificate: file.kind == .certificate)
+      return view(of: proven.bundle, on: proven.genesis, in: file)
     case .packet(let proof):
       let trace = try await PacketTrace(
         proof, named: file.name,
@@ -56,6 +56,11 @@ struct TrustedChains {
         AuditView(try AuditFindings(verifying: file.bytes, genesis: chain.genesis), chain.genesis)
       }
     }
+  }
+
+  func view(of bundle: VerifiedBundle, on genesis: Genesis, in file: ProofFile) -> BundleView {
+    let names = Dictionary(chains.map { ($0.genesis.chainID.bytes, $0.genesis.name) }) { $1 }
+    return BundleView(bundle, of: genesis, isCertificate: file.kind == .certificate, among: names)
   }
 
   func verify(_ bundle: WireProofBundle) throws -> (bundle: VerifiedBundle, genesis: Genesis) {

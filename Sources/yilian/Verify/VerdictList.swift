@@ -30,34 +30,25 @@ struct VerdictList {
   private let reader: OriginalFiles = OriginalFiles()
   private var checked: Int = 0
   private var refused: Int = 0
+  private var warned: Int = 0
 
   init(chains: TrustedChains, isJSON: Bool) {
     self.chains = chains
     self.isJSON = isJSON
   }
 
-  /// Whether a path names a folder or a ZIP archive.
-  static func holdsFiles(_ path: String) -> Bool {
-    var isFolder: ObjCBool = false
-    guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else { return false }
-    return isFolder.boolValue || (try? OriginalFiles.list(at: path))?.first?.isArchived == true
-  }
-
   /// - Throws: After the last verdict, unless all files are proven.
   mutating func check(_ paths: [String]) async throws {
     if isJSON { Terminal.json(part: #"{"files": ["#) }
-    let lists = paths.map { (try? OriginalFiles.list(at: $0)) ?? [] }
-    let total = lists.map(\.count).reduce(0, +)
-    for (path, files) in zip(paths, lists) {
-      guard !files.isEmpty else {
-        let isThere = FileManager.default.fileExists(atPath: path)
-        let reason: Words = isThere ? "it has no file that can be read" : "there is no such file"
-        try report(Verdict(file: path, reason: reason))
-        continue
-      }
-      for file in files where !DocumentPath(file.name).isLitter {
-        Terminal.progress("\(checked) of \(total) files")
-        if let verdict = await verdict(on: file) { try report(verdict) }
+    let entries = paths.flatMap(ProofFolder.entries)
+    for entry in entries {
+      Terminal.progress("\(checked) of \(entries.count) files")
+      switch entry {
+      case .unread(let name, let reason): try report(Verdict(file: name, reason: reason))
+      case .file(let file):
+        guard let verdict = await verdict(on: file) else { continue }
+        let isLitter = verdict.kind == nil && DocumentPath(file.name).isLitter
+        if !isLitter || paths.contains(file.name) { try report(verdict) }
       }
     }
     if checked == 0 { try report(Verdict(file: paths[0], reason: "it has no proof")) }
@@ -66,6 +57,7 @@ struct VerdictList {
       Terminal.json(part: #"], "proven": \#(refused == 0), "notProven": \#(refused)}"#)
     } else {
       Terminal.print("\(checked) files: \(checked - refused) proven, \(refused) not proven")
+      if warned > 0 { Terminal.print("\(warned) of the proven files have a warning") }
     }
     guard refused == 0 else { throw Failure.refused("NOT PROVEN: \(refused) of \(checked) files") }
   }
@@ -98,6 +90,7 @@ struct VerdictList {
       return line("NOT PROVEN", "\(name): \(Self.cause(of: verdict))")
     }
     line("PROVEN", "\(name): \(view.summary)")
+    if !view.warnings.isEmpty { warned += 1 }
     for warning in view.warnings { line("WARNING", "\(name): \(warning)") }
   }
 
@@ -110,6 +103,7 @@ struct VerdictList {
     let nothing = ""
     let label: Words = "NOT PROVEN: \(nothing)"
     let reason = "\(verdict.reason ?? "")".trimmingPrefix("\(label)")
-    return String(reason.trimmingPrefix("\(verdict.file): "))
+    let named = [": ", "："].map { verdict.file + $0 }.first(where: reason.hasPrefix)
+    return String(reason.dropFirst(named?.count ?? 0))
   }
 }

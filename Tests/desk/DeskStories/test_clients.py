@@ -212,12 +212,12 @@ class Library:
         [file] = own["files"]
         changed = file | {"content": base64.b64encode(base64.b64decode(file["content"]) + b" ").decode()}
         for name, lie, fault in [
-            ("changed", own | {"files": [changed]}, "WRONG_FILE"),
-            ("changed, without its blinding", own | {"files": [without_blinding(changed)]}, "WRONG_FILE"),
-            ("true, without its blinding", own | {"files": [without_blinding(file)]}, "WRONG_FILE"),
-            ("one more", own | {"files": [file, without_blinding(changed)]}, "WRONG_FILE"),
-            ("none", own | {"files": []}, "WRONG_FILE"),
-            ("another record's file", own | {"files": other["files"]}, "WRONG_FILE"),
+            ("changed", own | {"files": [changed]}, "OTHER_COMMITMENT"),
+            ("changed, without its blinding", own | {"files": [without_blinding(changed)]}, "OTHER_COMMITMENT"),
+            ("true, without its blinding", own | {"files": [without_blinding(file)]}, "OTHER_COMMITMENT"),
+            ("one more", own | {"files": [file, without_blinding(changed)]}, "OTHER_COMMITMENT"),
+            ("none", own | {"files": []}, "OTHER_COMMITMENT"),
+            ("another record's file", own | {"files": other["files"]}, "OTHER_COMMITMENT"),
             ("another record's answer", other, "OTHER_ANSWER"),
         ]:
             self.deceive((200, lie))
@@ -245,7 +245,7 @@ class Library:
             ("an earlier version", earlier),
         ]:
             self.deceive((200, lie))
-            self.assertEqual(self.call("open", "archive", key, purpose), "WRONG_FILE", name)
+            self.assertEqual(self.call("open", "archive", key, purpose), "OTHER_COMMITMENT", name)
 
     def test_a_published_file_is_checked_by_its_digest(self):
         key, file = f"460000:P{next(NUMBERS)}", world.folder.with_name("notice.txt")
@@ -256,7 +256,11 @@ class Library:
         self.assertEqual([one["proven"] for one in self.call("open", "publication", key, {})], [True])
         own = insurance.done(f"/v1/publication/{key}/open", {})
         self.deceive((200, own | {"files": [own["files"][0] | {"content": "AAAA"}]}))
-        self.assertEqual(self.call("open", "publication", key, {}), "WRONG_FILE")
+        self.assertEqual(self.call("open", "publication", key, {}), "OTHER_COMMITMENT")
+
+    def test_a_token_is_taken_as_its_file_has_it(self):
+        self.call("connect", finance.url, f"{finance.token}\n", 300, None)
+        self.assertEqual(self.call("show", "invoice", self.key)["key"], self.key)
 
     def test_a_forged_description_is_not_asked_for(self):
         self.deceive()
@@ -385,6 +389,10 @@ class JavaScript(Library, unittest.TestCase):
     @staticmethod
     def command():
         return "env", "NODE_PATH=/usr/share/nodejs", "node", DRIVERS / "driver.mjs"
+
+    def test_a_stream_that_waits_for_an_event_can_be_closed(self):
+        self.connect(finance)
+        self.assertEqual(self.call("leave", {"kind": "invoice", "operation": "none"}), {"done": True})
 
     def test_its_declarations_compile(self):
         output(*"tsc --noEmit --strict --skipDefaultLibCheck --target es2022 --module node16".split(),

@@ -252,7 +252,9 @@ class Checker(Story):
         network.yilian(*reader, home=HOME)
         judges("ok", GENUINE, kept("both.pdf", fetch(path, reason)))
         judges("ok", "version 2.*replaced", kept("second.txt", b"corrected"))
-        expect(visitor.page.locator("table").first).to_contain_text("its sealed contents are replaced")
+        expect(visitor.page.locator("table").first).to_contain_text(
+            "its sealed contents are replaced"
+        )
 
         failing = "archive", "check", "460100:A", "--not", "secure"
         self.assertRaises(Exception, network.yilian, *failing, home=HOME)

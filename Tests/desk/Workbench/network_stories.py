@@ -61,11 +61,18 @@ class NetworkStories(Story):
         clerk = self.clerk("insurance", "zh").logs_in("/rules")
         for chain, texts in [
             ("origin", ["入账 106.08", "bureau", "撤销入账 10.00", "调阅 4"]),
-            ("copy", ["入账 106.08", "入账 25.00\u00a0元（不生效）", "此后的入账可能只记在那条链上"]),
+            (
+                "copy",
+                ["入账 106.08", "入账 25.00\u00a0元（不生效）", "此后的入账可能只记在那条链上"],
+            ),
         ]:
-            with tarfile.open(network.FIXTURES / "../../clients/conformance/records.tar.xz") as cases:
+            with tarfile.open(
+                network.FIXTURES / "../../clients/conformance/records.tar.xz"
+            ) as cases:
                 names = [f"{chain}/genesis.json", f"{chain}/invoice.bundle"]
-                files = [base64.b64encode(cases.extractfile(name).read()).decode() for name in names]
+                files = [
+                    base64.b64encode(cases.extractfile(name).read()).decode() for name in names
+                ]
             clerk.front.evaluate(
                 """async (main, [genesis, proof]) => {
                   const { fromBase64 } = await import('/static/api.js');

@@ -124,7 +124,7 @@ class Installed(unittest.TestCase):
         self.assertEqual(self.tool(*command, names[0]), printed)
         examples = SHARE / "clients/examples"
         lines = self.tool(*command, names[1], examples / "genesis.json", examples).splitlines()
-        verdicts = [" ".join(line.split()[:3]) for line in lines]
+        verdicts = [" ".join(line.removeprefix(f"{examples}/").split()[:3]) for line in lines]
         self.assertEqual(
             verdicts,
             [

@@ -46,7 +46,10 @@ final class Connection {
   Connection(String url, String token, HttpClient http, Set<String> protectedHosts) {
     checkAddress(URI.create(url), protectedHosts);
     root = url.replaceFirst("/$", "") + "/v1/";
-    this.token = token;
+    this.token = token.strip();
+    if (this.token.chars().anyMatch(Character::isISOControl)) {
+      throw new IllegalArgumentException("the token has a control character: give the one line of its file");
+    }
     this.http = http;
   }
 

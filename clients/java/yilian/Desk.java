@@ -47,11 +47,12 @@ public final class Desk {
    * A proven record. Only a trail has events, oldest first: all of them if complete. The trail has
    * the same events, read. Only an invoice and a claim have money, and only a copy has an origin. A
    * certificate with originals has digests, with which {@link Verifier#compare} compares files.
+   * The warnings are its bad news: "ended", "locked" or "checkFailed".
    */
   public record ProvenRecord(
       String key, JsonObject value, List<Event> events, boolean complete, Header header,
       byte[] proof, String kind, List<Entry> trail, Map<String, Long> money, Origin origin,
-      String digests) {}
+      String digests, List<String> warnings) {}
 
   /** Of a copy. What happened to the record later may stand only on that chain. */
   public record Origin(String chain, String channel) {}

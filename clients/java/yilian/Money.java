@@ -35,7 +35,7 @@ final class Money {
     return Math.max(0, Math.min(largest, number(invoice, "facts", "amountFen")));
   }
 
-  private static boolean hasEnded(JsonObject invoice) {
+  static boolean hasEnded(JsonObject invoice) {
     long amount = number(invoice, "facts", "amountFen");
     boolean isRed = amount < 0 || (amount == 0 && !text(invoice, "relatedNumber").isEmpty());
     boolean hasEndedAtOrigin = invoice.has("use")

@@ -1,7 +1,7 @@
 package yilian;
 
 import static yilian.Description.text;
-import static yilian.Fault.WRONG_FILE;
+import static yilian.Fault.OTHER_COMMITMENT;
 import static yilian.Records.list;
 import static yilian.Records.number;
 
@@ -23,7 +23,7 @@ final class Opened {
     List<JsonElement> sealed = contents == null ? List.of() : contents;
     List<JsonElement> given = answer.getAsJsonArray("files").asList();
     if (record.kind().equals("publication")) return published(suite, sealed, given);
-    WRONG_FILE.unless(!given.isEmpty(), "the answer has no file");
+    OTHER_COMMITMENT.unless(!given.isEmpty(), "the answer has no file");
     JsonElement head = record.value().get("head");
     // A packet's content has the commitment of its packet, and no blinding.
     boolean isOfPacket = (record.origin() != null && !Records.flag(head, "origin", "adopted"))
@@ -44,7 +44,7 @@ final class Opened {
       boolean isInParcel = has(main, Version.PARCEL) || has(candidates, Version.PARCEL);
       boolean canLackBlinding = isOfPacket || (isInParcel && !has(sealed, Version.LIST));
       boolean isExcused = contents == null || (canLackBlinding && blinding.isEmpty());
-      WRONG_FILE.unless(
+      OTHER_COMMITMENT.unless(
           isProven || isExcused,
           "file " + (files.size() + 1) + " is not the one that '" + record.key() + "' records");
       boolean isNameTrue = isListed || !isProven;
@@ -63,7 +63,7 @@ final class Opened {
       digests.add(HexFormat.of().formatHex(suite.hash(Domain.ATTACHMENT, content)));
     }
     List<String> recorded = contents.stream().map(one -> text(one, "attachment")).toList();
-    WRONG_FILE.unless(digests.equals(recorded), "these are not the files that were published");
+    OTHER_COMMITMENT.unless(digests.equals(recorded), "these are not the files that were published");
     return files;
   }
 

@@ -58,9 +58,12 @@ final class Originals {
       isRightlyNamed |= !own.isEmpty();
       isNameTaken |= !namedSo(name, version.documents()).isEmpty();
     }
-    if (numbers.isEmpty()) return new Finding(isCovered ? "foreign" : "notComparable", numbers, null);
+    if (numbers.isEmpty()) {
+      return new Finding(isCovered ? "foreign" : "notComparable", numbers, null, false);
+    }
+    boolean isNewest = numbers.contains(contents.lastKey());
     boolean isMisnamed = document != null && !document.isEmpty() && isNameTaken && !isRightlyNamed;
-    return new Finding(isMisnamed ? "misnamed" : "original", numbers, document);
+    return new Finding(isMisnamed ? "misnamed" : "original", numbers, document, isNewest);
   }
 
   private static List<String> namedSo(String name, List<String> paths) {

@@ -19,6 +19,8 @@ record ProofFile(byte[] bundle, String digests) {
   private static final Pattern LENGTH = Pattern.compile("/Length (\\d{1,9}) >>$");
   private static final Pattern NAMED =
       Pattern.compile("<< /Type /Filespec /F \\(([\\w.]+)\\)[^<]*<< /F (\\d+) 0 R");
+  private static final Pattern TRAILER =
+      Pattern.compile("xref\n[0-9fn \n]*trailer\n<<[^\n]*>>\nstartxref\n\\d+\n%%EOF\\s*");
   private static final String END_OF_STREAM = "\nendstream\nendobj\n";
   private static final String EVIDENCE_START = "\u0080\1\1\u008a\1";
 
@@ -78,6 +80,7 @@ record ProofFile(byte[] bundle, String digests) {
         files.put(named.group(1), streams.getOrDefault(named.group(2), ""));
       }
     }
-    return files;
+    // Another program's additions may replace an attachment.
+    return TRAILER.matcher(pdf.substring(Math.min(place, pdf.length()))).matches() ? files : Map.of();
   }
 }

@@ -4,10 +4,14 @@ import static yilian.Description.text;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Reads proven records (docs/spec/41-desk.md, "Client libraries"). */
 final class Records {
+  private static final List<String> ENDED = List.of("ANNULLED", "REVOKED", "WITHDRAWN", "REFUSED");
+  private static final List<String> QUALITIES = List.of("authentic", "complete", "usable", "secure");
+
   private Records() {}
 
   /** The fact is a value or a trail. */
@@ -31,7 +35,22 @@ final class Records {
         copied == null ? null : new Desk.Origin(text(copied, "chain"), text(copied, "channel"));
     return new Desk.ProvenRecord(
         trail.key(), value, trail.events(), trail.complete(), header, file.bundle(), kind, entries,
-        Money.of(kind, value), origin, file.digests());
+        Money.of(kind, value), origin, file.digests(), warnings(kind, value, header.timeMs()));
+  }
+
+  private static List<String> warnings(String kind, JsonObject value, long nowMs) {
+    if (kind.equals("invoice")) {
+      if (Money.hasEnded(value)) return List.of("ended");
+      long heldMs = Math.max(number(value, "hold", "expiresMs"), number(value, "use", "lockedUntilMs"));
+      return heldMs > nowMs ? List.of("locked") : List.of();
+    }
+    var warnings = new ArrayList<String>();
+    if (value.has("status") && ENDED.contains(text(value, "status"))) warnings.add("ended");
+    List<JsonElement> checks = kind.equals("archive") ? list(value, "checks") : List.of();
+    boolean hasPassed = checks.isEmpty()
+        || QUALITIES.stream().allMatch(quality -> flag(checks.get(checks.size() - 1), quality));
+    if (!hasPassed) warnings.add("checkFailed");
+    return warnings;
   }
 
   /** Returns a part of a value, or null if it is absent. */

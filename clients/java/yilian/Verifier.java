@@ -128,7 +128,7 @@ public final class Verifier {
   /** The same by the text of {@code archive show --digests}, or by a blinding in hexadecimal. */
   public Finding compare(Desk.ProvenRecord record, byte[] content, String name, String digests) {
     if (digests == null || Records.list(record.value(), "head", "contents").isEmpty()) {
-      return new Finding("notComparable", List.of(), null);
+      return new Finding("notComparable", List.of(), null, false);
     }
     return new Originals(record).compare(suite, content, name, digests);
   }

@@ -43,10 +43,12 @@ export async function ask(url, body, headers) {
 }
 
 /** Yields the lines of an answer that does not end. It is not repeated. */
-export async function* lines(url, headers) {
+export async function* lines(url, headers, closed) {
   const [stop, decoder] = [new AbortController(), new TextDecoder()];
   const watched = () => setTimeout(() => stop.abort(new Error('the desk is silent')), SILENCE_MS);
+  const close = () => stop.abort();
   let watch = watched();
+  closed.addEventListener('abort', close);
   try {
     const response = await fetch(url, { headers, redirect: 'manual', signal: stop.signal });
     if (isAway(response.status)) throw new Unanswered(`status ${response.status}`);
@@ -66,6 +68,7 @@ export async function* lines(url, headers) {
     throw isKnown ? cause : new Unanswered(cause.message, { cause });
   } finally {
     clearTimeout(watch);
+    closed.removeEventListener('abort', close);
     stop.abort();
   }
 }

@@ -8,14 +8,14 @@ const PAUSES_MS = [250, 500, 1_000, 2_000, 4_000, 8_000, 8_000, 8_000];
 /** @typedef {Record<string, any>} Fields */
 
 /**
- * Never ends without an error.
+ * Ends only when it is `closed`, or with an error.
  * @param {(parameters: Fields) => AsyncIterable<string>} connect Gives the lines of one connection.
- * @param {Fields} given
+ * @param {Fields} given @param {AbortSignal} closed
  */
-export async function* follow(connect, given) {
+export async function* follow(connect, given, closed) {
   const parameters = { ...given };
   let hasBegun = false;
-  for (let failures = 0; ; failures += 1) {
+  for (let failures = 0; !closed.aborted; failures += 1) {
     try {
       let isFirst = true;
       for await (const { event, id, data } of frames(connect(parameters))) {
@@ -31,6 +31,7 @@ export async function* follow(connect, given) {
       }
       throw new Unanswered('the desk has ended the stream');
     } catch (error) {
+      if (closed.aborted) return;
       if (!(error instanceof Unanswered)) throw error;
       if (!hasBegun || failures === PAUSES_MS.length) {
         throw Object.assign(error, { lastEventId: parameters.lastEventId });

@@ -8,6 +8,7 @@ import { decode } from './wire.js';
 const PAGES_BYTES_MAX = 8 << 20;
 const EVIDENCE_START = [0x80, 0x01, 0x01, 0x8a, 0x01];
 const END_OF_STREAM = '\nendstream\nendobj\n';
+const TRAILER = /^xref\n[\dfn \n]*trailer\n<<[^\n]*>>\nstartxref\n\d+\n%%EOF\s*$/;
 /** One letter for each byte, so that places in the text are places in the file. */
 const LETTERS = new TextDecoder('latin1');
 
@@ -24,8 +25,8 @@ export function unpacked(file, bytesMax) {
   if (!isPDF(file)) return { bundle: file, digests: null };
   const isSmall = file.length <= bytesMax + PAGES_BYTES_MAX;
   check(isSmall, 'tooLarge', `the certificate has ${file.length} bytes`);
-  const attached = attachments(file);
-  const bundle = attached.get('proof.bundle');
+  const { files: attached, isAsIssued } = attachments(file);
+  const bundle = isAsIssued ? attached.get('proof.bundle') : undefined;
   check(bundle, 'otherKind', 'this PDF file is no certificate as it was issued: `yilian verify` '
     + 'also reads one that another program saved');
   const lines = attached.get('digests.txt') ?? attached.get('blindings.txt');
@@ -64,6 +65,7 @@ export function attachments(pdf) {
   /** @type {Map<string, Uint8Array>} */
   const files = new Map();
   object.lastIndex = Math.max(0, text.indexOf('1 0 obj\n'));
+  let place = 0;
   for (let found = object.exec(text); found; found = object.exec(text)) {
     const [, number, entries] = found;
     const length = /\/Length (\d{1,10}) >>$/.exec(entries)?.[1];
@@ -75,6 +77,8 @@ export function attachments(pdf) {
     } else if (named) {
       files.set(named[1], streams.get(named[2]) ?? new Uint8Array(0));
     }
+    place = object.lastIndex;
   }
-  return files;
+  // Another program's additions may replace an attachment.
+  return { files, isAsIssued: TRAILER.test(text.slice(place)) };
 }

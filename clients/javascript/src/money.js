@@ -21,7 +21,7 @@ function fundsFen({ facts, link, upload, bill, typed, otherFundsFen }) {
 }
 
 /** @param {Fields} invoice */
-function hasEnded({ facts, status, relatedNumber, use, link }) {
+export function hasEnded({ facts, status, relatedNumber, use, link }) {
   const isRed = facts.amountFen < 0 || (facts.amountFen === 0 && relatedNumber);
   return Boolean(status !== 'RECORDED' || isRed || use?.annulled || use?.redNumber || link?.ended);
 }

@@ -20,7 +20,7 @@ import { Domain, hash } from './suites.js';
 export async function checkedFiles(hashes, { kind, key, value: { head } }, contents, answer) {
   const sealed = contents ?? [];
   if (kind === 'publication') return publicFiles(hashes, sealed, answer.files);
-  check(answer.files.length > 0, 'wrongFile', 'the answer has no file');
+  check(answer.files.length > 0, 'otherCommitment', 'the answer has no file');
   // A packet's content has the commitment of its packet, and no blinding.
   const isOfPacket = (head.origin && !head.origin.adopted) || head.copies.length > 0;
   const version = await disclosed(hashes, 0, sealed, linesOf(answer.digests ?? ''));
@@ -34,7 +34,7 @@ export async function checkedFiles(hashes, { kind, key, value: { head } }, conte
     for (const one of candidates) proven ||= await opens(hashes, one, content, blinding ?? '');
     const canLackBlinding = isOfPacket || isUnlistedParcel(candidates, sealed);
     const isExcused = !contents || (canLackBlinding && blinding === undefined);
-    check(proven || isExcused, 'wrongFile', `file ${place + 1} is not the one that '${key}' records`);
+    check(proven || isExcused, 'otherCommitment', `file ${place + 1} is not the one that '${key}' records`);
     files.push({ type, content, proven, name: isListed || !proven ? name : null });
   }
   return files;
@@ -55,6 +55,6 @@ async function publicFiles(hashes, contents, files) {
   const digests = await Promise.all(found.map(async ({ content }) =>
     hex(await hash(hashes, Domain.attachment, content))));
   const areRecorded = digests.join() === contents.map(({ attachment }) => attachment).join();
-  check(areRecorded, 'wrongFile', 'these are not the files that were published');
+  check(areRecorded, 'otherCommitment', 'these are not the files that were published');
   return found;
 }

@@ -16,7 +16,7 @@ const BLOCK_BYTES = 64;
  * @typedef {{ number: number, list: { main: string, documents: Listed[] } | null,
  *   blindings: [Fields, string][], isCovered: boolean }} Version
  * @typedef {{ versions: Version[], isCovered: boolean }} Known
- * @typedef {{ verdict: string, versions: number[], document: string | null }} Finding
+ * @typedef {{ verdict: string, versions: number[], document: string | null, newest: boolean }} Finding
  */
 
 /** @type {(digests: string) => string[][]} */
@@ -131,7 +131,9 @@ export async function knownOf(hashes, record, digests) {
 /** @type {(hashes: Hashes, known: Known, content: Uint8Array, name: string) => Promise<Finding>} */
 export async function compare(hashes, { versions, isCovered }, content, name) {
   /** @type {Finding} */
-  const finding = { verdict: isCovered ? 'foreign' : 'notComparable', versions: [], document: null };
+  const finding = {
+    verdict: isCovered ? 'foreign' : 'notComparable', versions: [], document: null, newest: false,
+  };
   const fileName = (/** @type {string} */ path) => path.split(/[/\\]/).at(-1);
   const isNamedSo = (/** @type {string} */ path) => fileName(path) === fileName(name);
   const namesIn = namesOf(hashes, content);
@@ -146,6 +148,7 @@ export async function compare(hashes, { versions, isCovered }, content, name) {
     if (!isThere) continue;
     finding.verdict = 'original';
     finding.versions.push(version.number);
+    finding.newest = version === versions.at(-1);
     finding.document = names.find(isNamedSo) ?? names[0] ?? null;
     isRightlyNamed ||= names.some(isNamedSo);
     isNameTaken ||= Boolean(version.list?.documents.some((one) => isNamedSo(one.name)));

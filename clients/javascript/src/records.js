@@ -2,9 +2,24 @@
 
 import { readDetails, readValue } from './description.js';
 import { NotProven } from './errors.js';
-import { moneyOf } from './money.js';
+import { hasEnded, moneyOf } from './money.js';
 
 /** @typedef {import('./description.js').Fields} Fields */
+
+const ENDED = ['ANNULLED', 'REVOKED', 'WITHDRAWN', 'REFUSED'];
+const QUALITIES = ['authentic', 'complete', 'usable', 'secure'];
+
+/** @type {(kind: string, value: Fields, nowMs: bigint) => string[]} */
+function warningsOf(kind, value, nowMs) {
+  if (kind === 'invoice') {
+    if (hasEnded(value)) return ['ended'];
+    return value.hold?.expiresMs > nowMs || value.use?.lockedUntilMs > nowMs ? ['locked'] : [];
+  }
+  const warnings = ENDED.includes(value.status) ? ['ended'] : [];
+  const check = kind === 'archive' && value.checks.at(-1);
+  if (check && !QUALITIES.every((quality) => check[quality])) warnings.push('checkFailed');
+  return warnings;
+}
 
 /** @type {(kind: string, events: any[]) => Fields[]} */
 export const trailOf = (kind, events) => events.map((event) => {
@@ -31,5 +46,6 @@ export function readRecord(description, kind, { fact, header, proof, digests = n
   return {
     key, value, events, complete, header, proof, kind, trail: trailOf(kind, events),
     money: moneyOf(kind, value), origin: chain ? { chain, channel } : null, digests,
+    warnings: warningsOf(kind, value, header.timeMs),
   };
 }

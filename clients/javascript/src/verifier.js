@@ -88,9 +88,10 @@ export class Verifier {
   async compare(record, content, name = '', digests = record.digests) {
     requireBytes(content);
     if (digests === null || !record.value.head?.contents.length) {
-      return { verdict: 'notComparable', versions: [], document: null };
+      return { verdict: 'notComparable', versions: [], document: null, newest: false };
     }
-    return compare(this.hashes, await knownOf(this.hashes, record, digests), content, name);
+    const text = digests instanceof Uint8Array ? new TextDecoder().decode(digests) : digests;
+    return compare(this.hashes, await knownOf(this.hashes, record, text), content, name);
   }
 
   async #read(file) {

@@ -42,7 +42,9 @@ class Connection:
     """Follows no redirection, so that the token goes nowhere else."""
 
     def __init__(self, url, token, tls, protected_hosts=()):
-        self._url, self._token, self._tls = urlsplit(url.rstrip("/")), token, tls
+        self._url, self._token, self._tls = urlsplit(url.rstrip("/")), token.strip(), tls
+        if not self._token.isprintable():
+            raise ValueError("the token has a control character: give the one line of its file")
         host = self._url.hostname or ""
         protected = {name.strip("[]").lower() for name in protected_hosts}
         if self._url.scheme == "http" and not LOOPBACK.fullmatch(host) and host not in protected:

@@ -25,7 +25,7 @@ class Fault(Enum):
     OTHER_ANSWER = "otherAnswer"
     TOO_OLD = "tooOld"
     OTHER_KIND = "otherKind"
-    WRONG_FILE = "wrongFile"
+    OTHER_COMMITMENT = "otherCommitment"
 
     def unless(self, condition, reason):
         """Raises this fault unless the condition holds."""

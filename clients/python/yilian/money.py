@@ -34,7 +34,7 @@ def _funds_fen(invoice: Fields) -> int:
     return max(0, min(max(sources), _fen(invoice, "facts", "amountFen")))
 
 
-def _has_ended(invoice: Fields) -> bool:
+def has_ended(invoice: Fields) -> bool:
     amount = _fen(invoice, "facts", "amountFen")
     is_red = amount < 0 or (amount == 0 and invoice["relatedNumber"])
     told = invoice.get("use", {})
@@ -50,11 +50,11 @@ def _of_invoice(invoice: Fields) -> Money:
     # A copy also knows the postings at its origin. One of them may be the funds' share.
     at_origin = _fen(invoice, "use", "postedFen") - _fen(invoice, "postedShare", "fen")
     reimbursed = max(here, at_origin)
-    has_ended = _has_ended(invoice)
+    is_ended = has_ended(invoice)
     has_no_room = "typed" in invoice and "bill" in invoice and invoice["bill"]["limitFen"] == 0
-    is_closed = has_ended or has_no_room or invoice.get("awaitsReport")
+    is_closed = is_ended or has_no_room or invoice.get("awaitsReport")
     remaining = 0 if is_closed else max(0, amount - funds - reimbursed)
-    is_unknown = invoice.get("lacksShare") and not has_ended
+    is_unknown = invoice.get("lacksShare") and not is_ended
     return {
         "amountFen": amount,
         "fundsFen": None if is_unknown else funds,

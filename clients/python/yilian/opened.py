@@ -28,7 +28,7 @@ def checked_files(
     """`contents` are those of the version that was opened; `None` if no proof has them."""
     if record.kind == "publication":
         return _public_files(suite, contents or [], answer["files"])
-    Fault.WRONG_FILE.unless(answer["files"], "the answer has no file")
+    Fault.OTHER_COMMITMENT.unless(answer["files"], "the answer has no file")
     origin = record.value["head"].get("origin")
     # A packet's content has the commitment of its packet, and no blinding.
     is_of_packet = (origin and not origin["adopted"]) or record.value["head"]["copies"]
@@ -46,7 +46,7 @@ def checked_files(
         is_proven = is_listed or is_committed
         can_lack_blinding = is_of_packet or _is_unlisted_parcel(candidates, contents or [])
         is_excused = contents is None or (can_lack_blinding and "blinding" not in file)
-        Fault.WRONG_FILE.unless(
+        Fault.OTHER_COMMITMENT.unless(
             is_proven or is_excused, f"file {place + 1} is not the one that '{record.key}' records"
         )
         is_name_true = is_listed or not is_proven
@@ -64,5 +64,5 @@ def _public_files(suite: Suite, contents: list[Fields], files: list[Fields]) -> 
     found = [File(file["type"], b64decode(file["content"]), True, None) for file in files]
     digests = [suite.hash(Domain.ATTACHMENT, file.content).hex() for file in found]
     are_recorded = digests == [content["attachment"] for content in contents]
-    Fault.WRONG_FILE.unless(are_recorded, "these are not the files that were published")
+    Fault.OTHER_COMMITMENT.unless(are_recorded, "these are not the files that were published")
     return found

@@ -24,11 +24,13 @@ class Finding:
     """The `verdict` is `original`, `misnamed`, `foreign` or `notComparable`.
 
     `versions` have the file, and `document` is its name in the record's list of documents.
+    Unless it is in the `newest` version, an update has replaced it.
     """
 
     verdict: str
     versions: list[int]
     document: str | None
+    newest: bool = False
 
 
 @dataclass
@@ -136,7 +138,9 @@ def compare(suite: Suite, record: Record, content: bytes, name: str, digests: st
     if not numbers:
         return Finding("foreign" if is_covered else "notComparable", [], None)
     is_misnamed = document and is_name_taken and not is_rightly_named
-    return Finding("misnamed" if is_misnamed else "original", numbers, document)
+    return Finding(
+        "misnamed" if is_misnamed else "original", numbers, document, max(contents) in numbers
+    )
 
 
 def _file_name(path: str) -> str:

@@ -13,6 +13,7 @@ OBJECT = re.compile(rb"(\d+) 0 obj\n(<<.*?>>)\n(stream|endobj)\n", re.DOTALL)
 LENGTH = re.compile(rb"/Length (\d{1,10}) >>$")
 NAMED = re.compile(rb"<< /Type /Filespec /F \(([\w.]+)\)[^<]*<< /F (\d+) 0 R")
 END_OF_STREAM = b"\nendstream\nendobj\n"
+TRAILER = re.compile(rb"xref\n[0-9fn \n]*trailer\n<<[^\n]*>>\nstartxref\n\d+\n%%EOF\s*")
 EVIDENCE_START = b"\x80\x01\x01\x8a\x01"
 
 
@@ -66,4 +67,5 @@ def _attachments(pdf: bytes) -> dict[str, bytes]:
             place = end + len(END_OF_STREAM)
         elif named := NAMED.match(found[2]):
             files[named[1].decode()] = streams.get(named[2], b"")
-    return files
+    # Another program's additions may replace an attachment.
+    return files if TRAILER.fullmatch(pdf, place) else {}

@@ -7,7 +7,10 @@ from .description import Description
 from .errors import Fault, NotProven
 from .facts import Trail, Value
 from .messages import Event, Header
-from .money import money_of
+from .money import has_ended, money_of
+
+ENDED = ("ANNULLED", "REVOKED", "WITHDRAWN", "REFUSED")
+QUALITIES = ("authentic", "complete", "usable", "secure")
 
 
 @dataclass(frozen=True)
@@ -28,7 +31,8 @@ class Record:
 
     `trail` has the same events, read. Only an invoice and a claim have `money`. A copy has an
     `origin`, and what happened to the record later may stand only on that chain. A certificate
-    with originals has `digests`, with which `Verifier.compare` compares files.
+    with originals has `digests`, with which `Verifier.compare` compares files. `warnings` has its
+    bad news: `ended`, `locked` or `checkFailed`.
     """
 
     key: str
@@ -42,6 +46,7 @@ class Record:
     money: dict[str, int | None] | None
     origin: dict[str, str] | None
     digests: str | None
+    warnings: list[str]
 
 
 def read_record(
@@ -72,7 +77,18 @@ def read_record(
         money=money_of(kind, value),
         origin=origin and {"chain": origin["chain"], "channel": origin["channel"]},
         digests=digests,
+        warnings=_warnings(kind, value, header.time_ms),
     )
+
+
+def _warnings(kind: str, value: dict[str, Any], now_ms: int) -> list[str]:
+    if kind == "invoice":
+        held_ms = value.get("hold", {}).get("expiresMs", 0)
+        is_locked = max(held_ms, value.get("use", {}).get("lockedUntilMs", 0)) > now_ms
+        return ["ended"] if has_ended(value) else ["locked"] * is_locked
+    checks = value["checks"][-1:] if kind == "archive" else []
+    has_failed = any(not check[quality] for check in checks for quality in QUALITIES)
+    return ["ended"] * (value.get("status") in ENDED) + ["checkFailed"] * has_failed
 
 
 def _entry(kind: str, event: Event) -> Entry:

@@ -89,14 +89,15 @@ class Verifier:
         return None
 
     def compare(
-            self, record: Record, content: bytes, name: str = "", digests: str | None = None,
+            self, record: Record, content: bytes, name: str = "", digests: str | bytes | None = None,
     ) -> originals.Finding:
         """Says whether a file is one of the record's, in any version.
 
-        `digests` is the text of `archive show --digests`, or a blinding in hexadecimal. A
+        `digests` is the content of the file of `archive show --digests`, or a blinding in hexadecimal. A
         certificate with originals has its own. With a `name`, swapped documents are found too.
         """
         digests = record.digests if digests is None else digests
+        digests = digests.decode(errors="replace") if isinstance(digests, bytes) else digests
         if digests is None or not record.value.get("head", {}).get("contents"):
             return originals.Finding("notComparable", [], None)
         return originals.compare(self._suite, record, content, name, digests)

@@ -77,6 +77,8 @@ package struct TrailHistory: Sendable {
   /// The entries of postings, and for each that has ended the entry of its end.
   private var postings: [Int] = []
   private var ends: [Int: Int] = [:]
+  /// The postings of which one has ended, although the trail does not say which.
+  private var uncertain: Set<Int> = []
   private var statedFen: Int64?
 
   /// - Parameter events: The newest events of the trail, the oldest first.
@@ -131,7 +133,9 @@ package struct TrailHistory: Sendable {
   private func entry(toldBy packet: RelayStep, _ own: Entry) -> Int? {
     switch packet.messageType {
     case "invoice.post":
-      return standingPostings(like: own).last { entries[$0].fen == own.fen }
+      return standingPostings(like: own).last {
+        entries[$0].fen == own.fen && !uncertain.contains($0)
+      }
     case "invoice.unpost":
       guard standingPostings(like: own).isEmpty else { return nil }
       return entries.lastIndex { $0.act == "unpost" && $0.reference == own.reference }
@@ -144,14 +148,28 @@ package struct TrailHistory: Sendable {
     }
   }
 
-  /// The postings in force that have an entry's voucher, and no other unit.
+  /// The postings in force that have an entry's voucher, came its way, and have no other unit.
   private func standingPostings(like other: Entry) -> [Int] {
     postings.filter { place in
       let posting = entries[place]
       let hasEnded = posting.isUndone || ends[place].map { !entries[$0].isUndone } == true
       let isOtherUnit = posting.unit != nil && other.unit != nil && posting.unit != other.unit
-      return posting.reference == other.reference && !hasEnded && !isOtherUnit
+      let isSameWay = posting.from == other.from
+      return posting.reference == other.reference && isSameWay && !hasEnded && !isOtherUnit
     }
+  }
+
+  /// Two units may use one voucher number, and then the amount may not be known.
+  private mutating func endPosting(by end: Entry, at place: Int) -> Int64? {
+    let all = standingPostings(like: end)
+    let own = all.filter { end.from == nil && entries[$0].actor == end.actor }
+    let found = own.isEmpty ? all : own
+    guard let posting = found.first, found.count == 1, uncertain.isDisjoint(with: all) else {
+      uncertain.formUnion(found)
+      return nil
+    }
+    ends[posting] = place
+    return entries[posting].fen
   }
 
   @discardableResult
@@ -159,11 +177,7 @@ package struct TrailHistory: Sendable {
     var entry = entry
     let place = entries.count
     if entry.act == "post" { postings.append(place) }
-    // Two units may use one voucher number, and then the amount is not known.
-    if entry.act == "unpost", case let found = standingPostings(like: entry), found.count == 1 {
-      entry.fen = entries[found[0]].fen
-      ends[found[0]] = place
-    }
+    if entry.act == "unpost" { entry.fen = endPosting(by: entry, at: place) }
     if folds, !isConsent, Self.folded.contains(entry.act),
       let earlier = foldedPlaces.updateValue(place, forKey: entry.act)
     {
@@ -208,7 +222,9 @@ extension TrailHistory.Entry {
   /// Takes the amount, the unit and the reference from an event's details.
   fileprivate mutating func take(_ details: (any WireMessage)?) {
     switch details {
-    case let facts as InvoiceFacts: fen = facts.amountFen
+    case let facts as InvoiceFacts:
+      fen = facts.amountFen
+      reference = act == "reverse" ? "\(facts.code):\(facts.number)" : nil
     case let share as InvoiceShare: fen = share.facts.amountFen
     case let post as InvoicePost:
       fen = post.amountFen

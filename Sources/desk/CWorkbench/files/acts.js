@@ -33,10 +33,11 @@ const ofRemotePost = ({ payment, amountFen, postingId, unit }) =>
   ({ fen: payment ? payment.amountFen : amountFen, reference: postingId, unit });
 /**
  * The amount, the unit and the reference, by the form of an event's details.
- * @type {Record<string, (details: Fields) => Partial<Act>>}
+ * @type {Record<string, (details: Fields, act: string) => Partial<Act>>}
  */
 const TAKEN = {
-  'invoices.v1.Facts': ({ amountFen }) => ({ fen: amountFen }),
+  'invoices.v1.Facts': ({ amountFen, code, number }, act) =>
+    ({ fen: amountFen, reference: act === 'reverse' ? `${code}:${number}` : undefined }),
   'invoices.v1.Share': ({ facts }) => ({ fen: facts?.amountFen ?? 0 }),
   'invoices.v1.Post': ofRemotePost,
   'invoices.v1.RemotePost': ofRemotePost,
@@ -68,6 +69,8 @@ class History {
   postings = [];
   /** For each posting that has ended, the act of its end. */
   #ends = new Map();
+  /** The postings of which one has ended, although the trail does not say which. */
+  #uncertain = new Set();
   /** The packets that wait for their outcomes. */
   #sendings = new Map();
   #folded = new Map();
@@ -112,7 +115,9 @@ class History {
   #toldBy(type, own) {
     const isSame = (/** @type {Act} */ { act, reference }) =>
       act === own.act && reference === own.reference;
-    if (type === 'invoice.post') return last(this.#standing(own), ({ fen }) => fen === own.fen);
+    if (type === 'invoice.post') {
+      return last(this.#standing(own), (one) => one.fen === own.fen && !this.#uncertain.has(one));
+    }
     if (type === 'invoice.feedback') return last(this.acts, isSame);
     if (type === 'invoice.unpost') {
       return this.#standing(own).length > 0 ? undefined : last(this.acts, isSame);
@@ -123,26 +128,37 @@ class History {
   }
 
   /**
-   * The postings in force that have an act's voucher, and no other unit.
+   * The postings in force that have an act's voucher, came its way, and have no other unit.
    * @param {Act} other
    */
-  #standing({ reference, unit }) {
+  #standing({ reference, unit, from }) {
     return this.postings.filter((posting) => {
       const hasEnded = posting.isUndone || this.#ends.get(posting)?.isUndone === false;
       const isOtherUnit = posting.unit !== undefined && unit !== undefined && posting.unit !== unit;
-      return posting.reference === reference && !hasEnded && !isOtherUnit;
+      return posting.reference === reference && posting.from === from && !hasEnded && !isOtherUnit;
     });
+  }
+
+  /**
+   * Two units may use one voucher number, and then the amount may not be known.
+   * @param {Act} end
+   */
+  #endPosting(end) {
+    const all = this.#standing(end);
+    const own = all.filter(({ actor }) => !end.from && actor === end.actor);
+    const found = own.length > 0 ? own : all;
+    if (found.length !== 1 || all.some((one) => this.#uncertain.has(one))) {
+      found.forEach((one) => this.#uncertain.add(one));
+      return undefined;
+    }
+    this.#ends.set(found[0], end);
+    return found[0].fen;
   }
 
   /** @param {Act} act */
   #append(act, folds = this.folds) {
     if (act.act === 'post') this.postings.push(act);
-    // Two units may use one voucher number, and then the amount is not known.
-    const ended = act.act === 'unpost' ? this.#standing(act) : [];
-    if (ended.length === 1) {
-      act.fen = ended[0].fen;
-      this.#ends.set(ended[0], act);
-    }
+    if (act.act === 'unpost') act.fen = this.#endPosting(act);
     if (folds && FOLDED.includes(act.act)) {
       const earlier = this.#folded.get(act.act);
       this.#folded.set(act.act, act);
@@ -159,7 +175,7 @@ class History {
     const act = {
       act: name, events: [event], timeMs, actor, names: name === 'use' ? [actor] : [],
       deliveries: [], isUndone: false,
-      ...details && TAKEN[form.replace('yilian.', '')]?.(details),
+      ...details && TAKEN[form.replace('yilian.', '')]?.(details, name),
     };
     if (['assess', 'generate'].includes(name)) this.#statedFen = act.fen;
     // A batch with a stopped payment pays less than its total.

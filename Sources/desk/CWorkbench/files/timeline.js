@@ -94,7 +94,8 @@ function particulars(kind, act) {
   const voucher = isOfPosting && act.reference
     && [word('postingId'), t('：', ': '), recorded(act.reference)];
   const type = act.act === 'receive' && first.packet && typeInWords(first.packet.messageType);
-  return own || joined([readers.length > 0 && readers, voucher, type]);
+  const red = act.act === 'reverse' && act.reference && recorded(act.reference);
+  return own || joined([readers.length > 0 && readers, voucher, type, red]);
 }
 
 function entry(record, act) {

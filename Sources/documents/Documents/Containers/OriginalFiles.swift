@@ -53,7 +53,12 @@ public final class OriginalFiles {
       .flatMap { files(at: "\(path)/\($0)") }
   }
 
-  private static func isHidden(_ path: String) -> Bool {
+  /// Whether a name on the disk had bytes that are not UTF-8. Its path then leads to no file.
+  package static func hasUnreadableName(_ path: String) -> Bool {
+    path.unicodeScalars.contains("\u{FFFD}") && !FileManager.default.fileExists(atPath: path)
+  }
+
+  package static func isHidden(_ path: String) -> Bool {
     path.split(separator: "/").contains { part in
       part == "__MACOSX" || part.hasPrefix(".") && ![".", ".."].contains(part)
     }
@@ -70,6 +75,8 @@ public final class OriginalFiles {
       if !bytes.isEmpty, bytes.count == file.bytesCount { return bytes }
       do {
         return Array(try Data(contentsOf: URL(filePath: file.path)))
+      } catch _ where Self.hasUnreadableName(file.path) {
+        throw .unreadable(file.name, reason: "its name is not UTF-8: rename it")
       } catch {
         throw .unreadable(file.name, reason: error.localizedDescription)
       }
@@ -103,7 +110,9 @@ public final class OriginalFiles {
   private static func files(at path: String) -> [OriginalFile] {
     // Foundation would resolve the path part by part, and look up the owner's name.
     var status = stat()
-    guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return [] }
+    // A file that cannot be named stays in the list, so that its reader refuses it aloud.
+    let isRegular = stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
+    guard isRegular || hasUnreadableName(path) else { return [] }
     let itself = OriginalFile(name: path, bytesCount: Int(status.st_size), path: path, entry: nil)
     guard case .zip = FileForm(beginning(of: path)), let archive = try? ZIPArchive(path: path),
       let entries = try? archive.entries(),

@@ -17,6 +17,13 @@ async function call(method, ...values) {
     if (name !== 'events') return desk.routes[name](...given);
     for await (const event of desk.routes.events(...given)) return event;
   }
+  if (method === 'leave') {
+    const events = desk.routes.events(values[0]);
+    const next = events.next();
+    await new Promise((resume) => setTimeout(resume, 200));
+    await events.return();
+    return next;
+  }
   if (method === 'follow') {
     const [parameters, count] = values;
     const events = [];

@@ -196,6 +196,22 @@ struct ContainerTests {
     #expect(found == ["/all.zip/./a.xml", "/all.zip/b/c.xml", "/all.zip/../d.xml", "/f.xml"])
   }
 
+  @Test("A file whose name is in GBK is listed, and refused for its name")
+  func unreadableName() throws {
+    let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    let name: [UInt8] = [0xb7, 0xa2, 0xc6, 0xb1]
+    let path = (Array("\(folder.path)/".utf8) + name + [0]).map(CChar.init(bitPattern:))
+    close(creat(path, 0o600))
+    defer {
+      unlink(path)
+      try? FileManager.default.removeItem(at: folder)
+    }
+    let found = try #require(OriginalFiles.list(at: folder.path).first)
+    let fault = #expect(throws: DocumentFault.self) { try OriginalFiles().read(found) }
+    #expect(fault?.description.contains("not UTF-8") == true)
+  }
+
   @Test("Files of other forms are named")
   func otherForms() throws {
     let archive = try MadeUpArchive.zip([("a.xml", invoice)])

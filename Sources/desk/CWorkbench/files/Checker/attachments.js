@@ -19,7 +19,7 @@ export function proofIn(bytes, name) {
     const isBundle = name.endsWith('.bundle') || BUNDLE_START.every((one, at) => bytes[at] === one);
     return isBundle ? { bundle: bytes, blindings: [] } : null;
   }
-  const attached = attachments(bytes);
+  const attached = attachments(bytes).files;
   const bundle = attached.get('proof.bundle');
   const lines = new TextDecoder().decode(attached.get('digests.txt') ?? attached.get('blindings.txt'));
   return bundle ? { bundle, blindings: lines.split('\n', BLINDINGS_MAX).filter(Boolean) } : null;
