@@ -42,10 +42,6 @@ extension VerifiedBundle {
       alerts += record.alerts.map { "\(name): \($0)" }
       if record.hasEnded { alerts.append("\(name) is \(record.statusInWords)") }
       notices += record.gaps.map { "\(name): \($0)" }
-      // An invoice's money ends with this sentence.
-      if let origin = record.originWords, !(record is InvoiceState) {
-        notices.append("\(name): \(origin)")
-      }
     }
     for case .absence(let asset) in facts {
       guard let hashed = asset.hashed else { continue }

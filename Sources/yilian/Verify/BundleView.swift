@@ -63,7 +63,7 @@ struct BundleView: ProofView {
       guard let name = others[id] else { return nil }
       return "chain \(id.prefix(4).hex) is \(name.quoted)"
     }
-    let notes = news.notices + origins + pages
+    let notes = news.notices + Self.copies(among: values, without: money) + origins + pages
     notices = notes.isEmpty ? nil : notes
     let asOf: Words = "as of \(state.time) on \(genesis.name.quoted)"
     summary = Self.joined(Self.gists(of: verified, money) + origins + [asOf] + pages, by: "; ")
@@ -99,6 +99,16 @@ struct BundleView: ProofView {
     let more: Words = "\(further) further facts"
     if further > 0 { gists.append(more) }
     return gists
+  }
+
+  /// Says which records are copies. The lines about a record's money say that already.
+  private static func copies(among values: [ProvenValue], without money: [MoneySummary]) -> [Words]
+  {
+    let said = Set(money.map(\.record))
+    return values.filter { !said.contains("\($0.asset)") }.compactMap { value -> Words? in
+      let record = BuiltinContracts.record(value.value, in: value.asset.namespace)
+      return record?.originWords.map { "\(name(value.asset)): \($0)" }
+    }
   }
 
   /// The chain of a copy's original.

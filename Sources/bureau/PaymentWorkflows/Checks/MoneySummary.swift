@@ -53,6 +53,7 @@ package struct MoneySummary: Encodable, Sendable {
     case let claim as ClaimState: add(claim)
     default: return nil
     }
+    if let origin = state?.originWords { lines.append(origin) }
   }
 
   private mutating func caution(_ line: Words) {
@@ -106,7 +107,6 @@ package struct MoneySummary: Encodable, Sendable {
     if invoice.awaitsReport {
       caution("A province may have claimed it as a paper, for an unknown amount.")
     }
-    if let origin = invoice.originWords { lines.append(origin) }
   }
 
   private mutating func add(_ claim: ClaimState) {

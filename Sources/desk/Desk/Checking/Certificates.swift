@@ -109,8 +109,8 @@ extension Desk {
           code: code.joined(separator: ",")
         )
         certificate.alerts = alerts
-        // An invoice's money ends with this sentence.
-        certificate.origin = kind.name == InvoiceContract.name ? nil : origin
+        // The lines about money end with this sentence.
+        certificate.origin = money.lines.isEmpty ? origin : nil
         return try certificate.pdf(proof: bytes, comparing: attachments)
       }
       var response = WebResponse(contentType: Self.pdfType, file)
