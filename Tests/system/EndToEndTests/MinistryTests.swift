@@ -91,7 +91,9 @@ extension EndToEnd {
       let trail = try await world.chains.done("beijing", "invoice trail \(invoice(2)) --events")
       #expect(trail.output.contains("compensate"), "\(trail)")
       let history = try await world.chains.done("beijing", "invoice trail \(invoice(2))")
-      #expect(history.output.contains("WITHOUT EFFECT"), "\(history)")
+      for words in ["refused over beijing-ministry", "reimbursement revoked  40.00"] {
+        #expect(history.output.contains(words), "\(history)")
+      }
     }
 
     private func compare(_ world: MinistryWorld) async throws {
