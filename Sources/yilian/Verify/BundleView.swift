@@ -6,7 +6,7 @@ internal import Wire
 internal import Wording
 internal import Workflows
 
-/// What a bundle proves, alone or inside a certificate.
+/// The facts that a bundle proves, alone or inside a certificate.
 struct BundleView: ProofView {
   /// Records that a summary names.
   private static let summarisedMax: Int = 3

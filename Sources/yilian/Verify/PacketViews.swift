@@ -42,7 +42,7 @@ extension PacketTrace: ProofView {
   }
 }
 
-/// What a foreign chain's evidence proves.
+/// The packet that a foreign chain's evidence proves.
 struct ForeignView: ProofView {
   let packet: String
   let messageType: String

@@ -89,7 +89,7 @@ struct ProofFile {
   }
 }
 
-/// What a proof of any kind proves.
+/// The facts that a proof of any kind proves, as they are shown.
 protocol ProofView: Encodable {
   /// The gist, for a list of files.
   var summary: Words { get }

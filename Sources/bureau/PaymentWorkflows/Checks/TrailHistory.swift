@@ -26,7 +26,7 @@ package struct TrailHistory: Sendable {
     package var fen: Int64?
     /// Its voucher, or the record that it names.
     package var reference: String?
-    /// Of folded events: each one's reader.
+    /// The reader of each event that it folds.
     package var names: [String] = []
     /// The packets that carried it, or told of it.
     package var deliveries: [Delivery] = []

@@ -3,7 +3,7 @@ internal import SwiftProtobuf
 internal import Workflows
 
 extension Desk {
-  /// What the client libraries read records and their events by. It depends on no home.
+  /// The schemas by which the client libraries read records and events. They depend on no home.
   package static var clientSchemas: [UInt8] { ClientSchemas.document.encoded }
 }
 
