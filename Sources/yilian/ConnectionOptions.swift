@@ -1,9 +1,11 @@
 internal import ArgumentParser
+internal import BuiltinContracts
 internal import Clocks
 internal import Foundation
 internal import LedgerClient
 internal import LedgerModel
 internal import NetworkLayout
+internal import Wire
 internal import Wording
 internal import Workflows
 
@@ -49,6 +51,15 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
         """))
   var maxAge: UInt64?
 
+  @Option(
+    name: .customLong("router"),
+    help: .connecting(
+      help: """
+        Status address of one of the chain's routers, which knows when other chains were last \
+        heard. Repeat it for others. (with --dir: the routers of that network)
+        """))
+  var routers: [String] = []
+
   @Option(name: .customLong("as"), help: "The acting member (with --dir).")
   var member: String?
 
@@ -86,10 +97,32 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
     let identity = try identity(default: defaultMember)
     try await withLedger(self, as: identity) { ledger in
       var session = Session(ledger, as: identity, clock: .system)
+      session.news = { await self.news(of: ledger) }
       session.notify = { Terminal.error($0) }
       if Terminal.canAsk { session.ask = Terminal.ask }
       try await body(session)
     }
+  }
+
+  /// Asks the routers that were named, or else those in the network's folder.
+  func news(of ledger: RemoteLedger) async -> NetworkNews {
+    guard routers.isEmpty, let dir else {
+      return await RouterWatcher(
+        routers, of: ledger.genesis, certificates: caFile.map { [$0] } ?? [], clock: .system
+      ).ask()
+    }
+    return await NetworkFolder(dir).news(of: ledger)
+  }
+
+  /// The age of the news from a copy's origin; `nil` for a record of this chain.
+  func news(of head: RecordHead, on ledger: RemoteLedger) async throws -> RouterReport.Origin? {
+    guard head.hasOrigin else { return nil }
+    let chain = head.origin.chain.octets
+    var origin = await news(of: ledger).origin(chain, through: head.origin.through.octets)
+    if origin.name.isEmpty {
+      origin.name = try await ledger.names(ofChains: [chain], Registers())[chain] ?? ""
+    }
+    return origin
   }
 
   /// Where transactions are kept until their outcome is known: in the network's folder, or beside
@@ -153,6 +186,15 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
 }
 
 extension NetworkFolder {
+  /// Asks the chain's routers that have their homes here. A home that cannot be read names none.
+  func news(of ledger: RemoteLedger) async -> NetworkNews {
+    let routers = ((try? ChainHomes(self).routers) ?? []).map(\.configuration)
+    return await RouterWatcher(
+      routers.map(\.statusURL), of: ledger.genesis,
+      protectedHosts: routers.flatMap { $0.protectedHosts ?? [] }, clock: .system
+    ).ask()
+  }
+
   /// Opens the chain through the first of its nodes that is ready.
   /// - Parameters:
   ///   - maxAge: Most seconds since the newest block; `nil` for the usual bound.

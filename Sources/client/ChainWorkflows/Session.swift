@@ -19,6 +19,8 @@ package struct Session: Sendable {
   package var notify: @Sendable (Words) -> Void = { _ in }
   /// Asks the person who watches for a yes. It is `nil` for a script, a route and a flow.
   package var ask: (@Sendable (_ question: Words) async throws -> Bool)?
+  /// Asks the chain's routers. Without any, the age of all news is unknown.
+  package var news: @Sendable () async -> any OriginNews = { NetworkNews() }
   /// `nil` unless `rehearsing` made the session.
   package var dryRun: DryRun?
 

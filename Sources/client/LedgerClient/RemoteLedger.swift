@@ -212,6 +212,17 @@ public struct RemoteLedger: Sendable {
   /// The length of the log in the newest state that this client has seen proven.
   package var provenLogSize: UInt64 { seen.mark.logSize }
 
+  /// At most `count` of the newest finalised headers, the oldest first.
+  package func newestHeaders(_ count: Int) async throws(LedgerClientFault) -> [BlockHeader] {
+    let status = try await status()
+    guard status.height > 0 else { return [] }
+    let first = max(1, status.heldFrom, status.height - min(status.height, UInt64(count - 1)))
+    let answer = try await asking { () async throws(ClientFault) in
+      try await connection.headers(from: first, limit: count)
+    }
+    return Array(try await proven(answer.headers).suffix(count))
+  }
+
   /// The finalised header of a height above 0.
   public func provenHeader(at height: UInt64) async throws(LedgerClientFault) -> BlockHeader {
     try await headerProof(at: height).header

@@ -66,6 +66,9 @@ static const unsigned char file_static_Domains_consent_js[] = {
 static const unsigned char file_static_Domains_counter_js[] = {
 #embed "files/Domains/counter.js"
 };
+static const unsigned char file_static_Domains_figures_js[] = {
+#embed "files/Domains/figures.js"
+};
 static const unsigned char file_static_Domains_index_js[] = {
 #embed "files/Domains/index.js"
 };
@@ -87,11 +90,17 @@ static const unsigned char file_static_Domains_publishing_js[] = {
 static const unsigned char file_static_Domains_qr_js[] = {
 #embed "files/Domains/qr.js"
 };
+static const unsigned char file_static_Domains_residents_js[] = {
+#embed "files/Domains/residents.js"
+};
 static const unsigned char file_static_Domains_settlement_js[] = {
 #embed "files/Domains/settlement.js"
 };
 static const unsigned char file_static_Domains_shares_js[] = {
 #embed "files/Domains/shares.js"
+};
+static const unsigned char file_static_Domains_statement_js[] = {
+#embed "files/Domains/statement.js"
 };
 static const unsigned char file_static_Handbook_README_md[] = {
 #embed "../../../docs/zh/handbook/README.md"
@@ -234,11 +243,17 @@ static const unsigned char file_static_Money_payments_js[] = {
 static const unsigned char file_static_Money_person_js[] = {
 #embed "files/Money/person.js"
 };
+static const unsigned char file_static_Money_points_js[] = {
+#embed "files/Money/points.js"
+};
 static const unsigned char file_static_Money_profiles_js[] = {
 #embed "files/Money/profiles.js"
 };
 static const unsigned char file_static_Money_refusals_js[] = {
 #embed "files/Money/refusals.js"
+};
+static const unsigned char file_static_Money_silence_js[] = {
+#embed "files/Money/silence.js"
 };
 static const unsigned char file_static_Money_stages_js[] = {
 #embed "files/Money/stages.js"
@@ -260,6 +275,9 @@ static const unsigned char file_static_Money_year_js[] = {
 };
 static const unsigned char file_static_Pages_block_js[] = {
 #embed "files/Pages/block.js"
+};
+static const unsigned char file_static_Pages_channels_js[] = {
+#embed "files/Pages/channels.js"
 };
 static const unsigned char file_static_Pages_chips_js[] = {
 #embed "files/Pages/chips.js"
@@ -293,6 +311,12 @@ static const unsigned char file_static_Pages_list_js[] = {
 };
 static const unsigned char file_static_Pages_login_js[] = {
 #embed "files/Pages/login.js"
+};
+static const unsigned char file_static_Pages_members_js[] = {
+#embed "files/Pages/members.js"
+};
+static const unsigned char file_static_Pages_network_js[] = {
+#embed "files/Pages/network.js"
 };
 static const unsigned char file_static_Pages_packet_js[] = {
 #embed "files/Pages/packet.js"
@@ -471,6 +495,9 @@ static const unsigned char file_static_layout_js[] = {
 static const unsigned char file_static_main_js[] = {
 #embed "files/main.js"
 };
+static const unsigned char file_static_menu_js[] = {
+#embed "files/menu.js"
+};
 static const unsigned char file_static_messages_js[] = {
 #embed "files/messages.js"
 };
@@ -485,6 +512,9 @@ static const unsigned char file_static_router_js[] = {
 };
 static const unsigned char file_static_steps_js[] = {
 #embed "files/steps.js"
+};
+static const unsigned char file_static_strays_js[] = {
+#embed "files/strays.js"
 };
 static const unsigned char file_static_timeline_js[] = {
 #embed "files/timeline.js"
@@ -578,6 +608,7 @@ static const struct {
     {"/static/Domains/authorisation.js", file_static_Domains_authorisation_js, sizeof file_static_Domains_authorisation_js},
     {"/static/Domains/consent.js", file_static_Domains_consent_js, sizeof file_static_Domains_consent_js},
     {"/static/Domains/counter.js", file_static_Domains_counter_js, sizeof file_static_Domains_counter_js},
+    {"/static/Domains/figures.js", file_static_Domains_figures_js, sizeof file_static_Domains_figures_js},
     {"/static/Domains/index.js", file_static_Domains_index_js, sizeof file_static_Domains_index_js},
     {"/static/Domains/invoice.js", file_static_Domains_invoice_js, sizeof file_static_Domains_invoice_js},
     {"/static/Domains/money.js", file_static_Domains_money_js, sizeof file_static_Domains_money_js},
@@ -585,8 +616,10 @@ static const struct {
     {"/static/Domains/publication.js", file_static_Domains_publication_js, sizeof file_static_Domains_publication_js},
     {"/static/Domains/publishing.js", file_static_Domains_publishing_js, sizeof file_static_Domains_publishing_js},
     {"/static/Domains/qr.js", file_static_Domains_qr_js, sizeof file_static_Domains_qr_js},
+    {"/static/Domains/residents.js", file_static_Domains_residents_js, sizeof file_static_Domains_residents_js},
     {"/static/Domains/settlement.js", file_static_Domains_settlement_js, sizeof file_static_Domains_settlement_js},
     {"/static/Domains/shares.js", file_static_Domains_shares_js, sizeof file_static_Domains_shares_js},
+    {"/static/Domains/statement.js", file_static_Domains_statement_js, sizeof file_static_Domains_statement_js},
     {"/static/Handbook/README.md", file_static_Handbook_README_md, sizeof file_static_Handbook_README_md},
     {"/static/Handbook/archives.md", file_static_Handbook_archives_md, sizeof file_static_Handbook_archives_md},
     {"/static/Handbook/bank.md", file_static_Handbook_bank_md, sizeof file_static_Handbook_bank_md},
@@ -634,8 +667,10 @@ static const struct {
     {"/static/Money/payee.js", file_static_Money_payee_js, sizeof file_static_Money_payee_js},
     {"/static/Money/payments.js", file_static_Money_payments_js, sizeof file_static_Money_payments_js},
     {"/static/Money/person.js", file_static_Money_person_js, sizeof file_static_Money_person_js},
+    {"/static/Money/points.js", file_static_Money_points_js, sizeof file_static_Money_points_js},
     {"/static/Money/profiles.js", file_static_Money_profiles_js, sizeof file_static_Money_profiles_js},
     {"/static/Money/refusals.js", file_static_Money_refusals_js, sizeof file_static_Money_refusals_js},
+    {"/static/Money/silence.js", file_static_Money_silence_js, sizeof file_static_Money_silence_js},
     {"/static/Money/stages.js", file_static_Money_stages_js, sizeof file_static_Money_stages_js},
     {"/static/Money/stays.js", file_static_Money_stays_js, sizeof file_static_Money_stays_js},
     {"/static/Money/sums.js", file_static_Money_sums_js, sizeof file_static_Money_sums_js},
@@ -643,6 +678,7 @@ static const struct {
     {"/static/Money/work.js", file_static_Money_work_js, sizeof file_static_Money_work_js},
     {"/static/Money/year.js", file_static_Money_year_js, sizeof file_static_Money_year_js},
     {"/static/Pages/block.js", file_static_Pages_block_js, sizeof file_static_Pages_block_js},
+    {"/static/Pages/channels.js", file_static_Pages_channels_js, sizeof file_static_Pages_channels_js},
     {"/static/Pages/chips.js", file_static_Pages_chips_js, sizeof file_static_Pages_chips_js},
     {"/static/Pages/dropped.js", file_static_Pages_dropped_js, sizeof file_static_Pages_dropped_js},
     {"/static/Pages/find.js", file_static_Pages_find_js, sizeof file_static_Pages_find_js},
@@ -654,6 +690,8 @@ static const struct {
     {"/static/Pages/job.js", file_static_Pages_job_js, sizeof file_static_Pages_job_js},
     {"/static/Pages/list.js", file_static_Pages_list_js, sizeof file_static_Pages_list_js},
     {"/static/Pages/login.js", file_static_Pages_login_js, sizeof file_static_Pages_login_js},
+    {"/static/Pages/members.js", file_static_Pages_members_js, sizeof file_static_Pages_members_js},
+    {"/static/Pages/network.js", file_static_Pages_network_js, sizeof file_static_Pages_network_js},
     {"/static/Pages/packet.js", file_static_Pages_packet_js, sizeof file_static_Pages_packet_js},
     {"/static/Pages/packets.js", file_static_Pages_packets_js, sizeof file_static_Pages_packets_js},
     {"/static/Pages/proposing.js", file_static_Pages_proposing_js, sizeof file_static_Pages_proposing_js},
@@ -713,11 +751,13 @@ static const struct {
     {"/static/kinds.js", file_static_kinds_js, sizeof file_static_kinds_js},
     {"/static/layout.js", file_static_layout_js, sizeof file_static_layout_js},
     {"/static/main.js", file_static_main_js, sizeof file_static_main_js},
+    {"/static/menu.js", file_static_menu_js, sizeof file_static_menu_js},
     {"/static/messages.js", file_static_messages_js, sizeof file_static_messages_js},
     {"/static/parts.js", file_static_parts_js, sizeof file_static_parts_js},
     {"/static/posts.js", file_static_posts_js, sizeof file_static_posts_js},
     {"/static/router.js", file_static_router_js, sizeof file_static_router_js},
     {"/static/steps.js", file_static_steps_js, sizeof file_static_steps_js},
+    {"/static/strays.js", file_static_strays_js, sizeof file_static_strays_js},
     {"/static/timeline.js", file_static_timeline_js, sizeof file_static_timeline_js},
     {"/static/typed.js", file_static_typed_js, sizeof file_static_typed_js},
     {"/static/verifier/index.js", file_static_verifier_index_js, sizeof file_static_verifier_index_js},

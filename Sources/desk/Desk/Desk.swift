@@ -35,6 +35,9 @@ public final class Desk: Service {
   /// The member's part of the feed that all posts share.
   let following: MemberFeed
   let watch: LogWatch
+  /// The posts of a bureau share it.
+  let routers: RouterWatcher
+  let channels: ChannelCache = ChannelCache()
   /// The rules whose to-dos are under review.
   let reviewing: Mutex<Set<String>> = Mutex([])
   let followers: FollowerStates = FollowerStates()
@@ -73,10 +76,18 @@ public final class Desk: Service {
     try checkPosts()
   }
 
-  /// - Parameter bureau: What it shares with the desk in which it is a post.
+  /// What a post shares with the desk in which it is one.
+  private struct Shared {
+    let logins: Logins
+    let lease: Lease
+    let feed: LogFeed
+    let routers: RouterWatcher
+    let postgresql: String?
+  }
+
   private init(
     home: URL, logger: Logger, clock: ProgramClock,
-    postWith bureau: (logins: Logins, lease: Lease, feed: LogFeed, postgresql: String?)?
+    postWith bureau: Shared?
   ) throws {
     let nowMs = clock.nowMs
     let configuration = try DeskConfiguration(home: home, inheriting: bureau?.postgresql)
@@ -118,9 +129,10 @@ public final class Desk: Service {
     renderer = LayoutRenderer(
       styles: configuration.styles.map { home.resolving($0).path }, invoices: invoices)
     attempts = Attempts(state)
+    let certificates = (configuration.nodeCertificates ?? []).map { home.resolving($0).path }
     let first = try NodeConnection(
       url: configuration.nodes[0],
-      ownCertificates: (configuration.nodeCertificates ?? []).map { home.resolving($0).path },
+      ownCertificates: certificates,
       protectedHosts: configuration.protectedHosts ?? [])
     var freshness = Freshness(maxAgeMs: 300_000, nowMs: nowMs)
     freshness.takesNodeTime = true
@@ -132,12 +144,21 @@ public final class Desk: Service {
     let ledger = nodes.sharingProofs(with: feed.ledger).asked(by: asker)
     self.ledger = ledger
     following = MemberFeed(of: asker, in: feed, namespaces: Self.followed)
+    let routers =
+      bureau?.routers
+      ?? RouterWatcher(
+        configuration.routers ?? [], of: genesis, certificates: certificates,
+        protectedHosts: configuration.protectedHosts ?? [], clock: clock)
+    self.routers = routers
+    let shared = Shared(
+      logins: logins, lease: lease, feed: feed, routers: routers,
+      postgresql: configuration.postgresql)
     posts = try homes.map { path in
       var logger = logger
       logger[metadataKey: "post"] = "\(path)"
       return try Desk(
         home: home.resolving(path), logger: logger, clock: clock,
-        postWith: (logins, lease, feed, configuration.postgresql))
+        postWith: shared)
     }
     watch = LogWatch(feed, store: store, logger: logger) { [clock] in
       try await Session(ledger, as: identity, clock: clock).holdOrdersAfterLoss()
@@ -156,6 +177,7 @@ public final class Desk: Service {
       tasks.addTask { await self.watchReadiness() }
       tasks.addTask { await self.every(RefusalCounts.interval, self.logOmittedRefusals) }
       tasks.addTask { await self.watchNodes() }
+      tasks.addTask { await self.routers.run() }
       tasks.addTask { await self.following.feed.follow(for: self.following) }
       for post in allPosts { tasks.addTask { await post.work() } }
       do { return .success(try await listen()) } catch { return .failure(error) }
@@ -185,7 +207,11 @@ public final class Desk: Service {
   var today: CalendarDate { session.today }
 
   /// The member's session, in which workflows run.
-  var session: Session { Session(ledger, as: identity, clock: clock) }
+  var session: Session {
+    var session = Session(ledger, as: identity, clock: clock)
+    session.news = { [routers] in await routers.ask() }
+    return session
+  }
 
   /// Where files are while they are read.
   var incoming: URL { home.resolving("incoming") }

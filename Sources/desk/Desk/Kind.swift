@@ -75,6 +75,11 @@ struct Kind: Sendable {
 
   func asset(_ key: String) -> AssetID { AssetID(namespace: assets.namespace, key: key) }
 
+  /// `nil` for a kind whose values have none.
+  func head(of value: ProvenValue) -> RecordHead? {
+    Schema.fields(of: message).contains { $0.name == "head" } ? Records.head(of: value.value) : nil
+  }
+
   /// A record as every answer has it.
   func json(_ value: ProvenValue) -> JSON {
     var json: JSON = [
@@ -107,9 +112,6 @@ struct Kind: Sendable {
 
   /// What the workbench makes its pages of.
   func declaration(for user: DeskOperator, of member: Member) -> JSON {
-    func may(_ roles: [[String]], onChain: [String]) -> JSON {
-      .flag(user.has(roles) && (onChain.isEmpty || onChain.contains(where: member.roles.contains)))
-    }
     let steps = steps.map { step -> JSON in
       let transition = step.method.transition
       return [
@@ -118,18 +120,32 @@ struct Kind: Sendable {
         "from": .texts((transition?.from ?? []).map(Schema.name(ofStatus:))),
         "to": .text(Schema.name(ofStatus: transition?.to ?? "")),
         "needsAnother": .flag(transition?.needsAnother ?? false),
-        "permitted": may(step.roles, onChain: step.method.roles),
+        "permitted": .flag(step.isPermitted(to: user, at: member)),
       ]
     }
     return [
       "name": .text(name), "namespace": .text(assets.namespace), "value": .text(message),
       "hasTemplate": .flag(importer?.table != nil),
-      "imports": importer.map { may([$0.roles], onChain: $0.roles) } ?? false,
+      "imports": .flag(
+        importer.map { user.has([$0.roles]) && member.has(anyOf: $0.roles) } ?? false),
       "adoptable": .flag(Rules.adoptable.contains(name)),
       "indexable": .flag(Rules.indexable.contains(name)),
       "layout": .flag(hasLayout), "filters": .texts(columns.map(\.name)),
       "sums": .texts(lists.first?.sums ?? []), "steps": .list(steps),
     ]
+  }
+}
+
+extension Step {
+  /// Whether both the operator and the member have its roles.
+  func isPermitted(to user: DeskOperator, at member: Member) -> Bool {
+    user.has(roles) && member.has(anyOf: method.roles)
+  }
+}
+
+extension Member {
+  fileprivate func has(anyOf wanted: [String]) -> Bool {
+    wanted.isEmpty || wanted.contains(where: roles.contains)
   }
 }
 

@@ -41,6 +41,7 @@ public final class Projection: Sendable {
       if let quoted { try connection.run("CREATE SCHEMA IF NOT EXISTS \(quoted)") }
       try schema.install(source: source, in: connection)
       try Tally.install(in: connection)
+      try Labels.install(in: connection)
     }
   }
 
@@ -95,12 +96,21 @@ public final class Projection: Sendable {
   public func search(
     _ table: String, filters: [Filter], text: String?, before: UInt64?, limit: Int
   ) throws(ProjectionFault) -> [Hit] {
+    try search(table, filters: filters, text: text, labels: nil, before: before, limit: limit)
+  }
+
+  /// The same among the rows that have one of some labels, unless those are `nil`.
+  package func search(
+    _ table: String, filters: [Filter], text: String?, labels: [String]?, before: UInt64?,
+    limit: Int
+  ) throws(ProjectionFault) -> [Hit] {
     let deadline = ContinuousClock.now + limits.searchTime
     let table = try schema.table(table)
     let text = FullText(text ?? "")
     return try readers.transaction { connection throws(ProjectionFault) in
       let search = Search(
-        table: table, filters: filters, text: text, limits: limits, deadline: deadline,
+        table: table, filters: filters, text: text, labels: labels, limits: limits,
+        deadline: deadline,
         connection: connection)
       return try search.hits(
         before: Int64(clamping: before ?? .max), limit: min(limit, Limits.hits))

@@ -7,6 +7,7 @@ struct Search {
   let table: Projection.Table
   let filters: [Projection.Filter]
   let text: FullText
+  let labels: [String]?
   let limits: Limits
   let deadline: ContinuousClock.Instant
   let connection: any Connection
@@ -16,15 +17,18 @@ struct Search {
     let dialect = connection.dialect
     let indexed = filters.filter { $0.column != Projection.Filter.key }
     let facts = try table.conditions(of: indexed, dialect)
+    let labelled = labels.map { Labels.keys(having: $0, dialect) }
+    let hasLabel = labelled.map { "EXISTS (\($0) AND key = \(table.rows).key)" }
     let all =
-      try table.conditions(of: filters, dialect)
+      try [hasLabel].compactMap(\.self) + table.conditions(of: filters, dialect)
       + (text.terms.isEmpty ? [] : [table.condition(for: text, dialect)])
-    let withText = try positionsOfRareText()
+    var known = try positionsOfRareLabels()
+    if known == nil { known = try positionsOfRareText() }
     let starts = try integers(
       "SELECT start FROM \(table.segments) WHERE start < \(before) ORDER BY start DESC")
     var hits: [Projection.Hit] = []
     for (start, end) in zip(starts, [before] + starts) where hits.count < limit {
-      guard let scope = try scope(in: start..<end, facts: facts, among: withText) else { continue }
+      guard let scope = try scope(in: start..<end, facts: facts, among: known) else { continue }
       let rows = try run(
         """
         SELECT key, position FROM \(table.rows) WHERE \(([scope] + all).joined(separator: " AND "))
@@ -41,8 +45,18 @@ struct Search {
   private func positionsOfRareText() throws(ProjectionFault) -> [Int64]? {
     // Without grams all texts must be read, which filters may spare us.
     if text.terms.isEmpty || (text.grams.isEmpty && !filters.isEmpty) { return nil }
+    return try positions(ofFew: table.keys(for: text, connection.dialect))
+  }
+
+  private func positionsOfRareLabels() throws(ProjectionFault) -> [Int64]? {
+    guard let labels else { return nil }
+    return try positions(ofFew: Labels.keys(having: labels, connection.dialect))
+  }
+
+  /// The rows of the keys that a query selects; `nil` if those are many.
+  private func positions(ofFew keys: String) throws(ProjectionFault) -> [Int64]? {
     let dialect = connection.dialect
-    let found = "(\(table.keys(for: text, dialect)) LIMIT \(limits.commonTextRows)) t"
+    let found = "(\(keys) LIMIT \(limits.commonTextRows)) t"
     if try integers("SELECT count(*) FROM \(found)") == [Int64(limits.commonTextRows)] {
       return nil
     }

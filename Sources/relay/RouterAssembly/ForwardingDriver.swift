@@ -152,7 +152,9 @@ actor ForwardingDriver {
     let failing = open.reduce(0) { $0 + $1.failing }
     watch.setForwarding(
       channel, waiting: queues.reduce(0) { $0 + $1.count }, failing: failing,
-      oldestMs: open.compactMap(\.oldest?.timeMs).min(), reason: failing > 0 ? lastFailure : nil)
+      oldestMs: open.compactMap(\.oldest?.timeMs).min(),
+      underWayMs: open.compactMap(\.oldestUnderWay?.timeMs).min(),
+      reason: failing > 0 ? lastFailure : nil)
   }
 
   /// Notes the failing copies for the chains that sent them.

@@ -23,7 +23,7 @@ final class NeighbourNews: Sendable {
   private static let heldCode: String = "router.held"
   /// News comes with each question, so older news is of a router that is gone or has nothing held.
   private static let lifeMs: UInt64 = 30_000
-  private static let exampleMax: Int = 200
+  fileprivate static let exampleMax: Int = 200
 
   private let state: Mutex<State> = Mutex(State())
 
@@ -45,9 +45,7 @@ final class NeighbourNews: Sendable {
   func hear(_ report: WireRouterRefusal, atMs now: UInt64) {
     let parts = report.value.split(separator: " ", maxSplits: 1)
     guard report.code == Self.heldCode, parts.count == 2, let count = Int(parts[0]) else { return }
-    // It is shown in a terminal.
-    let printable = parts[1].unicodeScalars.filter { $0.properties.generalCategory != .control }
-    let cause = String(String.UnicodeScalarView(printable.prefix(Self.exampleMax)))
+    let cause = String(parts[1]).printable
     let work = WaitingWork(.heldThere, on: report.channel, count: count, cause: cause)
     state.withLock { $0.heard[report.channel, default: [:]][.heldThere] = (work, now) }
   }
@@ -64,5 +62,13 @@ final class NeighbourNews: Sendable {
     let news = state.withLock { $0.heard[channel] ?? [:] }
     return [WaitingWork.Kind.closedThere, .heldThere].compactMap { news[$0] }
       .filter { now < $0.atMs + Self.lifeMs }.map(\.work)
+  }
+}
+
+extension String {
+  /// The beginning of another router's text, fit for a terminal.
+  var printable: String {
+    let scalars = unicodeScalars.filter { $0.properties.generalCategory != .control }
+    return String(UnicodeScalarView(scalars.prefix(NeighbourNews.exampleMax)))
   }
 }

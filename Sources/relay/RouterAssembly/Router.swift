@@ -86,11 +86,13 @@ public final class Router: Service {
           randomBytes(suite.nonceByteCount)
         )
       })
+    bridges = try parts.bridges(home: home, logger: logger)
+    let news = NewsBook(watch, bridges: bridges)
     driver = RouterDriver(
       core: RouterCore(
         member: parts.configuration.member, channels: parts.configuration.channels),
       chain: chain, carrier: carrier, keys: parts.keys, links: links, board: board,
-      workers: workers, watch: watch, logger: logger, clock: RouterClock.now)
+      workers: workers, watch: watch, news: news, logger: logger, clock: RouterClock.now)
     var sharers: [String: SharingDriver.Sharer] = [:]
     var members: [String: MemberFeed] = [:]
     for shares in parts.configuration.shares ?? [] {
@@ -110,12 +112,11 @@ public final class Router: Service {
         store: LanePlaces(home: home, genesis: parts.genesis, workers: workers), clock: .system,
         watch: watch, logger: logger)
     }
-    bridges = try parts.bridges(home: home, logger: logger)
     status = StatusServer(
       host: parts.configuration.statusHost, port: parts.configuration.statusPort,
       hostNames: parts.configuration.hostNames ?? [], proxies: parts.configuration.proxies ?? [],
       protected: ProtectedHosts(parts.configuration.protectedHosts),
-      name: parts.configuration.name, chain: parts.configuration.chain, watch: watch,
+      name: parts.configuration.name, chain: parts.configuration.chain, watch: watch, news: news,
       ledger: chain.ledger, shared: sharers.keys.sorted(), forwarding: forwarding, bridges: bridges,
       logger: logger)
     retryRequest = RouterConfiguration.retryRequest(in: home)

@@ -20,6 +20,7 @@ actor RouterDriver {
   private let board: ChangeBoard
   private let workers: NIOThreadPool
   private let watch: RouterWatch
+  private let news: NewsBook
   private let logger: Logger
   private let clock: @Sendable () -> RouterMoment
   private let alarm: Alarm = Alarm()
@@ -35,6 +36,9 @@ actor RouterDriver {
   /// The chain's state before each channel was read, unless it may have changed since.
   private var readAt: [String: FollowedState] = [:]
 
+  /// Whether the own chain is a hub, and in which epoch that was read.
+  private var hub: (isHub: Bool, epoch: FollowedState.Epoch?)?
+
   /// A node may withhold events, so a quiet channel is read again after this much chain time.
   private static let quietMs: UInt64 = 10_000
   /// Packets that are settled within this time are read together.
@@ -48,7 +52,7 @@ actor RouterDriver {
   init(
     core: RouterCore, chain: LocalChain, carrier: PacketCarrier, keys: RouterKeys,
     links: PeerLinks, board: ChangeBoard, workers: NIOThreadPool, watch: RouterWatch,
-    logger: Logger, clock: @escaping @Sendable () -> RouterMoment
+    news: NewsBook, logger: Logger, clock: @escaping @Sendable () -> RouterMoment
   ) {
     self.core = core
     self.chain = chain
@@ -58,6 +62,7 @@ actor RouterDriver {
     self.board = board
     self.workers = workers
     self.watch = watch
+    self.news = news
     self.logger = logger
     self.clock = clock
     answering = Answering(
@@ -102,6 +107,7 @@ actor RouterDriver {
         waiting[key] = nil
         answers[key]?.cancel()
       }
+      news.forgetTold(to: router)
       handle(.unlinked(router))
     case .arriving(let peer, _, let byteCount):
       handle(.arriving(byteCount: byteCount, from: RouterID(key: peer.bytes)))
@@ -117,6 +123,7 @@ actor RouterDriver {
         case .refusal(let report) where report.number == 0:
           guard board.version(of: report.channel).view?.router(router) != nil else { break }
           watch.neighbours.hear(report, atMs: clock().steadyMs)
+          news.hear(report, from: router, atMs: clock().steadyMs)
         case .refusal(let refusal): handle(.refused(refusal, by: router))
         }
       } catch {
@@ -133,7 +140,10 @@ actor RouterDriver {
       return refuse(ask, "router.unknown_channel", ask.channel, router)
     }
     watch.neighbours.hear(ask, atMs: clock().steadyMs)
-    if let report = watch.neighbours.report(to: ask.channel) {
+    let bulletin = news.message(
+      to: router, on: ask.channel, isHub: hub?.isHub ?? false,
+      isHalted: chain.ledger.outage != nil, at: clock())
+    for report in [watch.neighbours.report(to: ask.channel), bulletin].compactMap(\.self) {
       links.send(kind: RouterMessage.Kind.refusal.rawValue, report.encoded, to: PeerKey(router.key))
     }
     waiting[key] = ask
@@ -257,6 +267,9 @@ actor RouterDriver {
     let state = chain.ledger.followed
     Task {
       do {
+        if hub == nil || hub?.epoch != state?.epoch {
+          hub = (try await chain.ledger.registers().registers.isHub, state?.epoch)
+        }
         let last = board.version(of: channel).view
         if let view = try await chain.view(channel, since: last) {
           let isNew = last?.terms != view.terms

@@ -40,7 +40,8 @@ extension RouterParts {
         try system(gateway, keys, home: home)
       }
     return SystemBridge(
-      channel: gateway.channel, chain: chain, system: system,
+      channel: gateway.channel, chain: chain,
+      ledger: ledger.asked(by: Asker(nowMs: Router.nowMs) { identity }), system: system,
       folder: Self.folder("outboxes", gateway.channel, data), logger: logger)
   }
 

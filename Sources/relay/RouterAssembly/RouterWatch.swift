@@ -34,6 +34,8 @@ final class RouterWatch: Sendable {
     var stalls: [Work: [String: Delay]] = [:]
     /// The oldest change that is not acknowledged, with its block's time.
     var oldest: [String: (timeMs: UInt64, delay: Delay)] = [:]
+    /// The block's time of the oldest change that is on its way; `nil` if none is.
+    var underWayMs: [String: UInt64?] = [:]
     var overview: [ChannelOverview] = []
     var counts = Counts()
     var stalled: Set<String> = []
@@ -71,9 +73,11 @@ final class RouterWatch: Sendable {
 
 extension RouterWatch {
   func setForwarding(
-    _ channel: String, waiting: Int, failing: Int, oldestMs: UInt64?, reason: String?
+    _ channel: String, waiting: Int, failing: Int, oldestMs: UInt64?, underWayMs: UInt64?,
+    reason: String?
   ) {
     state.withLock { state in
+      state.underWayMs.updateValue(underWayMs, forKey: channel)
       state.counts.waiting[channel] = UInt64(waiting)
       state.counts.failing[channel] = UInt64(failing)
       let before = state.oldest[channel]
@@ -91,6 +95,18 @@ extension RouterWatch {
     state.withLock { state in
       let sinceMs = state.stalls[work]?[channel]?.sinceMs ?? RouterClock.now().steadyMs
       state.stalls[work, default: [:]][channel] = reason.map { Delay(sinceMs: sinceMs, reason: $0) }
+    }
+  }
+
+  /// How far forwarding is behind; `nil` if this router forwards nothing over the channel. A record
+  /// that the other chain refuses holds up no other, and does not count.
+  func forwardingLagMs(on channel: String, at now: RouterMoment) -> UInt64? {
+    state.withLock { state in
+      let stalledMs = state.stalls[.forwarding]?[channel].map {
+        now.steadyMs - min(now.steadyMs, $0.sinceMs)
+      }
+      let waitedMs = state.underWayMs[channel].map { now.wallMs - min(now.wallMs, $0 ?? .max) }
+      return [stalledMs, waitedMs].compactMap(\.self).max()
     }
   }
 

@@ -1,4 +1,5 @@
 internal import LedgerClient
+internal import NetworkLayout
 internal import RouterCore
 internal import Telemetry
 
@@ -55,9 +56,11 @@ extension StatusServer {
       counts.failing.samples(by: "channel"))
   }
 
-  private static func add(_ gateways: [Gateway], nowMs: UInt64, to page: inout Exposition) {
+  private static func add(
+    _ gateways: [RouterReport.Gateway], nowMs: UInt64, to page: inout Exposition
+  ) {
     let lanes = gateways.flatMap { gateway in gateway.lanes.map { (gateway.channel, $0) } }
-    func samples<Value: MetricValue>(_ value: (Gateway.Lane) -> Value?) -> [Sample] {
+    func samples<Value: MetricValue>(_ value: (RouterReport.Lane) -> Value?) -> [Sample] {
       lanes.compactMap { channel, lane in
         value(lane).map { Sample(["channel": channel, "from": lane.from, "to": lane.to], $0) }
       }
@@ -79,7 +82,7 @@ extension StatusServer {
       samples { $0.setAside })
     page.gauge(
       "yilian_router_gateway_unusable_nodes", "Nodes of a foreign chain that are away or behind.",
-      gateways.map { Sample(["channel": $0.channel], $0.unusableNodes.count) })
+      gateways.map { Sample(["channel": $0.channel], $0.unusableNodes?.count ?? 0) })
     page.gauge(
       "yilian_router_gateway_failures_kept", "Failures on record, by their most frequent codes.",
       lanes.flatMap { channel, lane in

@@ -1,6 +1,8 @@
+internal import Cryptography
 internal import Foundation
 internal import HTTPServer
 internal import LedgerClient
+internal import LedgerModel
 internal import Logging
 internal import NetworkLayout
 internal import RouterCore
@@ -19,36 +21,14 @@ struct StatusServer: Sendable {
   let name: String
   let chain: String
   let watch: RouterWatch
+  let news: NewsBook
   let ledger: RemoteLedger
   /// The channels over which it shares.
   let shared: [String]
   let forwarding: [ForwardingDriver]
   let bridges: [SystemBridge]
   let logger: Logger
-
-  /// What `/v1/status` answers.
-  struct Report: Codable {
-    /// What is of the chain is absent before the channel was read.
-    struct Channel: Codable {
-      let channel: String
-      let chain: String?
-      let sent: UInt64?
-      let unsettled: Int?
-      let received: UInt64?
-      let linkedRouters: Int?
-      let routers: Int?
-      let why: String
-    }
-
-    let name: String
-    let chain: String
-    let channels: [Channel]
-    let gateways: [Gateway]
-    /// The conditions that stop its work, and those that soon would.
-    let unmet: [String]
-    /// The reports of the other chains' routers on work that waits there.
-    let heard: [WaitingWork]
-  }
+  let startedMs: UInt64 = RouterClock.now().steadyMs
 
   /// Work that is undone for so long counts as stopped.
   private static let patienceSeconds: UInt64 = 60
@@ -94,21 +74,34 @@ struct StatusServer: Sendable {
     return (try? encoder.encode(value)).map { Array($0) } ?? []
   }
 
-  func gateways() async -> [Gateway] {
-    var reports: [Gateway] = []
+  func gateways() async -> [RouterReport.Gateway] {
+    var reports: [RouterReport.Gateway] = []
     for bridge in bridges { reports.append(await bridge.report()) }
     return reports
   }
 
-  private func report() async -> Report {
-    Report(
-      name: name, chain: chain,
-      channels: watch.overview.map { channel in
-        Report.Channel(
-          channel: channel.channel, chain: channel.chain, sent: channel.sent,
-          unsettled: channel.unsettled, received: channel.received,
-          linkedRouters: channel.linked, routers: channel.routers, why: channel.why)
-      }, gateways: await gateways(), unmet: obstacles + ledger.nodeWarnings,
-      heard: heard)
+  private func report() async -> RouterReport {
+    var report = RouterReport(of: name, chain: chain)
+    report.gateways = await gateways()
+    let nowMs = RouterClock.now().steadyMs
+    let failing = watch.counts.failing
+    report.chainID = ledger.genesis.lineageID.hex
+    report.upMs = nowMs - startedMs
+    report.channels = watch.overview.map { overview in
+      var channel = RouterReport.Channel(overview.channel, why: overview.why)
+      channel.chain = overview.chain
+      channel.sent = overview.sent
+      channel.unsettled = overview.unsettled
+      channel.received = overview.received
+      channel.linkedRouters = overview.linked
+      channel.routers = overview.routers
+      channel.stall = overview.stall?.rawValue
+      channel.failing = failing[overview.channel]
+      channel.news = news.of(overview, atMs: nowMs)
+      return channel
+    }
+    report.unmet = obstacles + ledger.nodeWarnings
+    report.heard = heard
+    return report
   }
 }

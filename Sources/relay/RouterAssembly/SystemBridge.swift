@@ -1,11 +1,14 @@
+internal import Cryptography
 internal import Foundation
 internal import GatewayKit
+internal import LedgerClient
 internal import Logging
 internal import NetworkLayout
 internal import RocksStorage
 internal import RouterCore
 internal import Storage
 internal import Synchronization
+internal import Wire
 internal import YilianGateway
 
 /// A bridge between the router's chain and one system without a chain, with its outbox on disk.
@@ -26,6 +29,7 @@ final class SystemBridge: Sendable {
   let channel: String
   let system: System
   private let chain: YilianGateway
+  private let ledger: RemoteLedger
   private let folder: URL
   private let disk: DiskCalls = DiskCalls()
   private let logger: Logger
@@ -40,6 +44,12 @@ final class SystemBridge: Sendable {
     var places: [Bridge.Way: Waiting] = [:]
     /// The documents that are set aside, and have their line in the log.
     var logged: Set<WireGatewayDocumentId> = []
+    /// The system, as the channel's terms name it.
+    var origin: RouterReport.Origin?
+    /// When the system last answered, by the steady clock.
+    var heardMs: UInt64?
+    /// When its documents last had a free way to the chain.
+    var flowingMs: UInt64?
   }
 
   /// Something that is waited for.
@@ -51,10 +61,12 @@ final class SystemBridge: Sendable {
 
   /// - Parameter folder: Of the outbox; made if it is not there.
   init(
-    channel: String, chain: YilianGateway, system: System, folder: URL, logger: Logger
+    channel: String, chain: YilianGateway, ledger: RemoteLedger, system: System, folder: URL,
+    logger: Logger
   ) {
     self.channel = channel
     self.chain = chain
+    self.ledger = ledger
     self.system = system
     self.folder = folder
     self.logger = logger
@@ -64,6 +76,7 @@ final class SystemBridge: Sendable {
   func run() async {
     await withTaskGroup(of: Void.self) { group in
       group.addTask { [self] in await carry() }
+      group.addTask { [self] in await findOrigin() }
       group.addTask { [self] in
         while (try? await Task.sleep(for: Self.watchInterval)) != nil { watch() }
       }
@@ -110,6 +123,27 @@ final class SystemBridge: Sendable {
     }
   }
 
+  /// A channel's other end never changes, so the terms are read once.
+  private func findOrigin() async {
+    repeat {
+      guard let terms = try? await ledger.terms(channel).terms else { continue }
+      let origin = RouterReport.Origin(
+        chain: terms.remoteChain.octets.hex, name: terms.place, ageMs: nil)
+      return state.withLock { $0.origin = origin }
+    } while (try? await Task.sleep(for: .seconds(2))) != nil
+  }
+
+  private func noteNews(of bridge: Bridge) {
+    guard let back = bridge.status(of: .back), back.sourceAnswered, back.sourceFault == nil else {
+      return
+    }
+    let now = RouterClock.now().steadyMs
+    state.withLock { state in
+      state.heardMs = now
+      if back.targetFault == nil, state.hang == nil, state.outbox == nil { state.flowingMs = now }
+    }
+  }
+
   static func open(_ folder: URL, tables: [Table]) throws -> RocksStore {
     try FileManager.default.createDirectory(
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
@@ -133,6 +167,7 @@ final class SystemBridge: Sendable {
     watchDisk()
     logSetAside()
     guard let bridge = running else { return }
+    noteNews(of: bridge)
     for way in Bridge.Way.allCases {
       let fault = bridge.status(of: way).flatMap { status in
         status.sourceFault.map { told($0, of: way == .forth ? .chain : .system) }
@@ -217,10 +252,10 @@ extension SystemBridge {
   private static let failuresTold = 20
 
   /// How the bridge stands.
-  func report() async -> StatusServer.Gateway {
+  func report() async -> RouterReport.Gateway {
     let state = state.withLock { $0 }
     let troubles = system.settingAside?.troubles
-    var lanes: [StatusServer.Gateway.Lane] = []
+    var lanes: [RouterReport.Lane] = []
     for way in Bridge.Way.allCases {
       let status = state.bridge?.status(of: way)
       // A report never queues behind a disk that hangs.
@@ -229,19 +264,35 @@ extension SystemBridge {
         isSlow ? [] : (try? await disk.run { try state.bridge?.failures(of: way) }) ?? []
       let waiting = state.hang ?? state.outbox ?? state.places[way]
       let aside = (way == .forth ? troubles?.calls : troubles?.records) ?? []
-      lanes.append(
-        StatusServer.Gateway.Lane(
-          from: source(of: way), to: target(of: way), carried: status?.pulled,
-          waiting: status?.waiting, pending: status?.pending,
-          underWay: status?.underWay, failures: status?.failures,
-          newestFailures: failures.suffix(Self.failuresTold).map(Self.words),
-          codes: Dictionary(failures.map { ($0.code.description, 1) }, uniquingKeysWith: +),
-          reached: status?.sourceAnswered ?? false, why: waiting?.reason,
-          sinceMs: waiting?.sinceMs, setAside: aside.count,
-          oldestSetAside: aside.prefix(Self.failuresTold).map(Self.words)))
+      var lane = RouterReport.Lane(from: source(of: way), to: target(of: way))
+      lane.carried = status?.pulled
+      lane.waiting = status?.waiting
+      lane.pending = status?.pending
+      lane.underWay = status?.underWay
+      lane.failures = status?.failures
+      lane.newestFailures = failures.suffix(Self.failuresTold).map(Self.words)
+      lane.codes = Dictionary(failures.map { ($0.code.description, 1) }, uniquingKeysWith: +)
+      lane.reached = status?.sourceAnswered ?? false
+      lane.why = waiting?.reason
+      lane.sinceMs = waiting?.sinceMs
+      lane.setAside = aside.count
+      lane.oldestSetAside = aside.prefix(Self.failuresTold).map(Self.words)
+      lanes.append(lane)
     }
-    return StatusServer.Gateway(
-      channel: channel, system: system.name, lanes: lanes, unusableNodes: troubles?.nodes ?? [])
+    var report = RouterReport.Gateway(channel, system: system.name, lanes: lanes)
+    report.unusableNodes = troubles?.nodes ?? []
+    report.news = news(atMs: RouterClock.now().steadyMs)
+    return report
+  }
+
+  /// `nil` until the channel's terms were read.
+  func news(atMs now: UInt64) -> RouterReport.News? {
+    state.withLock { state in
+      func age(_ thenMs: UInt64) -> UInt64 { now - min(now, thenMs) }
+      var origin = state.origin
+      origin?.ageMs = state.flowingMs.map(age)
+      return origin.map { RouterReport.News($0, heardAgoMs: state.heardMs.map(age)) }
+    }
   }
 
   /// Each lane that stands or has documents under way, and each document that is set aside.

@@ -39,6 +39,8 @@ public struct Judgement: Sendable {
   public let fault: RouterFault?
   /// Says so on chain, after `calls`, with what the other router signed.
   public let blame: CarriedCall?
+  /// The other chain's time before which no packet waits there.
+  package var completeMs: UInt64?
 
   public init(calls: [CarriedCall], fault: RouterFault?, blame: CarriedCall? = nil) {
     self.calls = calls
@@ -86,6 +88,13 @@ public struct AnswerJudge: Sendable {
   }
 
   public func judge(_ answer: WireRouterAnswer) -> Judgement {
+    var judgement = calls(for: answer)
+    let waitingSinceMs = (try? packets(answer))?.first?.1.packet.sentMs
+    judgement.completeMs = waitingSinceMs ?? (try? header(answer.header, "header"))?.timeMs
+    return judgement
+  }
+
+  private func calls(for answer: WireRouterAnswer) -> Judgement {
     var calls: [CarriedCall] = []
     do throws(RouterFault) {
       let header = try header(answer.header, "header")

@@ -39,6 +39,8 @@ public struct ForwardingQueue<Change: Sendable>: Sendable {
   package var room: Int { max(0, Self.capacity - (count - failing)) }
   /// The change that has waited longest.
   package var oldest: Change? { entries.first?.change }
+  /// The same among those that have not failed.
+  package var oldestUnderWay: Change? { entries.first { $0.restMs == 0 }?.change }
   /// All changes, each with the cause of its last failure.
   package var waiting: [(change: Change, cause: String?)] { entries.map { ($0.change, $0.cause) } }
 

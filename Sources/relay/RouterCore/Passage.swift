@@ -46,6 +46,7 @@ struct Passage: Sendable {
   /// How the own chain has refused what each router brought last.
   var refusals: [RouterID: RepeatedRefusal] = [:]
   var transfers: Transfers = Transfers()
+  var hearing: ChannelHearing = ChannelHearing()
   /// Who was blamed for which packet, so that it is done once.
   var blamed: Set<Blamed> = []
   /// Questions so far: the routers of the other chain are asked in turn.

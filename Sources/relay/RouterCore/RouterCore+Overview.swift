@@ -14,6 +14,9 @@ public struct ChannelOverview: Hashable, Sendable {
   public let routers: Int?
   /// What it is doing, or why it stands, in a few words.
   public let why: String
+  package let view: ChannelView?
+  package let stall: ChannelStall?
+  package let hearing: ChannelHearing
 }
 
 extension RouterCore {
@@ -27,7 +30,8 @@ extension RouterCore {
         linked: view.map { view in view.routers.count { linked.contains($0) } },
         routers: view?.routers.count,
         why: view?.terms.closed == true
-          ? "closed by decision" : passage.stalled ?? passage.phase.words)
+          ? "closed by decision" : passage.stalled ?? passage.phase.words,
+        view: view, stall: stall(of: passage), hearing: passage.hearing)
     }
   }
 }

@@ -97,6 +97,9 @@ extension RouterCore {
       return pause(channel, settings.restMs.lowerBound)
     }
     passages[channel]?.deviceFault = nil
+    if let view = passages[channel]?.shown {
+      passages[channel]?.hearing.hear(judgement, view, atMs: now.steadyMs)
+    }
     if let fault = judgement.fault {
       note(.blamed(router, channel: channel, reason: "\(fault)"))
     }
@@ -271,14 +274,10 @@ extension RouterCore {
       return
     }
     guard let router = nextRouter(passage, view) else {
-      let reason =
-        view.routers.isEmpty
-        ? "the terms name no router of \(view.chain.name)"
-        : "no router of \(view.chain.name) is linked and answers"
       // A refusal that has come only twice may be another router's being quicker.
       let isBackingOff = passage.refusals.keys.contains(where: linked.contains)
       let ownFault = view.routers.contains(where: linked.contains) ? passage.submitFault : nil
-      stall(channel, ownFault ?? (isBackingOff ? lastingRefusal(passage, view) : reason))
+      stall(channel, ownFault ?? (isBackingOff ? lastingRefusal(passage, view) : view.silence))
       // The terms may have changed.
       passages[channel]?.view = nil
       passages[channel]?.phase = .idle(untilMs: now.steadyMs + settings.restMs.lowerBound)

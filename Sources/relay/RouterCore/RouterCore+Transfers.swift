@@ -38,6 +38,7 @@ extension RouterCore {
       }
       passages[channel]?.phase = .asked(number: number, router, untilMs: deadline.dueMs)
       passages[channel]?.transfers.hasBegun = true
+      passages[channel]?.hearing.hear(atMs: now.steadyMs)
     }
   }
 

@@ -58,6 +58,8 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   public var nodes: [String]
   /// PEM files that prove nodes over HTTPS, if no public authority does.
   public var nodeCertificates: [String]?
+  /// The status addresses of the chain's routers. Its posts use those of the desk.
+  public var routers: [String]?
   /// Where the desk listens.
   public var host = "127.0.0.1"
   public var port: Int
@@ -66,8 +68,8 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
   public var tlsKey: String?
   /// Names with a dot under which a proxy on this machine passes requests on.
   public var hostNames: [String]?
-  /// Hosts of nodes, webhooks and PostgreSQL that need no TLS, because a proxy or a private line
-  /// protects them.
+  /// Hosts of nodes, routers, webhooks and PostgreSQL that need no TLS, because a proxy or a
+  /// private line protects them.
   public var protectedHosts: [String]?
   /// The IP addresses of proxies, whose `X-Forwarded-For` says who calls.
   public var proxies: [String]?
@@ -121,6 +123,7 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
     let file = home.appending(path: Self.fileName).path
     let protected = ProtectedHosts(protectedHosts)
     try protected.check(nodes, field: "nodes", file: file)
+    try protected.check(routers ?? [], field: "routers", file: file)
     try protected.check((webhooks ?? []).map(\.url), field: "webhooks", file: file)
   }
 

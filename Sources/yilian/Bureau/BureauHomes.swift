@@ -63,6 +63,10 @@ struct BureauHomes {
       genesis: "genesis.json", key: "", passphrase: "passphrase", nodes: nodes(from: slot),
       port: slot.deskPort)
     (shared.nodeCertificates, shared.postgresql) = (certificates, bureau.postgresql)
+    // A router tells its status only on its own machine.
+    shared.routers = bureau.slots.filter { $0.isStandby == slot.isStandby }.map {
+      "http://127.0.0.1:\($0.routerPort)"
+    }
     shared.provider = try bureau.provider.map { try copyFiles(of: $0, to: home) }
     let node = slot.folder(in: folder).home(of: slot.node)
     if slot.hasTLS {

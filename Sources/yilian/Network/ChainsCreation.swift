@@ -56,6 +56,9 @@ struct ChainsCreation {
         provider: manifest.standInProvider.map { _ in
           ProviderAccess(url: StandInHome.address(port: standInPort))
         },
+        routers: manifest.routers.filter { $0.chain == chain.name }.map {
+          "http://127.0.0.1:\(statusPort(of: $0))"
+        },
         called: { $0 == "base-port" ? "--\($0)" : "\($0) of chain \(chain.name)" })
     }
   }

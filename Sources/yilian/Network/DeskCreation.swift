@@ -24,6 +24,7 @@ struct DeskCreation {
     }
     var own = configuration(of: member, below: "")
     (own.governorKey, own.postgresql) = (governor.map(key), shared.postgresql)
+    own.routers = shared.routers
     own.posts = posts.isEmpty ? nil : posts.map(path)
     (own.host, own.tlsCertificate, own.tlsKey) = (shared.host, shared.tlsCertificate, shared.tlsKey)
     if shared.provider != nil, member.roles.contains("registrar") {

@@ -23,6 +23,8 @@ struct NetworkCreation {
   var deskPort: Int?
   /// The service that checks identities for its desks.
   var provider: ProviderAccess?
+  /// The status addresses of its routers, for its desks.
+  var routers: [String] = []
   /// What messages call a choice of the caller.
   var called: (String) -> Words = { "--\($0)" }
 
@@ -122,6 +124,7 @@ struct NetworkCreation {
         nodes: (0..<nodes).map { configuration(of: $0).apiURL },
         port: (deskPort ?? basePort + DeskProcess.portOffset) + index)
       shared.provider = provider
+      shared.routers = routers.isEmpty ? nil : routers
       shared.validators = Dictionary(
         uniqueKeysWithValues: (0..<nodes).map {
           let owners = participants.organisations

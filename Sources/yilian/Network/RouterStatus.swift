@@ -6,60 +6,12 @@ internal import Workflows
 
 /// The status of a router, as it reports itself.
 struct RouterStatus: Codable {
-  /// What is of the chain is absent while the router could not read it.
-  struct Channel: Codable {
-    var channel: String
-    /// Name of the chain at the other end.
-    var chain: String?
-    var sent: UInt64?
-    var unsettled: Int?
-    var received: UInt64?
-    var linkedRouters: Int?
-    var routers: Int?
-    var why: String
-  }
-
-  /// A system without a chain that the router joins with its chain.
-  struct Gateway: Codable {
-    struct Lane: Codable {
-      var from: String
-      var to: String
-      /// Counts are absent while the router cannot read them.
-      var carried: UInt64?
-      var waiting: Int?
-      var pending: Int?
-      var underWay: Int?
-      var failures: UInt64?
-      var newestFailures: [String]
-      var codes: [String: Int]
-      /// Whether `from` has answered since the router started.
-      var reached: Bool?
-      var why: String?
-      var sinceMs: UInt64?
-      var setAside: Int?
-      var oldestSetAside: [String]?
-    }
-
-    var channel: String
-    var system: String
-    var lanes: [Lane]
-    var unusableNodes: [String]?
-  }
-
-  /// What the router answers.
-  private struct Report: Decodable {
-    var channels: [Channel]
-    var gateways: [Gateway]?
-    var unmet: [String]?
-    var heard: [WaitingWork]?
-  }
-
   var name: String
   var chain: String
   var url: String
   var up: Bool
-  var channels: [Channel]
-  var gateways: [Gateway] = []
+  var channels: [RouterReport.Channel]
+  var gateways: [RouterReport.Gateway] = []
   /// The conditions that stop its work, and those that soon would.
   var unmet: [String]?
   /// The reports of the other chains' routers on work that waits there.
@@ -73,8 +25,7 @@ struct RouterStatus: Codable {
     url = configuration.statusURL
     let connection = try NodeConnection(healthAt: url, timeout: .seconds(5))
     do {
-      let report = try await connection.routerReport()
-      let told = try JSONDecoder().decode(Report.self, from: Data(report))
+      let told = try await RouterReport(from: connection)
       channels = told.channels
       gateways = told.gateways ?? []
       unmet = told.unmet?.isEmpty == false ? told.unmet : nil
@@ -131,7 +82,10 @@ struct RouterStatus: Codable {
 
   private static func showGateways(_ routers: [RouterStatus]) {
     var rows: [[Words]] = [
-      ["ROUTER", "CHANNEL", "FROM", "TO", "CARRIED", "WAITING", "PENDING", "NO EFFECT", "SET ASIDE"]
+      [
+        "ROUTER", "CHANNEL", "FROM", "TO", "CARRIED", "WAITING", "PENDING", "NO EFFECT",
+        "SET ASIDE",
+      ]
     ]
     for router in routers {
       for gateway in router.gateways {
@@ -166,7 +120,7 @@ extension RouterStatus {
   }
 }
 
-extension RouterStatus.Channel {
+extension RouterReport.Channel {
   fileprivate var cells: [Words] {
     let linked: Words? = linkedRouters.flatMap { linked in routers.map { "\(linked) of \($0)" } }
     return [
@@ -176,7 +130,7 @@ extension RouterStatus.Channel {
   }
 }
 
-extension RouterStatus.Gateway {
+extension RouterReport.Gateway {
   /// What it waits for, and what had no effect, each with its direction.
   var reasons: [Words] {
     let reasons: [Words] = lanes.flatMap { lane in
@@ -188,7 +142,7 @@ extension RouterStatus.Gateway {
   }
 }
 
-extension RouterStatus.Gateway.Lane {
+extension RouterReport.Lane {
   fileprivate var reasons: [Words] {
     var reasons: [Words] = []
     if let why {

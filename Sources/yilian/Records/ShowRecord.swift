@@ -46,6 +46,7 @@ struct ShowRecord<Kind: RecordDomain>: LedgerCommand {
   private func show(on ledger: RemoteLedger) async throws {
     let (record, header) = try await ledger.existingRecord(name.asset)
     var view = try RecordView(name.record, record, at: header, json ? .json : .people)
+    view.news = try await connection.news(of: record.head, on: ledger)
     var refusal: (any Error)?
     if Kind.isPublic {
       if !facts, files != nil {
@@ -139,6 +140,8 @@ struct RecordView: Encodable {
   var origin: String?
   /// The hub that passed it on.
   var through: String?
+  /// How old the news from that chain may be.
+  var news: RouterReport.Origin?
   /// The packet whose contents are not adopted yet.
   var packet: String?
   /// The digests, at its origin, of the contents that a copy lacks.
@@ -205,7 +208,7 @@ struct RecordView: Encodable {
   private enum CodingKeys: CodingKey {
     case record, status, version, facts, further, origin, packet, lacks, owner, readers, proven
     case contents, table, through, provenBy, visits, proposal, lastChanges, derived
-    case alerts, documents, changes
+    case alerts, documents, changes, news
   }
 
   func show(_ kind: String) {
@@ -221,6 +224,7 @@ struct RecordView: Encodable {
     }
     if let origin { Terminal.print("forwarded from chain \(origin)") }
     if let through { Terminal.print("passed on by the hub, chain \(through)") }
+    if let news { Terminal.print(news.words) }
     if let packet {
       Terminal.print("its contents came in packet \(packet) and are not adopted yet")
     }

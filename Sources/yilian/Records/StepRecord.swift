@@ -80,14 +80,25 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
   }
 
   func run() async throws {
+    try await Self.take(step, with: name, decision.value, connection, options)
+  }
+
+  static func take(
+    _ step: String, with name: RecordName<Kind>, _ decision: Decision,
+    _ connection: ConnectionOptions, _ options: CallOptions
+  ) async throws {
     guard let method = Kind.contract.method(step) else { return }
     try await connection.act(as: Kind.recorder) { session in
       let name = try await name.filed(on: session.ledger)
       let (record, header) = try await session.ledger.existingRecord(name.asset)
       let status = type(of: record).inWords(method.transition?.to ?? "")
+      func finish() async throws {
+        guard !options.rehearse else { return }
+        try await Kind.finish(step, with: name.record, decision, in: session)
+      }
       // Who repeats a command after a lost answer is done.
       if session.hasTaken(method, with: record) {
-        try await finish(name, in: session)
+        try await finish()
         guard !options.json else {
           return try Terminal.json(RecordView(name.record, record, at: header))
         }
@@ -96,17 +107,12 @@ struct StepRecord<Kind: RecordDomain>: AsyncParsableCommand {
             + "\(name.record) is \(status)")
       }
       let plan = try await options.plan(in: session) {
-        try await Kind.checked(step, with: name.record, record, decision.value, in: $0)
+        try await Kind.checked(step, with: name.record, record, decision, in: $0)
       }
       let result = try await Kind.result(of: step, with: name.record, record, on: session.ledger)
       try await options.run(plan, in: session, done: result ?? "\(name.record) is \(status)")
-      try await finish(name, in: session)
+      try await finish()
     }
-  }
-
-  private func finish(_ name: RecordName<Kind>, in session: Session) async throws {
-    guard !options.rehearse else { return }
-    try await Kind.finish(step, with: name.record, decision.value, in: session)
   }
 }
 

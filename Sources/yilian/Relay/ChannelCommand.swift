@@ -13,7 +13,7 @@ struct ChannelCommand: ParsableCommand {
     commandName: "channel",
     abstract: "Opens and closes channels to other chains, and shows their status.",
     subcommands: [
-      OpenChannel.self, CloseChannel.self, ShowChannel.self, CompareChannel.self,
+      ListChannels.self, OpenChannel.self, CloseChannel.self, ShowChannel.self, CompareChannel.self,
       ListDisclosures.self,
     ])
 }

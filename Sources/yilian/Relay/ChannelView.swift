@@ -206,20 +206,3 @@ struct ChannelView: Encodable {
     Terminal.print(table: rows)
   }
 }
-
-/// A time that has passed, for people.
-struct Age {
-  private let ms: UInt64
-
-  init(_ ms: UInt64) { self.ms = ms }
-
-  var words: Words {
-    let seconds = ms / 1_000
-    return switch seconds {
-    case 0..<120: "\(seconds) s"
-    case 120..<7_200: "\(seconds / 60) min"
-    case 7_200..<172_800: "\(seconds / 3_600) h"
-    default: "\(seconds / 86_400) days"
-    }
-  }
-}

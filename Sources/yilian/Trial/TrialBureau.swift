@@ -9,6 +9,8 @@ internal import Workflows
 
 /// The work of a trial's bureaus before its user comes, and the tour at Hainan's desk.
 struct TrialBureau: Sendable {
+  private static let auditor: String = "auditor"
+
   private let month: SampleMonth
   private let folder: ChainsFolder
   private let dir: String
@@ -18,6 +20,9 @@ struct TrialBureau: Sendable {
   }
 
   private var home: URL { folder.chain("hainan").home(of: "desk-insurance") }
+  private var auditorPassword: URL {
+    URL(filePath: dir + "/hainan/desk-insurance/auditor-password")
+  }
   private var paidVisit: SampleMonth.Visit? {
     SampleClaims.cases(of: month).first { $0.stage == .paid }?.visit
   }
@@ -41,11 +46,23 @@ struct TrialBureau: Sendable {
       + "\(stopped) double claim stopped."
   }
 
+  /// Adds a person who reads records, proofs and the network, and changes nothing.
+  func addAuditor() throws {
+    let secret = try DeskOperator.add(
+      Self.auditor, roles: [Self.auditor], isProgram: false, home: home)
+    try Files.replace(key: Array("\(secret)\n".utf8), at: auditorPassword)
+  }
+
   func printWaysIn() throws {
     let desk = try DeskConfiguration(home: home)
     let page = desk.url + (TrialTour.read(in: home) == nil ? "" : "/trial")
     let password = URL(filePath: dir + "/hainan/desk-insurance/first-password")
     Terminal.print("Open", "\(page) as admin, with the password in \(password.relativePath)")
+    if FileManager.default.fileExists(atPath: auditorPassword.path) {
+      Terminal.print(
+        "Auditor",
+        "\(desk.url) as \(Self.auditor), with the password in \(auditorPassword.relativePath)")
+    }
     if let patient = paidVisit?.patient, let address = desk.patientPage?.address {
       Terminal.print(
         "Patient",

@@ -59,14 +59,15 @@ struct TrialCommand: AsyncParsableCommand {
         try await perform("network create", "--manifest", manifest, "--base-port", "\(basePort)")
       }
     }
+    let month = SampleMonth(before: today(), visits: visits)
+    let bureau = TrialBureau(of: month, in: dir)
+    if isNew { try bureau.addAuditor() }
     try await Terminal.quietly { try await perform("network start") }
     for chain in ["hainan", "beijing"] { try await requireUpgraded(chain) }
-    let month = SampleMonth(before: today(), visits: visits)
     let sample = URL(filePath: dir).appending(path: "sample/\(month.firstDay.number / 100)")
     Terminal.progress("handing in last month's invoices, settlements and applications")
     try await Terminal.quietly { try await load(month, through: sample) }
     Terminal.progress("reviewing and paying some claims")
-    let bureau = TrialBureau(of: month, in: dir)
     var summary: Words?
     do { summary = try await bureau.prepare() } catch  where !isNew {
       // Its users may have changed the chains so that the further claims cannot go on.

@@ -117,7 +117,13 @@ extension Session {
   package func order(
     batch name: String, _ batch: FundState, _ decision: Decision, needsOwner: Bool
   ) async throws -> Plan {
-    if batch.status == .approved { try await requireUpgraded(toPay: name) }
+    var decision = decision
+    if batch.status == .approved {
+      try await requireUpgraded(toPay: name)
+      if try await member().roles.contains(FundContract.treasurer) {
+        decision = try await heedingSilence(decision, of: name, batch)
+      }
+    }
     var plan = FundMethods.order { decision.fill(&$0, name, batch.head) }
     guard batch.status == .approved, needsOwner || batch.head.owner == identity.member else {
       return plan

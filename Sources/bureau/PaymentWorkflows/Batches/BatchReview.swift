@@ -55,7 +55,9 @@ extension Session {
     }
     if step == "approve" { try await requireUpgraded(toPay: name) }
     try requireVersion(for: step, with: asset, decision)
+    var decision = decision
     if step == "approve" {
+      decision = try await heedingSilence(decision, of: name, batch)
       try await EarlierApprovals(inBatch: name, in: self)?.checkReview(by: decision.person)
     }
     var claims: [ProvenValue]?

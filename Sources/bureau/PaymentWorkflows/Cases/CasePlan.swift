@@ -194,10 +194,14 @@ package struct CasePlan: Sendable {
     return Figure(yuan / points.exact, decimals: 4, roundsDown: true)
   }
 
+  /// The budget's part for the year's first months, in fen; `nil` without a budget.
+  func planned(months: UInt32) -> Fraction? {
+    terms.budget.map { Fraction($0.fen) * Fraction(Int64(months), over: 12) }
+  }
+
   /// The fen that the fund gives for those stays; `nil` without a budget.
   func fund(months: UInt32, pooledFen: Int64) -> Fraction? {
-    guard let budget = terms.budget else { return nil }
-    let planned = Fraction(budget.fen) * Fraction(Int64(months), over: 12)
+    guard let budget = terms.budget, let planned = planned(months: months) else { return nil }
     let pooled = Fraction(pooledFen)
     return planned >= pooled
       ? pooled + Fraction(bp: budget.keptBp) * (planned - pooled)

@@ -146,5 +146,5 @@ extension InvoiceState {
     return hasEnded || awaitsReport || isTypedWithZeroLimit ? 0 : InvoiceRoom(self).postableFen
   }
 
-  fileprivate var hasEnded: Bool { !counts || isRed || use.annulled || !use.redNumber.isEmpty }
+  var hasEnded: Bool { !counts || isRed || use.annulled || !use.redNumber.isEmpty }
 }

@@ -84,7 +84,14 @@ extension Funds: RecordDomain {
     in session: Session
   ) async throws -> Plan? {
     guard session.dryRun == nil else {
-      if ["approve", "order"].contains(step) { try await session.requireUpgraded(toPay: name) }
+      var decision = decision
+      if ["approve", "order"].contains(step) {
+        try await session.requireUpgraded(toPay: name)
+        let isDue = contract.method(step)?.transition?.from.contains(record.statusName) ?? false
+        if isDue, let batch = record as? FundState {
+          decision = try await session.heedingSilence(decision, of: name, batch)
+        }
+      }
       var plan = session.step(step, with: asset(name), record.head, decision)
       // These checks open the payee table.
       if ["review", "recheck", "approve", "order"].contains(step) {

@@ -51,7 +51,9 @@ extension OpenedRecord {
     let numbered = files.indices.filter { files[$0].name == nil }.map { index in
       let bytes = files[index].bytes
       let ending =
-        documents == nil ? FileForm.numberedEnding(of: bytes) : FileForm.savedEnding(of: bytes)
+        documents == nil
+        ? FileForm.numberedEnding(of: bytes)
+        : FileForm.openedEnding(of: bytes, else: FileForm.savedEnding)
       return (path: "\(index + 1).\(ending)", bytes: bytes)
     }
     var paths = Set(numbered.map(\.path))
@@ -78,7 +80,7 @@ extension FileForm {
   /// The ending of a file that is saved under its number.
   package static func numberedEnding(of bytes: [UInt8]) -> String {
     let form = FileForm(bytes)
-    guard case .picture = form else { return form.nameExtension }
+    guard case .picture = form else { return openedEnding(of: bytes) { _ in form.nameExtension } }
     return savedEnding(of: bytes)
   }
 }

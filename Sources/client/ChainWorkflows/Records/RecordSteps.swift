@@ -9,7 +9,7 @@ internal import Wire
 
 /// The reason for a step, and its author at the member.
 package struct Decision: Sendable {
-  package let reason: String
+  package var reason: String
   package let person: String?
   package var basedOn: UInt32?
   /// The sum that the person has checked, for a step with many claims.
@@ -22,6 +22,8 @@ package struct Decision: Sendable {
   package var institutions: Set<String> = []
   /// Whether the treasurer orders a batch although a payee is suspended.
   package var despiteSuspensions: Bool = false
+  /// Whether a batch goes on although the origin of one of its invoices is cut off.
+  package var despiteSilence: Bool = false
 
   /// - Parameters:
   ///   - person: A staff number or a desk.

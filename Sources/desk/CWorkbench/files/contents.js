@@ -106,7 +106,7 @@ async function openDialog(record, given) {
       t('打开', 'Open'), open));
 }
 
-const originalWord = (type) => (['xml', 'pdf', 'ofd', 'json'].includes(type)
+const originalWord = (type) => (['xml', 'pdf', 'ofd', 'json', 'zip'].includes(type)
   ? t('原件 ', 'Original ') + type.toUpperCase() : t('原件', 'Original'));
 
 /** The name of a record's files. */
@@ -123,17 +123,10 @@ const layoutOf = ({ kind, key }, reading) => call('POST', `${pathOf(kind, key)}/
 function printButton(record, layout) {
   const { kind, value } = record;
   const isCounted = isPermitted(kind, 'print') && value?.head.owner === desk.member;
-  let isBusy = false;
   async function act() {
-    if (isBusy) return;
-    isBusy = true;
-    try {
-      if (isCounted) await take(record, 'print', {}, () => {});
-      printLayout(layout);
-      if (isCounted) await redraw();
-    } finally {
-      isBusy = false;
-    }
+    if (isCounted) await take(record, 'print', {}, () => {});
+    printLayout(layout);
+    if (isCounted) await redraw();
   }
   return button(t(`打印${word(kind.name)}`, `Print the ${word(kind.name).toLowerCase()}`), act);
 }
@@ -229,7 +222,7 @@ function rowTable(rows) {
   return table(heads, cells.map((row) => row.map((text) => recorded(text))));
 }
 
-function tree(value) {
+export function tree(value) {
   if (!Array.isArray(value)) return recorded(value);
   if (isList(value)) return rowTable(value);
   const [lists, rest] = [true, false].map((wanted) =>

@@ -3,7 +3,7 @@
 import { h, joined } from './dom.js';
 import { member } from './kinds.js';
 import { badge } from './parts.js';
-import { needsOthers } from './steps.js';
+import { offers } from './steps.js';
 import { operatorOf } from './timeline.js';
 import { happened, listed, stepWord, t, time, word } from './words.js';
 
@@ -16,11 +16,11 @@ const cell = (tone, above, title, ...below) =>
 function turn(step, record) {
   const name = stepWord(step, record.kind);
   const post = listed(step.roles.map((role) => word(role)));
-  if (needsOthers(step, record)) {
+  if (record.turn.hasHandled) {
     return cell('wait', name, post, h('small', t(
       '本岗位已经办这一件，须由另一岗位办理。', 'This member handled it; another one must take this step.')));
   }
-  if (!step.permitted) {
+  if (!offers(record, step.name)) {
     const since = time(record.events.at(-1).timeMs);
     return cell('wait', name, post,
       h('small', t(`${since} 起等候`, `Waiting since ${since}`)));

@@ -74,6 +74,7 @@ export function form(controls, action, send) {
     event.preventDefault();
     if (element.classList.contains('sending')) return;
     element.classList.add('sending');
+    submit.setAttribute('aria-disabled', 'true');
     const name = element.closest('dialog')?.getAttribute('aria-label');
     fill(outcome);
     markField(element);
@@ -87,6 +88,7 @@ export function form(controls, action, send) {
       outcome.firstChild.focus();
     }
     element.classList.remove('sending');
+    submit.removeAttribute('aria-disabled');
   }
   let strayKeys = 0;
   function onkeydown(event) {
@@ -98,7 +100,8 @@ export function form(controls, action, send) {
     if (!isMeant || event.ctrlKey) event.preventDefault();
     if (isMeant && event.ctrlKey) element.requestSubmit();
   }
+  const submit = h('button.main', action);
   const element = h('form.form', { onsubmit, onkeydown },
-    controls.map((one) => one.element), outcome, h('div.actions', h('button.main', action)));
+    controls.map((one) => one.element), outcome, h('div.actions', submit));
   return element;
 }

@@ -1,18 +1,19 @@
 // What stands around every page: search field, state of the chain, navigation, and the cover.
 
-import { call, desk, forgetLogin, hasRole, request, upgradeWords } from './api.js';
+import { call, desk, forgetLogin, request, upgradeWords } from './api.js';
 import { $, fill, h, joined } from './dom.js';
 import { showKeys } from './keys.js';
-import { organisation, personOf, pluralOf } from './kinds.js';
+import { organisation, personOf } from './kinds.js';
+import { menu, place, tabs } from './menu.js';
 import { find, findFile } from './Pages/find.js';
 import { readHealth } from './Pages/health.js';
 import { passwordDialog } from './Pages/staff.js';
 import { readTasks } from './Pages/todo.js';
 import { drawTour } from './Pages/trial.js';
 import { attempt, button, chooseFiles, icon, link, note, withCode } from './parts.js';
-import { isListed, postChoice } from './posts.js';
+import { postChoice } from './posts.js';
 import { redraw } from './router.js';
-import { t, time, word } from './words.js';
+import { t, time } from './words.js';
 
 /** Counters stand in public halls. */
 const COVER_AFTER_MS = 120_000;
@@ -75,26 +76,8 @@ export const checkerLink = () =>
   h('a', { href: '/verify', target: '_blank' }, t('核验证明', 'Check a proof'));
 
 function navigation() {
-  const entries = (isPersonal) => desk.kinds
-    .filter((kind) => Boolean(kind.isPersonal) === isPersonal && isListed(kind))
-    .map((kind) => [link(`/${kind.name}`, pluralOf(kind)),
-      kind.entries?.map((name) => link(`/${name}`, word(name)))]);
   const plain = { look: 'plain' };
-  const ofStation = desk.unit && h('div.places',
-    link('/', t('参保人', 'Persons')), checkerLink(), link('/help', t('帮助', 'Help')));
-  return h('nav.side', { 'aria-label': t('全部页面', 'All pages') }, ofStation || h('div.places',
-    link('/', h('span', t('待办', 'To do')), h('small.count')), link('/find', t('查询', 'Find')),
-    link('/reports', t('统计', 'Reports')),
-    note(t('业务', 'Records')), entries(false),
-    desk.kinds.some((kind) => kind.imports && kind.dropsFiles !== false)
-      && link('/imports', t('导入记录', 'Imports')),
-    note(t('人与授权', 'People')), entries(true),
-    link('/readings', t('查阅记录', 'Reading log')), note(t('网络', 'Network')),
-    ['clerk', 'keeper'].some(hasRole) && link('/packets', t('跨链', 'Packets')),
-    link('/votes', t('表决', 'Votes')), link('/rules', t('规则', 'Automation')),
-    link('/network', t('健康', 'Health')),
-    hasRole('manager') && link('/staff', t('人员与岗位', 'Staff')),
-    checkerLink(), link('/help', t('帮助', 'Help'))),
+  return h('nav.side', { 'aria-label': t('全部页面', 'All pages') }, menu(checkerLink()),
     h('div.operator', h('strong', personOf(desk.operator, desk.member) || h('bdi', desk.operator)),
       h('small', desk.unit ? h('bdi', desk.unit) : organisation(desk.organisation)), postChoice(),
       h('div.apart', button(t('深浅色', 'Theme'), switchTheme, plain),
@@ -117,7 +100,7 @@ export function drawFrame() {
   fill($('#frame'),
     h('header', button(t('跳到正文', 'Skip to the content'), () => $('main').focus(), { look: 'skip' }),
       brand(), searchField(), h('div.pulse'), languages(translate), h('p.printed')),
-    navigation(), h('main', { tabindex: -1 }),
+    navigation(), h('nav.pages', { 'aria-label': t('相关页面', 'Related pages') }), h('main', { tabindex: -1 }),
     h('nav.bottom', { 'aria-label': t('常用', 'Daily') },
       link('/', icon('todo'), t('待办', 'To do')), link('/find', icon('find'), t('查询', 'Find')),
       button([icon('scan'), t('扫码', 'Scan')], photograph),
@@ -132,7 +115,7 @@ export function drawFrame() {
 function drawUpgradeNotice() {
   if (!desk.needsUpgrade) return;
   const [what, remedy] = upgradeWords();
-  $('main').before(h('aside.upgrade', { 'aria-label': t('链的状态', 'State of the chain') },
+  $('nav.pages').before(h('aside.upgrade', { 'aria-label': t('链的状态', 'State of the chain') },
     h('strong', what), h('p', withCode(remedy))));
 }
 
@@ -148,18 +131,18 @@ const countTasks = () => desk.unit || readTasks().catch(() => fill($('.count'), 
 
 function markPlace() {
   showMenu(false);
-  for (const entry of document.querySelectorAll('nav a')) {
-    const isHere = entry.pathname.split('/')[1] === location.pathname.split('/')[1];
-    entry.setAttribute('aria-current', isHere && 'page');
+  const { job, here } = place();
+  for (const entry of document.querySelectorAll('.side a, .bottom a')) {
+    entry.setAttribute('aria-current', entry.pathname === `/${job[0]?.name}` && 'page');
   }
+  fill($('nav.pages'), tabs());
   // The browser's history keeps titles, so they name no record.
-  const place = $('[aria-current=page]')?.firstChild.textContent;
-  document.title = [place, product()].filter(Boolean).join(' · ');
+  document.title = [here?.title, product()].filter(Boolean).join(' · ');
 }
 
 async function drawPulse() {
-  const { tone, brief, since } = await readHealth();
-  fill($('.pulse'), h(`span.sign.${tone}`),
+  const { tone, sign = tone, brief, since } = await readHealth();
+  fill($('.pulse'), h(`span.sign.${sign}`),
     link('/network', brief, since && h('span.since', since)));
 }
 

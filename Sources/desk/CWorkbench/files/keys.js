@@ -75,7 +75,7 @@ export function showKeys() {
     ['/', t('查询框', 'Search field')], ['J K', t('下一行、上一行', 'Next and previous row')],
     ['N', t('下一件等您的事', 'Next thing that waits for you')],
     ['G + T F A P V N',
-      t('待办、查询、账户、跨链、表决、健康', 'To do, find, accounts, packets, votes, health')],
+      t('待办、查询、账户、跨链件、表决、网络', 'To do, find, accounts, packets, votes, network')],
     ['Ctrl Enter', t('提交', 'Send the form')], ['Esc', t('关闭', 'Close')], ...here,
   ].map(([key, does]) => [h('code', key), does])),
   h('label.tick',

@@ -15,6 +15,12 @@ export const labelOf = (field) =>
   word(field.name, field.name === 'invoice' && field.label === '票据代码' ? '关联票据' : field.label);
 export const statusOf = ({ kind, value }) => shown(fieldOf(kind.value, 'status'), value.status);
 export const titleOf = ({ kind, key }) => kind.title?.(key) ?? key;
+export const factsIn = (record) => record.kind.shownFacts?.(record) ?? record.value.facts ?? {};
+
+/** What a record is, and then its key. */
+export const headline = (record, name = record.value && record.kind.nameOf?.(record)) =>
+  [name || word(record.kind.name), ' ', h('span.key', recorded(titleOf(record)))];
+
 export const linkTo = (record) => link(addressOf(record), recorded(titleOf(record)));
 
 export const addressOf = ({ kind, key }) =>
@@ -119,7 +125,7 @@ export function recordTable(kind, records) {
     table([word(kind.name), word('status'), ...fields.map(head),
       ...figures.map(([right]) => ({ right }))], records.map((record) => {
       const { tone = '', brief = statusOf(record) } = kind.verdict?.(record) ?? {};
-      const cells = fields.map((field) => cell(field, record.value.facts?.[field.name]));
+      const cells = fields.map((field) => cell(field, factsIn(record)[field.name]));
       return [linkTo(record), h(`span.${tone}`, brief), ...cells,
         ...figures.map(([, figure]) => figure(record))];
     })),

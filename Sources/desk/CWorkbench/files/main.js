@@ -8,12 +8,14 @@ import { listenToKeys } from './keys.js';
 import { blockPage } from './Pages/block.js';
 import { findPage } from './Pages/find.js';
 import { handbookPage } from './Pages/handbook.js';
-import { healthPage, nextStep, readHealth } from './Pages/health.js';
+import { nextStep, readHealth } from './Pages/health.js';
 import { helpPage } from './Pages/help.js';
 import { importsPage } from './Pages/imports.js';
 import { jobPage } from './Pages/job.js';
 import { listPage } from './Pages/list.js';
 import { showLogin } from './Pages/login.js';
+import { membersPage } from './Pages/members.js';
+import { networkPage } from './Pages/network.js';
 import { packetsPage } from './Pages/packets.js';
 import { readingsPage } from './Pages/readings.js';
 import { recordPage } from './Pages/record.js';
@@ -27,6 +29,7 @@ import { votesPage } from './Pages/votes.js';
 import { failure } from './parts.js';
 import { trust } from './Proofs/ledger.js';
 import { arrive, followLinks, pages } from './router.js';
+import { guardDialogs } from './strays.js';
 import { glossary } from './words.js';
 
 async function enter() {
@@ -38,7 +41,7 @@ async function enter() {
   }));
   await trust(desk.genesis);
   pages.set('', todoPage).set('find', findPage).set('votes', votesPage)
-    .set('packets', packetsPage).set('network', healthPage)
+    .set('packets', packetsPage).set('network', networkPage).set('members', membersPage)
     .set('help', ({ key }) => (key === 'proof' ? helpPage() : handbookPage(key || undefined)))
     .set('rules', rulesPage).set('todo', jobPage).set('readings', readingsPage)
     .set('reports', reportsPage).set('imports', importsPage).set('block', blockPage)
@@ -57,6 +60,7 @@ async function enter() {
   watchFrame();
   followLinks();
   listenToKeys();
+  guardDialogs();
   await arrive();
 }
 

@@ -16,10 +16,17 @@ export const columns = (wide, narrow) => h('div.columns', h('div', wide), h('div
 export const recorded = (text) =>
   text && h('bdi', { lang: /\p{sc=Han}/u.test(text) && 'zh-CN' }, text);
 
+/** It looks busy, and takes no second click, while its work is under way. */
 export function button(text, act, { key, look = '' } = {}) {
-  const onclick = () => attempt(act);
-  return h(`button.${look}`, { type: 'button', onclick, 'aria-keyshortcuts': key },
+  async function onclick() {
+    if (element.hasAttribute('aria-disabled')) return;
+    element.setAttribute('aria-disabled', 'true');
+    await attempt(act);
+    element.removeAttribute('aria-disabled');
+  }
+  const element = h(`button.${look}`, { type: 'button', onclick, 'aria-keyshortcuts': key },
     text, key && h('kbd', { 'aria-hidden': 'true' }, key));
+  return element;
 }
 
 export const printButton = () => button(t('打印', 'Print'), () => print(), { key: 'P' });
@@ -92,9 +99,9 @@ export const payWarnings = () =>
 export function ageWarning(proofs) {
   const old = proofs.find(({ isOld }) => isOld);
   return old && payNothing('wait', t(
-    `这是 ${time(old.timeMs)} 的情况，之后可能有变。不要据此付款；请查看链的健康和本机时间。`,
+    `这是 ${time(old.timeMs)} 的情况，之后可能有变。不要据此付款；请查看“网络”页和本机时间。`,
     `This was true at ${time(old.timeMs)} and may have changed. Pay nothing on it; `
-      + 'check the health of the chain and the clock of this computer.'));
+      + 'check the page Network and the clock of this computer.'));
 }
 
 /** The desk's Chinese quotes commands, fields and values, which are set apart as such. */
@@ -146,6 +153,7 @@ export function dialog(title, ...content) {
     if (!box.isConnected) return;
     box.showModal();
     box.querySelector('input, select, .main')?.focus();
+    box.dispatchEvent(new Event('asking', { bubbles: true }));
   }
   // A late answer must not appear on top of the cover.
   if ($('.cover')) $('.cover').addEventListener('close', show);

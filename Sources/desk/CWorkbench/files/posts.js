@@ -15,7 +15,7 @@ const USERS = {
   invoice: RECORDS, settlement: RECORDS, archive: RECORDS, authorisation: RECORDS,
   publication: [...RECORDS, 'publisher'], account: RECORDS.filter((role) => role !== 'reimburser'),
   claim: ['handler', 'reviewer', 'treasurer'], fund: PAYMENTS, payment: PAYMENTS,
-  budget: ['treasurer'], statement: ['handler', 'settler', 'publisher', 'treasurer'],
+  budget: ['treasurer'], statement: ['handler', 'reviewer', 'settler', 'publisher', 'treasurer'],
 };
 
 /**

@@ -1,9 +1,9 @@
 // A step is rehearsed, sent once, and called done only when its receipt is proven.
 
-import { call, desk, pathOf, randomName } from './api.js';
+import { call, pathOf, randomName } from './api.js';
 import { control, form, isTypable } from './forms.js';
 import { $, h } from './dom.js';
-import { titleOf, unitOf } from './kinds.js';
+import { headline, titleOf, unitOf } from './kinds.js';
 import { announce, badge, button, dialog, message, note, pairs, payWarnings } from './parts.js';
 import { confirm, read } from './Proofs/ledger.js';
 import { fieldOf } from './Proofs/schemas.js';
@@ -63,7 +63,7 @@ export async function take(record, step, body, say) {
   } else {
     await confirm(answer, body.channel ? 'send' : step);
     announce(badge('proven'), `${happened(step, record.kind)} · `, h('bdi', titleOf(record)),
-      body.channel && t('。等对方链答复，见“跨链”。', '. The other chain must still answer: see Packets.'));
+      body.channel && t('。等对方链答复，见“网络”里的“跨链件”。', '. The other chain must still answer: see Network, Packets.'));
     done.unshift({ record, step });
   }
   dispatchEvent(new Event('step'));
@@ -72,8 +72,8 @@ export async function take(record, step, body, say) {
 export const isPermitted = (kind, name) =>
   kind.steps.some((step) => step.name === name && step.permitted);
 
-export const needsOthers = (step, { value }) =>
-  step.needsAnother && Boolean(value.head?.hands.includes(desk.member));
+/** Whether the desk offers this operator a step with a record now. */
+export const offers = ({ turn }, name) => turn.steps.includes(name);
 
 // Fields that the desk takes beside a method's arguments.
 const addedField = (name) => ({
@@ -83,6 +83,7 @@ const addedField = (name) => ({
   bank: { title: t('开户行', "Payee's bank") }, city: { title: t('开户地', "That bank's city") },
   replace: { title: t('替换已录入的收款账户', 'Replace the payee that was entered'), type: 'bool' },
   despiteSuspensions: { title: t('待遇暂停仍然下达', 'Order despite suspensions'), type: 'bool' },
+  despiteSilence: { title: t('来源链失联，仍然办理', 'Go on although the origin is cut off'), type: 'bool' },
   despiteDifferences: { title: t('已知有差异，仍然通过', 'Approve despite differences'), type: 'bool' },
   institutions: { title: t('异议已核实的机构编码', 'Codes of the institutions whose objections you pass'), repeated: true },
   phone: { title: t('手机号', 'Mobile number'), required: true, attributes: { pattern: '1\\d{10}' } },
@@ -95,40 +96,28 @@ const askedFor = (step) => step.fields.filter((name) => !['version', 'operator']
   .map((name) => fieldOf(step.arguments, name)
     ?? { name, type: 'string', ...addedField(name) });
 
-function isOpen(step, record) {
-  const fits = step.from.length ? step.from.includes(record.value.status) : !step.to;
-  return askedFor(step).every(isTypable) && (record.kind.offers?.(step.name, record) ?? fits);
-}
-
-/** The declaration names roles, and these steps are the owner's, whatever its roles. */
 const OF_OWNER = ['addReader', 'removeReader', 'print'];
 
-function isOwn(step, record) {
-  const { head, status } = record.value;
-  if (OF_OWNER.includes(step.name) && head.owner !== desk.member) return false;
-  return step.permitted && !(step.from.includes(status) && needsOthers(step, record));
-}
+const hasButton = (step, record) =>
+  askedFor(step).every(isTypable) && !record.kind.hides?.(step.name, record);
 
 /** The steps for which a record's page has a button of their own name. */
 export const offeredSteps = (record) =>
-  record.kind.steps.filter((step) => isOpen(step, record) && isOwn(step, record));
+  record.kind.steps.filter((step) => offers(record, step.name) && hasButton(step, record));
 
 /** Buttons for the daily steps, and one for the rest, which says who may take them. */
 export function stepButtons(record) {
-  const open = record.kind.steps.filter((step) => isOpen(step, record));
   const keys = { approve: 'A', ...record.kind.keys };
   const offered = offeredSteps(record);
   const isMine = (step) => offered.includes(step);
-  const daily = open.filter((step) =>
-    isMine(step) && (record.kind.keys ? keys[step.name] : step.to));
+  const open = record.kind.steps.filter((step) =>
+    isMine(step) || (record.turn.others.includes(step.name) && hasButton(step, record)));
+  const daily = offered.filter((step) => (record.kind.keys ? keys[step.name] : step.to));
   const rest = open.filter((step) => !daily.includes(step));
-  const offer = (step) =>
-    button(stepWord(step, record.kind), () => stepDialog(record, step), { key: keys[step.name] });
-  function explain(step) {
-    const posts = OF_OWNER.includes(step.name) ? word('owner')
-      : listed(step.roles.map((role) => word(role))) || '–';
-    return [stepWord(step, record.kind), posts];
-  }
+  const offer = (step) => button(stepWord(step, record.kind), () => stepDialog(record, step),
+    { key: keys[step.name], look: daily.includes(step) && step.name === record.turn.due ? 'main' : '' });
+  const explain = (step) => [stepWord(step, record.kind), OF_OWNER.includes(step.name) ? word('owner')
+    : listed(step.roles.map((role) => word(role))) || '–'];
   const others = rest.filter((step) => !isMine(step)).map(explain);
   const title = t('其他办理', 'Other steps');
   const more = () => dialog(title,
@@ -137,7 +126,7 @@ export function stepButtons(record) {
   return [daily.map(offer), rest.length > 0 && button(title, more)];
 }
 
-export function stepDialog(record, step, given) {
+export async function stepDialog(record, step, given) {
   const title = stepWord(step, record.kind);
   const proposed = given ?? record.kind.proposes?.(step.name, record) ?? {};
   const fields = askedFor(step).filter(({ name }) => proposed[name] !== null);
@@ -157,10 +146,11 @@ export function stepDialog(record, step, given) {
     // Read anew: somebody may have paid since the page was drawn.
     const { tone, answer } = record.kind.verdict?.(await read(record.kind, record.key)) ?? {};
     const question = `${stepWord(step, record.kind)} ${yuan(body[money.name])}${t('？', '?')}`;
-    box = dialog(title, note(h('bdi', titleOf(record))), payWarnings(),
+    box = dialog(title, note(headline(record)), payWarnings(),
       message('wait', h('p.answer', question), tone && h('p', answer)),
       form([], t('确认', 'Confirm'), (_, tell) => send(body, tell)));
   }
-  let box = dialog(title, note(h('bdi', titleOf(record))), money && payWarnings(),
+  const repeated = await record.kind.repeated?.(step.name, record);
+  let box = dialog(title, note(headline(record)), money && payWarnings(), repeated,
     form(controls, stepWord(step, record.kind), check));
 }

@@ -46,8 +46,8 @@ extension Desk {
       roles: [[FundContract.treasurer]],
       body: .fields([
         "account": .string, "format": .choice(BankOrder.Format.allCases.map { "\($0)" }),
-        "profile": .shape([:]), "despiteSuspensions": .boolean, "version": .whole,
-        "reason": .string,
+        "profile": .shape([:]), "despiteSuspensions": .boolean, "despiteSilence": .boolean,
+        "version": .whole, "reason": .string,
       ]), answer: .shape(batchFields + ["file": .file, "copy": .whole])
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.writeOrder(call) }

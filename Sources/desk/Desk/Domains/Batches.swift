@@ -13,7 +13,7 @@ extension Step {
     var step = self
     switch method.name {
     case "order":
-      step.fields.append(("despiteSuspensions", .boolean))
+      step.fields += [("despiteSuspensions", .boolean), ("despiteSilence", .boolean)]
       step.workflow = { desk, call, asset in
         try await call.flag("rehearse") ? desk.rehearsedOrder(of: asset, call) : nil
       }
@@ -22,7 +22,9 @@ extension Step {
         try desk.session(for: call).stopping(
           call.fields.words("payments"), of: asset.key, call.decision())
       }
-    case "review", "recheck", "approve": step.furtherAnswer["warnings"] = Desk.warningsField
+    case "review", "recheck", "approve":
+      step.furtherAnswer["warnings"] = Desk.warningsField
+      if method.name == "approve" { step.fields.append(("despiteSilence", .boolean)) }
     case "setTerms": step.fields.removeAll { $0.name == "bank" }
     case "receive":
       step.fields = [("file", .file), ("reason", .string)]

@@ -75,6 +75,7 @@ extension Desk {
       try await workbook(
         PolicyTable.title, PolicyTable.columns, examples: PolicyTable.exampleColumns)
     },
+    planTemplateRoute,
     Route(
       method: "GET", path: "/v1/templates/paper", name: "paperTemplate",
       summary: "An empty workbook with the columns of paper invoices.",

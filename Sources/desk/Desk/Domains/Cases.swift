@@ -1,4 +1,5 @@
 internal import BuiltinContracts
+internal import Documents
 internal import HTTPServer
 internal import NetworkLayout
 internal import Workflows
@@ -23,12 +24,44 @@ extension Desk {
     method: "POST", path: "/v1/\(Publications.name)/{key}/value", name: "\(Publications.name)Value",
     summary: "Calculates the value of a plan's points through a month, and proposes it.",
     roles: [[PublicationContract.publisher]], body: .fields(["through": .whole]),
-    answer: .shape([
-      "key": .string, "plan": .string, "through": .whole, "stays": .whole, "points": .string,
-      "pooledFen": .whole, "othersFen": .whole, "value": .string,
-      "receipts": .array(.shape(receiptFields)),
-    ]), once: .answer
+    answer: .shape(valueFields + ["key": .string, "receipts": .array(.shape(receiptFields))]),
+    once: .answer
   ) { try await $0.proposeValue($1) }
+
+  static let figuresRoute: Route = Route(
+    method: "GET", path: "/v1/\(Publications.name)/{key}/figures",
+    name: "\(Publications.name)Figures",
+    summary: "The figures of a plan, of a point's value or of a table of rights, as they are read.",
+    answer: .shape([
+      "version": .whole, "value": .shape(valueFields),
+      "calculation": .shape(["plannedFen": .whole, "shareBp": .whole, "fundFen": .whole]),
+      "sheets": .array(
+        .shape([
+          "title": .string, "headings": .array(.string), "rows": .array(.array(.string)),
+          "count": .whole,
+        ])),
+    ])
+  ) { desk, call in
+    try await desk.readers.use(by: call.user) {
+      let figures = try await offThePool {
+        try await PublishedFigures(of: call.key, on: desk.ledger)
+      }
+      return WebResponse(try JSON(encoding: figures))
+    }
+  }
+
+  static let planTemplateRoute: Route = Route(
+    method: "GET", path: "/v1/templates/plan", name: "planTemplate",
+    summary: "An empty workbook with the sheets of a plan.", types: [WorkbookWriter.contentType]
+  ) { _, _ in
+    let file = try await blocking { try WorkbookWriter.template(sheets: CaseColumn.sheets) }
+    return WebResponse(contentType: WorkbookWriter.contentType, file)
+  }
+
+  private static let valueFields: JSON = [
+    "plan": .string, "through": .whole, "stays": .whole, "points": .string, "pooledFen": .whole,
+    "othersFen": .whole, "value": .string,
+  ]
 
   private static let stayShape: JSON = .shape([
     "settlements": .array(.string), "date": .whole, "region": .string, "totalFen": .whole,

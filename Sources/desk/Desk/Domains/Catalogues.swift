@@ -59,7 +59,8 @@ extension Desk {
     }
     let given = try facts.encoded(as: PublicationFacts.protoMessageName)
     let plan = try await session.publish(
-      call.key, .init(serializedBytes: given), documents: [call.body], by: call.user.person)
+      call.key, .init(serializedBytes: given), documents: call.body.isEmpty ? [] : [call.body],
+      by: call.user.person)
     return try await answer(call, submitting: session.sign(plan))
   }
 

@@ -29,6 +29,7 @@ extension Kind {
       kind.furtherRoutes = [
         Desk.publishingRoute, Desk.catalogueRoute, Desk.chargesRoute, Desk.policyTableRoute,
         Desk.publicationChangesRoute, Desk.publicationRowsRoute, Desk.valueRoute,
+        Desk.figuresRoute,
       ]
     case Settlements.name:
       (kind.importer, kind.hasLayout) = (.settlements, true)

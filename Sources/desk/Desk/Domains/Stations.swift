@@ -11,7 +11,8 @@ internal import Workflows
 extension Desk {
   /// Routes about the operator's own login and lists, and about the nodes. They need no right.
   static let routesOfAllStations: Set<String> = [
-    "logOut", "changePassword", "describe", "network", "imports", "importList", "keepImportList",
+    "logOut", "changePassword", "describe", "network", "channels", "imports", "importList",
+    "keepImportList",
   ]
 
   /// Lets a request pass if it is made for no unit, or within its unit's rights.
@@ -35,7 +36,8 @@ extension Desk {
 
   private func check(_ call: Call, of route: Route, by permit: Permit) async throws {
     switch permit.subject {
-    case .nobody, .everybody: break
+    // Its handler narrows the search.
+    case .nobody, .everybody, .residents: break
     case .owner:
       // The other routes mean a bank account by this field.
       if route.name == "findPerson", call.fields["account"] != nil {

@@ -36,7 +36,7 @@ extension Desk {
       await withTaskGroup { tasks in
         tasks.addTask { await self.followRules(on: log) }
         let webhooks = lease.isHeld ? (configuration.webhooks ?? []).map(follower(for:)) : []
-        for follower in [projecting, tallying] + webhooks {
+        for follower in [projecting, tallying, labelling] + webhooks {
           tasks.addTask { await self.run(follower, on: log) }
         }
         await following.feed.wakeUp.sleep { log.hasEnded }

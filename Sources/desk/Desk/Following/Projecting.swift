@@ -116,6 +116,12 @@ extension Desk {
     return ProjectionProgress(position: position, logSize: max(position, ledger.provenLogSize))
   }
 
+  /// The same for the labels of accounts, or for the rows if those are further behind.
+  func labelProgress(within rows: ProjectionProgress) async throws -> ProjectionProgress {
+    let position = try await followedPosition(of: Self.labeller) { try $0.labelProgress().position }
+    return ProjectionProgress(position: min(position, rows.position), logSize: rows.logSize)
+  }
+
   private func followedPosition(ofTexts kind: String?) async throws -> UInt64 {
     try await followedPosition(of: Self.projector(ofTexts: kind)) {
       try $0.progress(ofTexts: kind).position

@@ -16,7 +16,7 @@ extension Desk {
   static let routes: [Route] = [
     deskRoutes, [metricsRoute], ruleRoutes, todoRoutes, voteRoutes,
     [Packets.route, Packets.openRoute, Changes.route], staffRoutes, reportRoutes, findingRoutes,
-    explorerRoutes, domainRoutes, Kind.all.flatMap(\.routes),
+    explorerRoutes, networkRoutes, domainRoutes, Kind.all.flatMap(\.routes),
   ].flatMap(\.self)
 
   private static let bodyBytes = (login: 1 << 10, json: 128 << 10, file: OriginalFiles.bytesMax)
@@ -80,7 +80,8 @@ extension Desk {
       return file
     default: break
     }
-    let isActivity = !["/v1/network", "/v1/packets"].contains(request.path)
+    let isActivity = !["/v1/network", "/v1/channels", "/v1/blocks", "/v1/packets"].contains(
+      request.path)
     await logins.lookUp(request.token, isActivity: isActivity)
     let user = try admit(request, isActivity: isActivity)
     let segments = request.segments

@@ -108,7 +108,8 @@ extension Desk {
           let bytes = file.bytes
           let outline = Outline(of: bytes, in: asset, reader: reader) ?? Outline()
           var json: JSON = [
-            "type": .text(FileForm.ending(of: bytes)), "content": .base64(bytes),
+            "type": .text(FileForm.openedEnding(of: bytes, else: FileForm.ending)),
+            "content": .base64(bytes),
             "fields": outline.json,
           ]
           json["blinding"] = file.blinding.map { .text($0.hex) }

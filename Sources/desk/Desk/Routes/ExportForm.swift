@@ -31,6 +31,14 @@ struct ExportForm: Sendable {
   let spellsCodes: Bool
   let hasTotal: Bool
   let hasDerived: Bool
+  /// They stand before the facts.
+  private(set) var texts: [ExportedText] = []
+
+  func adding(_ texts: [ExportedText]) -> ExportForm {
+    var form = self
+    form.texts = texts
+    return form
+  }
 
   init(query: JSON) throws(Problem) {
     func chooses(_ name: String, _ other: String, over usual: String, inCSV: Bool = false)

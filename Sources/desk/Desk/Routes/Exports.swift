@@ -15,6 +15,14 @@ struct DerivedAmount: Sendable {
   let fen: @Sendable (ProvenValue) -> Int64?
 }
 
+/// A column of texts that are not in the records' values, one for each row.
+struct ExportedText: Sendable {
+  let name: String
+  /// In Chinese.
+  let label: String
+  let texts: [String?]
+}
+
 // The hits of a search as a file: CSV for programs, or a workbook for people.
 extension Kind {
   /// - Parameter filters: The parameters of the kind's search.
@@ -24,7 +32,7 @@ extension Kind {
       summary:
         "The same search as CSV or a workbook. The header `Yilian-Cursor` names the next page.",
       parameters: filters + ExportForm.parameters,
-      types: [Desk.csvType, WorkbookWriter.contentType]
+      types: Desk.exportTypes
     ) { desk, call in
       try await desk.readers.use(by: call.user) { try await desk.export(self, call) }
     }
@@ -37,15 +45,16 @@ extension Kind {
 
   fileprivate func rows(of records: [ProvenValue], in form: ExportForm) -> [Projection.Row] {
     let derived = derivedAmounts(in: form)
-    return records.map { record in
+    return records.enumerated().map { place, record in
       var row = row(record)
       for amount in derived { row.values[amount.name] = amount.fen(record).map { .integer($0) } }
+      for column in form.texts { row.values[column.name] = column.texts[place].map { .text($0) } }
       return row
     }
   }
 
   fileprivate func csv(of rows: [Projection.Row], in form: ExportForm) -> [UInt8] {
-    let names = columns.map(\.name) + derivedAmounts(in: form).map(\.name)
+    let names = form.texts.map(\.name) + columns.map(\.name) + derivedAmounts(in: form).map(\.name)
     let lines = rows.map { row in
       [row.key]
         + names.map { name in
@@ -61,15 +70,21 @@ extension Kind {
 }
 
 extension Desk {
-  fileprivate static let csvType: String = "text/csv;charset=utf-8"
+  static let exportTypes: [String] = [csvType, WorkbookWriter.contentType]
+  private static let csvType: String = "text/csv;charset=utf-8"
   /// Rows of one file.
   private static let exportedMax: Int64 = 10_000
 
-  fileprivate func export(_ kind: Kind, _ call: Call) async throws -> WebResponse {
-    let form = try ExportForm(query: call.query)
-    let limit = try call.number("limit", in: 1...Self.exportedMax) ?? Self.exportedMax
+  /// - Parameter texts: Gives further columns for the records that were found.
+  func export(
+    _ kind: Kind, _ call: Call, rowsMax: Int64 = exportedMax,
+    texts: ([ProvenValue]) async throws -> [ExportedText] = { _ in [] }
+  ) async throws -> WebResponse {
+    let asked = try ExportForm(query: call.query)
+    let limit = try call.number("limit", in: 1...rowsMax) ?? rowsMax
     let found = try await find(kind, call, limit: Int(limit))
     let records = found.records
+    let form = asked.adding(try await texts(records))
     try audit("exports", by: call, ["kind": "\(kind.name)", "records": "\(records.count)"])
     var response: WebResponse
     if form.isWorkbook {

@@ -8,7 +8,8 @@ internal import Workflows
 extension Kind {
   /// Records as a sheet, with the columns of the CSV in their order.
   func worksheet(of rows: [Projection.Row], in form: ExportForm) -> Worksheet {
-    var exported = columns.map { column in
+    var exported = form.texts.map { ExportedColumn($0, form: form) }
+    exported += columns.map { column in
       ExportedColumn(
         name: column.name, label: label(ofColumn: column.name, column.field, at: column.path),
         field: column.field, form: form)
@@ -72,6 +73,14 @@ private struct ExportedColumn {
 
   init(_ amount: DerivedAmount, form: ExportForm) {
     (name, label, self.form, unit, words) = (amount.name, amount.label, form, .fen, [:])
+  }
+
+  init(_ text: ExportedText, form: ExportForm) {
+    name = text.name
+    label = text.label
+    self.form = form
+    unit = .name
+    words = [:]
   }
 
   /// The sum of an amount; empty for another column.

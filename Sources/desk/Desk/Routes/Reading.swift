@@ -17,23 +17,27 @@ extension Kind {
       "kind": .string, "key": .string, "value": .schema(of: message), "lacks": .array(.string),
     ]
     if version != nil { record["version"] = .whole }
-    let proven = record + ["height": .whole, "proof": .file]
+    record = record + Offers.field
+    let news = Desk.originSchema["properties"] ?? [:]
+    let proven =
+      record + ["height": .whole, "proof": .file, "news": .shape(news + ["hub": .string])]
     let many: JSON = [
       "records": .array(.shape(record)), "proofs": .array(.file), "complete": .boolean,
     ]
     var filters = filterParameters + ["limit": .whole, "cursor": .string, "text": .string]
     filters["textIn"] = textInParameter
+    filters = filters + residentParameters
     if hasComparison {
       filters[Self.comparison] = [
         "type": "string", "enum": .texts(InvoiceVerdict.allCases.map(\.rawValue)),
       ]
     }
-    return [
+    return namedExportRoutes(filters: filters) + [
       Route(
         method: "GET", path: "/v1/\(name)", name: "\(name)Search",
         summary:
           "Searches by facts, the newest change first. Each hit is proven; some may be missing.",
-        parameters: filters,
+        parameters: filters + Offers.parameter,
         answer: .shape(
           many + ["cursor": ["type": ["string", "null"]], "projection": ProjectionProgress.schema]
             + (hasComparison ? ["pairs": Self.pairsSchema] : [:]))
@@ -41,11 +45,13 @@ extension Kind {
       exportRoute(filters: filters),
       Route(
         method: "GET", path: "/v1/\(name)/{key}", name: "\(name)Show",
-        summary: "The record, proven. A 404 has the proof of its absence.", answer: .shape(proven)
+        summary: "The record, proven. A 404 has the proof of its absence.",
+        parameters: Offers.parameter, answer: .shape(proven)
       ) { try await $0.show(self, $1) },
       Route(
         method: "GET", path: "/v1/\(name)/{key}/trail", name: "\(name)Trail",
         summary: "The record with its history, proven. `earlier` counts events that are left out.",
+        parameters: Offers.parameter,
         answer: .shape(
           proven + [
             "events": .array(.shape((AssetEvent.schema["properties"] ?? [:]) + ["details": .file])),
@@ -58,7 +64,7 @@ extension Kind {
           method: "GET", path: "/v1/lists/\(list.namespace)/{key}",
           name: "\(name)List\(String(list.namespace.dropFirst(name.count + 1)).capitalised)",
           summary: "A list of the ledger with its sums, proven to be complete.",
-          roles: list.isOfPersons ? .only(.keeper) : [],
+          roles: list.isOfPersons ? .only(.keeper) : [], parameters: Offers.parameter,
           answer: .shape(
             many + ["inForce": .whole, "sums": .shape(JSON(list.sums.map { ($0, .whole) }))])
         ) { try await $0.list(list, of: self, $1) }
@@ -74,16 +80,20 @@ extension Desk {
 
   fileprivate func show(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let answer = try await ledger.value(of: kind.asset(call.key))
-    return response(answer, kind, call, kind.json)
+    let offers = try await Offers(for: call, at: self)
+    let news = try await news(of: answer.fact, kind)
+    return response(answer, kind, call) { offers.record($0, kind) + news }
   }
 
   fileprivate func trail(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let answer = try await ledger.trail(of: kind.asset(call.key), most: Self.eventsMax)
     let hasAccess = answer.fact?.events.contains(where: \.isAccess) ?? false
     let withholds = hasAccess ? try await !showsPurposes(to: call.user) : false
+    let offers = try await Offers(for: call, at: self)
+    let news = try await news(of: answer.fact?.current, kind)
     return response(answer, kind, call) { trail in
       var json =
-        kind.json(trail.current) + [
+        offers.record(trail.current, kind, events: trail.events) + news + [
           "events": .list(trail.events.map(\.json)),
           "earlier": .number(trail.events.first?.sequence ?? 0),
         ]
@@ -110,8 +120,9 @@ extension Desk {
 
   fileprivate func search(_ kind: Kind, _ call: Call) async throws -> WebResponse {
     let found = try await find(kind, call, limit: Int(call.number("limit", in: 1...1_000) ?? 50))
+    let offers = try await Offers(for: call, at: self)
     let answer: JSON = [
-      "records": .list(found.records.map(kind.json)), "complete": false,
+      "records": .list(found.records.map { offers.record($0, kind) }), "complete": false,
       "proofs": .list(found.bundles.map { proof($0, for: call) }),
       "cursor": found.cursor.map(JSON.text) ?? .null, "projection": found.progress.json,
     ]
@@ -149,9 +160,13 @@ extension Desk {
       )
     }
     let most = wanted == nil ? limit : Self.comparedMax
-    let progress = try await projectionProgress(withTextsOf: text == nil ? nil : kind.name)
+    let residents = try residents(of: call)
+    var progress = try await projectionProgress(withTextsOf: text == nil ? nil : kind.name)
+    if residents != nil { progress = try await labelProgress(within: progress) }
     var hits = try await projection.reading {
-      try $0.search(kind.name, filters: filters, text: text?.text, before: cursor, limit: most)
+      try $0.search(
+        kind.name, filters: filters, text: text?.text, labels: residents?.labels, before: cursor,
+        limit: most)
     }
     var next = hits.count == most ? hits.last?.position : nil
     if let wanted {
@@ -160,6 +175,7 @@ extension Desk {
     }
     var (values, bundles) = try await session.visible(hits.map { kind.asset($0.key) })
     let listable = try await listable(values, of: kind, standing)
+      .filter { residents?.includes($0) ?? true }
     // A cursor would tell, digit by digit, the numbers of records that the member may not list.
     if call.query["textIn"] != nil, listable.count < hits.count { next = nil }
     // A proof shows its records too.
@@ -228,8 +244,10 @@ extension Desk {
     if call.permit != nil, records.count < values.count {
       (values, bundles) = try await session.visible(records.map(\.asset))
     }
+    let offers = try await Offers(for: call, at: self)
     return WebResponse([
-      "records": .list(records.map(kind.json)), "complete": .flag(values.count == names.count),
+      "records": .list(records.map { offers.record($0, kind) }),
+      "complete": .flag(values.count == names.count),
       "inForce": .number(totals.records),
       "sums": JSON(zip(list.sums, totals.fen + list.sums.map { _ in 0 }).map { ($0, .number($1)) }),
       "proofs": .list((trails + bundles).map { proof($0, for: call) }),

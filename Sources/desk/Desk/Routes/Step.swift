@@ -210,6 +210,7 @@ extension Call {
       reason: step.reason, by: user.person, basedOn: fields["version"].map { _ in step.version })
     decision.despiteDifferences = try fields.truth("despiteDifferences")
     decision.despiteSuspensions = try fields.truth("despiteSuspensions")
+    decision.despiteSilence = try fields.truth("despiteSilence")
     decision.institutions = try Set(fields.words("institutions"))
     return decision
   }

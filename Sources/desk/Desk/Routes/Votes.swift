@@ -19,7 +19,7 @@ extension Desk {
         "proposals": .array(
           .shape([
             "id": .string, "organisation": .string, "reason": .string, "deadlineMs": .whole,
-            "changes": .array(.string),
+            "changes": .array(.string), "lines": .array(.string),
             "ballots": .array(.shape(["organisation": .string, "approve": .boolean])),
           ])), "needed": .whole, "height": .whole,
       ])
@@ -47,6 +47,7 @@ extension Desk {
         .shape([
           "id": .string, "organisation": .string, "reason": .string, "status": .string,
           "proposedMs": .whole, "decidedHeight": .whole, "changes": .array(.string),
+          "lines": .array(.string),
           "ballots": .array(.shape(["organisation": .string, "approve": .boolean])),
         ]))
     ])
@@ -67,8 +68,9 @@ extension Desk {
     // Expired ones stay listed until the next proposal or vote.
     let ids = all.filter { answer.header.timeMs < $0.deadlineMs }.map(\.proposal)
     let states = try await ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
+    let names = try await ChainNames(in: states.flatMap { $0?.changes ?? [] }, on: ledger)
     let proposals = zip(ids, states).compactMap { id, state -> JSON? in
-      state.map { $0.json + ["id": .text(id), "deadlineMs": .number($0.deadlineMs)] }
+      state.map { $0.json(names) + ["id": .text(id), "deadlineMs": .number($0.deadlineMs)] }
     }
     return WebResponse([
       "proposals": .list(proposals), "height": .number(answer.header.executed.height),
@@ -86,6 +88,7 @@ extension Desk {
     }
     let states = try await ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
     let roster = try await ledger.roster()
+    let names = try await ChainNames(in: states.flatMap { $0?.changes ?? [] }, on: ledger)
     var decisions: [JSON] = []
     for (event, (id, state)) in zip(events, zip(ids, states)) {
       guard let state else { continue }
@@ -95,7 +98,7 @@ extension Desk {
         "id": .text(id), "status": .text(status.rawValue), "proposedMs": .number(event.timeMs),
         "decidedHeight": .number(state.decidedHeight),
       ]
-      decisions.append(state.json + ending)
+      decisions.append(state.json(names) + ending)
     }
     return WebResponse(["decisions": .list(decisions)])
   }
@@ -146,7 +149,7 @@ extension Desk {
     let (file, passphrase) = (home.resolving(key), home.resolving(configuration.passphrase))
     do {
       return try await blocking { try Identity.open(file, passphrase: passphrase) }
-    } catch where !error.isOutage {
+    } catch  where !error.isOutage {
       logger.error("governor's key not opened", metadata: ["reason": "\(error)"])
       throw Problem.noGovernor
     }
@@ -154,13 +157,13 @@ extension Desk {
 }
 
 extension WireProposal {
-  fileprivate var json: JSON {
+  fileprivate func json(_ names: ChainNames) -> JSON {
     let votes = ballots.map { ballot -> JSON in
       ["organisation": .text(ballot.organisation), "approve": .flag(ballot.approve)]
     }
     return [
       "organisation": .text(organisation), "reason": .text(reason), "ballots": .list(votes),
-      "changes": .texts(changes.map(\.words.description)),
+      "changes": .texts(changes.map(\.words.description)), "lines": .texts(changes.map(names.line)),
     ]
   }
 }

@@ -37,6 +37,18 @@ public enum FileForm: Sendable {
     return [0x89: "png", 0xFF: "jpg", 0x42: "bmp", 0x52: "webp"][first] ?? "tif"
   }
 
+  /// The ending under which people save a whole file: it tells OFD, workbooks and ZIP apart.
+  /// - Parameter usual: Gives the ending of any other file.
+  package static func openedEnding(of bytes: [UInt8], else usual: ([UInt8]) -> String) -> String {
+    guard case .zip = FileForm(bytes), let entries = try? ZIPArchive(bytes).entries() else {
+      return usual(bytes)
+    }
+    let names = Set(entries.map { $0.name.lowercased() })
+    if names.contains(where: { $0.hasSuffix("ofd.xml") }) { return "ofd" }
+    if names.contains("xl/workbook.xml") { return "xlsx" }
+    return names.contains("word/document.xml") ? "docx" : "zip"
+  }
+
   /// Looks at the beginning of a file.
   public init(_ bytes: some Collection<UInt8>) {
     let start = Array(bytes.prefix(1_024))

@@ -41,6 +41,7 @@ struct ShowArchive: LedgerCommand {
     let earlier = try atVersion.flatMap { try history?.earlier($0) }
     let shown: any Recorded = earlier.flatMap { history?.state(at: $0) } ?? record
     var view = try RecordView(name.record, shown, at: header, json ? .json : .people)
+    view.news = try await connection.news(of: shown.head, on: ledger)
     if earlier != nil {
       view.notices.insert(
         "this version is replaced: the archive is now version \(record.head.version)", at: 0)

@@ -4,6 +4,7 @@ internal import Documents
 internal import ForeignChains
 internal import Foundation
 internal import LedgerModel
+internal import NetworkLayout
 internal import Wire
 internal import Wording
 internal import Workflows
@@ -65,6 +66,8 @@ struct InvoiceView: Encodable {
   var origin: String?
   /// For a copy that came through a hub: the chain ids of its origin and of the hub.
   var path: [String]?
+  /// How old the news from its origin may be.
+  var news: RouterReport.Origin?
   /// What its origin told last, for an invoice of another chain.
   var postedAtOriginYuan: String?
   var lockedAtOriginUntil: String?
@@ -178,6 +181,7 @@ struct InvoiceView: Encodable {
           : differing.isEmpty ? "\(settlement) agrees" : "\(settlement) differs: \(differing)",
       ])
     }
+    if let news { rows.append(["news", news.words]) }
     if let postedAtOriginYuan {
       rows.append(["at its origin", "\(postedAtOriginYuan) yuan posted by all, as last reported"])
       if let lockedAtOriginUntil { rows.append(["", "locked until \(lockedAtOriginUntil)"]) }

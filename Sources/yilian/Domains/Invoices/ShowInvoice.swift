@@ -56,6 +56,7 @@ struct ShowInvoice: LedgerCommand {
     }
     var view = InvoiceView(state, at: answer.header)
     if state.hasEvidence { view.verifiedBy = state.evidence.verifiedBy }
+    view.news = try await connection.news(of: state.head, on: ledger)
     var refusal: (any Error)?
     if connection.namesMember, !facts {
       do {
@@ -79,7 +80,7 @@ struct ShowInvoice: LedgerCommand {
         }
         let further = sealed.head.contents.count { $0.schema != SealedContent.standardForm } - 1
         view.sealed = try SealedView(file, parser, standard: main.standard, furtherFiles: further)
-      } catch where !error.isOutage {
+      } catch  where !error.isOutage {
         refusal = error
       }
     } else {
@@ -100,7 +101,7 @@ extension ShowInvoice {
   /// Writes the further files as `1.pdf`, `2.ofd` and so on.
   private func save(_ files: [[UInt8]], to folder: URL) throws {
     for (index, file) in files.enumerated() {
-      let name = "\(index + 1).\(FileForm(file).nameExtension)"
+      let name = "\(index + 1).\(FileForm.openedEnding(of: file) { FileForm($0).nameExtension })"
       try Files.write(file, to: folder.appending(path: name), isSecret: true)
     }
   }

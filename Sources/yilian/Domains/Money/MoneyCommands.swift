@@ -22,7 +22,8 @@ struct FundCommand: ParsableCommand {
     abstract: "Pays approved claims in batches, from the payee table to the bank's answer (基金拨付).",
     subcommands: Funds.commands.map { $0 == ShowRecordTrail<Funds>.self ? ShowBatchTrail.self : $0 }
       + [
-        GenerateBatch.self, StopPayments.self, ReturnBatch.self, RevokeBatch.self, OrderBatch.self,
+        GenerateBatch.self, ApproveBatch.self, StopPayments.self, ReturnBatch.self,
+        RevokeBatch.self, OrderBatch.self,
         ReportResults.self, CorrectResult.self, ReconcileBatch.self, SetBudget.self,
         OverridePayments.self, ReceiveOrder.self, PickClaims.self, ForwardBatch.self,
         CompareOrders.self,

@@ -28,6 +28,7 @@ struct OrderBatch: AsyncParsableCommand {
   var out: String?
   @Flag(help: "Order it although payees are suspended. A reviewer must have agreed.")
   var despiteSuspensions = false
+  @OptionGroup var silence: SilenceOption
   @OptionGroup var crossing: CrossingOptions
   @OptionGroup var decision: StepOptions
   @Flag(help: .json) var json = false
@@ -48,7 +49,7 @@ struct OrderBatch: AsyncParsableCommand {
     try await connection.act(as: Funds.recorder) { session in
       try await session.order(
         batch: name.record, as: format, profile: profile, from: payer, over: crossing.value,
-        decision.value, checksPayees: !despiteSuspensions
+        silence.added(to: decision.value), checksPayees: !despiteSuspensions
       ) { file, order in
         guard let out else { return }
         try Files.write(file, to: URL(filePath: out), isSecret: true)

@@ -38,7 +38,9 @@ struct SampleClaims: Sendable {
       uniqueKeysWithValues: (Self.reviewers + [Funds.recorder, "bank"]).map { member in
         let identity = try folder.identity(of: member, passphrase: folder.passphrase)
         let asked = ledger.asked(by: Asker(nowMs: nowMs) { identity })
-        return (member, Session(asked, as: identity, clock: .system))
+        var session = Session(asked, as: identity, clock: .system)
+        session.news = { await folder.news(of: ledger) }
+        return (member, session)
       })
   }
 

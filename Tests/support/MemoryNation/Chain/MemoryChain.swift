@@ -26,6 +26,8 @@ final class MemoryChain: Sendable {
   let node: Node
   /// Holds the keys of the sessions and carriers that are made while it is set.
   let device: Shared<MemoryDevice?> = Shared(nil)
+  /// What its routers report to the members' sessions.
+  let news: Shared<any OriginNews> = Shared(SameNews(ageMs: 0))
   private let identities: [String: Identity]
 
   /// The chain of `genesis/fund.json`.
@@ -145,6 +147,7 @@ final class MemoryChain: Sendable {
     let asker = Asker(nowMs: clock.nowMs) { identity }
     var session = Session(ledger.asked(by: asker), as: identity, clock: clock)
     session.ask = { _ in true }
+    session.news = { [news] in news.value }
     return session
   }
 

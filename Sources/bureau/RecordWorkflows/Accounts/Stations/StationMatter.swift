@@ -11,6 +11,8 @@ package struct StationMatter: Hashable, Sendable, CustomStringConvertible {
     case nobody
     /// It cannot filter by persons, and so needs the scope 全部.
     case everybody
+    /// It lists accounts, and only those within the scope.
+    case residents
     /// The request names a person or unit.
     case owner
     /// The request names a person who need not be enrolled yet.
@@ -37,7 +39,7 @@ package struct StationMatter: Hashable, Sendable, CustomStringConvertible {
     func offer(_ subject: Subject, _ prefix: String, _ endings: String...) {
       for ending in endings { all[prefix + ending] = subject }
     }
-    offer(.nobody, "publication", "Search", "Show", "Trail", "Open", "Rows")
+    offer(.nobody, "publication", "Search", "Show", "Trail", "Open", "Rows", "Figures")
     offer(.nobody, "", "accountTemplate", "claimTemplate", "tablePreview")
     offer(.everybody, "", "report", "reportRows", "changes")
     offer(.owner, "", "findPerson", "personYear", "sendSmsCode", "checkPerson", "claimPayer")
@@ -47,6 +49,7 @@ package struct StationMatter: Hashable, Sendable, CustomStringConvertible {
       offer(.record(kind: kind), kind, "Show", "Trail", "Open", "Certificate")
       if kind != "account" { offer(.list, kind, "ListPerson") }
     }
+    offer(.residents, "account", "Search", "Export", "ExportNames")
     for kind in ["archive", "invoice", "settlement"] {
       offer(.record(kind: kind), kind, "Layout", "Preview")
     }

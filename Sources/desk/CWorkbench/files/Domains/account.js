@@ -21,6 +21,7 @@ import { isPermitted, stepButtons, stepDialog } from '../steps.js';
 import { timeline } from '../timeline.js';
 import { counted, day, dayAt, t, word, yuan } from '../words.js';
 import { qrCode } from './qr.js';
+import { residentsPage } from './residents.js';
 
 const STANDING = 'yilian.accounts.v1.Standing';
 /** These hold at once, and only the trail shows their confirmation. */
@@ -292,7 +293,7 @@ const title = (key) => numberEnd(holders.get(key)?.who);
 
 export const account = {
   words: {
-    account: ['账户'], 'account.open': ['开户', 'Opened'], close: ['注销', 'Close account'],
+    account: ['账户'], residents: ['居民名单', 'Residents'], 'account.open': ['开户', 'Opened'], close: ['注销', 'Close account'],
     addTag: ['登记手机号', 'Enter a phone number', 'Phone number or code entered'],
     endTag: ['解除手机号', 'Remove a phone number', 'Phone number or code removed'], standing: ['身份与待遇', 'Status entry'],
     checkIdentity: ['柜台核验', 'Check at the counter'], recordCheck: ['机构核验', 'Check by a provider'],
@@ -310,11 +311,7 @@ export const account = {
   further: [],
   keys: { setStanding: 'S', confirmStanding: 'A' },
   versionOf: ({ events }) => Number(events.at(-1).sequence) + 1,
-  offers: (step, { key, value }) => ({
-    endTag: value.tags.length > 0, adoptFiling: false,
-    confirmStanding: isIdentified(key) && [...value.standings, ...value.changes].some(({ kind, status }) =>
-      status === 'PROPOSED' || CONFIRMED_LATER.includes(kind)),
-  })[step],
+  hides: (step, { key }) => step === 'confirmStanding' && !isIdentified(key),
   proposes: () => ({ standing: { status: null, by: null }, check: { timeMs: null }, tag: null }),
   details: { setStanding: 'yilian.accounts.v1.SetStanding' },
   recognise(text) {
@@ -324,5 +321,6 @@ export const account = {
     return isIdentityNumber(person) && hasCheckDigit(person) && (() => lookUp({ person }));
   },
   hint: () => t('身份证号，或登记过的手机号（保管岗）', 'An identity number or an entered phone number (index-key holders only)'),
+  pages: { residents: residentsPage },
   title, verdict, recordPage, listPage,
 };

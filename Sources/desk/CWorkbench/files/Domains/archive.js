@@ -4,7 +4,7 @@ import { call, fromBase64, hasRole, pathOf, Problem, randomName } from '../api.j
 import { failureOf, gapOf } from '../Checker/history.js';
 import { fill, h } from '../dom.js';
 import { control, form } from '../forms.js';
-import { addressOf, titleOf } from '../kinds.js';
+import { addressOf, factsOf, shown, titleOf } from '../kinds.js';
 import { meantFiles } from '../Pages/dropped.js';
 import { isPrint } from '../Pages/importing.js';
 import { importDialog } from '../Pages/imports.js';
@@ -245,6 +245,8 @@ function titleSection(record) {
 
 export const archive = {
   words: { archive: ['档案'], check: ['检测'], file: ['归档', 'Filed'] },
+  nameOf: (/** @type {any} */ { kind, value }) =>
+    shown(factsOf(kind).find((/** @type {any} */ { name }) => name === 'category'), value.facts.category),
   columns: ['category', 'date', 'institution'],
   names: ['institution'],
   keepsFolders: true,

@@ -1,10 +1,10 @@
 // A consent from its request to its end (docs/spec/26-authorisations.md).
 
-import { call, desk, hasRole, randomName } from '../api.js';
+import { call, desk, randomName } from '../api.js';
 import { openButton } from '../contents.js';
 import { h } from '../dom.js';
 import { control, form, textControl } from '../forms.js';
-import { addressOf, factsOf, kindNamed, linkTo, pluralOf, unitOf } from '../kinds.js';
+import { addressOf, factsOf, kindNamed, linkTo, pluralOf, purposeOf, unitOf } from '../kinds.js';
 import { absence, proofSection, recordHeading } from '../Pages/record.js';
 import { button, columns, dialog, icon, note, pairs, section } from '../parts.js';
 import { read, search } from '../Proofs/ledger.js';
@@ -153,32 +153,23 @@ function recognise(text) {
   return /^[\da-f]{32}$/.test(key) && (() => go(`/authorisation/${key}`));
 }
 
-/** The step that a reviewer of the custodian takes next. */
-function custodianStep({ value: { status, facts, approvers, by } }) {
-  const isOurs = status === 'REQUESTED' && facts.custodian === desk.organisation
-    && hasRole('reviewer') && ![by, ...approvers].includes(desk.member);
-  return isOurs && (approvers.length < facts.levels ? 'approve' : 'accept');
-}
-
 export const authorisation = {
   words: {
     authorisation: ['授权'], request: ['申请', 'Request', 'Requested'],
     accept: ['登记同意', 'Consent', 'Consent given'], refuse: ['拒绝', 'Refuse', 'Refused'],
-    grant: ['授权'], answerUses: ['答复调阅', 'Answer readings'], registrars: ['信任的登记机构'],
+    askPerson: ['登记同意', 'Consent'], grant: ['授权'], answerUses: ['答复调阅', 'Answer readings'], registrars: ['信任的登记机构'],
   },
   isPersonal: true,
   title: (key) => inFours(key.slice(0, 8)).toUpperCase(),
+  nameOf: ({ value }) => purposeOf(value.facts.purpose),
   columns: ['grantee', 'purpose', 'expiresMs'],
   details: {
     use: 'yilian.authorisations.v1.Use', approve: DECISION, refuse: DECISION, revoke: DECISION,
   },
   keys: { accept: 'A', refuse: 'R', revoke: 'W' },
   // A person answers on the consent page, and not by these buttons.
-  offers: (step, record) => (step === 'revoke' ? undefined
-    : custodianStep(record) && [custodianStep(record), 'refuse'].includes(step)),
+  hides: (step) => !['approve', 'accept', 'refuse', 'revoke'].includes(step),
   proposes: () => ({ person: null, unit: null }),
-  isDue: (step, record) => !isOver(record)
-    && step === (isOursToRegister(record) ? 'accept' : custodianStep(record)),
   listActions: () => askButton(null, 'A'),
   hint: () => t('授权号，或本人出示的授权码', "Its number, or a person's one-time code"),
   decisions: {

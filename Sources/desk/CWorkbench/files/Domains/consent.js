@@ -1,6 +1,6 @@
 // The page that the registrar turns to the person: who wants to see what of mine?
 
-import { call, desk, hasRole, Problem } from '../api.js';
+import { call, desk, Problem } from '../api.js';
 import { h } from '../dom.js';
 import { form, textControl } from '../forms.js';
 import { addressOf, kindNamed, organisation } from '../kinds.js';
@@ -13,11 +13,7 @@ import { checkClerk, face, isFacing, leave, passwordControl } from './counter.js
 
 export const isOver = ({ value, proof }) => value.facts.expiresMs <= proof.timeMs;
 
-export function isOursToRegister(record) {
-  const { status, facts, registrar } = record.value;
-  return status === 'REQUESTED' && !isOver(record) && !facts.custodian && hasRole('registrar')
-    && hasRole('keeper') && ['', desk.organisation].includes(registrar);
-}
+export const isOursToRegister = ({ turn }) => turn.due === 'askPerson';
 
 const wanted = ({ kinds }) => listed(kinds.map((name) => t(word(name), `${name}s`)));
 

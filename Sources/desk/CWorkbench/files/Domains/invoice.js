@@ -1,6 +1,6 @@
 // May I pay on this invoice, and how much?
 
-import { call, desk, hasRole, pathOf } from '../api.js';
+import { call, desk, pathOf } from '../api.js';
 import { h, joined, svg } from '../dom.js';
 import { addressOf, kindNamed, linkTo, organisation } from '../kinds.js';
 import { readVisible } from '../Money/evidence.js';
@@ -208,6 +208,7 @@ export const invoice = {
     NOT_CHECKABLE: ['无法核验'], id: ['结算ID', 'Settlement id'],
   },
   title: (key) => key.replace(':', ' · '),
+  nameOf: ({ value: { facts } }) => joined([recorded(facts.institutionName), yuan(facts.amountFen)]),
   columns: ['institutionName', 'issueDate', 'amountFen'],
   further: ['prints'],
   details: {
@@ -219,13 +220,7 @@ export const invoice = {
     button(t('未核对', 'Not compared'), () => go('/invoice?comparison=NOT_COMPARED')),
   ],
   keys: { lock: 'L', unlock: 'U', post: 'B', confirmPayer: 'A' },
-  offers: (step, record) => ({
-    lock: !ending(record.value) && !holdOf(record), unlock: isOurs(holdOf(record) ?? {}),
-    post: !ending(record.value) && shares(record.value).left > 0 && openClaims.length === 0,
-    confirmPayer: hasRole('keeper') && record.events.filter(({ operation }) => /^(match|confirm)Payer$/.test(operation))
-      .at(-1)?.operation === 'matchPayer',
-    unpost: record.value.postings.some(isOurs), reportPayment: record.value.postings.some(isOurs),
-  })[step],
+  hides: (step) => step === 'post' && openClaims.length > 0,
   proposes: (step, { value }) => ({
     // A copy is locked and posted on its origin too, where the desk knows who sent it.
     channel: value.head.origin?.channel || null, recipient: null,

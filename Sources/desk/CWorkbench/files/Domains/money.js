@@ -1,4 +1,4 @@
-// Claims, batches, payments, budgets and statements: their words, and the columns of their lists.
+// Claims, batches, payments and budgets: their words, and the columns of their lists.
 
 import { desk } from '../api.js';
 import { h } from '../dom.js';
@@ -8,19 +8,18 @@ import * as claims from '../Money/claim.js';
 import { correctionButton } from '../Money/corrections.js';
 import { causesOf } from '../Money/debts.js';
 import { monthPage } from '../Money/month.js';
-import { needsOf, needWords } from '../Money/needs.js';
-import { debtsPage, seesDebts } from '../Money/owed.js';
+import { needWords } from '../Money/needs.js';
+import { debtsPage } from '../Money/owed.js';
 import { paperPage } from '../Money/papers.js';
 import { payablePage } from '../Money/payable.js';
-import { isUnordered, mayCorrect } from '../Money/payments.js';
-import { amountCell, grantedOf, groupOf, reportedSums } from '../Money/sums.js';
-import { button, recorded } from '../parts.js';
+import { amountCell, grantedOf, groupOf, reportedSums, sumsOf, sumWords } from '../Money/sums.js';
+import { button, message, recorded } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
-import { search, us } from '../typed.js';
-import { counted, t, word } from '../words.js';
+import { search } from '../typed.js';
+import { counted, t, word, yuan } from '../words.js';
 
-/** @typedef {import('../Money/work.js').Proven} Proven */
+/** @typedef {import('../Money/work.js').Proven<'claim'>} Proven */
 
 /** The newest claims of a month by which the queue tells whose turn it is. */
 const SAMPLE = 20;
@@ -38,22 +37,22 @@ const waitingFor = (statuses) => () =>
 
 function claimTask(record) {
   const { status, payment, payee, facts, head } = record.value;
-  const fen = grantedOf(record) ?? facts.askedFen;
+  const fen = facts.assessment?.grantedFen ?? facts.askedFen;
   if (causesOf(record).length > 0) {
-    return claims.dueStep(record) && { stage: 'trouble', act: word('annulReview'), fen };
+    return record.turn.due && { stage: 'trouble', act: word('annulReview'), fen };
   }
   if (status === 'APPROVED' && payment && fen > 0 && payee?.enteredBy && !payee.late && head.owner === desk.member) {
     const act = facts.business === 'MONTH'
       ? t('未付：核对当月结算和收款账户', 'Not paid: check its month and payee') : t('核对收款账户', 'Check the payee');
     return { stage: 'trouble', act, fen };
   }
-  const step = claims.dueStep(record);
+  const step = record.turn.due;
   const stage = step === 'grant' && status === 'SUBMITTED' ? 'accept' : STAGES[step] ?? 'review';
   const address = step === 'pay' ? `/payable?${groupOf(record)}` : undefined;
   const act = step === 'pay' && fen < 0 ? t('收款', 'Collect')
     : word(step === 'grant' && claims.isReturned(record) ? 'claim.update' : `claim.${step}`);
   // The first review confirms an entered payee.
-  const needs = needsOf(record).filter((need) => need !== 'confirmation' || status !== 'ASSESSED');
+  const needs = record.turn.needs.filter((need) => need !== 'confirmation' || status !== 'ASSESSED');
   return step && { stage, act, fen, address, lacks: needWords(needs) };
 }
 
@@ -86,14 +85,15 @@ async function monthTasks(kind, status) {
 }
 
 function batchTask(record) {
-  const step = batch.dueStep(record);
+  const step = record.turn.due;
   return step && { stage: STAGES[step] ?? 'review', act: word(`fund.${step}`), readSums: () => batch.queuedSums(record) };
 }
 
 export const claim = {
-  columns: ['business', 'date', 'askedFen'],
+  nameOf: claims.nameOf,
+  columns: ['business', 'institution', 'date', 'askedFen'],
   figures: () => [[t('核定（元）', 'Granted (¥)'), (/** @type {Proven} */ record) =>
-    grantedOf(record) !== undefined && amountCell(grantedOf(record))]],
+    record.value.facts.assessment && amountCell(grantedOf(record))]],
   isFoundByEnd: true,
   further: ['recovery', 'overpaid'],
   dropsFiles: false,
@@ -109,12 +109,10 @@ export const claim = {
   verdict: claims.verdict,
   keys: { return: 'R', namePayee: 'S' },
   // The page's main button takes these, each with all that belongs to it.
-  offers: (step, record) => (record.value.head.origin && !step.endsWith('Reader') ? false : {
-    review: false, approve: false, decide: false, complete: false, checkDebt: false,
-    writeOff: false, confirmBasis: false,
-    namePayee: ['ASSESSED', 'APPROVED'].includes(record.value.status) && worksAs('handler')
-      && !claims.dueStep(record),
-  }[step]),
+  hides: (step, { turn }) => (step === 'namePayee' ? Boolean(turn.due) || !worksAs('handler')
+    : ['review', 'approve', 'decide', 'complete', 'checkDebt', 'writeOff', 'confirmBasis'].includes(step)),
+  repeated: (step, record) => step === 'confirmBasis'
+    && message('wait', h('p.answer', sumWords(sumsOf([grantedOf(record)])))),
   proposes: (step, record) => {
     if (step === 'assess') {
       const { askedFen } = record.value.facts;
@@ -123,17 +121,12 @@ export const claim = {
           uncoveredFen: null, catalogue: null, version: null } };
     }
     // A reviewer who confirms a payee must not replace it by a slip of the hand.
-    const corrects = record.value.payee && !claims.dueStep(record);
+    const corrects = record.value.payee && !record.turn.due;
     return step === 'namePayee' ? { replace: corrects ? true : null, relation: null } : {};
   },
   pages: { debts: debtsPage, month: monthPage, paper: paperPage },
-  listActions: () => [
-    seesDebts() && button(word('debts'), () => go('/debts')),
-    ['handler', 'reviewer', 'treasurer'].some((role) => worksAs(role)) && button(word('month'), () => go('/month')),
-    worksAs('handler') && button(word('paper'), () => go('/paper')),
-    worksAs('handler')
-      && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
-  ],
+  listActions: () => worksAs('handler')
+    && button(t('新建报销', 'New claim'), () => go('/claim/new'), { key: 'C', look: 'main' }),
   words: {
     claim: ['报销单'], submit: ['申报', 'Submitted'], assess: ['核定', 'Assess', 'Assessed'],
     review: ['初审', 'Review', 'Reviewed'], return: ['退回', 'Return', 'Returned'],
@@ -165,6 +158,7 @@ export const claim = {
 };
 
 export const fund = {
+  nameOf: batch.nameOf,
   columns: ['date', 'count', 'totalFen'],
   further: ['account', 'waiting', 'paid', 'failed', 'bounced', 'stopped'],
   dropsFiles: false,
@@ -177,12 +171,9 @@ export const fund = {
   verdict: batch.verdict,
   keys: { return: 'R' },
   // The main button takes the batch's own steps, and each row those of its payment.
-  offers: (step, record) => ({
-    accept: false, review: false, recheck: false, approve: false, order: false, report: false,
-    reconcile: false, stop: false, override: false, correct: mayCorrect(record),
-    release: ['RETURNED', 'REVOKED'].includes(record.value.status) && record.value.waiting?.count > 0,
-    setTerms: isUnordered(record) && !record.value.account && record.value.head.owner === desk.member,
-  })[step],
+  hides: (step) =>
+    ['accept', 'review', 'recheck', 'approve', 'order', 'report', 'reconcile', 'stop', 'override'].includes(step),
+  repeated: batch.repeated,
   pages: { payable: payablePage },
   listActions: () => worksAs('treasurer')
     && button(t('生成批次', 'Make a batch'), () => go('/payable'), { key: 'C', look: 'main' }),
@@ -203,6 +194,7 @@ export const fund = {
 };
 
 export const payment = {
+  nameOf: ({ value }) => yuan(value.facts.amountFen),
   columns: ['batch', 'date', 'amountFen'],
   words: { payment: ['进账单'], 'payment.propose': ['提出更正', 'Propose', 'Correction proposed'] },
   actions: (/** @type {Proven} */ { key, value }) => button(t('在批次中办理', 'Open in its batch'), () =>
@@ -211,21 +203,4 @@ export const payment = {
 
 export const budget = {
   columns: ['totalFen'], words: { budget: ['预算'], setBudget: ['编制预算'], move: ['占用与拨付'] },
-};
-
-export const statement = {
-  columns: ['sort', 'recipient', 'period'],
-  waiting: ['DISPUTED'],
-  // Its recipient answers it, and its issuer takes the other steps.
-  offers(step, { value: { head, facts } }) {
-    const isIssuer = !head.origin && us.members[head.owner] === us.organisation;
-    const others = isIssuer && facts.recipient !== us.organisation ? ['confirm', 'dispute']
-      : !isIssuer && ['uphold', 'withdraw'];
-    return others && others.includes(step) ? false : undefined;
-  },
-  words: {
-    statement: ['对账单'], issue: ['下发', 'Issued'], dispute: ['提出异议', 'Dispute', 'Disputed'],
-    uphold: ['维持', 'Uphold', 'Upheld'], handOver: ['档案移交'], transfer: ['移交'],
-    'statement.withdraw': ['撤回', 'Withdraw', 'Withdrawn'],
-  },
 };

@@ -6,23 +6,15 @@ import { control, form } from '../forms.js';
 import { kindNamed, linkTo, member, personOf } from '../kinds.js';
 import { badge, dialog, failure, message, note, recorded, section, table } from '../parts.js';
 import { worksAs } from '../posts.js';
-import { button, us } from '../typed.js';
+import { button } from '../typed.js';
 import { day, dayAt, t, time, yuan } from '../words.js';
 
-/** @typedef {import('../Money/work.js').Proven} Proven */
+/** @typedef {import('../Money/work.js').Proven<'publication'> & { changes?: any }} Proven */
 
-/**
- * Whether a version waits, and neither this post nor this person is among its authors.
- * @param {Proven} record
- */
-export const mayApprove = ({ value: { head, proposal, status, facts } }) =>
-  !head.origin && !head.hands.includes(us.member)
-  && !head.persons.some((/** @type {any} */ one) => one.staff === us.person)
-  && (proposal ? ['publisher', 'reviewer'].some(worksAs)
-    : status === 'PROPOSED' && ['RULE', 'PLAN'].includes(facts.sort) && worksAs('publisher'));
+const REPEATED_MAX = 12;
 
 /** @type {(record: Proven, query: Record<string, string>) => Promise<any>} */
-const readChanges = ({ kind, key }, query) =>
+export const readChanges = ({ kind, key }, query) =>
   call('GET', `${pathOf(kind, key)}/changes?${new URLSearchParams(query)}`);
 
 /** @param {any} example */
@@ -66,7 +58,7 @@ function pages(record, { rows, next, codes }) {
 }
 
 /** @type {(record: Proven, proposal: any) => unknown} */
-function proposed(record, proposal) {
+export function proposedSection(record, proposal) {
   const { fromDate } = proposal;
   return section(t('待审核的修改', 'Changes that wait for approval'), badge('reported'),
     fromDate > 0 && fromDate <= dayAt(Date.now()) && message('wait', t(
@@ -102,14 +94,21 @@ function earlier(record, { entries, partial }) {
 }
 
 /**
- * The cells are read after the record, so approving its version takes no change that they lack.
- * @param {Proven} record
+ * The first changed cells once more, for the question before an approval.
+ * @param {any} proposal
  */
-export function changeSections(record) {
+export function changesInBrief({ rows, codes, next }) {
+  const shown = rows.slice(0, REPEATED_MAX);
+  return [shown.length > 0 && h('div.preview', h('div.rows', { tabindex: 0 }, cellTable(shown))),
+    (rows.length > shown.length || next) && note(t(`这只是开头。共改动 ${codes} 个编码，页面上有全部。`,
+      `These are only the first. ${codes} codes change, and the page has all.`))];
+}
+
+/** @param {Proven} record */
+export function historySection(record) {
   const place = h('div', note(t('正在读取修改…', 'Reading the changes…')));
-  readChanges(record, {}).then(({ proposal, history }) =>
-    fill(place, proposal && proposed(record, proposal), earlier(record, history)),
-  (error) => fill(place, failure(error)));
+  Promise.resolve(record.changes ?? readChanges(record, {}))
+    .then(({ history }) => fill(place, earlier(record, history)), (error) => fill(place, failure(error)));
   return place;
 }
 

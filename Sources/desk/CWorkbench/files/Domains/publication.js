@@ -1,15 +1,18 @@
 // Policies and catalogues.
 
-import { pathOf, Problem, request } from '../api.js';
+import { call, pathOf, Problem, request } from '../api.js';
 import { download } from '../dom.js';
 import { form } from '../forms.js';
 import { isTable } from '../Pages/tables.js';
-import { button, chooseFiles, dialog, note, recorded } from '../parts.js';
+import { button, chooseFiles, dialog, message, note, recorded, withCode } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go, redraw } from '../router.js';
 import { isPermitted } from '../steps.js';
 import { t } from '../words.js';
-import { changeSections, differencesButton, mayApprove } from './proposal.js';
+import { figureSections, figuresInBrief, isValue, readFigures, valueButton } from './figures.js';
+import {
+  changesInBrief, differencesButton, historySection, proposedSection, readChanges,
+} from './proposal.js';
 import { itemsControl, publishPage, publishTitle, rowSection, sendItems } from './publishing.js';
 
 const CHANGE = 'yilian.publications.v1.Change';
@@ -31,6 +34,37 @@ function catalogueDialog(record, [file]) {
       })));
 }
 
+// These are read after the record, so approving its version takes no change that they lack.
+async function prepare(record) {
+  const { proposal, facts } = record.value;
+  const hasFigures = ['PLAN', 'RULE'].includes((proposal?.facts ?? facts).sort);
+  [record.changes, record.figures] = await Promise.all([
+    proposal ? readChanges(record, {}) : undefined, hasFigures && readFigures(record)]);
+}
+
+const figure = (record) => [
+  record.changes?.proposal && !isNewWithFigures(record) && proposedSection(record, record.changes.proposal),
+  record.figures && figureSections(record, record.figures),
+];
+
+/** All that such a publication changes is in its figures. */
+const isNewWithFigures = ({ value, figures }) => value.status === 'PROPOSED'
+  && !value.proposal?.withdraws && Boolean(figures?.value || figures?.sheets?.length);
+
+async function repeated(step, record) {
+  if (!['approve', 'discard'].includes(step)) return null;
+  const { kind, key, changes, figures, value } = record;
+  const isPlan = step === 'approve' && figures?.sheets?.length > 1;
+  const { warnings = [] } = isPlan
+    ? await call('POST', `${pathOf(kind, key)}/approve?rehearse=true`, { version: value.head.version }) : {};
+  return [warnings.map(({ text }) => message('wait', withCode(text))),
+    changes?.proposal && !isNewWithFigures(record) && changesInBrief(changes.proposal),
+    figures && figuresInBrief(record, figures)];
+}
+
+const hasBudget = (record) => record.value.status === 'IN_FORCE' && !record.value.head.origin
+  && !isValue(record) && record.figures?.sheets?.[0]?.headings.includes('预算');
+
 export const publication = {
   words: {
     publication: ['目录与政策'], setItems: ['设置条目'], discard: ['放弃修改', 'Discard', 'Discarded'],
@@ -43,7 +77,11 @@ export const publication = {
   further: [],
   repeats: ['propose', 'setItems', 'backdate'],
   sections: (record) => [
-    record.value.status !== 'PROPOSED' && hasTable(record) && rowSection(record), changeSections(record)],
+    record.value.status !== 'PROPOSED' && hasTable(record) && rowSection(record), historySection(record)],
+  nameOf: ({ value }) => recorded(value.facts.title),
+  isNamedInQueue: true,
+  keys: { approve: 'A', discard: 'R', withdraw: 'W' },
+  prepare, figure, repeated,
   pages: { publish: publishPage },
   listActions: (kind) => isPermitted(kind, 'setItems') && button(publishTitle(), () => go('/publish')),
   takeFiles(_, files) {
@@ -59,16 +97,13 @@ export const publication = {
   } : undefined),
   waitsAs: ({ value }) => (value.proposal ? 'PROPOSED' : value.status),
   waitingFor: () => (['publisher', 'reviewer'].some(worksAs) ? ['PROPOSED', 'IN_FORCE'] : []),
-  taskOf: (record) => mayApprove(record) && { stage: 'review', act: t('审批', 'Approve') },
-  offers: (step, record) => ({
-    approve: record.value.proposal || !worksAs('publisher') ? mayApprove(record) : undefined,
-    discard: Boolean(record.value.proposal),
-  })[step],
+  taskOf: ({ turn }) => turn.due && { stage: 'review', act: t('审批', 'Approve') },
   actions: (record) => [
     isPolicy(record) && button(t('下载政策表', 'Download the table'), () => saveTable(record)),
     isPermitted(record.kind, 'setItems')
       && (isPolicy(record) || ['CATALOGUE', 'CODES'].includes(record.value.facts.sort))
       && button(title(record), () => chooseFiles((files) => catalogueDialog(record, files)), { key: 'I' }),
     hasTable(record) && differencesButton(),
+    worksAs('publisher') && hasBudget(record) && valueButton(record),
   ],
 };

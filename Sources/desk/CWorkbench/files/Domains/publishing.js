@@ -5,16 +5,17 @@ import { download, fill, h } from '../dom.js';
 import { control, form, textControl, valuesOf } from '../forms.js';
 import { addressOf } from '../kinds.js';
 import { newNumber } from '../Money/work.js';
-import { isTable, tableControl } from '../Pages/tables.js';
+import { isTable, kindOfTable, tableControl } from '../Pages/tables.js';
 import { announce, badge, dialog, failure, note, recorded, section, table } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { go } from '../router.js';
+import { sendOnce } from '../steps.js';
 import { button, heading, us } from '../typed.js';
 import { t } from '../words.js';
 import { period } from './proposal.js';
 
 /**
- * @typedef {import('../Money/work.js').Proven} Proven
+ * @typedef {import('../Money/work.js').Proven<'publication'>} Proven
  * @typedef {import('../Money/work.js').Say} Say
  */
 
@@ -69,36 +70,78 @@ export async function sendItems({ kind, key }, file, query, say, show) {
   }
 }
 
-export const publishTitle = () => t('发布政策或目录', 'Publish a policy or catalogue');
+export const publishTitle = () => t('发布政策、目录或方案', 'Publish a policy, catalogue or plan');
+
+/** The file of these sorts is published as it is. That of the others becomes entries. */
+const isDocument = (/** @type {string} */ sort) => ['PLAN', 'RULE'].includes(sort);
+
+/**
+ * @param {{ kind: any, key: string }} record
+ * @param {File | undefined} file
+ * @param {Record<string, string>} facts
+ * @param {Say} say
+ */
+async function sendDocument(record, file, facts, say) {
+  const answer = await sendOnce({ ...record, isNew: true }, `publish?${new URLSearchParams(facts)}`,
+    file ?? new File([], 'none'), say);
+  const isProven = !answer.already
+    && await confirm(answer, 'put').catch(() => confirm(answer, 'update')).then(() => true);
+  announce(badge(isProven ? 'proven' : 'reported'),
+    t('已提交，须由第二人审批后才生效。', 'It is submitted, and counts once a second person approves.'));
+  dispatchEvent(new Event('step'));
+  await go(addressOf(record));
+}
+
+/** @param {string} kind */
+async function saveTemplate(kind) {
+  const response = /** @type {Response} */ (await request('GET', `/templates/${kind}`));
+  download(`${kind}-template.xlsx`, await response.blob());
+}
 
 /** @type {(kind: any, visit: import('../Money/work.js').Visit) => unknown} */
-export function publishPage(kind, { state }) {
+export function publishPage(kind, { state, query: given }) {
   const sort = control({
     name: 'sort', type: 'string', required: true, title: t('类别', 'Sort'),
     choices: [{ name: 'POLICY', title: t('待遇政策', 'Policy') },
       { name: 'CATALOGUE', title: t('医保目录', 'Catalogue') },
-      { name: 'CODES', title: t('代码表', 'Table of codes') }],
-  }, 'POLICY');
-  const first = control(
-    { name: 'fromDate', type: 'uint32', required: true, title: t('生效日期', 'First day') }, undefined);
-  const input = /** @type {HTMLInputElement} */ (h('input', { type: 'file', required: true }));
+      { name: 'CODES', title: t('代码表', 'Table of codes') },
+      { name: 'PLAN', title: t('按点数付费方案', 'Plan for points') },
+      { name: 'RULE', title: t('监管规则或事项权限表', 'Rule, or table of rights') }],
+  }, given.sort ?? 'POLICY');
+  const first = control({ name: 'fromDate', type: 'uint32', required: true, title: t('生效日期', 'First day') },
+    /^\d{4}$/.test(given.year) ? `${given.year}0101` : undefined);
+  const input = /** @type {HTMLInputElement} */ (h('input', { type: 'file' }));
   const preview = h('div.preview');
-  /** @type {ReturnType<typeof itemsControl> | undefined} */
+  /** @type {{ element: unknown, show: () => unknown, read: () => object } | undefined} */
   let items;
+  /** The kind of table that the file's headings show, of those that are published as they are. */
+  let found = '';
   function showTable() {
     const [file, chosen] = [input.files?.[0], sort.read()];
-    items = file && chosen ? itemsControl(chosen, file, first.read) : undefined;
-    fill(preview, items?.element);
+    const whole = chosen === 'PLAN' ? 'plan' : found === 'rights' && found;
+    input.required = chosen !== 'RULE';
+    items = undefined;
+    if (file && chosen && !isDocument(chosen)) items = itemsControl(chosen, file, first.read);
+    else if (file && chosen && whole) items = tableControl(whole, file, {});
+    fill(preview, items?.element, whole === 'rights'
+      && note(t('事项权限表的编号从 ', 'Tables of rights are numbered from '), h('code', 'RIGHTS-1'), t(' 起依次编排。', ' on.')));
     preview.closest('form')?.querySelector('.outcome')?.replaceChildren();
   }
-  for (const element of [sort.element, input]) element.addEventListener('change', showTable);
+  async function takeFile() {
+    const file = input.files?.[0];
+    found = (file && await kindOfTable(file, ['plan', 'rights'])) ?? '';
+    if (found) /** @type {HTMLSelectElement} */ (sort.element.querySelector('select')).value = found === 'plan' ? 'PLAN' : 'RULE';
+    showTable();
+  }
+  sort.element.addEventListener('change', showTable);
+  input.addEventListener('change', takeFile);
   first.element.addEventListener('change', () => items?.show());
   if (state.file) {
     const dropped = new DataTransfer();
     dropped.items.add(state.file);
     input.files = dropped.files;
-    showTable();
   }
+  takeFile();
   const controls = [
     sort, textControl('title', t('标题', 'Title'), undefined, {}),
     textControl('region', t('适用地区的区划代码', 'Code of the region in which it holds'),
@@ -113,15 +156,14 @@ export function publishPage(kind, { state }) {
   /** @type {(values: any, say: Say) => Promise<void>} */
   function send({ region, number, file, query, ...facts }, say) {
     const record = { kind, key: `${region}:${number}` };
-    return sendItems(record, file, { ...facts, ...query }, say, () => go(addressOf(record)));
-  }
-  async function saveTemplate() {
-    const response = /** @type {Response} */ (await request('GET', '/templates/policy'));
-    download('policy-template.xlsx', await response.blob());
+    return isDocument(facts.sort) ? sendDocument(record, file, facts, say)
+      : sendItems(record, file, { ...facts, ...query }, say, () => go(addressOf(record)));
   }
   return [
     heading({
-      title: publishTitle(), actions: button(t('政策表模板', "A policy's template"), saveTemplate),
+      title: publishTitle(),
+      actions: [button(t('政策表模板', "A policy's template"), () => saveTemplate('policy')),
+        button(t('方案模板', "A plan's template"), () => saveTemplate('plan'))],
       below: t('表格有误时不会发布任何内容。要修改已发布的政策或目录，请在它的页面上导入。',
         'A faulty table publishes nothing. To change a publication, import on its own page.'),
     }),

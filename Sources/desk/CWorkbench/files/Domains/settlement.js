@@ -11,8 +11,7 @@ import {
 } from '../parts.js';
 import { list } from '../Proofs/ledger.js';
 import { go } from '../router.js';
-import { stepDialog } from '../steps.js';
-import { us } from '../typed.js';
+import { offers, stepDialog } from '../steps.js';
 import { counted, day, listed, t, word, yuan } from '../words.js';
 
 /** As in Documents/Settlements/CodeList.swift. */
@@ -118,6 +117,7 @@ export const settlement = {
     enterPaper: ['录入纸质票据', 'Enter a paper', 'Paper entered'], putPaper: ['纸质票据上链', 'Paper recorded'],
     ...INSURANCES,
   },
+  nameOf: ({ value: { facts } }) => joined([recorded(facts.institutionName), day(facts.date)]),
   columns: ['institutionName', 'date', 'totalFen'],
   further: [],
   sections: ({ value: { invoice, pair, facts: { institution, insurance, date } } }) =>
@@ -130,13 +130,8 @@ export const settlement = {
         && joined([word(pair.proposal.verdict), pair.proposal.invoice, member(pair.proposer)])],
       [word('reconciliation'), link(address({ institution, insurance, date }), day(date))],
     ])),
-  actions: (record) => record.value.pair?.proposer && record.value.pair.proposer !== us.member
-    && record.kind.steps.filter(({ name, permitted }) => permitted && name === 'confirmDecision')
-      .map((step) => button(word(step.name), () => stepDialog(record, step), { look: 'main' })),
-  offers: (step, { value: { pair } }) => ({
-    reserve: pair?.differing.length > 0, decide: Boolean(pair),
-    confirmDecision: Boolean(pair?.proposer),
-  })[step],
+  actions: (record) => record.kind.steps.filter(({ name }) => name === 'confirmDecision' && offers(record, name))
+    .map((step) => button(word(step.name), () => stepDialog(record, step), { look: 'main' })),
   proposes: (step, { value: { pair, facts } }) => ({
     decide: { invoice: pair?.invoice || facts.invoice },
     confirmDecision: { invoice: pair?.proposal?.invoice, verdict: pair?.proposal?.verdict },
@@ -149,5 +144,4 @@ export const settlement = {
   },
   verdict,
   pages: { reconciliation },
-  entries: ['reconciliation'],
 };

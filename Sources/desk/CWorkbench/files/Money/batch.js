@@ -4,8 +4,8 @@ import { call, fromBase64, pathOf } from '../api.js';
 import { hasOwnRight } from '../contents.js';
 import { download, fill, h, joined } from '../dom.js';
 import { control, form } from '../forms.js';
-import { insuranceOf, kindNamed, organisation, statusOf } from '../kinds.js';
-import { absence, factsSection, proofSection } from '../Pages/record.js';
+import { headline, insuranceOf, kindNamed, organisation, statusOf } from '../kinds.js';
+import { absence, factsSection, originNote, proofSection } from '../Pages/record.js';
 import { isTable, tableControl } from '../Pages/tables.js';
 import {
   ageWarning, attempt, chooseFiles, closeDialogs, columns, dialog, failure, message, note,
@@ -19,14 +19,15 @@ import { timeline } from '../timeline.js';
 import { button, heading, us } from '../typed.js';
 import { counted, day, t, word, yuan } from '../words.js';
 import { base64 } from './papers.js';
-import { isItsBank, paymentSection } from './payments.js';
+import { paymentSection } from './payments.js';
 import { formatControl, readProfiles } from './profiles.js';
+import { askHeeding } from './silence.js';
 import { stageStrip } from './stages.js';
 import { reportedSums, sumsOf, sumWords } from './sums.js';
-import { ask, goOn, hasHandled, mainButton, run } from './work.js';
+import { ask, goOn, mainButton, run } from './work.js';
 
 /**
- * @typedef {import('./work.js').Proven} Proven
+ * @typedef {import('./work.js').Proven<'fund'>} Proven
  * @typedef {import('./sums.js').Sums} Sums
  * @typedef {{ waiting: Sums, paid: Sums, unpaid: Sums }} Totals Of its payments, by their results.
  */
@@ -37,24 +38,8 @@ const ROWS_MAX = 200;
 const REVIEWS = { ACCEPTED: 'review', REVIEWED: 'recheck', RECHECKED: 'approve' };
 
 /**
- * The step that this operator takes next, if any.
- * @param {Proven} record
- */
-export function dueStep(record) {
-  const { status, head, makers } = record.value;
-  if (head.origin) return null;
-  if (REVIEWS[status]) return worksAs('reviewer') && !hasHandled(record) ? REVIEWS[status] : null;
-  if (status === 'ORDERED') return isItsBank(record) ? 'report' : null;
-  if (!worksAs('treasurer')) return null;
-  if (status === 'ANSWERED') return makers.at(-1) === us.member ? null : 'reconcile';
-  /** @type {Record<string, string>} */
-  const own = { GENERATED: 'accept', APPROVED: 'order' };
-  return head.owner === us.member ? own[status] : null;
-}
-
-/**
  * The batch's own figures are a balance, so these come from its payments.
- * @param {Proven[]} payments
+ * @param {import('./work.js').Proven<'payment'>[]} payments
  * @returns {Totals}
  */
 function totalsOf(payments) {
@@ -66,6 +51,13 @@ function totalsOf(payments) {
 /** @param {Proven} record */
 export const queuedSums = ({ key, value }) => reportedSums('payment', 'amountFen',
   { batch: key, status: value.status === 'ANSWERED' ? 'PAID' : 'WAITING' });
+
+/** @param {Proven} record */
+export const nameOf = ({ value: { facts } }) => joined([insuranceOf(facts.insurance), day(facts.date)]);
+
+/** @type {(step: string, record: Proven) => Promise<unknown>} */
+export const repeated = async (step, record) => ['accept', 'return', 'revoke'].includes(step)
+  && message('wait', h('p.answer', sumWords(await queuedSums(record))));
 
 /** @type {(record: Proven, totals?: Totals) => object} */
 export function verdict(record, totals) {
@@ -83,7 +75,7 @@ export function verdict(record, totals) {
   if (next[status]) {
     const [chinese, english] = next[status];
     const whose = status === 'ORDERED' ? ['银行', "the bank's "] : ['', ''];
-    const [who, owner] = dueStep(record) ? ['您', 'your '] : whose;
+    const [who, owner] = record.turn.due ? ['您', 'your '] : whose;
     return { answer: [sum, t(`，等${who}${chinese}。`, `; waits for ${owner}${english}.`)] };
   }
   if (!['ANSWERED', 'RECONCILED'].includes(status)) {
@@ -99,7 +91,7 @@ export function verdict(record, totals) {
       hasBack && t(`收回 ${paid.back.count} 笔，${yuan(paid.back.fen)}；未到账 ${unpaid.back.count} 笔。`,
         `${paid.back.count} repaid, ${yuan(paid.back.fen)}; ${unpaid.back.count} not arrived. `),
       status === 'RECONCILED' ? t('已对账。', 'It is reconciled.')
-        : dueStep(record) && t('等您对账。', 'It waits for you to reconcile it.')],
+        : record.turn.due && t('等您对账。', 'It waits for you to reconcile it.')],
   };
 }
 
@@ -112,7 +104,7 @@ function strip(record) {
     ['generate', treasurer], ['review', reviewer], ['recheck', reviewer], ['approve', reviewer],
     ['order', treasurer], ['report', word('bank')],
   ].map(([step, post]) => ({ title: word(`fund.${step}`), post, ends: [step] })),
-  current, Boolean(dueStep(record)));
+  current, Boolean(record.turn.due));
 }
 
 /** @type {(record: Proven, sums: Sums) => Promise<void>} */
@@ -137,7 +129,7 @@ async function orderDialog(record, { out: { count, fen }, back }) {
     ? t(`付出 ${count} 笔，${yuan(fen)}？`, ` is to pay ${counted(count, 'payment')}, ${yuan(fen)}?`)
     : t(`收回 ${back.count} 笔，${yuan(back.fen)}？`, ` is to receive ${counted(back.count, 'repayment')}, ${yuan(back.fen)}?`)];
   const isAgain = status === 'ORDERED';
-  ask(orderTitle(record, count), question, async (values, say) => {
+  askHeeding(orderTitle(record, count), question, async (values, say) => {
     const body = { account, ...values, version: isAgain ? undefined : head.version };
     const { file } = await run(record, 'orderFile', body, isAgain ? 'write' : 'order', say);
     if (file) download(`${record.key}.${values.format === 'text' ? 'txt' : 'xml'}`, fromBase64(file));
@@ -248,16 +240,19 @@ async function answerDialog(record, [file], choices = {}) {
 
 /** @type {(record: Proven, totals: Totals, hasTable: boolean) => unknown} */
 function dueButton(record, totals, hasTable) {
-  const step = dueStep(record);
+  const step = record.turn.due;
   const { status, head, receivedBy, custody } = record.value;
   const outgoing = totals.waiting.out.count;
   const order = () => orderDialog(record, totals.waiting);
   if (step && REVIEWS[status]) {
     // Nobody reviews blind. The page says why the table is missing.
-    return hasTable && mainButton(t(`${word(`fund.${step}`)}通过`, word(`fund.${step}`)), async (say) => {
-      await take(record, step, { version: head.version }, say);
-      await goOn(record);
-    });
+    const title = t(`${word(`fund.${step}`)}通过`, word(`fund.${step}`));
+    return hasTable && mainButton(title, () => askHeeding(title, sumWords(totals.waiting) + t('？', '?'),
+      async (values, say) => {
+        await take(record, step, { version: head.version, ...values }, say);
+        closeDialogs();
+        await goOn(record);
+      }, { above: note(headline(record)) }));
   }
   if (step === 'order') return mainButton(orderTitle(record, outgoing), order);
   if (step === 'report') {
@@ -279,7 +274,7 @@ export async function batchPage(kind, { key, query, state, every }) {
   const record = await read(kind, key);
   if (!record.value) return absence(record);
   const { facts, status, head } = record.value;
-  const step = dueStep(record);
+  const step = record.turn.due;
   const mayOpen = head.contents.length > 0 && (worksAs('reviewer') || worksAs('treasurer'));
   const opens = mayOpen && (state.opens || Boolean(step && REVIEWS[status]));
   const [payments, opened] = await Promise.all([
@@ -301,22 +296,21 @@ export async function batchPage(kind, { key, query, state, every }) {
   return h('div.batch', step === 'report' ? { ondrop } : {},
     ageWarning([record.proof]),
     heading({
-      above: joined([word('fund'), insuranceOf(facts.insurance), day(facts.date)]),
-      title: recorded(key), ...verdict(record, totals),
+      above: word('fund'), title: headline(record), ...verdict(record, totals),
       below: step === 'report' && (totals?.waiting.out.count
         ? t('把回盘文件拖到这里。确认之前不会上链。', 'Drop the answer here. Nothing is recorded before you confirm.')
         : t('款项到账后，请在那一行按“已到账”。', 'Once money has arrived, press "Arrived" in its row.')),
       actions: [
-        mayOpen && !opens && hasOwnRight(head)
+        mayOpen && !opens && hasOwnRight(/** @type {any} */ (head))
           && button(t('查看收款人', 'Show the payees'), () => redraw({ opens: true }), { key: 'O' }),
         stepButtons(record), printButton(), totals && dueButton(record, totals, !(opened instanceof Error)),
       ],
     }),
-    record.value.warnings?.recalled > 0 && payNothing('bad',
+    Boolean(record.value.warnings?.recalled) && payNothing('bad',
       t('有进账单不应支付。银行未签收的，请在那一行止付，再由基金财务岗重新下载文件；已签收的，请回盘为失败。',
         'Some payments must not be made. The bank stops them, and the treasurer saves a new file; '
         + 'a bank that has taken the file reports them as failed.')),
-    strip(record),
+    originNote(record), strip(record),
     columns([payments instanceof Error ? failure(payments) : paymentSection(record, payments, opened || null, query.payment),
       timeline(record)], [proofSection(record), factsSection(record)]));
 }

@@ -6,8 +6,10 @@ import { fill, h, joined } from '../dom.js';
 import { personButton } from '../Domains/account.js';
 import { qrCode } from '../Domains/qr.js';
 import { control, form } from '../forms.js';
-import { addressOf, factsOf, insuranceOf, kindNamed, linkTo, shown, statusOf } from '../kinds.js';
-import { absence, factsSection, proofSection } from '../Pages/record.js';
+import {
+  addressOf, factsOf, headline, insuranceOf, kindNamed, linkTo, shown, statusOf,
+} from '../kinds.js';
+import { absence, factsSection, originNote, proofSection } from '../Pages/record.js';
 import {
   ageWarning, badge, columns, dialog, failure, message, note, pairs, payNothing, printButton,
   recorded, section,
@@ -28,15 +30,15 @@ import { statedControls } from './entries.js';
 import { evidenceOf, readVisible } from './evidence.js';
 import { BY_NAME, gateMessages, gateVerdict, overrideControls } from './gate.js';
 import { BY_HAND, OPEN_FACTS, doubtControl, fundControls } from './grant.js';
-import { calculatedPeriod, isMonthly, needsOf, needWords } from './needs.js';
+import { calculatedPeriod, isMonthly, needWords } from './needs.js';
 import { debtButtons, readDebts } from './owed.js';
 import { refusal } from './refusals.js';
 import { stageStrip } from './stages.js';
 import { grantedOf, groupOf } from './sums.js';
 import { noteMessages, visitTables } from './visits.js';
-import { ask, goOn, hasHandled, mainButton, run, staffNote } from './work.js';
+import { ask, goOn, mainButton, run, staffNote } from './work.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {import('./work.js').Proven<'claim'>} Proven */
 
 const REFRESH_MS = 1500;
 
@@ -50,45 +52,19 @@ const isDecided = ({ value }) =>
 export const isReturned = ({ value }) => value.status === 'SUBMITTED' && value.head.hands.length === 0;
 /** @param {Proven} record */
 export const lacksSecondPayee = ({ value }) =>
-  Boolean(value.payee?.enteredBy) && !value.payee.confirmedBy;
+  Boolean(value.payee?.enteredBy) && !value.payee?.confirmedBy;
 
-/**
- * The step that this operator takes next, if any.
- * @param {Proven} record
- */
-export function dueStep(record) {
-  const { status, head, facts, payee } = record.value;
-  if (head.origin) return null;
-  const reviews = worksAs('reviewer') && !hasHandled(record);
-  // A reviewer's post may have the handler's role too, and is not asked to do its work.
-  const handles = worksAs('handler') && (head.owner === us.member || !worksAs('reviewer'));
-  if (['SUBMITTED', 'ACCEPTED'].includes(status) && handles) {
-    return facts.invoices.length > 0 ? 'grant' : (status === 'SUBMITTED' ? 'accept' : 'assess');
-  }
-  if (status === 'ASSESSED' && reviews) return 'review';
-  if (isDecided(record)) {
-    return handles && !us.rules.flows.includes('postings') ? 'post' : null;
-  }
-  // Version 1 has no `decide`, and a chain of any version approves recoveries.
-  if (status === 'REVIEWED' && reviews) return us.rulesVersion > 1 ? 'decide' : 'approve';
-  if (status === 'APPROVED' && causesOf(record).length > 0) return reviews ? 'annulReview' : null;
-  const needs = needsOf(record);
-  if (needs.includes('entry') && handles && status !== 'REVIEWED') return 'enterPayee';
-  // A reviewer of the claim may confirm a later payee, but nobody who made the claim.
-  const isMaker = record.value.workers.some((/** @type {any} */ one) =>
-    !one.reviews && (one.member === us.member || one.staff === us.person));
-  if (needs.includes('basis') && worksAs('handler') && !isMaker) return 'confirmBasis';
-  if (status !== 'APPROVED') return null;
-  if (needs.includes('confirmation')) {
-    return worksAs('reviewer') && !isMaker && payee.enteredBy !== us.member ? 'namePayee' : null;
-  }
-  return worksAs('treasurer') && needs.length === 0 ? 'pay' : null;
+/** @param {Proven} record */
+export function nameOf({ kind, value: { facts } }) {
+  const business = factsOf(kind).find((/** @type {any} */ { name }) => name === 'business');
+  return joined([shown(business, facts.business), recorded(facts.institution)]);
 }
 
 /** @param {Proven} record */
 export function verdict(record) {
   const { status, facts, payment } = record.value;
-  const [fen, isMine] = [grantedOf(record), Boolean(dueStep(record))];
+  const fen = record.value.facts.assessment?.grantedFen;
+  const isMine = Boolean(record.turn.due);
   const isBack = (fen ?? facts.askedFen) < 0;
   const [asks, grants] = isBack ? [t('申请追回 ', 'Asks back '), t('核定追回 ', 'Recovers ')]
     : [t('申请 ', 'Asks for '), t('核定支付 ', 'Grants ')];
@@ -113,13 +89,13 @@ export function verdict(record) {
   if (status === 'APPROVED' && causesOf(record).length > 0) {
     return { tone: 'bad', answer: [sum, t('，已止付。', '; it is stopped.')], brief: t('已止付', 'Stopped') };
   }
-  const [need] = status === 'APPROVED' ? needsOf(record) : [];
+  const [need] = status === 'APPROVED' ? record.turn.needs : [];
   if (need) {
     const awaited = {
       entry: waits('录入收款账户', 'entry of the payee'), basis: waits('确认依据', 'confirmation of the basis'),
       confirmation: waits('确认收款账户', 'confirmation of the payee'),
     };
-    return { tone: 'wait', answer: [sum, awaited[need]], brief: needWords(needsOf(record)) };
+    return { tone: 'wait', answer: [sum, awaited[need]], brief: needWords(record.turn.needs) };
   }
   /** @type {Record<string, [string, string]>} */
   const incoming = {
@@ -148,7 +124,7 @@ function returnNote({ kind, value, events }) {
  * @param {Proven} record
  */
 function needNote(record) {
-  const needs = needsOf(record).filter((need) => need !== 'confirmation' || record.value.status !== 'ASSESSED');
+  const needs = record.turn.needs.filter((need) => need !== 'confirmation' || record.value.status !== 'ASSESSED');
   return needs.length > 0 && causesOf(record).length === 0 && !record.value.head.origin && message('wait',
     t(`还不能列入批次：${needWords(needs)}。该岗位的待办里有这一件。`,
       `No batch takes it yet: ${needWords(needs)}. It is in the queue of the position concerned.`));
@@ -167,20 +143,20 @@ function strip(record) {
     { title: t('初审', 'First review'), post: reviewer, ends: ['review'] },
     { title: t('终审', 'Final review'), post: reviewer, ends: ['decide', 'approve'] },
     { title: grantedOf(record) < 0 ? t('收款', 'Repayment') : t('拨付', 'Payment'), post: word('treasurer'), ends: ['paid'] },
-  ], isDecided(record) || isStopped ? -1 : current, Boolean(dueStep(record)));
+  ], isDecided(record) || isStopped ? -1 : current, Boolean(record.turn.due));
 }
 
 /** @type {(record: Proven, papers: any, gate: object, stated?: object) => unknown} */
 function dueButton(record, papers, gate, stated) {
   const { version } = record.value.head;
-  const step = dueStep(record);
+  const step = record.turn.due ?? null;
   const { facts } = record.value;
-  const fen = grantedOf(record) ?? 0;
+  const fen = grantedOf(record);
   const question = fen < 0 ? t(`追回 ${yuan(-fen)}？`, `Recover ${yuan(-fen)}?`) : t(`支付 ${yuan(fen)}？`, `Pay ${yuan(fen)}?`);
   const named = (/** @type {string | null} */ wanted) =>
     record.kind.steps.find((/** @type {any} */ one) => one.name === wanted);
   // Under older rules no approval takes a claim that leaves an invoice without a fen.
-  const grantsNothing = record.value.facts.invoices.length > 0 && grantedOf(record) === 0
+  const grantsNothing = record.value.facts.invoices.length > 0 && record.value.facts.assessment?.grantedFen === 0
     && setOffOf(record) === 0 && record.value.sharesFen.length === 0;
   if (grantsNothing && ['review', 'decide', 'approve'].includes(step ?? '')) {
     return mainButton(word('claim.refuse'), () => stepDialog(record, named('refuse')));
@@ -194,7 +170,8 @@ function dueButton(record, papers, gate, stated) {
       await goOn(record);
     };
     const payee = lacksSecondPayee(record) ? checkedPayee(papers) : {};
-    return mainButton(title, (say) => (payee ? pass(payee, say) : askForPayee(title, papers, pass)));
+    return mainButton(title, () => (payee ? ask(title, question, (_, say) => pass(payee, say))
+      : askForPayee(title, papers, pass, message('wait', h('p.answer', question)))));
   }
   if (step === 'namePayee') {
     const title = word('claim.namePayee');
@@ -228,8 +205,12 @@ function dueButton(record, papers, gate, stated) {
     return mainButton(title, () => confirm(papers.calculation?.notes));
   }
   if (step === 'post') {
-    return mainButton(t('入账并完成终审', 'Post and complete'), (say) =>
-      run(record, 'post', {}, 'complete', say).then(() => redraw()));
+    const title = t('入账并完成终审', 'Post and complete');
+    return mainButton(title, () => ask(title, question, async (_, say) => {
+      await run(record, 'post', {}, 'complete', say);
+      document.querySelector('dialog')?.close();
+      await redraw();
+    }));
   }
   if (step === 'grant' && papers.payers?.length > 0) {
     const canGrant = papers.calculation || BY_HAND.includes(papers.problem?.code);
@@ -326,7 +307,7 @@ function calculationSection(record, { calculation: today, problem, typed }, stor
     steps, problem && !isUncalculated && refusal(problem));
 }
 
-/** @type {(invoice: Proven, claim: Proven, state: any, isShown: boolean) => unknown} */
+/** @type {(invoice: import('./work.js').Proven<'invoice'>, claim: Proven, state: any, isShown: boolean) => unknown} */
 function invoiceSection(invoice, claim, state, isShown) {
   const { facts } = invoice.value;
   const sheet = h('div');
@@ -338,7 +319,7 @@ function invoiceSection(invoice, claim, state, isShown) {
   }
   return section([word('invoice'), ' ', linkTo(invoice)], badge('proven'),
     note(joined([recorded(facts.institutionName), day(facts.issueDate), yuan(facts.amountFen)])),
-    note(invoice.kind.verdict(invoice).answer), sheet);
+    note(invoice.kind.verdict(invoice).answer), originNote(invoice), sheet);
 }
 
 /**
@@ -348,7 +329,7 @@ function invoiceSection(invoice, claim, state, isShown) {
 async function receipt(record) {
   const { url } = await call('GET', '/patientPage');
   const { facts } = record.value;
-  const fen = grantedOf(record) ?? 0;
+  const fen = grantedOf(record);
   dialog(t('受理回执', 'Receipt'), pairs([
     [t('受理单号', 'Number'), recorded(record.key)],
     [t('受理单位', 'Agency'), recorded(us.organisations[facts.agency])],
@@ -369,7 +350,7 @@ export async function claimPage(kind, visit) {
   const record = await read(kind, key);
   if (!record.value) return absence(record);
   const { facts, head, payment, status } = record.value;
-  const step = dueStep(record);
+  const step = record.turn.due ?? null;
   const mayOpen = hasRole('opener') && (worksAs('handler') || worksAs('reviewer'));
   const opens = mayOpen && facts.invoices.length > 0
     && (state.opens || ['grant', 'review', 'decide', 'approve', 'namePayee'].includes(step ?? ''));
@@ -387,15 +368,14 @@ export async function claimPage(kind, visit) {
     });
   }
   const debt = debts.find(({ claim }) => claim === key);
-  const business = factsOf(kind).find((/** @type {any} */ { name }) => name === 'business');
   /** @type {(name: string, keys: string[]) => unknown[]} */
   const linked = (name, keys) => [word(name), keys.length > 0
     && keys.map((one) => h('div', linkTo({ kind: kindNamed(name), key: one })))];
   return [
     ageWarning([record.proof]),
     heading({
-      above: joined([shown(business, facts.business), insuranceOf(facts.insurance), day(facts.date)]),
-      title: recorded(key), ...verdict(record),
+      above: joined([word('claim'), insuranceOf(facts.insurance), day(facts.date)]),
+      title: headline(record), ...verdict(record),
       actions: [
         worksAs('handler') && facts.assessment && !head.origin && !step
           && button(t('受理回执', 'Receipt'), () => receipt(record), { key: 'H' }),
@@ -410,7 +390,7 @@ export async function claimPage(kind, visit) {
     state.isNew && message('', t('已受理并送审。可以打印回执交给本人。',
       'Accepted and sent for review. The receipt is for the person.')),
     ['review', 'decide', 'approve'].includes(step ?? '') && staffNote(record),
-    gateMessages(gate, stored.notes), needNote(record), returnNote(record), lateNote(record, debt), strip(record),
+    originNote(record), gateMessages(gate, stored.notes), needNote(record), returnNote(record), lateNote(record, debt), strip(record),
     evidence, h('div.halves.papers', h('div', calculationSection(record, papers, stored),
       payeeSection(record, papers)),
       h('div', invoices.map((one) => invoiceSection(one, record, state, opens)))),

@@ -75,7 +75,7 @@ export async function proposeCorrection(key, title, typed = {}) {
 }
 
 /**
- * @param {import('./work.js').Proven} record
+ * @param {import('./work.js').Proven<'claim'>} record
  * @param {string} [look]
  */
 export function correctButton({ key, value: { status, facts, head } }, look) {

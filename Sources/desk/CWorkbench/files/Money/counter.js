@@ -21,7 +21,8 @@ import { refusal } from './refusals.js';
 import { newName, run } from './work.js';
 
 /**
- * @typedef {import('./work.js').Proven} Proven
+ * @typedef {import('./work.js').Proven<'claim'>} Proven
+ * @typedef {import('./work.js').Proven<'invoice'>} Invoice
  * @typedef {import('./entries.js').Draft & { version: number, note: unknown }} Returned
  */
 
@@ -35,7 +36,7 @@ const ASKS = ['claim.no_care', 'claim.no_grade', 'application.ambiguous', 'appli
 /** @type {Record<string, string>} */
 const INPUTS = { 'applicant.identityNumber': 'person', payee: 'account' };
 
-/** @type {(record: Proven | undefined, key: string, remove: () => void) => Element} */
+/** @type {(record: Invoice | undefined, key: string, remove: () => void) => Element} */
 function invoiceRow(record, key, remove) {
   const facts = record?.value?.facts;
   const { answer, tone = '' } = facts ? record.kind.verdict(record) : { answer: '' };
@@ -65,7 +66,7 @@ export function counterPage(kind, { state, query }, returned) {
   state.typed ??= draft?.typed ?? { region: us.region };
   /** @type {string[]} */
   const keys = state.invoices ??= draft?.invoices ?? [];
-  /** @type {Map<string, Proven>} */
+  /** @type {Map<string, Invoice>} */
   const known = new Map();
   const claim = { kind, key: state.key, isNew: true };
   const [fields, stated] = [entryControls(state.typed, Boolean(returned)), statedControls(state.typed)];

@@ -5,7 +5,7 @@ import { kindNamed, linkTo } from '../kinds.js';
 import { payNothing } from '../parts.js';
 import { t, word, yuan } from '../words.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {import('./work.js').Proven<'claim'>} Proven */
 
 /** @param {string} name As `KIND/NAME`. */
 export function causeLink(name) {

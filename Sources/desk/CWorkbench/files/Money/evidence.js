@@ -12,12 +12,12 @@ import { findingTable, partyOf, rowNotes } from './monthRows.js';
 import { calculatedPeriod, isMonthly } from './needs.js';
 import { staysButton } from './stays.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {import('./work.js').Proven<'claim'>} Proven */
 
 /**
  * The records that this position may read, and that exist.
  * @param {string[]} names As `KIND/KEY`.
- * @returns {Promise<Proven[]>}
+ * @returns {Promise<import('./work.js').Proven<any>[]>}
  */
 export async function readVisible(names) {
   const records = await Promise.all(names.map((name) => {
@@ -30,10 +30,10 @@ export async function readVisible(names) {
   return records.filter((record) => record?.value);
 }
 
-/** @param {Proven} record */
+/** @param {import('./work.js').Proven<keyof import('../values').Values>} record */
 function recordLine(record) {
   const { tone = '', answer = statusOf(record) } = record.kind.verdict?.(record) ?? {};
-  const { institutionName, amountFen, totalFen } = record.value.facts;
+  const { institutionName, amountFen, totalFen } = /** @type {any} */ (record.value).facts;
   const fen = amountFen ?? totalFen;
   return [[word(record.kind.name), ' ', linkTo(record)],
     [h(`span.${tone}`, answer), h('small', joined([recorded(institutionName), fen && yuan(fen)]))]];

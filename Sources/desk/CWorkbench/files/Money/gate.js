@@ -6,7 +6,7 @@ import { message, withCode } from '../parts.js';
 import { t, word } from '../words.js';
 import { refusal } from './refusals.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {import('./work.js').Proven<'claim'>} Proven */
 /** @typedef {{ cause: string, text: string, overridden: boolean }} Warning */
 /** @typedef {{ warnings?: Warning[], skipped?: string[], problem?: unknown }} Verdict */
 

@@ -2,21 +2,21 @@
 
 import { call } from '../api.js';
 import { csvCell } from '../csv.js';
-import { download, fill, h } from '../dom.js';
+import { download, fill, h, joined } from '../dom.js';
 import { control, form, valuesOf } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, shown } from '../kinds.js';
 import { tableControl } from '../Pages/tables.js';
-import { badge, chooseFiles, closeDialogs, message, note, pairs, recorded, section } from '../parts.js';
+import { badge, chooseFiles, closeDialogs, link, message, note, pairs, recorded, section } from '../parts.js';
 import { worksAs } from '../posts.js';
 import { read } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { go, redraw } from '../router.js';
 import { button, heading, us } from '../typed.js';
 import { counted, DAY_MS, dayAt, t, word, yuan } from '../words.js';
-import { dueStep } from './claim.js';
 import { institutionsControl } from './gate.js';
 import { fenOf, findingTable, isUnclaimed, rowTable } from './monthRows.js';
 import { termControls } from './payable.js';
+import { pointsSection } from './points.js';
 import { sumsOf, sumWords } from './sums.js';
 import { ask, mainButton, newName } from './work.js';
 
@@ -177,7 +177,7 @@ async function actionsOf(period, rows, state) {
   async function dueRows(status) {
     const own = rows.filter((row) => row.status === status);
     const isDue = own.length > 0 && worksAs('reviewer')
-      && ['review', 'decide', 'approve'].includes(dueStep(await read(kindNamed('claim'), own[0].claim)) ?? '');
+      && ['review', 'decide', 'approve'].includes((await read(kindNamed('claim'), own[0].claim)).turn.due ?? '');
     return isDue ? own : [];
   }
   const [assessed, reviewed] = await Promise.all([dueRows('ASSESSED'), dueRows('REVIEWED')]);
@@ -224,13 +224,22 @@ const outcome = ({ title, changed, refused }) => message(refused > 0 ? 'wait' : 
   t(`${title}：办成 ${changed} 张。`, `${title}: done for ${counted(changed, 'claim')}. `),
   refused > 0 && t(`${refused} 张没有办成，排在最前，原因见“说明”。`, `${refused} were refused. They stand first, with the reason.`));
 
+/** @param {string} period As yyyymm, or a year. */
+function periodWords(period) {
+  const [year, month] = [period.slice(0, 4), period.slice(4)];
+  if (!month) return t(`${year} 年度清算`, `Clearing of ${year}`);
+  return t(`${year} 年 ${Number(month)} 月月结`, `Claims of ${year}-${month}`);
+}
+
 /** @type {(kind: any, visit: import('./work.js').Visit) => Promise<unknown>} */
 export async function monthPage(_, { key, state }) {
   const last = String(dayAt(Date.now() - (dayAt(Date.now()) % 100) * DAY_MS)).slice(0, 6);
   const period = control({ name: 'period', type: 'string', title: t('所属期（年月；年度清算只填年份）', 'Month (yyyymm), or a year to clear'),
     required: true, attributes: { pattern: '\\d{4}(0[1-9]|1[0-2])?' } }, key || last);
+  const thisYear = Math.floor(dayAt(Date.now()) / 10_000);
   const question = section(t('哪个月？', 'Which month?'), null,
-    form([period], t('查看', 'Show'), (/** @type {any} */ values) => go(`/month/${values.period}`)));
+    form([period], t('查看', 'Show'), (/** @type {any} */ values) => go(`/month/${values.period}`)),
+    h('div.foot', t('按点数付费的一年：', 'A year by points:'), h('span', joined([thisYear - 1, thisYear].map((year) => link(`/month/${year}`, String(year)))))));
   if (!/^\d{4}(\d\d)?$/.test(key ?? '')) return [heading({ title: word('month') }), question];
   /** @type {{ rows: any[] }} */
   const { rows } = state.report ?? await withProgress(key, call('GET', `/months/${key}`), (...words) => {
@@ -241,7 +250,7 @@ export async function monthPage(_, { key, state }) {
   const findings = findingTable(rows);
   return [
     heading({
-      above: word('month'), title: key, actions: await actionsOf(key, rows, state),
+      above: word('month'), title: periodWords(key), actions: await actionsOf(key, rows, state),
       answer: rows.length === 0 ? (key.length === 4 ? t('这一年还没有清算。', 'The year has no clearing yet.')
         : t('这个月没有结算。', 'The month has no settlements.'))
         : [t(`${parties} 家机构或省份：`, `${parties} institutions or provinces: `), h('strong', sumWords(sumsOf(rows.map(fenOf))))],
@@ -250,6 +259,7 @@ export async function monthPage(_, { key, state }) {
     rows.length > 0 && [summary(rows),
       findings && section(t('不符或未计入的结算', 'Settlements that differ or are left out'), badge('reported'), findings),
       section(word('claim'), badge('reported'), rowTable(rows))],
+    key.length === 4 && await pointsSection(key),
     question,
   ];
 }

@@ -62,7 +62,8 @@ function cells(row, stays) {
     [insuranceOf(row.insurance), h('small', joined([word(`fund.${row.fund}`), recorded(row.claim?.replace(/^\d+:/, ''))]))],
     [row.claim ? shown(fieldOf(kind.value, 'status'), row.status) : t('未申报', 'Not claimed'),
       row.payeeLacks && h('small.wait', needWords([row.payeeLacks]))],
-    amountCell(fenOf(row)), [rowNotes(row).map((text) => h('small.wait', text)), row.sort && staysButton(row.period, row, stays)],
+    amountCell(fenOf(row)), [rowNotes(row).map((text) => h('small.wait', text)), row.statement && h('small', word('statement'), ' ', linkTo({ kind: kindNamed('statement'), key: row.statement })),
+      row.sort && staysButton(row.period, row, stays)],
   ];
 }
 

@@ -5,7 +5,9 @@ import { control, form, valuesOf } from '../forms.js';
 import { addressOf, insuranceOf, kindNamed, linkTo, statusOf } from '../kinds.js';
 import { eachProven } from '../Pages/list.js';
 import { tableControl } from '../Pages/tables.js';
-import { ageWarning, chooseFiles, link, message, note, recorded, section, table } from '../parts.js';
+import {
+  ageWarning, chooseFiles, closeDialogs, failure, link, message, note, recorded, section, table,
+} from '../parts.js';
 import { worksAs } from '../posts.js';
 import { go } from '../router.js';
 import { take } from '../steps.js';
@@ -13,12 +15,12 @@ import { button, heading, search, us } from '../typed.js';
 import { counted, day, t, word, yuan } from '../words.js';
 import { causesOf } from './debts.js';
 import { readVisible } from './evidence.js';
-import { needsOf, needWords } from './needs.js';
+import { needWords } from './needs.js';
 import { banks } from './profiles.js';
 import { amountCell, grantedOf, groupOf, sumsOf, sumWords } from './sums.js';
 import { ask, newName, run } from './work.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {import('./work.js').Proven<'claim'>} Proven */
 
 const CLAIMS_MAX = 1000;
 
@@ -93,7 +95,7 @@ export async function payablePage(kind, { query, state }) {
   const failed = all.filter((one) => one.value.payment && !one.value.payee?.late && grantedOf(one) > 0);
   /** @type {Set<string>} */
   const unticked = state.unticked ??= new Set(failed.map(({ key }) => key));
-  const isReady = (/** @type {Proven} */ one) => needsOf(one).length === 0;
+  const isReady = (/** @type {Proven} */ one) => one.turn.needs.length === 0;
   const ready = claims.filter(isReady);
   const ticked = () => ready.filter(({ key }) => !unticked.has(key));
 
@@ -133,18 +135,23 @@ export async function payablePage(kind, { query, state }) {
     return input;
   }
   const [everything, boxes] = [box(claims, t('全选', 'All')), claims.map((one) => box([one], one.key))];
-  const making = form(terms, '', async (/** @type {object} */ _, /** @type {any} */ say) => {
+  const making = form(terms, '', () => {
     const body = { ...valuesOf(terms), claims: ticked().map(({ key }) => key) };
     /** @type {(banks: object[], tell: import('./work.js').Say) => Promise<void>} */
     async function pick(banks, tell) {
       await run({ ...newBatch(), isNew: true }, 'pick', { ...body, banks }, 'add', tell).catch(setAside);
       await go(addressOf(newBatch()));
     }
-    await pick([], say).catch((problem) => {
-      if (problem.code !== 'payment.no_bank') throw problem;
-      say();
-      askForBanks(problem.field === 'banks' ? problem.value.split(' ') : body.claims, pick);
-    });
+    const question = sumWords(sumsOf(ticked().map(grantedOf))) + t('？', '?');
+    ask(t('生成批次', 'Make a batch'), question, (_, say) => pick([], say).catch((problem) => {
+      if (problem.code === 'payment.no_bank') {
+        return askForBanks(problem.field === 'banks' ? problem.value.split(' ') : body.claims, pick);
+      }
+      // The question was about other claims than those that are ticked now.
+      if (ticked().length === body.claims.length) throw problem;
+      closeDialogs();
+      return fill(making.querySelector('.outcome'), failure(problem));
+    }));
   });
 
   /**
@@ -178,7 +185,7 @@ export async function payablePage(kind, { query, state }) {
 
   /** @param {Proven} one */
   function stateOf(one) {
-    if (!isReady(one)) return h('span.wait', needWords(needsOf(one)));
+    if (!isReady(one)) return h('span.wait', needWords(one.turn.needs));
     return one.value.payment ? h('span.wait', t('上次没有付出', 'The last payment had no effect')) : statusOf(one);
   }
   return [

@@ -9,7 +9,7 @@ import { t } from '../words.js';
 import { relationWord } from './entries.js';
 import { ask } from './work.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {import('./work.js').Proven<'claim'>} Proven */
 
 const relations = () => us.choices.relation.map((/** @type {string} */ name) => ({
   name,
@@ -70,8 +70,9 @@ export const payeeOf = ({ holder, account, bank, city }) =>
  * @param {string} title
  * @param {{ payers?: string[], relation?: string }} papers
  * @param {(payee: object, say: import('./work.js').Say) => Promise<unknown>} confirm
+ * @param {unknown} [stake] The sum that the same step passes.
  */
-export function askForPayee(title, { payers, relation: stated }, confirm) {
+export function askForPayee(title, { payers, relation: stated }, confirm, stake) {
   /** @type {(name: string, title: string, more: object) => any} */
   const field = (name, title, more) => control({ name, title, type: 'string', ...more }, undefined);
   const holder = field('holder', t('户名', 'Holder'), { required: true });
@@ -88,7 +89,7 @@ export function askForPayee(title, { payers, relation: stated }, confirm) {
       .catch((problem) => { throw inClerksWords(problem); }),
     {
       controls: [holder, account, relation],
-      above: [stated && note(t('受理岗登记的收款人：', 'The handler states the holder: '), relationWord(stated)),
+      above: [stake, stated && note(t('受理岗登记的收款人：', 'The handler states the holder: '), relationWord(stated)),
         tourCard()],
     });
 }

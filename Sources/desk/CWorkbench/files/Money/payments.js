@@ -7,13 +7,14 @@ import { closeDialogs, failure, link, listBadge, note, payNothing, recorded, sec
 import { worksAs } from '../posts.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { redraw } from '../router.js';
-import { take } from '../steps.js';
-import { button, us } from '../typed.js';
+import { offers, take } from '../steps.js';
+import { button } from '../typed.js';
 import { listed, t, word, yuan } from '../words.js';
 import { amountCell } from './sums.js';
 import { ask } from './work.js';
 
-/** @typedef {import('./work.js').Proven} Proven */
+/** @typedef {import('./work.js').Proven<'payment'>} Proven */
+/** @typedef {import('./work.js').Proven<'fund'>} Batch */
 
 const ROWS_MAX = 200;
 
@@ -34,19 +35,9 @@ const MARKS = {
   dueLess: ['按年度累计应少付', "Due less by the patient's year"],
 };
 
-/** @param {Proven} batch */
-export const isUnordered = ({ value }) =>
+/** @param {Batch} batch */
+const isUnordered = ({ value }) =>
   ['GENERATED', 'ACCEPTED', 'REVIEWED', 'RECHECKED', 'APPROVED'].includes(value.status);
-
-/** @param {Proven} batch */
-export const isItsBank = ({ value }) => worksAs('bank') && value.facts.bank === us.organisation;
-
-/**
- * The bank corrects its own word. A treasurer who had no part in the batch may propose that.
- * @param {Proven} batch
- */
-export const mayCorrect = (batch) => ['ORDERED', 'ANSWERED', 'RECONCILED'].includes(batch.value.status)
-  && (isItsBank(batch) || (worksAs('treasurer') && !batch.value.makers.includes(us.member)));
 
 /** @param {Proven} payment */
 const isRecalled = ({ value }) => value.status === 'WAITING' && Boolean(value.recalled);
@@ -72,7 +63,7 @@ function resultOf(payment) {
       t('更正账号并重付', 'Correct the account, and pay again')))];
 }
 
-/** @type {(batch: Proven, payment: Proven) => unknown[]} */
+/** @type {(batch: Batch, payment: Proven) => unknown[]} */
 function buttonsOf(batch, payment) {
   const { key, value: { status, facts: { amountFen }, suspended, proposed, overrideBy, overrideReviewer } } = payment;
   const sum = yuan(Math.abs(amountFen));
@@ -83,10 +74,10 @@ function buttonsOf(batch, payment) {
       closeDialogs();
       await redraw();
     }, {
-      above: step === 'correct' && !isItsBank(batch) && note(t('银行确认后才生效。', 'It counts once the bank confirms it.')),
+      above: step === 'correct' && !worksAs('bank') && note(t('银行确认后才生效。', 'It counts once the bank confirms it.')),
       controls: names.map((name) => control({
         name, type: 'string', title: name === 'entry' ? t('银行流水号', "The bank's entry number") : word(name),
-        required: step === 'override' || (name === 'entry' && !isItsBank(batch)),
+        required: step === 'override' || (name === 'entry' && !worksAs('bank')),
       }, name === 'entry' ? proposed?.entry : '')),
     }), { look: 'plain' });
   const naming = (/** @type {object} */ typed) => ({ ...typed, payments: [key] });
@@ -99,19 +90,19 @@ function buttonsOf(batch, payment) {
   const stop = (/** @type {string} */ title) =>
     offer(title, t(`：不付这 ${sum}？`, `: do not pay these ${sum}?`), 'stop', naming);
   if (isUnordered(batch)) {
-    return status !== 'WAITING' ? [] : [worksAs('treasurer') && stop(word('stop')),
-      suspended && (worksAs('treasurer') ? !overrideBy : worksAs('reviewer') && !overrideReviewer)
+    return status !== 'WAITING' ? [] : [offers(batch, 'stop') && stop(word('stop')),
+      suspended && offers(batch, 'override') && !(worksAs('treasurer') ? overrideBy : overrideReviewer)
         && offer(word('override'), t(`：待遇已暂停，仍然支付 ${sum}？`, `: pay ${sum} despite the suspension?`), 'override', naming)];
   }
   if (status === 'WAITING') {
-    return !isItsBank(batch) || batch.value.status !== 'ORDERED' ? [] : [
+    return !offers(batch, 'report') ? [] : [
       amountFen < 0 && [report(t('已到账', 'Arrived'), t(`：${sum}已到基金账户？`, `: ${sum} have reached the fund's account?`), 'PAID'),
         report(t('未到账', 'Not arrived'), t(`：${sum}没有到账，这一批不再等？`, `: stop waiting for these ${sum} in this batch?`), 'FAILED')],
-      isRecalled(payment) && [!batch.value.receivedBy && stop(t('止付', 'Stop')),
+      isRecalled(payment) && [offers(batch, 'stop') && stop(t('止付', 'Stop')),
         report(t('未付出', 'Not paid'), t(`：${sum}没有付出，也不会再付？`, `: ${sum} were not paid, and never will be?`), 'FAILED')],
     ];
   }
-  return !mayCorrect(batch) || amountFen === 0 ? [] : [
+  return !offers(batch, 'correct') || amountFen === 0 ? [] : [
     status === 'PAID' && correct(t('退票', 'Bounced'), t(`：这 ${sum}已被退回？`, `: these ${sum} have come back?`), 'BOUNCED'),
     ['FAILED', 'BOUNCED'].includes(status) && (amountFen < 0
       ? correct(t('实际已到账', 'Arrived after all'), t(`：这 ${sum}实际已到账？`, `: these ${sum} arrived after all?`), 'PAID')
@@ -119,7 +110,7 @@ function buttonsOf(batch, payment) {
   ];
 }
 
-/** @type {(batch: Proven, payments: { records: Proven[], proof: any, unseen: number }, opened: any, first?: string) => unknown} */
+/** @type {(batch: Batch, payments: { records: Proven[], proof: any, unseen: number }, opened: any, first?: string) => unknown} */
 export function paymentSection(batch, payments, opened, first) {
   /** @type {Map<string, any>} */
   const payees = new Map((opened?.payees ?? [])

@@ -12,7 +12,7 @@ import { amountCell, grantedOf } from './sums.js';
 import { yearDialog, yearReport } from './year.js';
 
 /**
- * @typedef {import('./work.js').Proven} Proven
+ * @typedef {import('./work.js').Proven<'claim'>} Proven
  * @typedef {import('./owed.js').Debt} Debt
  */
 
@@ -22,7 +22,7 @@ function claimRow(record, debts) {
   const { tone = '', brief = statusOf(record) } = kind.verdict(record);
   const business = factsOf(kind).find((/** @type {any} */ { name }) => name === 'business');
   const [task, fen] = [kind.taskOf(record), grantedOf(record)];
-  const isGranted = fen !== undefined && !['REFUSED', 'WITHDRAWN', 'ANNULLED'].includes(status);
+  const isGranted = facts.assessment !== null && !['REFUSED', 'WITHDRAWN', 'ANNULLED'].includes(status);
   return [
     [linkTo(record), h('small', joined([shown(business, facts.business), day(facts.date)]))],
     h(`span.${tone}`, brief), facts.totalFen > 0 && amount(facts.totalFen), isGranted && amountCell(fen),

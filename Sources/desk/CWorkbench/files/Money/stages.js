@@ -8,7 +8,7 @@ import { us } from '../typed.js';
 import { duration, t, time } from '../words.js';
 
 /**
- * @typedef {import('./work.js').Proven} Proven
+ * @typedef {import('./work.js').Proven<'claim' | 'fund'>} Proven
  * @typedef {{ title: string, post: string, ends: string[] }} Stage
  */
 

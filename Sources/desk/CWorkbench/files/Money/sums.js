@@ -4,13 +4,16 @@ import { call } from '../api.js';
 import { amount, counted, listed, t, yuan } from '../words.js';
 
 /**
- * @typedef {import('./work.js').Proven} Proven
+ * @typedef {import('./work.js').Proven<'claim'>} Proven
  * @typedef {{ count: number, fen: number }} Sum
  * @typedef {{ out: Sum, back: Sum }} Sums Both are at least 0.
  */
 
-/** @param {Proven} record */
-export const grantedOf = ({ value }) => value.facts.assessment?.grantedFen;
+/**
+ * A claim that is not assessed grants nothing.
+ * @param {Proven} record
+ */
+export const grantedOf = ({ value }) => value.facts.assessment?.grantedFen ?? 0;
 
 /**
  * A batch is paid from one fund, and a payment must not wait for a debtor. Only the claims of a

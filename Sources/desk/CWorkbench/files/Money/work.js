@@ -4,35 +4,37 @@ import { h } from '../dom.js';
 import { form } from '../forms.js';
 import { titleOf } from '../kinds.js';
 import { readTasks } from '../Pages/todo.js';
-import { announce, attempt, badge, dialog, message, payWarnings } from '../parts.js';
+import { announce, badge, dialog, message, payWarnings } from '../parts.js';
 import { confirm } from '../Proofs/ledger.js';
 import { go, redraw } from '../router.js';
 import { done, sendOnce } from '../steps.js';
-import { us } from '../typed.js';
+import { button, us } from '../typed.js';
 import { dayAt, happened, t } from '../words.js';
 
 /**
  * @typedef {{ kind: any, key: string, isNew?: boolean }} Named
- * @typedef {Named & { value: any, events: any[], proof: any, closed?: any, isReported?: boolean }} Proven
+ * @typedef {'entry' | 'confirmation' | 'basis'} Need What a claim lacks before a batch takes it.
+ * @typedef {{ steps: string[], others: string[], due?: string, needs: Need[], hasHandled: boolean }} Turn
+ *   The steps that the desk offers this operator with a record.
  * @typedef {(...content: unknown[]) => void} Say
  * @typedef {{ key: string, query: Record<string, string>, state: any,
  *   every: (ms: number, look: () => Promise<void>) => void }} Visit
+ * @typedef {import('../values').Values} Values
  */
 
 /**
- * Whether this post or this person has worked on a claim or batch.
- * @param {Proven} record
+ * A record of one of these kinds.
+ * @template {keyof Values} Kind
+ * @typedef {Named & { value: Values[Kind], turn: Turn, events: any[], proof: any, closed?: any,
+ *   news: any, isReported?: boolean }} Proven
  */
-export const hasHandled = ({ value }) => value.head.hands.includes(us.member)
-  || value.workers.some((/** @type {any} */ one) =>
-    one.member === us.member || one.staff === us.person);
 
 /**
  * Marks a claim or batch that somebody reviewed without a staff number.
- * @param {Proven} record
+ * @param {Proven<'claim' | 'fund'>} record
  */
 export const staffNote = ({ value }) =>
-  value.workers.some((/** @type {any} */ one) => one.reviews && !one.staff)
+  value.workers.some((one) => one.reviews && !one.staff)
   && message('wait', t('有一次审核没有工号：只知道岗位不同，不知道是不是同一个人。',
     'A review has no staff number: the positions differ, but the person may be the same.'));
 
@@ -75,10 +77,11 @@ export async function run(record, route, body, step, say) {
 }
 
 /**
- * After a decision, the next record of the same kind that waits.
+ * After a decision, the next record of the same kind that waits. The tour stays with its own.
  * @param {Named} record
  */
 export async function goOn({ kind }) {
+  if (document.querySelector('.tour')) return redraw();
   const here = location.pathname;
   /** @type {{ address: string, stage: string }[]} */
   const tasks = await readTasks().catch(() => []);
@@ -90,21 +93,10 @@ export async function goOn({ kind }) {
 }
 
 /**
- * The page's main button. It takes no second click while its work is under way.
  * @param {unknown} text
- * @param {(say: Say) => unknown} act
+ * @param {() => unknown} act
  */
-export function mainButton(text, act) {
-  async function onclick() {
-    if (element.hasAttribute('aria-disabled')) return;
-    element.setAttribute('aria-disabled', 'true');
-    await attempt(() => act(announce));
-    element.removeAttribute('aria-disabled');
-  }
-  const element = h('button.main', { type: 'button', onclick, 'aria-keyshortcuts': 'A' }, text,
-    h('kbd', { 'aria-hidden': 'true' }, 'A'));
-  return element;
-}
+export const mainButton = (text, act) => button(text, act, { key: 'A', look: 'main' });
 
 /**
  * Asks once more before money moves.

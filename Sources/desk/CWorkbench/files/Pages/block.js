@@ -1,14 +1,18 @@
-// A block, and what it did to the records that this post sees.
+// The newest blocks, and one block with what it did to the records that this post sees.
 
+import { call } from '../api.js';
 import { h, joined } from '../dom.js';
-import { linkTo, member } from '../kinds.js';
-import { link, note, pairs, proofBadge, section, table } from '../parts.js';
+import { kindNamed, linkTo, member } from '../kinds.js';
+import { badge, blockLink, columns, link, note, pairs, proofBadge, section, table } from '../parts.js';
 import { block } from '../Proofs/ledger.js';
+import { redraw } from '../router.js';
 import { operatorOf, transactionLink } from '../timeline.js';
 import { heading } from '../typed.js';
 import { hex } from '../verifier/src/bytes.js';
 import { counted, happened, t, time, word } from '../words.js';
 import { eachProven } from './list.js';
+
+const REFRESH_MS = 10_000;
 
 /** @param {Uint8Array} bytes */
 export const digest = (bytes) => h('code', hex(bytes));
@@ -37,8 +41,37 @@ export function changesSection({ found, more }, namesTransactions) {
         : t('没有您的岗位看得到的记录。', 'None that your position sees.')));
 }
 
-/** @param {{ key?: string }} visit */
-export async function blockPage({ key = '0' }) {
+/** @param {(ms: number, look: () => unknown) => void} every */
+async function newestPage(every) {
+  every(REFRESH_MS, redraw);
+  /** @type {{ blocks: any[], transactions: any[] }} */
+  const { blocks, transactions } = await call('GET', '/blocks');
+  const [newest] = blocks;
+  if (!newest) return heading({ title: t('还没有区块。', 'There is no block yet.') });
+  const clock = (/** @type {number} */ ms) => `${time(ms)}:${new Date(ms).toISOString().slice(17, 19)}`;
+  const height = newest.height.toLocaleString('en');
+  return [
+    heading({
+      title: t(`最新区块是第 ${height} 个。`, `The newest block is number ${height}.`),
+      below: t('列表是工作台的报告。打开区块或交易时，本浏览器核对其证明。',
+        'The desk reports these lists. This browser checks the proof of a block or transaction that you open.'),
+    }),
+    columns(section(t('最新交易', 'Newest transactions'), badge('reported'),
+      transactions.length === 0 ? note(t('最近的日志里没有您的岗位看得到的交易。', 'The newest part of the log has none that your position sees.'))
+        : table([t('交易', 'Transaction'), t('办了什么', 'What happened'), t('谁', 'Who'), { right: t('区块', 'Block') }],
+          transactions.map((one) => [
+            [link(`/transaction/${one.transaction}`, h('code', one.transaction.slice(0, 12))), h('small', clock(one.timeMs))],
+            [word(one.kind), ' · ', happened(one.operation, kindNamed(one.kind)),
+              one.events > 1 && h('small', t(`共 ${one.events} 项变动`, `${one.events} changes`))],
+            member(one.actor), blockLink(one.height)]))),
+    section(t('最新区块', 'Newest blocks'), badge('reported'), table([t('区块', 'Block'), { right: t('时间', 'Time') }],
+      blocks.map((one) => [blockLink(one.height), clock(one.timeMs)])))),
+  ];
+}
+
+/** @param {{ key?: string, every: (ms: number, look: () => unknown) => void }} visit */
+export async function blockPage({ key, every }) {
+  if (!key) return newestPage(every);
   const answer = await block(key).catch(unlessUnknown);
   if (!answer) {
     return heading({

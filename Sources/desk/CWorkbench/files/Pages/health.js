@@ -3,9 +3,9 @@
 import { call, desk } from '../api.js';
 import { h, joined, svg } from '../dom.js';
 import { organisation } from '../kinds.js';
-import { badge, heading, link, message, note, recorded, section, table } from '../parts.js';
-import { redraw } from '../router.js';
+import { badge, link, message, note, recorded, section, table } from '../parts.js';
 import { counted, DAY_MS, dayAt, duration, t, time } from '../words.js';
+import { readLinks } from './channels.js';
 
 /** A vote may come late for a few views without anything being wrong. */
 const VIEWS_BEHIND_MAX = 8;
@@ -46,7 +46,17 @@ export function nextStep(validator) {
         : t('请对方查看节点的状态和时钟。', "Ask them to look at the node's status and clock.")));
 }
 
+/** The state of the own chain, and of its links to others. The worse one stands in the header. */
 export async function readHealth() {
+  const [own, links] = await Promise.all([readValidators(), readLinks()]);
+  const [first] = links.troubles;
+  if (!first || own.tone === 'bad') return { ...own, links };
+  const others = links.troubles.length - 1 + own.absent.length;
+  const brief = [first.brief, others > 0 && t(`，另有 ${others} 项`, `, and ${others} more`)];
+  return { ...own, links, brief, since: null, sign: first.tone };
+}
+
+async function readValidators() {
   const network = await call('GET', '/network').catch(() => ({ nodes: [], history: [] }));
   const [best] = network.nodes.map(({ status }) => status).filter(Boolean)
     .sort((a, b) => number(b.height) - number(a.height));
@@ -122,20 +132,16 @@ function diskWarning(history, node) {
     `At this rate the disk of ${node.status.node} is ${forecast(days)}. Tell its administrator.`));
 }
 
-export async function healthPage({ every }) {
-  every(10_000, redraw);
-  const health = await readHealth();
-  const { network, best, absent, voting, ageMs, tone } = health;
-  const top = heading({
-    title: health.sentence, below: health.detail, tone: tone === 'bad' ? tone : '',
-  });
-  if (!best) return [top, absent.map(nextStep)];
+export const diskWarnings = ({ network }) => network.nodes.filter(({ status }) => status)
+  .map((node) => diskWarning(network.history, node));
+
+export function validatorSections(health) {
+  const { network, best, voting, ageMs } = health;
   const up = network.nodes.filter(({ status }) => status);
   const figure = (value, label, isLow) =>
     h(isLow ? 'li.wait' : 'li', h('b', value), h('small', label));
   const limit = duration(silenceMsMax());
   return [
-    top, absent.map(nextStep), up.map((node) => diskWarning(network.history, node)),
     h('ul.strip',
       figure(duration(ageMs), t(`距最新区块 · 上限 ${limit}`, `since the last block · limit ${limit}`),
         ageMs > silenceMsMax()),
@@ -147,7 +153,7 @@ export async function healthPage({ every }) {
         number(best.height).toLocaleString('en')), t('区块', 'blocks')),
       figure(gigabytes(Math.min(...up.map(({ status }) => number(status.disk_free_bytes)))),
         t('最少的磁盘余量', 'least free disk'))),
-    section(t('节点', 'Nodes'), badge('reported'), nodeTable(health)),
+    section(t('本链的验证节点', "This chain's validators"), badge('reported'), nodeTable(health)),
     h('div.halves', plot(t('每分钟区块数', 'Blocks a minute'), network.history, 'height'),
       plot(t('每分钟日志条数', 'Log entries a minute'), network.history, 'logSize')),
   ];

@@ -17,9 +17,9 @@ export const helpPage = () => h('div.prose',
     [badge('proven'), t('足够多的验证方签了区块，这条记录确在其中。本浏览器核对过，只显示证明里的内容。',
       'A quorum of validators signed a block, and a path leads from it to this record. '
       + 'This browser checked both, and shows only what is in the proof.')],
-    [badge('reported'), t('工作台或节点这样说，本浏览器没有核对：健康、表决、导出和从文件读出的内容。',
+    [badge('reported'), t('工作台或节点这样说，本浏览器没有核对：网络、表决、导出和从文件读出的内容。',
       'The desk or a node says so; this browser did not check it: '
-      + 'health, votes, exports, and what it read from a file.')],
+      + 'the network, votes, exports, and what it read from a file.')],
     [badge('sent'), t('还没有结果。不要重复提交。', 'There is no outcome yet. Do not send again.')],
     [badge('mismatch'), t('证明不对，或证明的是另一条记录。内容不予显示，请告知管理员。',
       'The proof is wrong, or of another record. It is withheld; tell your administrator.')],

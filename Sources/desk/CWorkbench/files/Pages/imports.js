@@ -64,7 +64,7 @@ export function importDialog(kind, files, { given = {}, earlier, replaced } = {}
     if (box.isConnected) await show();
     else dialog(sentence(list.summary), h('div.actions', button(t('查看', 'Show'), show)));
   }
-  const controls = kind.importControls?.({ ...earlier?.summary.options, ...given }) ?? [];
+  const controls = kind.importControls?.({ ...earlier?.summary.options, ...given }, files) ?? [];
   // A choice about one table says nothing of another.
   if (kind.hasTemplate && files.length === 1 && isTable(files[0])) {
     controls.push(tableControl(kind.name, files[0]));

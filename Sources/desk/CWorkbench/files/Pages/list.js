@@ -117,7 +117,7 @@ function totalLine(kind, { count, sums, complete }) {
 }
 
 /** All that the filters find, from the first row on, whichever page is on the screen. */
-function exportList(kind, { cursor: _, ...filters }, format = 'xlsx') {
+export function exportList(kind, { cursor: _, ...filters }, format = 'xlsx') {
   const isWorkbook = format === 'xlsx';
   const body = h('div', { 'aria-live': 'polite' });
   async function save(query, part) {

@@ -5,6 +5,7 @@ import { documentButton } from '../contents.js';
 import { h, joined } from '../dom.js';
 import { kindNamed, linkTo, member, purposeOf } from '../kinds.js';
 import { chainInWords, failureInWords, packetTitle, typeInWords } from '../messages.js';
+import { readVisible } from '../Money/evidence.js';
 import {
   ageWarning, blockLink, columns, icon, link, note, pairs, proofBadge, recorded, section,
 } from '../parts.js';
@@ -87,13 +88,30 @@ async function outcomesOf({ body, sourceChain, organisation }) {
 }
 
 /** @param {any} journey */
+function recordOf(journey) {
+  const [key, name] = [subjectOf(journey), journey.messageType.split('.')[0]];
+  const kind = kindNamed({ posting: 'invoice', policy: 'publication', catalogue: 'publication' }[
+    /** @type {'posting'} */ (name)] ?? name);
+  return key && kind ? { kind, key } : null;
+}
+
+/** @param {any} journey */
 async function relatedRows(journey) {
   const { messageType, isSent, failure } = journey;
   if (messageType === APPLICATION && !isSent && !failure) return outcomesOf(journey);
-  const [key, name] = [subjectOf(journey), messageType.split('.')[0]];
-  const kind = kindNamed({ posting: 'invoice', policy: 'publication', catalogue: 'publication' }[
-    /** @type {'posting'} */ (name)] ?? name);
-  return key && kind ? [[word(kind.name), linkTo({ kind, key })]] : [];
+  const record = recordOf(journey);
+  return record ? [[word(record.kind.name), linkTo(record)]] : [];
+}
+
+/** @param {any} journey The step before a hub's packet: its record's way there from its origin. */
+async function originStep(journey) {
+  const named = !journey.isSent && recordOf(journey);
+  const [record] = named ? await readVisible([`${named.kind.name}/${named.key}`]) : [];
+  const { through, chain = '' } = record?.value.head?.origin ?? {};
+  if (through !== journey.sourceChain) return null;
+  const origin = record.news?.name ? chainInWords(record.news.name) : recorded(chain.slice(0, 8));
+  return step(t('此前', 'before'), 'reported', t(['记录于', origin], ['Recorded by ', origin]),
+    t('枢纽链核对其证明后转发。本链只有枢纽链的证明。', "The hub checked its proof, and passed it on. This chain has only the hub's proof."));
 }
 
 /** @param {unknown} when @param {string} grade @param {unknown} title @param {unknown[]} lines */
@@ -182,7 +200,7 @@ export async function packetPage({ key, every }) {
     }),
     columns(
       section(t('经过', 'Its way'), proofBadge(proven.proof),
-        h('ol.timeline', way(journey, proven, there).reverse()),
+        h('ol.timeline', way(journey, proven, there).reverse(), await originStep(journey)),
         note(proven.chains[journey.other]
           ? t('本链核对过对方的步骤，本浏览器核对过本链。',
             "This chain checked the other side's steps, and this browser checked this chain.")

@@ -1,18 +1,16 @@
 // Does anything stand still between the chains? A packet's value says when it was sent and how it
 // ended. It does not say when it arrived, nor who keeps one that has no answer.
 
-import { h, joined, svg } from '../dom.js';
+import { h, joined } from '../dom.js';
 import { member, purposeOf } from '../kinds.js';
 import { failureInWords, packetLink, typeInWords } from '../messages.js';
 import { ageWarning, heading, note, recorded, section, table } from '../parts.js';
-import { chain, packets } from '../Proofs/ledger.js';
+import { packets } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { counted, duration, t, time } from '../words.js';
+import { readLinks, troubleMessages } from './channels.js';
 import { eachProven } from './list.js';
 import { chainName, contentButton, journeyOf, packetPage, subjectOf } from './packet.js';
-
-const MAP_SPANS_MS = [2, 10, 60, 360, 1440].map((minutes) => minutes * 60_000);
-const LANE_HEIGHT = 96;
 
 const GROUPS = {
   held: ['久等', 'Held'], moving: ['在途', 'Under way'], returned: ['已退回', 'Returned'],
@@ -21,24 +19,27 @@ const GROUPS = {
 
 export async function packetsPage({ key, query, every }) {
   if (key) return packetPage({ key, every });
-  const { found, chains } = await packets();
+  const [{ found: everywhere, chains }, links] = await Promise.all([packets(), readLinks()]);
+  const found = everywhere.filter(({ value }) => !query.channel || value.packet.channel === query.channel);
+  const above = query.channel && [t('通道 ', 'Channel '), recorded(query.channel)];
   every(5000, redraw);
   if (found.length === 0) {
-    return heading({
-      title: t('工作台没有找到跨链件。', 'The desk found no packets.'),
+    return [heading({
+      above, title: t('工作台没有找到跨链件。', 'The desk found no packets.'),
       below: t('与其他链往来的记录会列在这里。', 'What goes to other chains or comes from them appears here.'),
-    });
+    }), troubleMessages(links)];
   }
   const nameOf = (id) => chainName(chains, id);
   const all = found.map(journeyOf).sort((a, b) => b.sentMs - a.sentMs);
   const inGroup = (group) => all.filter((one) => one.group === group);
   const tab = (group, text, { length }) => h('a', {
-    href: group ? `/packets?show=${group}` : '/packets',
+    href: `/packets?${new URLSearchParams({ ...query.channel && { channel: query.channel }, ...group && { show: group } })}`,
     'aria-current': query.show === group && 'true',
   }, `${text} ${length}`);
   const rows = (query.show ? [query.show] : Object.keys(GROUPS)).flatMap(inGroup);
   return [
-    ageWarning(all.map(({ proof }) => proof)), heading(verdict(inGroup, nameOf)), map(all, nameOf),
+    ageWarning(all.map(({ proof }) => proof)), heading({ above, ...verdict(inGroup, nameOf, links) }),
+    troubleMessages(links),
     section(t('最近的跨链件', 'Latest packets'),
       h('div.tabs', tab(undefined, t('全部', 'All'), all),
         Object.entries(GROUPS).map(([group, words]) => tab(group, t(...words), inGroup(group)))),
@@ -47,12 +48,16 @@ export async function packetsPage({ key, query, every }) {
   ];
 }
 
-function verdict(inGroup, nameOf) {
+function verdict(inGroup, nameOf, { troubles }) {
   const [held, moving, returned] = ['held', 'moving', 'returned'].map(inGroup);
   const waiting = held.length > 0 ? held : moving;
   const count = waiting.length;
   const back = returned.length > 0
     && t(`${returned.length} 件已退回。`, ` ${counted(returned.length, 'packet')} returned.`);
+  // This chain knows nothing of the packets that wait at the other end.
+  if (count === 0 && troubles.length > 0) {
+    return { tone: 'wait', title: [t('对方可能有送不到的跨链件。', 'Packets may wait at the other end.'), back] };
+  }
   if (count === 0) return { title: [t('没有发现在等的跨链件。', 'No packet was found waiting.'), back] };
   const names = new Map(waiting.map((one) =>
     (one.isSent ? [one.other, nameOf(one.other)] : [one.recipient, member(one.recipient)])));
@@ -91,30 +96,3 @@ const packetTable = (rows, nameOf) => table([
     h('small', nameOf(one.sourceChain), ' → ', nameOf(one.destinationChain))],
   stateOf(one), time(one.sentMs), one.waits && duration(one.ageMs),
 ]));
-
-/** Chains are lines, and time runs to the right. */
-function map(all, nameOf) {
-  const lanes = [chain.id, ...new Set(all.map(({ other }) => other).sort())];
-  const spanMs = MAP_SPANS_MS.find((ms) => ms >= all.at(-1).ageMs) ?? MAP_SPANS_MS.at(-1);
-  const levelOf = (id) => 28 + LANE_HEIGHT * lanes.indexOf(id);
-  const flat = (look, x1, y) => svg(`line.${look}`, { x1, x2: '100%', y1: y, y2: y });
-  function way({ sourceChain, destinationChain, isSent, waits, ageMs, group, sequence }) {
-    const x = `${100 * Math.min(1, Math.max(0, 1 - ageMs / spanMs))}%`;
-    const [from, to] = [sourceChain, destinationChain].map(levelOf);
-    const gap = group === 'delivered' ? 0 : 32 + 8 * (sequence % 4);
-    const end = isSent ? to - gap : to + gap;
-    return svg(`g.${group}`, ageMs <= spanMs && svg('line', { x1: x, x2: x, y1: from, y2: end }),
-      waits && flat('', x, end), svg('circle', { cx: waits ? '100%' : x, cy: end, r: 3 }));
-  }
-  const label = t('竖线：何时发出；横线：还在等；空心：已退回',
-    'Upright: when it was sent. Flat: waiting. Hollow: returned.');
-  const ago = (ms) => h('span', duration(ms), t('前', ' ago'));
-  return h('div.map',
-    svg('svg', { height: levelOf(lanes.at(-1)) + 4, role: 'img', 'aria-label': label },
-      all.filter(({ waits, ageMs }) => waits || ageMs <= spanMs).map(way),
-      lanes.map((id) => [flat('lane', 0, levelOf(id)),
-        svg('foreignObject', { y: levelOf(id) - 28, width: '100%', height: 24 },
-          h('strong', nameOf(id), id === chain.id && t('（本链）', ' (your chain)')))])),
-    h('div.foot.apart', ago(spanMs), ago(spanMs / 2), h('span', t('最新区块', 'newest block'))),
-    h('small', label));
-}

@@ -6,7 +6,8 @@ import { fileName, openButton } from '../contents.js';
 import { download, fill, h } from '../dom.js';
 import { qrCode } from '../Domains/qr.js';
 import { fourEyes } from '../eyes.js';
-import { factsOf, labelOf, member, rowsOf, shown, statusOf, titleOf } from '../kinds.js';
+import { factsIn, factsOf, headline, labelOf, member, rowsOf, shown, statusOf } from '../kinds.js';
+import { chainInWords } from '../messages.js';
 import {
   ageWarning, badge, blockLink, button, columns, heading, link, message, note, pairs, payNothing,
   printButton, proofBadge, proofButton, recorded, section, signedBy,
@@ -16,11 +17,13 @@ import { read } from '../Proofs/ledger.js';
 import { fieldsOf, isEnum, isMessage } from '../Proofs/schemas.js';
 import { stepButtons } from '../steps.js';
 import { timeline } from '../timeline.js';
-import { counted, listed, t, time, word } from '../words.js';
+import { counted, duration, listed, t, time, word } from '../words.js';
+import { CUT_OFF_MS } from './channels.js';
 
 export async function recordPage(kind, { key, state }) {
   const record = await read(kind, key);
   if (!record.value) return absence(record);
+  await kind.prepare?.(record, state);
   const canOpen = record.value.head?.contents.length > 0;
   const { bytes, blinding } = state.original ?? {};
   return [
@@ -31,18 +34,27 @@ export async function recordPage(kind, { key, state }) {
       : state.file && comparison(record, state.file),
     recordHeading(record, canOpen && openButton(record, state.consent, 'O'),
       kind.actions?.(record)),
-    path(record), lackedContents(record), fourEyes(record), kind.figure?.(record),
+    originNote(record), lackedContents(record), fourEyes(record), kind.figure?.(record),
     columns([kind.sections?.(record), timeline(record)],
       [proofSection(record), factsSection(record)]),
   ];
 }
 
-export function path({ value: { head } }) {
-  const { chain, through } = head?.origin ?? {};
-  if (!through) return null;
-  const [origin, hub] = [chain, through].map((id) => recorded(id.slice(0, 8)));
-  return message('', t(['这是链 ', origin, ' 上记录的副本，经枢纽链 ', hub, ' 转发。'],
-    ['This is a copy from chain ', origin, ', passed on by the hub ', hub, '.']));
+/** A copy says where it is from, and how old its news may be. */
+export function originNote({ news }) {
+  if (!news) return null;
+  const origin = news.name ? chainInWords(news.name) : recorded(news.chain.slice(0, 8));
+  const way = news.hub && t(['，经', chainInWords(news.hub), '转发'], [', passed on by ', chainInWords(news.hub)]);
+  const start = [t(['这是', origin, '记录的副本'], ['This is a copy from ', origin]), way, t('。', '. ')];
+  if (news.ageMs < CUT_OFF_MS) {
+    return note(start, t(`据路由报告，那里 ${duration(news.ageMs)}之前的变动都已送到。`,
+      `A router reports that its news is at most ${duration(news.ageMs)} old.`));
+  }
+  return payNothing('wait', h('p', start, h('strong', news.ageMs === undefined
+    ? t('不知道那里的消息有多旧，它可能已被更改。', 'The age of its news is unknown, so it may have changed there.')
+    : t(`已有 ${duration(news.ageMs)}没有那里的消息，它可能已被更改。`,
+      `No news has come from there for ${duration(news.ageMs)}, so it may have changed.`)),
+  ' ', link('/network', t('查看网络', 'See the network'))));
 }
 
 // As in contracts/records/Record.swift.
@@ -56,7 +68,7 @@ export function lackedContents({ value: { head, status } }) {
 export function recordHeading(record, ...actions) {
   const { tone, answer = [statusOf(record), t('。', '.')] } = record.kind.verdict?.(record) ?? {};
   return [ageWarning([record.proof]), heading({
-    above: word(record.kind.name), title: recorded(titleOf(record)), answer, tone,
+    above: record.kind.nameOf && word(record.kind.name), title: headline(record), answer, tone,
     actions: [actions, stepButtons(record), printButton()],
   })];
 }
@@ -64,7 +76,7 @@ export function recordHeading(record, ...actions) {
 export const absence = (record) => [
   ageWarning([record.proof]),
   heading({
-    above: word(record.kind.name), title: recorded(titleOf(record)), tone: 'wait',
+    title: headline(record), tone: 'wait',
     answer: t('账本里没有这条记录。请核对号码。', 'No such record on the ledger. Check the number.'),
     actions: record.kind.whenAbsent?.(record),
   }),
@@ -100,11 +112,12 @@ export function proofSection(record) {
       proofButton(proof, 'plain'), link('/help/proof', t('证明说明什么', 'What a proof says'))));
 }
 
-export function factsSection({ kind, value }) {
+export function factsSection(record) {
+  const { kind, value } = record;
   const isFurther = ({ name }) =>
     kind.further?.includes(name) ?? !['head', 'facts', 'status', 'custody', 'workers'].includes(name);
   return section(t('登记内容', 'Facts'), null, pairs([
-    ...rowsOf(factsOf(kind), value.facts ?? {}), ...rowsOf(fieldsOf(kind.value).filter(isFurther), value),
+    ...rowsOf(factsOf(kind), factsIn(record)), ...rowsOf(fieldsOf(kind.value).filter(isFurther), value),
     value.head && [word('owner'), member(value.head.owner)],
     ...(value.head?.readers ?? []).map((one) => [t('长期授权单位', 'Reader'), member(one.member)]),
   ]));

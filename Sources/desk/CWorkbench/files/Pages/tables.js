@@ -17,6 +17,20 @@ const NOTES_SHOWN = 8;
 
 export const isTable = (/** @type {File} */ file) => /\.(xlsx?|et|csv|tsv|txt|html?)$/i.test(file.name);
 
+/**
+ * The first of some kinds of table whose needed columns a file has.
+ * @type {(file: File, kinds: string[]) => Promise<string | undefined>}
+ */
+export async function kindOfTable(file, kinds) {
+  /** @type {(Preview | null)[]} */
+  const previews = await Promise.all(kinds.map((kind) =>
+    (isTable(file) ? call('POST', `/tables/${kind}`, file).catch(() => null) : null)));
+  return kinds.find((_, place) => {
+    const columns = previews[place]?.columns ?? [];
+    return columns.length > 0 && columns.every(({ needed, letter }) => letter || !needed);
+  });
+}
+
 /** @type {(place: number) => string} */
 const letterOf = (place) =>
   (place < 26 ? '' : letterOf(Math.floor(place / 26) - 1)) + String.fromCharCode(65 + (place % 26));

@@ -13,14 +13,14 @@ import { isListed, worksAs } from '../posts.js';
 import { packets, read, search } from '../Proofs/ledger.js';
 import { fieldOf } from '../Proofs/schemas.js';
 import { go, redraw } from '../router.js';
-import { done, needsOthers } from '../steps.js';
+import { done } from '../steps.js';
 import { counted, duration, stepWord, t, word, yuan } from '../words.js';
 import { unlessForbidden } from './find.js';
 import { readHealth } from './health.js';
 import { readJobs, taskOf } from './job.js';
 import { eachProven } from './list.js';
 import { readRules, rulesInWords } from './rules.js';
-import { awaitsUs, changesOf, proposalName, readProposals } from './votes.js';
+import { awaitsUs, linesOf, proposalName, readProposals } from './votes.js';
 
 const JOBS_MS = 3000;
 /** A search gives no more. */
@@ -35,11 +35,9 @@ const stages = () => ({
   trouble: t('异常', 'Trouble'),
 });
 
-function plainTask(record) {
-  const { kind, value } = record;
-  const step = kind.steps.find((one) => one.permitted && one.from.includes(value.status)
-    && (kind.isDue?.(one.name, record) ?? (one.needsAnother && !needsOthers(one, record))));
-  return step && { stage: step.needsAnother ? 'review' : 'other', act: stepWord(step, kind) };
+function plainTask({ kind, turn: { due } }) {
+  const isReview = kind.steps.some((step) => step.name === due && step.needsAnother);
+  return due && { stage: isReview ? 'review' : 'other', act: stepWord({ name: due }, kind) };
 }
 
 const unlessHidden = (error) => unlessForbidden(error).records;
@@ -60,7 +58,7 @@ async function tasksIn(kind, status) {
     return task ? [{
       ...task, record, address: task.address ?? addressOf(record), grade: 'proven',
       day: record.value.facts?.date ?? 0,
-      about: [word(kind.name), ' ', recorded(titleOf(record)),
+      about: [word(kind.name), ' ', recorded(titleOf(record)), kind.isNamedInQueue && [' ', kind.nameOf(record)],
         h('small', kind.waitsAs && kind.verdict(record)?.brief || statusOf(record)),
         task.lacks && h('small.wait', task.lacks)],
     }] : [];
@@ -111,7 +109,7 @@ export async function readTasks() {
     readProposals(), readJobs(), heldPackets(), secondSteps(), staffChanges(), ...desk.kinds.map(tasksOf)]);
   const votes = proposals.filter(awaitsUs).map((proposal) => ({
     address: '/votes', act: t('表决', 'Vote'), grade: 'reported', stage: 'other',
-    about: [changesOf(proposal), h('small', proposalName(proposal))],
+    about: [linesOf(proposal), h('small', proposalName(proposal))],
   }));
   const ofRules = jobs.map((job) =>
     ({ ...taskOf(job), sinceMs: job.sinceMs, stage: job.problem ? 'trouble' : 'other' }));

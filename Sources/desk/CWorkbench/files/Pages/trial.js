@@ -102,7 +102,7 @@ export function drawTour() {
   const { at = 0, papers } = underWay() ?? {};
   const all = papers ? stops(papers) : [];
   if (!all[at]) return;
-  $('main').before(h('aside.tour', { 'aria-label': t('试用导览', 'The tour') },
+  $('nav.pages').before(h('aside.tour', { 'aria-label': t('试用导览', 'The tour') },
     h('p', link('/trial', `${at + 1}/${all.length}`), ' ', h('strong', all[at].title), h('small', all[at].hint)),
     button(t('下一步', 'Next'), goOn)));
 }

@@ -56,7 +56,7 @@ function decisionsSection(decisions) {
       ])));
 }
 
-const safeguards = () => ({
+export const safeguards = () => ({
   payees: t('只向经两人确认的收款人付款', 'only payees that two members confirmed are paid'),
   custodians: t('保管单位自定审批级数', 'custodians set their levels of approval'),
   registrars: t('只接受指定登记单位登记的授权', 'only consents of named registrars count'),
@@ -68,7 +68,7 @@ const safeguards = () => ({
   authors: t('决定金额的数据须经第二人审批', 'a figure that decides money needs a second person'),
 });
 
-const settings = () => ({
+export const settings = () => ({
   heartbeat_ms: t('空闲时的出块间隔（毫秒）', 'milliseconds between idle blocks'),
   block_calls: t('每个区块的调用数', 'calls in a block'),
   block_bytes: t('每个区块的字节数', 'bytes in a block'),
@@ -91,8 +91,13 @@ const inWords = (change) => change
   .replace(/(\w+)=(on\b|off\b)?/g,
     (_, name, value) => `${settings()[name] ?? name} = ${state(value)}`);
 
-export const changesOf = ({ changes }) =>
-  changes.map((change) => h('p', recorded(inWords(change))));
+export const linesOf = ({ lines }) => lines.map((line) => h('p', recorded(inWords(line))));
+
+/** One line for each change. Keys and further details are folded. */
+const changesOf = (proposal) => [linesOf(proposal),
+  String(proposal.changes) !== String(proposal.lines) && h('details.keys',
+    h('summary', t('密钥与全部细节', 'Keys and all details')),
+    proposal.changes.map((change) => h('p', recorded(inWords(change)))))];
 
 export const proposalName = ({ id, organisation: by }) =>
   t([organisation(by), '的提案 ', recorded(id)], [`Proposal ${id} of `, organisation(by)]);

@@ -67,10 +67,14 @@ function about(facts, namespace, key) {
   return fact;
 }
 
-function recordIn(facts, kind, key) {
+/** @type {import('../Money/work.js').Turn} */
+const NO_TURN = { steps: [], others: [], needs: [], hasHandled: false };
+
+// The offered steps and the age of a copy's news are the desk's word. The chain decides each step.
+function recordIn(facts, kind, key, { turn = NO_TURN, news } = {}) {
   const { value, events = [], complete, proof, closed } = about(facts, kind.namespace, key);
   return {
-    kind, key, proof, complete, closed, value: value ? decode(kind.value, value) : null,
+    kind, key, proof, complete, closed, turn, news, value: value ? decode(kind.value, value) : null,
     events: events.map((event) => ({ ...event, timeMs: Number(event.timeMs) })),
   };
 }
@@ -86,13 +90,16 @@ const reported = ({ events }) => events.map(({ details, transaction, ...event })
   transactionId: Uint8Array.from(transaction.match(/../g), (pair) => parseInt(pair, 16)),
 }));
 
-/** A record with its events. Its value is `null` if it is proven absent. */
+/**
+ * A record with its events. Its value is `null` if it is proven absent.
+ * @returns {Promise<import('../Money/work.js').Proven<any>>}
+ */
 export async function read(kind, key) {
-  const answer = await call('GET', `${pathOf(kind, key)}/trail`).catch(orAbsence);
+  const answer = await call('GET', `${pathOf(kind, key)}/trail?steps=true`).catch(orAbsence);
   const facts = await prove(answer.proof);
   // The desk answers about a number as people write it under the name that the ledger has.
   const hashed = isHashed(key) && crypto.subtle && await hashedName(key, crypto.subtle);
-  const record = recordIn(facts, kind, facts.some((fact) => fact.key === hashed) ? hashed : key);
+  const record = recordIn(facts, kind, facts.some((fact) => fact.key === hashed) ? hashed : key, answer);
   if (answer.withheld) {
     return { ...record, isReported: true, complete: !answer.earlier, events: reported(answer) };
   }
@@ -156,18 +163,20 @@ export async function changes(query) {
 
 /** Each hit is proven. That it matches, and that none is missing, is the desk's word. */
 export async function search(kind, { text, ...query }) {
-  const path = `/${kind.name}?${new URLSearchParams(query)}`;
+  const path = `/${kind.name}?${new URLSearchParams({ ...query, steps: true })}`;
   const headers = text ? { 'Yilian-Text': encodeURIComponent(text) } : {};
   const answer = await call('GET', path, undefined, headers);
   const facts = await proveAll(answer.proofs);
-  const records = answer.records.map(({ key }) => recordIn(facts, kind, key));
+  const records = answer.records.map((told) => recordIn(facts, kind, told.key, told));
   return { records: records.filter(({ value }) => value), cursor: answer.cursor };
 }
 
 /** A list of the ledger. Its own trail names its records, so `unseen` counts what is left out. */
 export async function list(kind, namespace, key) {
-  const path = `/lists/${namespace}/${encodeURIComponent(key)}`;
-  const facts = await proveAll((await call('GET', path)).proofs);
+  const path = `/lists/${namespace}/${encodeURIComponent(key)}?steps=true`;
+  const answer = await call('GET', path);
+  const facts = await proveAll(answer.proofs);
+  const told = new Map(answer.records.map((one) => [one.key, one]));
   const { value, events = [], complete, proof } = about(facts, namespace, key);
   demand(!value || complete, 'the list is not complete');
   const totals = decode('yilian.records.v1.Totals', value ?? []);
@@ -177,7 +186,7 @@ export async function list(kind, namespace, key) {
   const listed = [...new Set(keys)].map((name) => values.get(name));
   const records = listed
     .filter((fact) => fact && (!namespace.endsWith('.person') || concerns(fact, key)))
-    .map((fact) => recordIn([fact], kind, fact.key));
+    .map((fact) => recordIn([fact], kind, fact.key, told.get(fact.key)));
   const unseen = listed.filter((fact) => !fact).length;
   return { records, unseen, inForce: totals.records, fen: totals.fen, proof };
 }
