@@ -15,7 +15,7 @@ SPEAKERS = set(
     timeFault strangersFault historyInWords lackOfRoom logIsBlocked""".split()
 )
 
-WORDS_NAME = re.compile(r"\b(?:(\w+) )?(\w+): [^=:,{()]*(?:\([^)]*\) -> )?\bWords\b")
+WORDS_NAME = re.compile(r"\b(?:(\w+) )?(\w+): [^=:,{}()]*(?:\([^)]*\) -> )?\bWords\b")
 SIGNATURE = re.compile(r"(?:func|case) (\w+)(?:<[^>]*>)?\(([^)]*)\)")
 DECLARATION = re.compile(r" *(?:@\w+ |\w+ )*(?:let|var|func|init|subscript)\b| *\) ")
 CONDITION = re.compile(r" *(?:\} else )?(?:if|guard|while|for|case|switch)\b")

@@ -180,6 +180,9 @@ static const unsigned char file_static_Handbook_pictures_review_png[] = {
 static const unsigned char file_static_Handbook_pictures_staff_png[] = {
 #embed "../../../docs/zh/handbook/pictures/staff.png"
 };
+static const unsigned char file_static_Handbook_points_md[] = {
+#embed "../../../docs/zh/handbook/points.md"
+};
 static const unsigned char file_static_Handbook_review_md[] = {
 #embed "../../../docs/zh/handbook/review.md"
 };
@@ -646,6 +649,7 @@ static const struct {
     {"/static/Handbook/pictures/recovery.png", file_static_Handbook_pictures_recovery_png, sizeof file_static_Handbook_pictures_recovery_png},
     {"/static/Handbook/pictures/review.png", file_static_Handbook_pictures_review_png, sizeof file_static_Handbook_pictures_review_png},
     {"/static/Handbook/pictures/staff.png", file_static_Handbook_pictures_staff_png, sizeof file_static_Handbook_pictures_staff_png},
+    {"/static/Handbook/points.md", file_static_Handbook_points_md, sizeof file_static_Handbook_points_md},
     {"/static/Handbook/review.md", file_static_Handbook_review_md, sizeof file_static_Handbook_review_md},
     {"/static/Handbook/treasury.md", file_static_Handbook_treasury_md, sizeof file_static_Handbook_treasury_md},
     {"/static/Money/batch.js", file_static_Money_batch_js, sizeof file_static_Money_batch_js},

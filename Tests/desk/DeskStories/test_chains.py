@@ -60,6 +60,18 @@ class Chains(unittest.TestCase):
             record["value"]["head"]["origin"]["adopted"] for record in self.government.done("/v1/archive")["records"]))
         opened = self.government.done(f"/v1/archive/{key}/open", {"purpose": "归集"})
         self.assertEqual(base64.b64decode(opened["files"][0]["content"]), package)
+        eventually(lambda: self.government.done(f"/v1/archive/{key}")["news"].get("ageMs", 10**9) < 180_000)
+        self.assertNotIn("news", self.province.done(f"/v1/archive/{key}"))
+
+    def test_a_new_networks_desk_hears_its_router_and_another_says_unknown(self):
+        def state(desk):
+            return [channel["state"] for channel in desk.done("/v1/channels")["channels"]]
+
+        eventually(lambda: state(self.government) == ["good"])
+        eventually(lambda: state(self.province) == ["unknown"])
+        self.assertIn("'routers' in desk.json", self.province.done("/v1/channels")["channels"][0]["trouble"])
+        listed = json.loads(run("yilian", "channel", "list", "--json", "--dir", self.net / "government", "--as", "archives"))
+        self.assertEqual([(one["id"], one["name"], one["state"]) for one in listed["channels"]], [(CHANNEL, "hainan", "good")])
 
     def test_a_copy_is_locked_and_posted_on_both_chains_by_naming_its_channel(self):
         key = self.province.done("/v1/invoice", next(FIXTURES.glob("invoices/0002-*")).read_bytes())["records"][0]["key"]

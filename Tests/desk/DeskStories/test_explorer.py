@@ -2,6 +2,7 @@
 
 import unittest
 
+from waiting import eventually
 from world import FIXTURES, World
 
 PERSON = "460107202101105065"
@@ -32,6 +33,21 @@ class Explorer(unittest.TestCase):
             self.assertEqual({one["kind"] for one in reader.done(path)["events"]}, {"archive"})
             self.assertEqual(stranger.done(path)["events"], [])
 
+    def test_newest_blocks_and_the_members_are_listed(self):
+        self.world.yilian("invoice", "import", *FIXTURES.glob("invoices/0002-*"))
+
+        def newest():
+            answer = self.desk.done("/v1/blocks")
+            return any(one["kind"] == "invoice" for one in answer["transactions"]) and answer
+
+        heights = [block["height"] for block in eventually(newest)["blocks"]]
+        self.assertEqual(heights, list(range(heights[0], 0, -1))[:20])
+        seen = self.world.desk("insurer").done("/v1/blocks")["transactions"]
+        self.assertFalse({one["kind"] for one in seen} & {"account", "archive"})
+        chain = self.desk.done("/v1/members")
+        self.assertIn("insurance", [member["id"] for member in chain["members"]])
+        self.assertEqual(set(chain["safeguards"].values()), {True})
+
     def test_names_that_are_malformed_or_unknown_are_refused(self):
         invalid, absent = (400, "request.invalid"), (404, "record.not_found")
         for path, refusal in [
@@ -58,3 +74,4 @@ class Explorer(unittest.TestCase):
             (decision["id"], decision["status"], decision["changes"]),
             ("pause", "withdrawn", ["suspend member auditor"]),
         )
+        self.assertEqual(decision["lines"], ["suspend member auditor"])

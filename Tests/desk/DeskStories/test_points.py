@@ -58,6 +58,12 @@ class Points(unittest.TestCase):
         self.assertEqual(handler.done("/v1/tables/groups", table)["count"], 1)
         (record,) = handler.done(path, table)["records"]
         self.assertEqual(handler.done(path, table)["records"][0]["outcome"], "known")
+        turns = [
+            desk.done(f"/v1/statement/{record['key']}/trail?steps=true")["turn"]
+            for desk in (hospital, handler)
+        ]
+        self.assertEqual([turn.get("due") for turn in turns], ["confirm", None])
+        self.assertEqual(["dispute" in turn["steps"] for turn in turns], [True, False])
         hospital.vouch(f"/v1/statement/{record['key']}", "confirm")
         self.assertEqual(
             amounts(202509), [(None, "APPROVED", 630_000), ("ADJUSTMENT", "APPROVED", 158_500)]
@@ -65,6 +71,12 @@ class Points(unittest.TestCase):
 
         value = handler.done(f"/v1/publication/{PLAN}/value", {"through": 202512})
         self.assertEqual((value["key"], value["value"]), (f"{PLAN}-DZ1", "89.5454"))
+        figures = first.done(f"/v1/publication/{value['key']}/figures")
+        self.assertEqual(figures["value"]["value"], "89.5454")
+        self.assertEqual(figures["calculation"]["fundFen"] + value["othersFen"], 985_000)
+        sheets = hospital.done(f"/v1/publication/{PLAN}/figures")["sheets"]
+        self.assertIn("FM19", sheets[2]["rows"][0])
+        self.assertEqual(handler.ask("/v1/templates/plan").body[:2], b"PK")
         first.vouch(f"/v1/publication/{value['key']}", "approve")
         body = {"institutions": [HOSPITAL]}
         self.assertEqual(handler.refusal("/v1/months/2025/stays", body)[0], 403)

@@ -17,7 +17,7 @@ NEW, VISITOR = "990101198001010110", "990101198001010129"
 INVOICE = "46060125:3361672518"
 OUTSIDE, NO_RIGHT = (403, "station.out_of_scope"), (403, "station.no_right")
 SECOND = {"yilian_post": "review-1"}
-FOR_ALL = {"logOut", "changePassword", "describe", "network", "imports", "importList"}
+FOR_ALL = {"logOut", "changePassword", "describe", "network", "channels", "imports", "importList"}
 
 
 # The events that the tax bureau's webhook got.
@@ -121,7 +121,7 @@ class Stations(unittest.TestCase):
                 self.assertIn(code, ["station.no_right", "desk.not_permitted"], name)
                 refused += code == "station.no_right"
         self.assertGreater(refused, 200)
-        for path in "events", "todos", "staff", "changes", "account", "settlement", "waiting":
+        for path in "events", "todos", "staff", "changes", "totals/account", "settlement", "waiting":
             self.assertEqual(town.refusal(f"/v1/{path}"), NO_RIGHT)
 
     def test_a_station_reads_only_its_own_people(self):
@@ -151,6 +151,26 @@ class Stations(unittest.TestCase):
         self.assertEqual(town.refusal("/v1/years", {"person": STRANGER, "year": 2025}), OUTSIDE)
         for desk, unit, status in (village, "V1", 200), (village, "T1", 403), (town, "V1", 200):
             self.assertEqual(desk.ask("/v1/persons", {"unit": unit}).status, status)
+
+    def test_a_list_of_residents_opens_nothing_and_an_export_with_names_opens_each(self):
+        def listed(desk, query=""):
+            return {one["key"] for one in desk.done(f"/v1/account{query}")["records"]}
+
+        def openings():
+            events = bureau.done(f"/v1/account/{keys[OWN]}/trail")["events"]
+            return sum(event["operation"] == "use" for event in events)
+
+        before = openings()
+        eventually(lambda: listed(village) == {keys[OWN]})
+        self.assertEqual(listed(town), {keys[OWN]})
+        self.assertEqual(listed(bureau, "?community=V1"), {keys[OWN]})
+        self.assertEqual(listed(village, "?community=V2"), set())
+        self.assertNotIn(OWN.encode(), village.ask("/v1/exports/account").body)
+        self.assertEqual(openings(), before)
+        self.assertEqual(village.refusal("/v1/exports/account", {})[0], 400)
+        named = village.ask("/v1/exports/account", {"purpose": "核对名册"}).body
+        self.assertEqual([one.encode() in named for one in (OWN, STRANGER)], [True, False])
+        self.assertEqual(openings(), before + 1)
 
     def test_an_entry_needs_its_kind_its_person_and_its_region(self):
         own, stranger = (f"/v1/account/{keys[one]}" for one in (OWN, STRANGER))

@@ -59,6 +59,30 @@ private let invoices = Projection.Table(
     }
   }
 
+  @Test("Rare and common labels find the same rows, and are replaced whole", arguments: engines)
+  func labels(_ engine: TestDatabase.Engine) throws {
+    try TestDatabase.with(engine) { database in
+      let projection = try database.open(Limits(rowsPerSegment: 2, commonTextRows: 3))
+      func keys(_ labels: [String], before: UInt64? = nil) throws -> [String] {
+        try projection.search(
+          "invoice", filters: [], text: nil, labels: labels, before: before, limit: 9
+        ).map(\.key)
+      }
+      try projection.apply((0..<6).map { row("\($0)", at: $0) }, next: 6)
+      let labels = (0..<5).map { (key: "\($0)", labels: $0 == 1 ? ["村'1", "all"] : ["all"]) }
+      try projection.label(labels, from: 0, next: 6, history: "")
+      #expect(try keys(["村'1"]) == ["1"])
+      #expect(try keys(["all", "村'1"], before: 4) == ["3", "2", "1", "0"])
+      #expect(try keys([]).isEmpty)
+      try projection.label([(key: "1", labels: ["other"])], from: 6, next: 7, history: "")
+      #expect(try keys(["村'1"]).isEmpty)
+      #expect(try projection.labelProgress().position == 7)
+      try projection.deleteLabels()
+      #expect(try keys(["all", "other"]).isEmpty)
+      #expect(try projection.labelProgress().position == 0)
+    }
+  }
+
   @Test("Texts keep their versions and position until they are deleted", arguments: engines)
   func deletedTexts(_ engine: TestDatabase.Engine) throws {
     try TestDatabase.with(engine) { database in

@@ -223,7 +223,7 @@ class Proposals(Office):
 
         clerk = self.person("insurance", "en", PHONE)
         clerk.page.goto("/publication")
-        clerk.presses("Publish a policy or catalogue")
+        clerk.presses("Publish a policy, catalogue or plan")
         clerk.front.locator('[name="sort"]').select_option("CATALOGUE")
         clerk.fills(title="药品目录", region="460000", number="YP", fromDate="2025-01-01")
         clerk.front.locator('[type="file"]').set_input_files(FIXTURES / "tables/drug-list.xlsx")

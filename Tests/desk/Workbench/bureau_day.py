@@ -250,13 +250,14 @@ class Bureau(Story):
         last.page.close()
 
     def order(self, treasurer, reviewers, account):
-        """Twelve actions make the bank's file, however many claims are ticked."""
+        """Sixteen actions make the bank's file, however many claims are ticked."""
         is_first = account == ACCOUNT
         self.opens(treasurer, "拨付")
         if is_first:
             treasurer.fills(account="9900000000000009")
             treasurer.inspect("payable")
         treasurer.presses("生成批次：1 笔，170.97 元")
+        treasurer.presses("确认")
         treasurer.sees("等初审")
         for reviewer, task in zip(reviewers, ["初审", "Recheck", "复核"], strict=True):
             self.opens(reviewer, task)
@@ -266,6 +267,8 @@ class Bureau(Story):
             else:
                 reviewer.sees("收款账户改过|Payee changed")
             reviewer.presses(f"{task}通过|{task}")
+            reviewer.sees("1 笔，170.97 元？|¥170.97?")
+            reviewer.presses("确认|Confirm")
             expect(reviewer.page.locator(".yours")).to_have_count(0)
         self.opens(treasurer, "下达")
         treasurer.presses("下达并下载银行文件")

@@ -48,6 +48,8 @@ WIDE, PHONE = 1440, 390
 # A desk takes 500 requests of one person in ten seconds. This leaves room for the next pages.
 PACE_REQUESTS, PACE_SECONDS = 300, 10
 SOURCES = network.FIXTURES.parents[1] / "Sources/desk/CWorkbench/files"
+HANDBOOK = network.FIXTURES.parents[1] / "docs/zh/handbook"
+PICTURE_WIDTH = 1100
 
 
 def latin_words(text):
@@ -83,6 +85,22 @@ class Story(unittest.TestCase):
         self.addCleanup(clerk.page.close)
         self.addCleanup(lambda: self.assertFalse(clerk.errors))
         return clerk
+
+    def shows(self, clerk, name, part=None):
+        """Inspects the screen, which the handbook has under the same name.
+
+        With WORKBENCH_README=1 it replaces the handbook's picture, which needs pngquant.
+        """
+        clerk.inspect(f"office-{name}")
+        if not os.environ.get("WORKBENCH_README") or clerk.language != "zh":
+            return
+        file, page = HANDBOOK / f"pictures/{name}.png", clerk.page
+        page.evaluate("document.querySelector('#news')?.replaceChildren(); scrollTo(0, 0)")
+        page.set_viewport_size({"width": min(clerk.width, PICTURE_WIDTH), "height": 900})
+        box = (page.locator(part).first if part else clerk.front).bounding_box()
+        page.screenshot(path=file, clip=box | {"height": min(box["height"], 560)}, full_page=True)
+        page.set_viewport_size({"width": clerk.width, "height": 900})
+        network.run("pngquant", "--force", "--strip", "--nofs", "32", "--output", file, file)
 
 
 class Clerk:
@@ -131,11 +149,13 @@ class Clerk:
         self.keeps_pace()
         self.front.get_by_role("button", name=self.words(name), exact=True).first.click()
 
-    def goes_to(self, name):
+    def goes_to(self, name, tab=None):
         self.keeps_pace()
         if self.page.locator("#more").is_visible():
             self.page.locator("#more").click()
         self.page.locator("nav.side").get_by_text(self.words(name), exact=True).click()
+        if tab:
+            self.page.locator("nav.pages").get_by_text(self.words(tab), exact=True).click()
 
     def finds(self, text):
         self.page.locator("#search").fill(text)

@@ -210,6 +210,7 @@ class Counter(Story):
         treasurer = self.post("treasurer", "/payable?insurance=390", "en", PHONE)
         treasurer.fills(account=PAYING)
         treasurer.presses("Make a batch of 2: ¥450.00")
+        treasurer.presses("Confirm")
         treasurer.sees(adult)
         treasurer.does_not_see(child)
         treasurer.was_answered(409)

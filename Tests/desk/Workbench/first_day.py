@@ -125,10 +125,12 @@ class FirstDay(Story):
         self.confirms(user, "确认")
         goes_on("生成批次")
         user.front.get_by_role("button", name="生成批次").click()
+        self.confirms(user, "确认")
         user.sees("等初审")
         for task in ("初审", "复审", "复核"):
             goes_on(f"批次{task}")
-            self.confirms(user, f"{task}通过")
+            user.presses(f"{task}通过")
+            self.confirms(user, "确认")
         goes_on("下达")
         user.presses("下达并下载银行文件")
         self.assertIn(holder, user.saves("确认").read_bytes().decode("gb18030"))

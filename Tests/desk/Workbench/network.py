@@ -149,9 +149,15 @@ def start_chains():
         run(PROGRAMS / "yilian-desk", "operator", "add", "admin", "--home", home,
             "--roles", "clerk"))
     settings = json.loads((home / "desk.json").read_text())
+    router = json.loads((router_home("hainan") / "router.json").read_text())
+    settings["routers"] = [f"http://127.0.0.1:{router['statusPort']}"]
     settings["rules"].update(adopt=["archive"], feedback={"channel": CHANNEL, "member": "archives"})
     (home / "desk.json").write_text(json.dumps(settings))
     yilian("network", "start", home=CHAINS)
+
+
+def router_home(chain):
+    return next((CHAINS / chain).glob("*/router.json")).parent
 
 
 def send_notice(chain, sender, recipient, purpose):

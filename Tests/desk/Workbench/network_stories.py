@@ -5,7 +5,7 @@ import tarfile
 from urllib.parse import urlsplit
 
 import network
-from clerk import PHONE, Story
+from clerk import PHONE, WIDE, Story
 from playwright.sync_api import expect
 
 INVOICE = "46060225:4375657157"
@@ -44,6 +44,40 @@ class NetworkStories(Story):
             clerk.page.goto(address)
             clerk.sees("内容不予显示", "otherAnswer")
             clerk.does_not_see("4375657157")
+
+    def test_a_hub_with_31_provinces_is_readable_and_its_troubles_come_first(self):
+        def channel(number, **changes):
+            name = f"province-{number}"
+            counts = {"sent": 10**6, "unsettled": 0, "received": 10**6, "linkedRouters": 2}
+            heard = {"state": "good", "heardAgoMs": 1000, "newsAgeMs": 4000, "behind": []}
+            routers = {"routers": ["hub-0"], "remoteRouters": ["a", "b"]}
+            return {"id": name, "name": name, "end": "chain"} | counts | heard | routers | changes
+
+        channels = [channel(number) for number in range(29)] + [
+            channel(29, state="silent", heardAgoMs=90_000, trouble="线路中断"),
+            channel(30, state="stalled", trouble="信任已过期", name="<b>省</b>"),
+        ]
+        routers = [{"name": "hub-0", "isDown": False, "heardAgoMs": 2000}]
+        links = {"chain": "national", "isRead": True, "routers": routers, "channels": channels}
+        for language, width in [("zh", WIDE), ("en", PHONE)]:
+            clerk = self.clerk("finance", language, width)
+            clerk.page.route("**/v1/channels", lambda route: route.fulfill(json=links))
+            clerk.logs_in("/network").sees("线路中断", "信任已过期", "<b>省</b>")
+            ends = clerk.front.locator(".ends > li")
+            expect(ends).to_have_count(31)
+            expect(ends.first).to_contain_text("province-29")
+            expect(clerk.page.locator(".pulse")).to_contain_text("province-29")
+            expect(clerk.front.locator("h1")).to_contain_text("province-29")
+            clerk.inspect("hub")
+
+    def test_the_network_page_asks_nothing_about_single_blocks_or_packets(self):
+        clerk = self.clerk("finance").logs_in("/network")
+        asked = set()
+        clerk.page.on("request", lambda one: asked.add(urlsplit(one.url).path))
+        with clerk.page.expect_response("**/v1/channels"):
+            clerk.goes_to("Network")
+        clerk.sees("This chain has no channel")
+        self.assertEqual(asked - {"/v1/todos", "/v1/events"}, {"/v1/network", "/v1/channels"})
 
     def test_latin_word_on_a_chinese_page_is_found(self):
         clerk = self.clerk("finance", "zh").logs_in("/rules")

@@ -1,10 +1,6 @@
-"""The office's unusual jobs, as the handbook tells them, each position in its own browser.
-
-With WORKBENCH_README=1 it replaces the handbook's pictures, which needs pngquant.
-"""
+"""The office's unusual jobs, as the handbook tells them, each position in its own browser."""
 
 import json
-import os
 import re
 import time
 
@@ -12,16 +8,14 @@ from playwright.sync_api import expect
 
 import network
 import office
-from clerk import PHONE, SOURCES, WIDE, Story
+from clerk import HANDBOOK, PHONE, SOURCES, WIDE, Story
 from office import PAYING, POLICY, Patient
 from waiting import eventually
 
-HANDBOOK = network.FIXTURES.parents[1] / "docs/zh/handbook"
 LIN, FU, CHEN = Patient("林海", 19800312), Patient("符兰", 19750901), Patient("陈禾", 19900506)
 TODAY, DUE = (
     int(time.strftime("%Y%m%d", time.gmtime(time.time() + hours * 3600))) for hours in (8, 248)
 )
-PICTURE_WIDTH = 1100
 OFFERED = """async ([name, key]) => {
   const [{ kindNamed }, { read }, { offeredSteps }] = await Promise.all(
     ['kinds', 'Proofs/ledger', 'steps'].map((file) => import(`/static/${file}.js`)));
@@ -44,19 +38,6 @@ class Office(Story):
     def person(self, login, language="zh", width=WIDE, address="/"):
         clerk = self.clerk(office.address(login), language, width)
         return clerk.logs_in(address, *office.credentials(login))
-
-    def shows(self, clerk, name, part=None):
-        """Inspects the screen, which the handbook has under the same name."""
-        clerk.inspect(f"office-{name}")
-        if not os.environ.get("WORKBENCH_README") or clerk.language != "zh":
-            return
-        file, page = HANDBOOK / f"pictures/{name}.png", clerk.page
-        page.evaluate("document.querySelector('#news')?.replaceChildren(); scrollTo(0, 0)")
-        page.set_viewport_size({"width": min(clerk.width, PICTURE_WIDTH), "height": 900})
-        box = (page.locator(part).first if part else clerk.front).bounding_box()
-        page.screenshot(path=file, clip=box | {"height": min(box["height"], 560)}, full_page=True)
-        page.set_viewport_size({"width": clerk.width, "height": 900})
-        network.run("pngquant", "--force", "--strip", "--nofs", "32", "--output", file, file)
 
     def also_on_a_phone(self, login, address, name, *texts):
         for language, width in (("en", PHONE), ("zh", PHONE)):
@@ -108,7 +89,7 @@ class Office(Story):
     def publish_policy(self):
         clerk = self.counter
         clerk.goes_to("目录与政策")
-        clerk.presses("发布政策或目录")
+        clerk.presses("发布政策、目录或方案")
         clerk.fills(title="门诊待遇", number="MZ", fromDate="2025-01-01")
         clerk.front.locator("[type=file]").set_input_files(office.policy(80))
         clerk.sees("读到 1 行")
@@ -154,11 +135,29 @@ class Office(Story):
             reviewer.sees("尾号")
             if task == "初审" and not hasattr(self, "batch"):
                 self.shows(reviewer, "batch-review")
+                self.slips(reviewer, "初审通过")
             reviewer.presses(f"{task}通过")
+            reviewer.sees("元？")
+            self.confirms(reviewer)
             expect(reviewer.page.locator("#news")).to_contain_text(task)
         self.opens(self.treasurer, "下达")
         self.treasurer.sees("等您下达")
         self.batch = self.treasurer.page.url.split("/", 3)[3]
+
+    def slips(self, clerk, name):
+        """A double click and a hammered key open the question, and do not answer it."""
+        sent = []
+        clerk.page.on("request", lambda one: one.method == "POST" and sent.append(one.url))
+        button = clerk.front.get_by_role("button", name=name)
+        button.dblclick()
+        clerk.sees("1 笔，400.00 元？")
+        clerk.closes()
+        button.focus()
+        for _ in range(3):
+            clerk.page.keyboard.press("Enter")
+        clerk.sees("1 笔，400.00 元？")
+        clerk.closes()
+        self.assertEqual([url for url in sent if "/review" in url], [])
 
     def pay_ordinary_claim(self):
         self.types_claim(LIN, office.invoice(7000000001, LIN, 550, TODAY), "400.00")
@@ -171,6 +170,7 @@ class Office(Story):
         self.opens(self.treasurer, "拨付")
         self.treasurer.fills(account=PAYING)
         self.treasurer.presses("生成批次：1 笔，400.00 元")
+        self.confirms(self.treasurer)
         self.reviews_batch()
         self.treasurer.presses("下达并下载银行文件")
         self.shows(self.treasurer, "order")
@@ -208,7 +208,7 @@ class Office(Story):
         clerk.fills(phone=LIN.phone)
         self.confirms(clerk, "登记手机号")
         for text in (LIN.number, LIN.phone, "46060125:7000000001", number, number[-6:], claim):
-            clerk.goes_to("健康")
+            clerk.goes_to("网络")
             clerk.finds(text)
             expect(clerk.front.get_by_text(number).first).to_be_in_viewport()
             clerk.sees("400.00")
@@ -311,6 +311,8 @@ class Office(Story):
         self.also_on_a_phone("treasurer", "/payable", "payable", "缺收款账户|lacks a payee")
         # The paper's claim was granted before the policy rose, and is paid as it was granted.
         treasurer.presses("生成批次：2 笔，250.00 元")
+        treasurer.sees("2 笔，250.00 元？")
+        self.confirms(treasurer)
         treasurer.sees("2 笔，250.00 元，等初审")
         self.open_batch = treasurer.page.url.split("/", 3)[3]
 
@@ -336,8 +338,7 @@ class Office(Story):
         clerk.finds(CHEN.number)
         clerk.sees("欠款 90.00 元")
         clerk.inspect("office-debtor")
-        clerk.goes_to("报销单")
-        clerk.presses("欠款")
+        clerk.goes_to("欠款")
         clerk.sees("1 笔欠款未结")
         self.shows(clerk, "debts")
         self.also_on_a_phone("admin", "/debts", "debts", "90.00")
@@ -359,6 +360,7 @@ class Office(Story):
 
         self.opens(self.treasurer, "收款")
         self.treasurer.presses("生成批次：收回 1 笔，90.00 元")
+        self.confirms(self.treasurer)
         self.reviews_batch()
         self.treasurer.presses("下达")
         self.treasurer.sees("收回 1 笔，90.00 元？")
@@ -444,8 +446,7 @@ class Office(Story):
     def close_month(self):
         office.record_month(FU)
         clerk = self.counter
-        clerk.goes_to("报销单")
-        clerk.presses("月结与清算")
+        clerk.goes_to("月结与清算")
         clerk.fills(period="202509")
         clerk.presses("查看")
         clerk.presses("一键月结")

@@ -1,8 +1,11 @@
 """A township's clerk finds its own residents in the workbench, and nobody else."""
 
+import zipfile
+
 import network
 from clerk import Story
 from network import FIXTURES, PERSON, PROGRAMS
+from playwright.sync_api import expect
 
 HOME = network.FOLDER / "stations"
 STRANGER = "460106201101199865"
@@ -37,11 +40,20 @@ class Stations(Story):
 
         clerk = self.clerk(network.address("insurance", HOME), "zh")
         clerk.logs_in(operator="A7", password=password).sees("要看谁的账户")
-        self.assertEqual(clerk.page.locator("nav.side a").count(), 3)
+        self.assertEqual(clerk.page.locator("nav.side a").count(), 4)
         clerk.inspect("station")
         clerk.finds(PERSON)
         clerk.sees("账户正常", "292.90")
         clerk.inspect("station-person")
+        clerk.goes_to("居民名单")
+        expect(clerk.front.locator("tbody tr")).to_have_count(1)
+        clerk.inspect("station-residents")
+        clerk.presses("导出（含姓名）")
+        clerk.fills(purpose="核对名册")
+        clerk.inspect("station-export")
+        with zipfile.ZipFile(clerk.saves("导出")) as workbook:
+            self.assertIn(PERSON, workbook.read("xl/worksheets/sheet1.xml").decode())
+        clerk.closes()
         clerk.goes_to("参保人")
         clerk.fills(person=STRANGER)
         clerk.presses("查询")

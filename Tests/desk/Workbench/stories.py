@@ -264,7 +264,7 @@ class Stories(Story):
         self.assertEqual(clerk.saves("Layout PDF").read_bytes()[:5], b"%PDF-")
         clerk.closes()
         eventually(lambda: "9296406989" in str(network.ask("finance", "/v1/changes")))
-        clerk.goes_to("Reading log")
+        clerk.goes_to("Find", "Reading log")
         clerk.sees("9296406989", "核对", "admin")
         clerk.inspect("readings")
 
@@ -369,12 +369,14 @@ class Stories(Story):
             for entry, text in [
                 ("待办|To do", "出块间隔（毫秒） = 5000财政厅的提案|idle blocks = 5000"),
                 ("查询|Find", "选择文件|Choose a file"),
-                ("档案|Archives", "已归档|Filed"), ("表决|Votes", "等本单位表决|Waits for your vote"),
-                ("健康|Health", "node-0"),
+                ("档案|Archives", "已归档|Filed"), ("网络|Network", "node-0"),
+                ("网络|Network/表决|Votes", "等本单位表决|Waits for your vote"),
+                ("网络|Network/区块|Blocks", "财政厅"),
+                ("网络|Network/成员与设置|Members and settings", "保障措施全部开启|All safeguards are on"),
             ]:
-                clerk.goes_to(entry)
+                clerk.goes_to(*entry.split("/"))
                 clerk.sees(text)
-                clerk.inspect(entry.split("|")[1].lower().replace(" ", ""))
+                clerk.inspect(entry.split("|")[-1].lower().replace(" ", ""))
             clerk.finds(SETTLEMENT)
             clerk.sees("轨迹|History")
             clerk.was_answered(404)  # The other kinds proved that they have no such record.
@@ -507,7 +509,10 @@ class Stories(Story):
         network.send_notice("government", "archives", "insurance", "inward")
         clerk = self.clerk("province").logs_in()
         clerk.sees("Adopt from other chainsArchives", "to archives over hainan-government")
-        clerk.goes_to("Packets")
+        clerk.goes_to("Network")
+        expect(clerk.front.locator(".ends")).to_contain_text("governmentgood")
+        clerk.inspect("network")
+        clerk.goes_to("Network", "Packets")
         for purpose, state in [
             ("outward", "Delivered"), ("astray", "No such recipient"), ("inward", "Received"),
         ]:
@@ -521,7 +526,7 @@ class Stories(Story):
             clerk.front.get_by_role("link", name=name).click()
             clerk.sees(*texts)
             clerk.inspect(f"packet-{name.split()[1]}-{name.split()[2]}")
-            clerk.goes_to("Packets")
+            clerk.goes_to("Network", "Packets")
 
         network.yilian("network", "stop", home=network.CHAINS / "government")
         network.send_notice("hainan", "insurance", "archives", "stranded")
@@ -541,8 +546,23 @@ class Stories(Story):
         forged["proofs"] = [b64encode(b64decode(proof).replace(b"astray", b"forged")).decode()
                             for proof in forged["proofs"]]
         clerk.page.route("**/v1/packets", lambda route: route.fulfill(json=forged))
-        clerk.goes_to("Packets")
+        clerk.goes_to("Network", "Packets")
         clerk.sees("the answer is withheld")
+        self.meets_silence(clerk)
+
+    def meets_silence(self, clerk):
+        """The neighbour is stopped already. Then the own router dies too."""
+        pulse = clerk.page.locator(".pulse")
+        clerk.goes_to("To do")
+        expect(pulse).to_contain_text("government has not answered")
+        pulse.click()
+        clerk.sees("no router of government is linked")
+        clerk.inspect("network-silent")
+        os.kill(int((network.router_home("hainan") / "router.pid").read_text()), signal.SIGKILL)
+        expect(pulse).to_contain_text("Our router")
+        clerk.sees("That cuts this chain off from government", "start it")
+        self.shows(self.clerk("province", "zh").logs_in("/network"), "network")
+        self.clerk("province", "zh", PHONE).logs_in("/network").inspect("network-down")
 
     def test_export_keeps_the_filters_and_says_when_it_is_cut_off(self):
         clerk = self.clerk("finance", "zh", PHONE).logs_in("/invoice?number=7766385917&limit=1")
@@ -567,7 +587,7 @@ class Stories(Story):
     def test_full_disk_is_foretold_only_from_enough_history(self):
         clerk = self.clerk("finance", "en", PHONE).logs_in()
         with clerk.page.expect_response("**/v1/network") as response:
-            clerk.goes_to("Health")
+            clerk.goes_to("Network")
         health = response.value.json()
         node = next(node for node in health["nodes"] if node["status"])
         node["status"]["disk_free_bytes"] = free = 12 * 1440 * 10**6
@@ -577,14 +597,14 @@ class Stories(Story):
                 "timeMs": health["nowMs"] - 60_000 * ago,
                 "nodes": [{"url": node["url"], "up": True, "freeDiskBytes": free + ago * 10**6}],
             } for ago in reversed(range(minutes))]
-            clerk.goes_to("Health")
+            clerk.goes_to("Network")
             clerk.sees("17.3 GB")
             check("full in about 12 days")
         clerk.inspect("disk")
 
     def test_logout_needs_no_answer_and_leaves_no_way_back(self):
         clerk = self.clerk("finance").logs_in(f"/invoice/{INVOICE}")
-        clerk.goes_to("Packets")
+        clerk.goes_to("Network", "Packets")
         clerk.sees("found no packets")
         clerk.page.evaluate("() => { window.fetch = () => new Promise(() => {}); }")
         clerk.goes_to("Log out")
@@ -628,16 +648,16 @@ class FourValidators(Story):
 
     def test_tampered_answers_are_withheld(self):
         clerk = self.admin("insurance")
-        with clerk.page.expect_response("**/trail") as response:
+        with clerk.page.expect_response("**/trail?*") as response:
             clerk.finds(OTHER_INVOICE)
         other = response.value.json()
-        with clerk.page.expect_response("**/trail") as response:
+        with clerk.page.expect_response("**/trail?*") as response:
             clerk.finds(INVOICE)
         true = response.value.json()
         proof = b64decode(true["proof"])
 
         def answer_with(answer):
-            clerk.page.route("**/trail", lambda route: route.fulfill(json=answer), times=1)
+            clerk.page.route("**/trail?*", lambda route: route.fulfill(json=answer), times=1)
             clerk.finds(INVOICE)
 
         answer_with({**other, "proof": true["proof"]})
@@ -681,7 +701,7 @@ class FourValidators(Story):
         os.kill(int((self.home / "node-3/node.pid").read_text()), signal.SIGKILL)
         eventually(
             lambda: not network.ask("finance", "/v1/network", home=self.home)["nodes"][3]["status"])
-        clerk.goes_to("Health")
+        clerk.goes_to("Network")
         clerk.sees("one more failure would stop it", "Missing: node-3", "node-3does not answer")
         clerk.inspect("missing")
         clerk.page.get_by_role("button", name="中文").click()

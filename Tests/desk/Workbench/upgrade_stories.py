@@ -81,7 +81,7 @@ class OlderChain(Story):
 
     def meets_the_notice(self, clerk):
         notice = clerk.page.locator(".upgrade")
-        for entry in ("查询|Find", "健康|Health", "待办|To do"):
+        for entry in ("查询|Find", "网络|Network", "待办|To do"):
             clerk.goes_to(entry)
             expect(notice).to_have_count(1)
             expect(notice).to_contain_text(clerk.words(WAITING))

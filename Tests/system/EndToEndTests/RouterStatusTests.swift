@@ -1,5 +1,6 @@
 import Foundation
 import LedgerClient
+import NetworkLayout
 import Testing
 import Workflows
 
@@ -8,7 +9,7 @@ import Workflows
 /// What operators read of a router.
 @Suite("Router status in words")
 struct RouterStatusTests {
-  private typealias Gateway = RouterStatus.Gateway
+  private typealias Gateway = RouterReport.Gateway
 
   private func status(channels: String) throws -> RouterStatus {
     let text = """
@@ -19,11 +20,17 @@ struct RouterStatusTests {
 
   private func lane(
     from: String, to: String, reached: Bool = true, pending: Int = 0, why: String? = nil
-  ) -> Gateway.Lane {
-    Gateway.Lane(
-      from: from, to: to, carried: 0, waiting: 0, pending: pending, underWay: pending,
-      failures: 0, newestFailures: [], codes: [:], reached: reached, why: why,
-      sinceMs: why.map { _ in 0 })
+  ) -> RouterReport.Lane {
+    var lane = RouterReport.Lane(from: from, to: to)
+    lane.carried = 0
+    lane.waiting = 0
+    lane.pending = pending
+    lane.underWay = pending
+    lane.failures = 0
+    lane.reached = reached
+    lane.why = why
+    lane.sinceMs = why.map { _ in 0 }
+    return lane
   }
 
   @Test("What a router could not read is a dash, never a zero")
@@ -43,7 +50,7 @@ struct RouterStatusTests {
   @Test("Each line of a bridge names its direction")
   func directions() {
     let gateway = Gateway(
-      channel: "c", system: "bureau",
+      "c", system: "bureau",
       lanes: [
         lane(from: "chain", to: "bureau", pending: 2),
         lane(from: "bureau", to: "chain", why: "bureau: busy"),
@@ -59,7 +66,7 @@ struct RouterStatusTests {
   func notReached() {
     let forth = lane(from: "chain", to: "bureau")
     var gateway = Gateway(
-      channel: "c", system: "bureau",
+      "c", system: "bureau",
       lanes: [forth, lane(from: "bureau", to: "chain", reached: false)])
     #expect(gateway.reasons.map { "\($0)" } == ["from bureau: bureau has not been reached yet"])
     gateway.lanes[1].reached = true

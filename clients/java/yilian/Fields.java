@@ -70,6 +70,12 @@ public final class Fields {
     public AccountEndTag tag(AccountsTag value) { fields.put("tag", value); return this; }
   }
 
+  public static final class AccountExportNames extends Body {
+    public AccountExportNames() { super(Map.of()); }
+    public AccountExportNames(Map<String, ?> copied) { super(copied); }
+    public AccountExportNames purpose(String value) { fields.put("purpose", value); return this; }
+  }
+
   public static final class AccountListOpen extends Body {
     public AccountListOpen() { super(Map.of()); }
     public AccountListOpen(Map<String, ?> copied) { super(copied); }
@@ -932,6 +938,7 @@ public final class Fields {
   public static final class FundApprove extends Body {
     public FundApprove() { super(Map.of()); }
     public FundApprove(Map<String, ?> copied) { super(copied); }
+    public FundApprove despiteSilence(boolean value) { fields.put("despiteSilence", value); return this; }
     public FundApprove reason(String value) { fields.put("reason", value); return this; }
     public FundApprove version(long value) { fields.put("version", value); return this; }
   }
@@ -968,6 +975,7 @@ public final class Fields {
   public static final class FundOrder extends Body {
     public FundOrder() { super(Map.of()); }
     public FundOrder(Map<String, ?> copied) { super(copied); }
+    public FundOrder despiteSilence(boolean value) { fields.put("despiteSilence", value); return this; }
     public FundOrder despiteSuspensions(boolean value) { fields.put("despiteSuspensions", value); return this; }
     public FundOrder reason(String value) { fields.put("reason", value); return this; }
     public FundOrder version(long value) { fields.put("version", value); return this; }
@@ -977,6 +985,7 @@ public final class Fields {
     public FundOrderFile() { super(Map.of()); }
     public FundOrderFile(Map<String, ?> copied) { super(copied); }
     public FundOrderFile account(String value) { fields.put("account", value); return this; }
+    public FundOrderFile despiteSilence(boolean value) { fields.put("despiteSilence", value); return this; }
     public FundOrderFile despiteSuspensions(boolean value) { fields.put("despiteSuspensions", value); return this; }
     /** One of: icbc, cmb, text. */
     public FundOrderFile format(String value) { fields.put("format", value); return this; }

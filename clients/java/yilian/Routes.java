@@ -203,6 +203,24 @@ public final class Routes {
   }
 
   /**
+   * POST /v1/exports/account. The same export with names and numbers. It records an opening of
+   * each account.
+   */
+  public byte[] accountExportNames(Map<String, ?> fields)
+      throws NotProven, Refused, Unanswered {
+    return accountExportNames(fields, Map.of());
+  }
+
+  /**
+   * POST /v1/exports/account. The same export with names and numbers. It records an opening of
+   * each account.
+   */
+  public byte[] accountExportNames(Map<String, ?> fields, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.file("POST", "exports/account", "", fields, parameters, null);
+  }
+
+  /**
    * POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
   public JsonObject accountImport(byte[] file)
@@ -224,7 +242,16 @@ public final class Routes {
    */
   public JsonObject accountListListed(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/account.listed/{key}", key, null, Map.of(), null);
+    return accountListListed(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/account.listed/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject accountListListed(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/account.listed/{key}", key, null, parameters, null);
   }
 
   /**
@@ -347,7 +374,15 @@ public final class Routes {
    */
   public JsonObject accountShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "account/{key}", key, null, Map.of(), null);
+    return accountShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject accountShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "account/{key}", key, null, parameters, null);
   }
 
   /**
@@ -382,7 +417,16 @@ public final class Routes {
    */
   public JsonObject accountTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "account/{key}/trail", key, null, Map.of(), null);
+    return accountTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  public JsonObject accountTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "account/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -564,7 +608,16 @@ public final class Routes {
    */
   public JsonObject archiveListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/archive.person/{key}", key, null, Map.of(), null);
+    return archiveListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/archive.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject archiveListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/archive.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -660,7 +713,15 @@ public final class Routes {
    */
   public JsonObject archiveShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "archive/{key}", key, null, Map.of(), null);
+    return archiveShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject archiveShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "archive/{key}", key, null, parameters, null);
   }
 
   /**
@@ -687,7 +748,16 @@ public final class Routes {
    */
   public JsonObject archiveTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "archive/{key}/trail", key, null, Map.of(), null);
+    return archiveTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  public JsonObject archiveTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "archive/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -803,7 +873,16 @@ public final class Routes {
    */
   public JsonObject authorisationListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/authorisation.person/{key}", key, null, Map.of(), null);
+    return authorisationListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject authorisationListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/authorisation.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -883,7 +962,15 @@ public final class Routes {
    */
   public JsonObject authorisationShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "authorisation/{key}", key, null, Map.of(), null);
+    return authorisationShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject authorisationShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "authorisation/{key}", key, null, parameters, null);
   }
 
   /**
@@ -912,7 +999,16 @@ public final class Routes {
    */
   public JsonObject authorisationTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "authorisation/{key}/trail", key, null, Map.of(), null);
+    return authorisationTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
+   * events that are left out.
+   */
+  public JsonObject authorisationTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "authorisation/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -931,6 +1027,15 @@ public final class Routes {
   public JsonObject block(String key)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "blocks/{key}", key, null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/blocks. The newest blocks, and the newest transactions that changed records. Not
+   * proven.
+   */
+  public JsonObject blocks()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "blocks", "", null, Map.of(), null);
   }
 
   /**
@@ -1019,7 +1124,15 @@ public final class Routes {
    */
   public JsonObject budgetShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "budget/{key}", key, null, Map.of(), null);
+    return budgetShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject budgetShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "budget/{key}", key, null, parameters, null);
   }
 
   /**
@@ -1046,7 +1159,16 @@ public final class Routes {
    */
   public JsonObject budgetTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "budget/{key}/trail", key, null, Map.of(), null);
+    return budgetTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  public JsonObject budgetTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "budget/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -1083,6 +1205,15 @@ public final class Routes {
   public JsonObject changes(Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.json("GET", "changes", "", null, parameters, null);
+  }
+
+  /**
+   * GET /v1/channels. The chain's channels, with the states and ages that its routers report.
+   * Not proven.
+   */
+  public JsonObject channels()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "channels", "", null, Map.of(), null);
   }
 
   /**
@@ -1401,7 +1532,16 @@ public final class Routes {
    */
   public JsonObject claimListAgency(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/claim.agency/{key}", key, null, Map.of(), null);
+    return claimListAgency(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/claim.agency/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject claimListAgency(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/claim.agency/{key}", key, null, parameters, null);
   }
 
   /**
@@ -1410,7 +1550,16 @@ public final class Routes {
    */
   public JsonObject claimListInstitution(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/claim.institution/{key}", key, null, Map.of(), null);
+    return claimListInstitution(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/claim.institution/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject claimListInstitution(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/claim.institution/{key}", key, null, parameters, null);
   }
 
   /**
@@ -1419,7 +1568,16 @@ public final class Routes {
    */
   public JsonObject claimListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/claim.person/{key}", key, null, Map.of(), null);
+    return claimListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/claim.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject claimListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/claim.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -1619,7 +1777,15 @@ public final class Routes {
    */
   public JsonObject claimShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "claim/{key}", key, null, Map.of(), null);
+    return claimShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject claimShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "claim/{key}", key, null, parameters, null);
   }
 
   /**
@@ -1654,7 +1820,16 @@ public final class Routes {
    */
   public JsonObject claimTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "claim/{key}/trail", key, null, Map.of(), null);
+    return claimTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  public JsonObject claimTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "claim/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -2023,7 +2198,15 @@ public final class Routes {
    */
   public JsonObject fundListBank(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/fund.bank/{key}", key, null, Map.of(), null);
+    return fundListBank(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/fund.bank/{key}. A list of the ledger with its sums, proven to be complete.
+   */
+  public JsonObject fundListBank(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/fund.bank/{key}", key, null, parameters, null);
   }
 
   /**
@@ -2031,7 +2214,15 @@ public final class Routes {
    */
   public JsonObject fundListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/fund.person/{key}", key, null, Map.of(), null);
+    return fundListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/fund.person/{key}. A list of the ledger with its sums, proven to be complete.
+   */
+  public JsonObject fundListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/fund.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -2323,7 +2514,15 @@ public final class Routes {
    */
   public JsonObject fundShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "fund/{key}", key, null, Map.of(), null);
+    return fundShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject fundShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "fund/{key}", key, null, parameters, null);
   }
 
   /**
@@ -2382,7 +2581,16 @@ public final class Routes {
    */
   public JsonObject fundTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "fund/{key}/trail", key, null, Map.of(), null);
+    return fundTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events that
+   * are left out.
+   */
+  public JsonObject fundTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "fund/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -2565,7 +2773,16 @@ public final class Routes {
    */
   public JsonObject invoiceListMatched(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/invoice.matched/{key}", key, null, Map.of(), null);
+    return invoiceListMatched(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/invoice.matched/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject invoiceListMatched(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/invoice.matched/{key}", key, null, parameters, null);
   }
 
   /**
@@ -2574,7 +2791,16 @@ public final class Routes {
    */
   public JsonObject invoiceListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/invoice.person/{key}", key, null, Map.of(), null);
+    return invoiceListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/invoice.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject invoiceListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/invoice.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -2720,7 +2946,15 @@ public final class Routes {
    */
   public JsonObject invoiceShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "invoice/{key}", key, null, Map.of(), null);
+    return invoiceShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject invoiceShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "invoice/{key}", key, null, parameters, null);
   }
 
   /**
@@ -2747,7 +2981,16 @@ public final class Routes {
    */
   public JsonObject invoiceTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "invoice/{key}/trail", key, null, Map.of(), null);
+    return invoiceTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  public JsonObject invoiceTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "invoice/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -2814,6 +3057,14 @@ public final class Routes {
   public JsonObject logOut()
       throws NotProven, Refused, Unanswered {
     return caller.json("DELETE", "sessions", "", null, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/members. The chain's organisations, members, settings and safeguards.
+   */
+  public JsonObject members()
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "members", "", null, Map.of(), null);
   }
 
   /**
@@ -3179,7 +3430,16 @@ public final class Routes {
    */
   public JsonObject paymentListBatch(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/payment.batch/{key}", key, null, Map.of(), null);
+    return paymentListBatch(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/payment.batch/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject paymentListBatch(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/payment.batch/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3188,7 +3448,16 @@ public final class Routes {
    */
   public JsonObject paymentListInstitution(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/payment.institution/{key}", key, null, Map.of(), null);
+    return paymentListInstitution(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/payment.institution/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject paymentListInstitution(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/payment.institution/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3197,7 +3466,16 @@ public final class Routes {
    */
   public JsonObject paymentListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/payment.person/{key}", key, null, Map.of(), null);
+    return paymentListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/payment.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject paymentListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/payment.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3241,7 +3519,15 @@ public final class Routes {
    */
   public JsonObject paymentShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "payment/{key}", key, null, Map.of(), null);
+    return paymentShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject paymentShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "payment/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3268,7 +3554,16 @@ public final class Routes {
    */
   public JsonObject paymentTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "payment/{key}/trail", key, null, Map.of(), null);
+    return paymentTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  public JsonObject paymentTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "payment/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -3286,6 +3581,14 @@ public final class Routes {
   public JsonObject personYear(Map<String, ?> fields)
       throws NotProven, Refused, Unanswered {
     return caller.json("POST", "years", "", fields, Map.of(), null);
+  }
+
+  /**
+   * GET /v1/templates/plan. An empty workbook with the sheets of a plan.
+   */
+  public byte[] planTemplate()
+      throws NotProven, Refused, Unanswered {
+    return caller.file("GET", "templates/plan", "", null, Map.of(), null);
   }
 
   /**
@@ -3402,6 +3705,15 @@ public final class Routes {
   public byte[] publicationExport(Map<String, ?> parameters)
       throws NotProven, Refused, Unanswered {
     return caller.file("GET", "exports/publication", "", null, parameters, null);
+  }
+
+  /**
+   * GET /v1/publication/{key}/figures. The figures of a plan, of a point's value or of a table
+   * of rights, as they are read.
+   */
+  public JsonObject publicationFigures(String key)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "publication/{key}/figures", key, null, Map.of(), null);
   }
 
   /**
@@ -3537,7 +3849,15 @@ public final class Routes {
    */
   public JsonObject publicationShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "publication/{key}", key, null, Map.of(), null);
+    return publicationShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject publicationShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "publication/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3573,7 +3893,16 @@ public final class Routes {
    */
   public JsonObject publicationTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "publication/{key}/trail", key, null, Map.of(), null);
+    return publicationTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
+   * events that are left out.
+   */
+  public JsonObject publicationTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "publication/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -3903,7 +4232,16 @@ public final class Routes {
    */
   public JsonObject settlementListBetween(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/settlement.between/{key}", key, null, Map.of(), null);
+    return settlementListBetween(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject settlementListBetween(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/settlement.between/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3912,7 +4250,16 @@ public final class Routes {
    */
   public JsonObject settlementListHeld(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/settlement.held/{key}", key, null, Map.of(), null);
+    return settlementListHeld(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/settlement.held/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject settlementListHeld(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/settlement.held/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3921,7 +4268,16 @@ public final class Routes {
    */
   public JsonObject settlementListInstitution(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/settlement.institution/{key}", key, null, Map.of(), null);
+    return settlementListInstitution(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/settlement.institution/{key}. A list of the ledger with its sums, proven to
+   * be complete.
+   */
+  public JsonObject settlementListInstitution(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/settlement.institution/{key}", key, null, parameters, null);
   }
 
   /**
@@ -3930,7 +4286,16 @@ public final class Routes {
    */
   public JsonObject settlementListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/settlement.person/{key}", key, null, Map.of(), null);
+    return settlementListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/settlement.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject settlementListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/settlement.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -4064,7 +4429,15 @@ public final class Routes {
    */
   public JsonObject settlementShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "settlement/{key}", key, null, Map.of(), null);
+    return settlementShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject settlementShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "settlement/{key}", key, null, parameters, null);
   }
 
   /**
@@ -4091,7 +4464,16 @@ public final class Routes {
    */
   public JsonObject settlementTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "settlement/{key}/trail", key, null, Map.of(), null);
+    return settlementTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
+   * events that are left out.
+   */
+  public JsonObject settlementTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "settlement/{key}/trail", key, null, parameters, null);
   }
 
   /**
@@ -4312,7 +4694,16 @@ public final class Routes {
    */
   public JsonObject statementListPerson(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/statement.person/{key}", key, null, Map.of(), null);
+    return statementListPerson(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/statement.person/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject statementListPerson(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/statement.person/{key}", key, null, parameters, null);
   }
 
   /**
@@ -4321,7 +4712,16 @@ public final class Routes {
    */
   public JsonObject statementListRecipient(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "lists/statement.recipient/{key}", key, null, Map.of(), null);
+    return statementListRecipient(key, Map.of());
+  }
+
+  /**
+   * GET /v1/lists/statement.recipient/{key}. A list of the ledger with its sums, proven to be
+   * complete.
+   */
+  public JsonObject statementListRecipient(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "lists/statement.recipient/{key}", key, null, parameters, null);
   }
 
   /**
@@ -4383,7 +4783,15 @@ public final class Routes {
    */
   public JsonObject statementShow(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "statement/{key}", key, null, Map.of(), null);
+    return statementShow(key, Map.of());
+  }
+
+  /**
+   * GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence.
+   */
+  public JsonObject statementShow(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "statement/{key}", key, null, parameters, null);
   }
 
   /**
@@ -4410,7 +4818,16 @@ public final class Routes {
    */
   public JsonObject statementTrail(String key)
       throws NotProven, Refused, Unanswered {
-    return caller.json("GET", "statement/{key}/trail", key, null, Map.of(), null);
+    return statementTrail(key, Map.of());
+  }
+
+  /**
+   * GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts events
+   * that are left out.
+   */
+  public JsonObject statementTrail(String key, Map<String, ?> parameters)
+      throws NotProven, Refused, Unanswered {
+    return caller.json("GET", "statement/{key}/trail", key, null, parameters, null);
   }
 
   /**

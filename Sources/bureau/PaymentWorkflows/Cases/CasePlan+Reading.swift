@@ -87,11 +87,12 @@ extension CasePlan {
     }
     let examples = sheets[.examples, default: []]
     for example in examples { try check(example) }
-    let verdict =
-      examples.isEmpty
-      ? "there is no worked example, so no formula is tested"
-      : "all \(examples.count) worked examples are right to the fen"
-    self.notes = [Note(place: FormColumn.exampleSheet, value: "", meaning: verdict)] + notes
+    let verdict = Note(
+      place: FormColumn.exampleSheet, value: "",
+      meaning: examples.isEmpty
+        ? "there is no worked example, so no formula is tested"
+        : "all \(examples.count) worked examples are right to the fen")
+    self.notes = [verdict] + notes
   }
 
   static func hasGroups(_ document: [UInt8]) -> Bool {

@@ -38,7 +38,7 @@ struct ChannelFinding {
   var detail: String?
   var linkedRouters: Int?
 
-  init(_ state: ChannelState, _ trouble: Words? = nil, detail: String? = nil) {
+  init(_ state: ChannelState, trouble: Words? = nil, detail: String? = nil) {
     self.state = state
     self.trouble = trouble
     self.detail = detail
@@ -49,13 +49,15 @@ struct ChannelFinding {
     if news.routers.isEmpty {
       self.init(
         .unknown,
-        "no router is named: give their status addresses as 'routers' in desk.json, or as --router")
+        trouble: "no router is named: give their status addresses as 'routers' in desk.json, "
+          + "or as --router")
     } else if news.routers.contains(where: \.isDown) {
-      self.init(.routerDown, "nothing is sent or received while this chain's router is down")
+      self.init(
+        .routerDown, trouble: "nothing is sent or received while this chain's router is down")
     } else if news.routers.contains(where: { $0.report == nil }) {
-      self.init(.unknown, "the router has not been asked yet")
+      self.init(.unknown, trouble: "the router has not been asked yet")
     } else {
-      self.init(.unknown, "no named router serves this channel: add it to a router.json")
+      self.init(.unknown, trouble: "no named router serves this channel: add it to a router.json")
     }
   }
 
@@ -66,20 +68,22 @@ struct ChannelFinding {
     let fault = gateway?.lanes.compactMap(\.why).first
     defer { linkedRouters = channel?.linkedRouters }
     if let stall = channel?.stall {
-      self.init(.stalled, Self.words(ofStall: stall, name), detail: channel?.why)
+      self.init(.stalled, trouble: Self.words(ofStall: stall, name), detail: channel?.why)
     } else if let news = report.news(on: id) {
       let hasWaited = report.upMs ?? 0 >= Self.silenceMs
       let isSilent = news.heardAgoMs.map { $0 >= Self.silenceMs } ?? hasWaited
       if news.isHalted {
-        self.init(.stalled, "no node of \(name) is ready, as its router says: call its operators")
+        self.init(
+          .stalled, trouble: "no node of \(name) is ready, as its router says: call its operators")
       } else if isSilent {
-        self.init(.silent, Self.silence(of: name, channel), detail: fault)
+        self.init(.silent, trouble: Self.silence(of: name, channel), detail: fault)
       } else if news.heardAgoMs == nil {
-        self.init(.unknown, "the router has just started, and has not heard \(name) yet")
+        self.init(.unknown, trouble: "the router has just started, and has not heard \(name) yet")
       } else if told.contains(where: { $0.kind == .closedThere }) {
-        self.init(.stalled, "\(name) has closed the channel: ask its governors")
+        self.init(.stalled, trouble: "\(name) has closed the channel: ask its governors")
       } else if let fault {
-        self.init(.stalled, "the gateway to \(name) cannot deliver documents", detail: fault)
+        self.init(
+          .stalled, trouble: "the gateway to \(name) cannot deliver documents", detail: fault)
       } else {
         let heldThere = told.filter { $0.kind == .heldThere }.map(\.count).max() ?? 0
         let setAside = gateway?.lanes.compactMap(\.setAside).max() ?? 0
@@ -87,9 +91,10 @@ struct ChannelFinding {
         self.init(moving: news, to: name, held: held)
       }
     } else if report.upMs == nil {
-      self.init(.unknown, "the router is of an earlier release, and reports no news: upgrade it")
+      self.init(
+        .unknown, trouble: "the router is of an earlier release, and reports no news: upgrade it")
     } else {
-      self.init(.unknown, "the router has not read this channel yet", detail: fault)
+      self.init(.unknown, trouble: "the router has not read this channel yet", detail: fault)
     }
   }
 
@@ -97,9 +102,10 @@ struct ChannelFinding {
     if news.origin.ageMs ?? .max >= Self.lateMs {
       self.init(
         .late,
-        "\(name) answers, but its news is old: it makes no blocks, or its records queue up")
+        trouble: "\(name) answers, but its news is old: it makes no blocks, or its records queue up"
+      )
     } else if held > 0 {
-      self.init(.late, "\(held) records do not arrive: see 'yilian router waiting'")
+      self.init(.late, trouble: "\(held) records do not arrive: see 'yilian router waiting'")
     } else {
       self.init(.good)
     }

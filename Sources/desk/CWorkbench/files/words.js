@@ -89,7 +89,7 @@ export const day = (number) => String(number).replace(/^(\d{4})(\d\d)(\d\d)$/, '
 export const time = (ms) => (ms < Date.UTC(9999) ? isoTime(ms).replace('T', ' ') : '–');
 
 export function duration(ms) {
-  const units = [[DAY_MS, t('天', 'd')], [3_600_000, t('小时', 'h')], [60_000, t('分', 'min')]];
+  const units = [[DAY_MS, t('天', 'd')], [3_600_000, t('小时', 'h')], [60_000, t('分钟', 'min')]];
   const [size, unit] = units.find(([least]) => ms >= least) ?? [1000, t('秒', 's')];
   return `${Math.max(0, Math.floor(ms / size))}\u00a0${unit}`;
 }

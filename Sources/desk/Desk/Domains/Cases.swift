@@ -1,6 +1,6 @@
 internal import BuiltinContracts
-internal import Documents
 internal import HTTPServer
+internal import Layout
 internal import NetworkLayout
 internal import Workflows
 

@@ -36,7 +36,7 @@ struct Offers: Sendable {
     member = try await ledger.member(desk.identity.member)
     var viewer = Viewer(
       user.person, roles: user.roles, at: member, try await ledger.standing(), timeMs: desk.nowMs())
-    viewer.isPostingAutomatic = desk.rules.current.flows.contains("postings")
+    viewer.isPostingAutomatic = desk.rules.current.flows?.contains("postings") ?? false
     self.viewer = viewer
   }
 

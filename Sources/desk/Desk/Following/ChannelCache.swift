@@ -1,3 +1,4 @@
+internal import Clocks
 internal import LedgerClient
 internal import Synchronization
 internal import Workflows

@@ -55,7 +55,12 @@ export class Routes {
    * GET /v1/exports/account. The same search as CSV or a workbook. The header `Yilian-Cursor`
    * names the next page.
    */
-  accountExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
+  accountExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'community'?: string; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
+  /**
+   * POST /v1/exports/account. The same export with names and numbers. It records an opening of
+   * each account.
+   */
+  accountExportNames(fields: RouteFields['accountExportNames'], parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'community'?: string; 'cursor'?: string; 'format'?: 'csv' | 'xlsx'; 'insurance'?: string; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<Uint8Array>;
   /**
    * POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe.
    */
@@ -64,7 +69,7 @@ export class Routes {
    * GET /v1/lists/account.listed/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  accountListListed(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState; 'version'?: number }>; 'sums'?: Record<string, any> }>;
+  accountListListed(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AccountsState; 'version'?: number }>; 'sums'?: Record<string, any> }>;
   /**
    * POST /v1/lists/account.listed/{key}/open. The entries in force of black:REGION or
    * white:REGION, with their owners' names.
@@ -93,7 +98,7 @@ export class Routes {
    * GET /v1/account. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  accountSearch(parameters?: { 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AccountsState; 'version'?: number }> }>;
+  accountSearch(parameters?: { 'community'?: string; 'cursor'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AccountsState; 'version'?: number }> }>;
   /**
    * POST /v1/account/{key}/setStanding. Calls `account.setStanding`, and answers with the
    * proven receipt.
@@ -102,7 +107,7 @@ export class Routes {
   /**
    * GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  accountShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState; 'version'?: number }>;
+  accountShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AccountsState; 'version'?: number }>;
   /**
    * GET /v1/templates/account. An empty workbook with the columns that the import reads.
    */
@@ -111,12 +116,12 @@ export class Routes {
    * GET /v1/totals/account. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  accountTotals(parameters?: { 'insurance'?: string; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  accountTotals(parameters?: { 'community'?: string; 'insurance'?: string; 'owner'?: string; 'place'?: string; 'status'?: AccountsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'type'?: AccountsFactsType }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  accountTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AccountsState; 'version'?: number; 'withheld'?: boolean }>;
+  accountTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AccountsState; 'version'?: number; 'withheld'?: boolean }>;
   /**
    * POST /v1/aid. Lists the persons whose own share of a year is over their identity's line.
    */
@@ -177,7 +182,7 @@ export class Routes {
    * GET /v1/lists/archive.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  archiveListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }>; 'sums'?: Record<string, any> }>;
+  archiveListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ArchivesState }>; 'sums'?: Record<string, any> }>;
   /**
    * POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
@@ -201,21 +206,21 @@ export class Routes {
    * GET /v1/archive. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  archiveSearch(parameters?: { 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ArchivesState }> }>;
+  archiveSearch(parameters?: { 'category'?: ArchivesFactsCategory; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ArchivesState }> }>;
   /**
    * GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  archiveShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ArchivesState }>;
+  archiveShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ArchivesState }>;
   /**
    * GET /v1/totals/archive. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  archiveTotals(parameters?: { 'category'?: ArchivesFactsCategory; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  archiveTotals(parameters?: { 'category'?: ArchivesFactsCategory; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'matterChannel'?: string; 'matterOutcome'?: string; 'matterRating'?: number; 'matterRating.max'?: number; 'matterRating.min'?: number; 'matterStation'?: string; 'owner'?: string; 'status'?: ArchivesStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution'; 'years'?: number; 'years.max'?: number; 'years.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  archiveTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ArchivesState; 'withheld'?: boolean }>;
+  archiveTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ArchivesState; 'withheld'?: boolean }>;
   /**
    * POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement, unless
    * its newest check failed.
@@ -254,7 +259,7 @@ export class Routes {
    * GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  authorisationListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }>; 'sums'?: Record<string, any> }>;
+  authorisationListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AuthorisationsState }>; 'sums'?: Record<string, any> }>;
   /**
    * POST /v1/authorisation/{key}/refuse. Calls `authorisation.refuse`, and answers with the
    * proven receipt.
@@ -274,22 +279,22 @@ export class Routes {
    * GET /v1/authorisation. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  authorisationSearch(parameters?: { 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: AuthorisationsState }> }>;
+  authorisationSearch(parameters?: { 'cursor'?: string; 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'limit'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AuthorisationsState }> }>;
   /**
    * GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  authorisationShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AuthorisationsState }>;
+  authorisationShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AuthorisationsState }>;
   /**
    * GET /v1/totals/authorisation. Counts and adds up the hits of a search. Not proven.
    * `statuses` ignores the filter `status`. Without `complete`, only the newest hits were
    * counted.
    */
-  authorisationTotals(parameters?: { 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  authorisationTotals(parameters?: { 'custodian'?: string; 'expiresMs'?: number; 'expiresMs.max'?: number; 'expiresMs.min'?: number; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'grantee'?: string; 'levels'?: number; 'levels.max'?: number; 'levels.min'?: number; 'outlet'?: AuthorisationsFactsOutlet; 'purpose'?: string; 'status'?: AuthorisationsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number; 'uses'?: number; 'uses.max'?: number; 'uses.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
    */
-  authorisationTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: AuthorisationsState; 'withheld'?: boolean }>;
+  authorisationTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: AuthorisationsState; 'withheld'?: boolean }>;
   /**
    * GET /v1/bankProfiles. The formats of bank files with their elements, and each bank's stored
    * profile.
@@ -300,6 +305,11 @@ export class Routes {
    * proven.
    */
   block(key: string): Promise<{ 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'key'?: string; 'kind'?: string; 'operation'?: string; 'outcome'?: string; 'proof'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'more'?: boolean; 'newest'?: number; 'proof'?: string; 'timeMs'?: number }>;
+  /**
+   * GET /v1/blocks. The newest blocks, and the newest transactions that changed records. Not
+   * proven.
+   */
+  blocks(): Promise<{ 'blocks'?: Array<{ 'digest'?: string; 'height'?: number; 'timeMs'?: number }>; 'transactions'?: Array<{ 'actor'?: string; 'events'?: number; 'height'?: number; 'kind'?: string; 'operation'?: string; 'timeMs'?: number; 'transaction'?: string }> }>;
   /**
    * GET /v1/budget/{key}/certificate. The record's facts and trail as PDF, with their proof
    * attached.
@@ -324,21 +334,21 @@ export class Routes {
    * GET /v1/budget. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  budgetSearch(parameters?: { 'cursor'?: string; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsBudgetState }> }>;
+  budgetSearch(parameters?: { 'cursor'?: string; 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'limit'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsBudgetState }> }>;
   /**
    * GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  budgetShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsBudgetState }>;
+  budgetShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsBudgetState }>;
   /**
    * GET /v1/totals/budget. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  budgetTotals(parameters?: { 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'leastFen'?: number; 'mostFen'?: number; 'totalFen'?: number } }>;
+  budgetTotals(parameters?: { 'leastFen'?: number; 'leastFen.max'?: number; 'leastFen.min'?: number; 'mostFen'?: number; 'mostFen.max'?: number; 'mostFen.min'?: number; 'owner'?: string; 'status'?: FundsBudgetStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'leastFen'?: number; 'mostFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  budgetTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsBudgetState; 'withheld'?: boolean }>;
+  budgetTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsBudgetState; 'withheld'?: boolean }>;
   /**
    * POST /v1/password. Draws a new password for the person who gives the present one, and ends
    * sessions.
@@ -354,6 +364,11 @@ export class Routes {
    * proven.
    */
   changes(parameters?: { 'actor'?: string; 'cursor'?: string; 'kind'?: string; 'limit'?: number; 'operation'?: string; 'timeMs.max'?: number; 'timeMs.min'?: number }): Promise<{ 'cursor'?: string | null; 'events'?: Array<{ 'actor'?: string; 'height'?: number; 'key'?: string; 'kind'?: string; 'operation'?: string; 'outcome'?: string; 'position'?: number; 'proof'?: string; 'reason'?: AuthorisationsReason; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }> }>;
+  /**
+   * GET /v1/channels. The chain's channels, with the states and ages that its routers report.
+   * Not proven.
+   */
+  channels(): Promise<{ 'chain'?: string; 'channels'?: Array<{ 'behind'?: Array<{ 'ageMs'?: number; 'chain'?: string; 'name'?: string }>; 'chain'?: string; 'detail'?: string; 'end'?: 'chain' | 'foreignChain' | 'system'; 'heardAgoMs'?: number; 'id'?: string; 'linkedRouters'?: number; 'name'?: string; 'newsAgeMs'?: number; 'received'?: number; 'remoteRouters'?: Array<string>; 'routers'?: Array<string>; 'sent'?: number; 'state'?: 'good' | 'closed' | 'unknown' | 'routerDown' | 'silent' | 'stalled' | 'late'; 'trouble'?: string; 'unsettled'?: number }>; 'isRead'?: boolean; 'routers'?: Array<{ 'heardAgoMs'?: number; 'isDown'?: boolean; 'name'?: string; 'trouble'?: string; 'url'?: string }> }>;
   /**
    * POST /v1/identity/checks. Has the provider check a person, and records its signed outcome,
    * a failure too.
@@ -451,17 +466,17 @@ export class Routes {
    * GET /v1/lists/claim.agency/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  claimListAgency(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
+  claimListAgency(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/claim.institution/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  claimListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
+  claimListInstitution(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/claim.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  claimListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
+  claimListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState }>; 'sums'?: { 'askedFen'?: number; 'grantedFen'?: number; 'totalFen'?: number } }>;
   /**
    * POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
    * returned one. Then enters its payee, accepts and assesses it.
@@ -518,11 +533,11 @@ export class Routes {
    * GET /v1/claim. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'business.not'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: ClaimsState }> }>;
+  claimSearch(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'business.not'?: ClaimsFactsBusiness; 'corrects'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState }> }>;
   /**
    * GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  claimShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ClaimsState }>;
+  claimShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState }>;
   /**
    * GET /v1/templates/claim. An empty workbook with the columns that the import reads.
    */
@@ -531,12 +546,12 @@ export class Routes {
    * GET /v1/totals/claim. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  claimTotals(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'business.not'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'askedFen'?: number; 'assessmentClassBFen'?: number; 'assessmentEligibleFen'?: number; 'assessmentGrantedFen'?: number; 'assessmentOverLimitFen'?: number; 'assessmentUncoveredFen'?: number; 'totalFen'?: number } }>;
+  claimTotals(parameters?: { 'agency'?: string; 'application'?: string; 'askedFen'?: number; 'askedFen.max'?: number; 'askedFen.min'?: number; 'assessmentCatalogue'?: string; 'assessmentClassBFen'?: number; 'assessmentClassBFen.max'?: number; 'assessmentClassBFen.min'?: number; 'assessmentEligibleFen'?: number; 'assessmentEligibleFen.max'?: number; 'assessmentEligibleFen.min'?: number; 'assessmentGrantedFen'?: number; 'assessmentGrantedFen.max'?: number; 'assessmentGrantedFen.min'?: number; 'assessmentOverLimitFen'?: number; 'assessmentOverLimitFen.max'?: number; 'assessmentOverLimitFen.min'?: number; 'assessmentUncoveredFen'?: number; 'assessmentUncoveredFen.max'?: number; 'assessmentUncoveredFen.min'?: number; 'assessmentVersion'?: number; 'assessmentVersion.max'?: number; 'assessmentVersion.min'?: number; 'basis'?: string; 'business'?: ClaimsFactsBusiness; 'business.not'?: ClaimsFactsBusiness; 'corrects'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'status'?: ClaimsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'application'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'askedFen'?: number; 'assessmentClassBFen'?: number; 'assessmentEligibleFen'?: number; 'assessmentGrantedFen'?: number; 'assessmentOverLimitFen'?: number; 'assessmentUncoveredFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  claimTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: ClaimsState; 'withheld'?: boolean }>;
+  claimTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: ClaimsState; 'withheld'?: boolean }>;
   /**
    * POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven receipt.
    */
@@ -567,7 +582,7 @@ export class Routes {
   /**
    * GET /v1/decisions. The newest proposals that are no longer open, and how each ended.
    */
-  decisions(): Promise<{ 'decisions'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'decidedHeight'?: number; 'id'?: string; 'organisation'?: string; 'proposedMs'?: number; 'reason'?: string; 'status'?: string }> }>;
+  decisions(): Promise<{ 'decisions'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'decidedHeight'?: number; 'id'?: string; 'lines'?: Array<string>; 'organisation'?: string; 'proposedMs'?: number; 'reason'?: string; 'status'?: string }> }>;
   /**
    * POST /v1/todos/{key}/decline. Drops it from the list. A use is denied.
    */
@@ -655,11 +670,11 @@ export class Routes {
   /**
    * GET /v1/lists/fund.bank/{key}. A list of the ledger with its sums, proven to be complete.
    */
-  fundListBank(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }>; 'sums'?: { 'totalFen'?: number } }>;
+  fundListBank(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsState }>; 'sums'?: { 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/fund.person/{key}. A list of the ledger with its sums, proven to be complete.
    */
-  fundListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }>; 'sums'?: { 'totalFen'?: number } }>;
+  fundListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsState }>; 'sums'?: { 'totalFen'?: number } }>;
   /**
    * POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under an
    * authorisation.
@@ -734,7 +749,7 @@ export class Routes {
    * GET /v1/fund. Searches by facts, the newest change first. Each hit is proven; some may be
    * missing.
    */
-  fundSearch(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsState }> }>;
+  fundSearch(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'status'?: FundsStateStatus; 'steps'?: boolean; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsState }> }>;
   /**
    * POST /v1/fund/{key}/setTerms. Calls `fund.setTerms`, and answers with the proven receipt.
    */
@@ -742,7 +757,7 @@ export class Routes {
   /**
    * GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  fundShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsState }>;
+  fundShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsState }>;
   /**
    * POST /v1/fund/{key}/stop. Calls `fund.stop`, and answers with the proven receipt.
    */
@@ -755,12 +770,12 @@ export class Routes {
    * GET /v1/totals/fund. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  fundTotals(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'owner'?: string; 'status'?: FundsStateStatus; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'totalFen'?: number } }>;
+  fundTotals(parameters?: { 'bank'?: string; 'business'?: ClaimsFactsBusiness; 'count'?: number; 'count.max'?: number; 'count.min'?: number; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'insurance'?: string; 'owner'?: string; 'status'?: FundsStateStatus; 'steps'?: boolean; 'summary'?: string; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'totalFen'?: number } }>;
   /**
    * GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events that
    * are left out.
    */
-  fundTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsState; 'withheld'?: boolean }>;
+  fundTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsState; 'withheld'?: boolean }>;
   /**
    * GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven.
    */
@@ -821,12 +836,12 @@ export class Routes {
    * GET /v1/lists/invoice.matched/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  invoiceListMatched(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }>; 'sums'?: Record<string, any> }>;
+  invoiceListMatched(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: InvoicesState }>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/lists/invoice.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  invoiceListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }>; 'sums'?: { 'amountFen'?: number } }>;
+  invoiceListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: InvoicesState }>; 'sums'?: { 'amountFen'?: number } }>;
   /**
    * POST /v1/invoice/{key}/lock. Calls `invoice.lock`, and answers with the proven receipt.
    */
@@ -863,21 +878,21 @@ export class Routes {
    * GET /v1/invoice. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  invoiceSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: InvoicesState }> }>;
+  invoiceSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'limit'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: InvoicesState }> }>;
   /**
    * GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  invoiceShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: InvoicesState }>;
+  invoiceShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: InvoicesState }>;
   /**
    * GET /v1/totals/invoice. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  invoiceTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number; 'settledPooledFen'?: number; 'settledSelfPaidFen'?: number } }>;
+  invoiceTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'code'?: string; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'issueDate'?: number; 'issueDate.max'?: number; 'issueDate.min'?: number; 'number'?: string; 'owner'?: string; 'region'?: string; 'settledDate'?: number; 'settledDate.max'?: number; 'settledDate.min'?: number; 'settledId'?: string; 'settledPooledFen'?: number; 'settledPooledFen.max'?: number; 'settledPooledFen.min'?: number; 'settledSelfPaidFen'?: number; 'settledSelfPaidFen.max'?: number; 'settledSelfPaidFen.min'?: number; 'signed'?: InvoicesFactsSigned; 'status'?: InvoicesStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number; 'settledPooledFen'?: number; 'settledSelfPaidFen'?: number } }>;
   /**
    * GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  invoiceTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: InvoicesState; 'withheld'?: boolean }>;
+  invoiceTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: InvoicesState; 'withheld'?: boolean }>;
   /**
    * POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven receipt.
    */
@@ -904,6 +919,10 @@ export class Routes {
    * DELETE /v1/sessions. Ends the session.
    */
   logOut(): Promise<Record<string, any>>;
+  /**
+   * GET /v1/members. The chain's organisations, members, settings and safeguards.
+   */
+  members(): Promise<{ 'members'?: Array<{ 'hasIndexKey'?: boolean; 'id'?: string; 'isSuspended'?: boolean; 'organisation'?: string; 'region'?: string; 'roles'?: Array<string>; 'validUntilMs'?: number }>; 'organisations'?: Array<{ 'id'?: string; 'isSuspended'?: boolean }>; 'safeguards'?: Record<string, any>; 'settings'?: Record<string, any> }>;
   /**
    * GET /v1/metrics. Metrics of all posts, in the text format of Prometheus.
    */
@@ -1026,17 +1045,17 @@ export class Routes {
    * GET /v1/lists/payment.batch/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  paymentListBatch(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
+  paymentListBatch(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
   /**
    * GET /v1/lists/payment.institution/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  paymentListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
+  paymentListInstitution(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
   /**
    * GET /v1/lists/payment.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  paymentListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
+  paymentListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsPaymentState }>; 'sums'?: { 'amountFen'?: number } }>;
   /**
    * POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
@@ -1046,21 +1065,21 @@ export class Routes {
    * GET /v1/payment. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  paymentSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: FundsPaymentState }> }>;
+  paymentSearch(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'limit'?: number; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsPaymentState }> }>;
   /**
    * GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  paymentShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsPaymentState }>;
+  paymentShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsPaymentState }>;
   /**
    * GET /v1/totals/payment. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  paymentTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number } }>;
+  paymentTotals(parameters?: { 'amountFen'?: number; 'amountFen.max'?: number; 'amountFen.min'?: number; 'bank'?: string; 'batch'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'institution'?: string; 'institution.part'?: string; 'line'?: number; 'line.max'?: number; 'line.min'?: number; 'owner'?: string; 'replaces'?: string; 'status'?: FundsPaymentStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'amountFen'?: number } }>;
   /**
    * GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  paymentTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: FundsPaymentState; 'withheld'?: boolean }>;
+  paymentTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: FundsPaymentState; 'withheld'?: boolean }>;
   /**
    * POST /v1/todos/{key}/perform. Performs a to-do entry, or retries it.
    */
@@ -1070,6 +1089,10 @@ export class Routes {
    * With `sealed` it opens no settlement.
    */
   personYear(fields: RouteFields['personYear']): Promise<{ 'limits'?: Array<{ 'capFen'?: number; 'capLeftFen'?: number; 'conditions'?: string; 'deductibleFen'?: number; 'deductibleLeftFen'?: number; 'policy'?: string; 'usedFen'?: number }>; 'pending'?: Array<string>; 'proofs'?: Array<string>; 'visits'?: Array<{ 'aidFen'?: number; 'care'?: string; 'careDate'?: number; 'eligibleFen'?: number; 'institution'?: string; 'insurance'?: string; 'pooledFen'?: number; 'records'?: Array<string>; 'reversed'?: boolean; 'seriousFen'?: number }>; 'year'?: number }>;
+  /**
+   * GET /v1/templates/plan. An empty workbook with the sheets of a plan.
+   */
+  planTemplate(): Promise<Uint8Array>;
   /**
    * GET /v1/templates/policy. An empty workbook with the columns of a policy's table.
    */
@@ -1110,6 +1133,11 @@ export class Routes {
    */
   publicationExport(parameters?: { 'amounts'?: 'fen' | 'yuan'; 'codes'?: 'plain' | 'words'; 'columns'?: 'facts' | 'all'; 'cursor'?: string; 'document'?: string; 'format'?: 'csv' | 'xlsx'; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'lang'?: 'en' | 'zh'; 'lastRow'?: 'record' | 'total'; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<Uint8Array>;
   /**
+   * GET /v1/publication/{key}/figures. The figures of a plan, of a point's value or of a table
+   * of rights, as they are read.
+   */
+  publicationFigures(key: string): Promise<{ 'calculation'?: { 'fundFen'?: number; 'plannedFen'?: number; 'shareBp'?: number }; 'sheets'?: Array<{ 'count'?: number; 'headings'?: Array<string>; 'rows'?: Array<Array<string>>; 'title'?: string }>; 'value'?: { 'othersFen'?: number; 'plan'?: string; 'points'?: string; 'pooledFen'?: number; 'stays'?: number; 'through'?: number; 'value'?: string }; 'version'?: number }>;
+  /**
    * POST /v1/publication. Records a file as it is, or those in a ZIP archive. Repeating is
    * safe.
    */
@@ -1139,7 +1167,7 @@ export class Routes {
    * GET /v1/publication. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  publicationSearch(parameters?: { 'cursor'?: string; 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: PublicationsState }> }>;
+  publicationSearch(parameters?: { 'cursor'?: string; 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'limit'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: PublicationsState }> }>;
   /**
    * POST /v1/publication/{key}/setItems. Calls `publication.setItems`, and answers with the
    * proven receipt.
@@ -1148,7 +1176,7 @@ export class Routes {
   /**
    * GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  publicationShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: PublicationsState }>;
+  publicationShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: PublicationsState }>;
   /**
    * GET /v1/publication/{key}/table. A policy's table as the workbook that the import of items
    * reads.
@@ -1158,12 +1186,12 @@ export class Routes {
    * GET /v1/totals/publication. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  publicationTotals(parameters?: { 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  publicationTotals(parameters?: { 'document'?: string; 'fromDate'?: number; 'fromDate.max'?: number; 'fromDate.min'?: number; 'owner'?: string; 'published'?: number; 'published.max'?: number; 'published.min'?: number; 'sort'?: PublicationsFactsSort; 'status'?: PublicationsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'title'; 'title'?: string; 'title.part'?: string; 'untilDate'?: number; 'untilDate.max'?: number; 'untilDate.min'?: number }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
    */
-  publicationTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: PublicationsState; 'withheld'?: boolean }>;
+  publicationTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: PublicationsState; 'withheld'?: boolean }>;
   /**
    * POST /v1/publication/{key}/value. Calculates the value of a plan's points through a month,
    * and proposes it.
@@ -1266,22 +1294,22 @@ export class Routes {
    * GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  settlementListBetween(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
+  settlementListBetween(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/settlement.held/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  settlementListHeld(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
+  settlementListHeld(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/settlement.institution/{key}. A list of the ledger with its sums, proven to
    * be complete.
    */
-  settlementListInstitution(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
+  settlementListInstitution(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/lists/settlement.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  settlementListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
+  settlementListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState }>; 'sums'?: { 'accountFen'?: number; 'aidFen'?: number; 'cashFen'?: number; 'civilFen'?: number; 'familyFen'?: number; 'otherFen'?: number; 'otherFundsFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'seriousFen'?: number; 'totalFen'?: number } }>;
   /**
    * POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
    * under an authorisation.
@@ -1316,21 +1344,21 @@ export class Routes {
    * GET /v1/settlement. Searches by facts, the newest change first. Each hit is proven; some
    * may be missing.
    */
-  settlementSearch(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: SettlementsState }> }>;
+  settlementSearch(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'limit'?: number; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'pairs'?: { 'agree'?: number; 'differ'?: number; 'notCompared'?: number }; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState }> }>;
   /**
    * GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  settlementShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: SettlementsState }>;
+  settlementShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState }>;
   /**
    * GET /v1/totals/settlement. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  settlementTotals(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
+  settlementTotals(parameters?: { 'accountFen'?: number; 'accountFen.max'?: number; 'accountFen.min'?: number; 'carePlace'?: string; 'cashFen'?: number; 'cashFen.max'?: number; 'cashFen.min'?: number; 'comparison'?: 'AGREES' | 'DIFFERS' | 'NOT_COMPARED'; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'enrolmentPlace'?: string; 'institution'?: string; 'institution.part'?: string; 'institutionName'?: string; 'institutionName.part'?: string; 'insurance'?: string; 'invoice'?: string; 'otherFen'?: number; 'otherFen.max'?: number; 'otherFen.min'?: number; 'owner'?: string; 'pooledFen'?: number; 'pooledFen.max'?: number; 'pooledFen.min'?: number; 'selfPaidFen'?: number; 'selfPaidFen.max'?: number; 'selfPaidFen.min'?: number; 'status'?: SettlementsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' | 'institution' | 'institutionName'; 'totalFen'?: number; 'totalFen.max'?: number; 'totalFen.min'?: number; 'voucher'?: string }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: { 'accountFen'?: number; 'cashFen'?: number; 'otherFen'?: number; 'pooledFen'?: number; 'selfPaidFen'?: number; 'totalFen'?: number } }>;
   /**
    * GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
    * events that are left out.
    */
-  settlementTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: SettlementsState; 'withheld'?: boolean }>;
+  settlementTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: SettlementsState; 'withheld'?: boolean }>;
   /**
    * POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded the
    * invoice; with `revoke` frees it.
@@ -1402,12 +1430,12 @@ export class Routes {
    * GET /v1/lists/statement.person/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  statementListPerson(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }>; 'sums'?: Record<string, any> }>;
+  statementListPerson(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: StatementsState }>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/lists/statement.recipient/{key}. A list of the ledger with its sums, proven to be
    * complete.
    */
-  statementListRecipient(key: string): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }>; 'sums'?: Record<string, any> }>;
+  statementListRecipient(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'complete'?: boolean; 'inForce'?: number; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: StatementsState }>; 'sums'?: Record<string, any> }>;
   /**
    * POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or under
    * an authorisation.
@@ -1422,21 +1450,21 @@ export class Routes {
    * GET /v1/statement. Searches by facts, the newest change first. Each hit is proven; some may
    * be missing.
    */
-  statementSearch(parameters?: { 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'value'?: StatementsState }> }>;
+  statementSearch(parameters?: { 'cursor'?: string; 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'limit'?: number; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' }): Promise<{ 'complete'?: boolean; 'cursor'?: string | null; 'projection'?: { 'logSize'?: number; 'position'?: number }; 'proofs'?: Array<string>; 'records'?: Array<{ 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: StatementsState }> }>;
   /**
    * GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence.
    */
-  statementShow(key: string): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: StatementsState }>;
+  statementShow(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: StatementsState }>;
   /**
    * GET /v1/totals/statement. Counts and adds up the hits of a search. Not proven. `statuses`
    * ignores the filter `status`. Without `complete`, only the newest hits were counted.
    */
-  statementTotals(parameters?: { 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
+  statementTotals(parameters?: { 'date'?: number; 'date.max'?: number; 'date.min'?: number; 'dueMs'?: number; 'dueMs.max'?: number; 'dueMs.min'?: number; 'insurance'?: string; 'owner'?: string; 'period'?: number; 'period.max'?: number; 'period.min'?: number; 'recipient'?: string; 'sort'?: StatementsFactsSort; 'status'?: StatementsStateStatus; 'steps'?: boolean; 'text'?: string; 'textIn'?: 'number' | 'beginning' | 'end' }): Promise<{ 'complete'?: boolean; 'count'?: number; 'statuses'?: Record<string, any>; 'sums'?: Record<string, any> }>;
   /**
    * GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts events
    * that are left out.
    */
-  statementTrail(key: string): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'proof'?: string; 'value'?: StatementsState; 'withheld'?: boolean }>;
+  statementTrail(key: string, parameters?: { 'steps'?: boolean }): Promise<{ 'earlier'?: number; 'events'?: Array<{ 'actor'?: string; 'details'?: string; 'height'?: number; 'operation'?: string; 'outcome'?: string; 'sequence'?: number; 'timeMs'?: number; 'transaction'?: string }>; 'height'?: number; 'key'?: string; 'kind'?: string; 'lacks'?: Array<string>; 'news'?: { 'ageMs'?: number; 'chain'?: string; 'hub'?: string; 'name'?: string }; 'proof'?: string; 'turn'?: { 'due'?: string; 'hasHandled'?: boolean; 'needs'?: Array<'entry' | 'confirmation' | 'basis'>; 'others'?: Array<string>; 'steps'?: Array<string> }; 'value'?: StatementsState; 'withheld'?: boolean }>;
   /**
    * POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven
    * receipt.
@@ -1476,7 +1504,7 @@ export class Routes {
   /**
    * GET /v1/votes. Open governance proposals, with their changes in the caller's language.
    */
-  votes(): Promise<{ 'height'?: number; 'needed'?: number; 'proposals'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'deadlineMs'?: number; 'id'?: string; 'organisation'?: string; 'reason'?: string }> }>;
+  votes(): Promise<{ 'height'?: number; 'needed'?: number; 'proposals'?: Array<{ 'ballots'?: Array<{ 'approve'?: boolean; 'organisation'?: string }>; 'changes'?: Array<string>; 'deadlineMs'?: number; 'id'?: string; 'lines'?: Array<string>; 'organisation'?: string; 'reason'?: string }> }>;
   /**
    * GET /v1/waiting. The steps for two people that wait for this member, and that no status
    * shows.
@@ -1495,6 +1523,7 @@ export interface RouteFields {
   accountConfirmStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string; 'version'?: number };
   accountEndStanding: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string };
   accountEndTag: { 'phone'?: string; 'tag'?: AccountsTag };
+  accountExportNames: { 'purpose'?: string };
   accountListOpen: { 'name'?: string; 'purpose'?: string };
   accountMoveEnrolment: { 'kind'?: AccountsStandingKind; 'number'?: string; 'reason'?: string; 'version'?: number };
   accountName: { 'name'?: string };
@@ -1564,13 +1593,13 @@ export interface RouteFields {
   fundAdd: { 'payments'?: Array<FundsAddEntry> };
   fundAddReader: { 'member'?: string };
   fundAnnul: Record<string, any>;
-  fundApprove: { 'reason'?: string; 'version'?: number };
+  fundApprove: { 'despiteSilence'?: boolean; 'reason'?: string; 'version'?: number };
   fundCertificateOfOriginals: { 'authorisation'?: string; 'purpose'?: string; 'use'?: string };
   fundCorrect: { 'reason'?: string; 'result'?: FundsResult };
   fundForward: { 'channel'?: string; 'recipient'?: string };
   fundOpen: { 'authorisation'?: string; 'purpose'?: string };
-  fundOrder: { 'despiteSuspensions'?: boolean; 'reason'?: string; 'version'?: number };
-  fundOrderFile: { 'account'?: string; 'despiteSuspensions'?: boolean; 'format'?: 'icbc' | 'cmb' | 'text'; 'profile'?: Record<string, any>; 'reason'?: string; 'version'?: number };
+  fundOrder: { 'despiteSilence'?: boolean; 'despiteSuspensions'?: boolean; 'reason'?: string; 'version'?: number };
+  fundOrderFile: { 'account'?: string; 'despiteSilence'?: boolean; 'despiteSuspensions'?: boolean; 'format'?: 'icbc' | 'cmb' | 'text'; 'profile'?: Record<string, any>; 'reason'?: string; 'version'?: number };
   fundOverride: { 'payments'?: Array<string>; 'reason'?: string };
   fundPayees: Record<string, any>;
   fundPick: { 'account'?: string; 'bank'?: string; 'banks'?: Array<{ 'bank'?: string; 'city'?: string; 'claim'?: string }>; 'claims'?: Array<string>; 'date'?: number; 'summary'?: string };

@@ -58,12 +58,16 @@ export class Routes {
     return this.#caller.file('GET', 'exports/account', { parameters });
   }
 
+  accountExportNames(fields, parameters) {
+    return this.#caller.file('POST', 'exports/account', { fields, parameters });
+  }
+
   accountImport(file, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'account', { file, parameters, idempotencyKey, once: true });
   }
 
-  accountListListed(key) {
-    return this.#caller.json('GET', 'lists/account.listed/{key}', { key });
+  accountListListed(key, parameters) {
+    return this.#caller.json('GET', 'lists/account.listed/{key}', { key, parameters });
   }
 
   accountListOpen(key, fields) {
@@ -94,8 +98,8 @@ export class Routes {
     return this.#caller.json('POST', 'account/{key}/setStanding', { key, fields, parameters, idempotencyKey, once: true });
   }
 
-  accountShow(key) {
-    return this.#caller.json('GET', 'account/{key}', { key });
+  accountShow(key, parameters) {
+    return this.#caller.json('GET', 'account/{key}', { key, parameters });
   }
 
   accountTemplate() {
@@ -106,8 +110,8 @@ export class Routes {
     return this.#caller.json('GET', 'totals/account', { parameters });
   }
 
-  accountTrail(key) {
-    return this.#caller.json('GET', 'account/{key}/trail', { key });
+  accountTrail(key, parameters) {
+    return this.#caller.json('GET', 'account/{key}/trail', { key, parameters });
   }
 
   aidCheck(fields) {
@@ -158,8 +162,8 @@ export class Routes {
     return this.#caller.file('POST', 'archive/{key}/layout', { key, fields, idempotencyKey, once: true });
   }
 
-  archiveListPerson(key) {
-    return this.#caller.json('GET', 'lists/archive.person/{key}', { key });
+  archiveListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/archive.person/{key}', { key, parameters });
   }
 
   archiveOpen(key, fields, idempotencyKey) {
@@ -182,16 +186,16 @@ export class Routes {
     return this.#caller.json('GET', 'archive', { parameters });
   }
 
-  archiveShow(key) {
-    return this.#caller.json('GET', 'archive/{key}', { key });
+  archiveShow(key, parameters) {
+    return this.#caller.json('GET', 'archive/{key}', { key, parameters });
   }
 
   archiveTotals(parameters) {
     return this.#caller.json('GET', 'totals/archive', { parameters });
   }
 
-  archiveTrail(key) {
-    return this.#caller.json('GET', 'archive/{key}/trail', { key });
+  archiveTrail(key, parameters) {
+    return this.#caller.json('GET', 'archive/{key}/trail', { key, parameters });
   }
 
   archiveTransfer(key, fields, idempotencyKey) {
@@ -222,8 +226,8 @@ export class Routes {
     return this.#caller.json('POST', 'authorisation/{key}/grant', { key, fields, parameters, idempotencyKey, once: true });
   }
 
-  authorisationListPerson(key) {
-    return this.#caller.json('GET', 'lists/authorisation.person/{key}', { key });
+  authorisationListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/authorisation.person/{key}', { key, parameters });
   }
 
   authorisationRefuse(key, fields, parameters, idempotencyKey) {
@@ -242,16 +246,16 @@ export class Routes {
     return this.#caller.json('GET', 'authorisation', { parameters });
   }
 
-  authorisationShow(key) {
-    return this.#caller.json('GET', 'authorisation/{key}', { key });
+  authorisationShow(key, parameters) {
+    return this.#caller.json('GET', 'authorisation/{key}', { key, parameters });
   }
 
   authorisationTotals(parameters) {
     return this.#caller.json('GET', 'totals/authorisation', { parameters });
   }
 
-  authorisationTrail(key) {
-    return this.#caller.json('GET', 'authorisation/{key}/trail', { key });
+  authorisationTrail(key, parameters) {
+    return this.#caller.json('GET', 'authorisation/{key}/trail', { key, parameters });
   }
 
   bankProfiles() {
@@ -260,6 +264,10 @@ export class Routes {
 
   block(key) {
     return this.#caller.json('GET', 'blocks/{key}', { key });
+  }
+
+  blocks() {
+    return this.#caller.json('GET', 'blocks', {  });
   }
 
   budgetCertificate(key) {
@@ -282,16 +290,16 @@ export class Routes {
     return this.#caller.json('GET', 'budget', { parameters });
   }
 
-  budgetShow(key) {
-    return this.#caller.json('GET', 'budget/{key}', { key });
+  budgetShow(key, parameters) {
+    return this.#caller.json('GET', 'budget/{key}', { key, parameters });
   }
 
   budgetTotals(parameters) {
     return this.#caller.json('GET', 'totals/budget', { parameters });
   }
 
-  budgetTrail(key) {
-    return this.#caller.json('GET', 'budget/{key}/trail', { key });
+  budgetTrail(key, parameters) {
+    return this.#caller.json('GET', 'budget/{key}/trail', { key, parameters });
   }
 
   changePassword(fields) {
@@ -304,6 +312,10 @@ export class Routes {
 
   changes(parameters) {
     return this.#caller.json('GET', 'changes', { parameters });
+  }
+
+  channels() {
+    return this.#caller.json('GET', 'channels', {  });
   }
 
   checkPerson(fields, idempotencyKey) {
@@ -386,16 +398,16 @@ export class Routes {
     return this.#caller.json('POST', 'claim', { file, parameters, idempotencyKey, once: true });
   }
 
-  claimListAgency(key) {
-    return this.#caller.json('GET', 'lists/claim.agency/{key}', { key });
+  claimListAgency(key, parameters) {
+    return this.#caller.json('GET', 'lists/claim.agency/{key}', { key, parameters });
   }
 
-  claimListInstitution(key) {
-    return this.#caller.json('GET', 'lists/claim.institution/{key}', { key });
+  claimListInstitution(key, parameters) {
+    return this.#caller.json('GET', 'lists/claim.institution/{key}', { key, parameters });
   }
 
-  claimListPerson(key) {
-    return this.#caller.json('GET', 'lists/claim.person/{key}', { key });
+  claimListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/claim.person/{key}', { key, parameters });
   }
 
   claimMake(key, fields, idempotencyKey) {
@@ -446,8 +458,8 @@ export class Routes {
     return this.#caller.json('GET', 'claim', { parameters });
   }
 
-  claimShow(key) {
-    return this.#caller.json('GET', 'claim/{key}', { key });
+  claimShow(key, parameters) {
+    return this.#caller.json('GET', 'claim/{key}', { key, parameters });
   }
 
   claimTemplate() {
@@ -458,8 +470,8 @@ export class Routes {
     return this.#caller.json('GET', 'totals/claim', { parameters });
   }
 
-  claimTrail(key) {
-    return this.#caller.json('GET', 'claim/{key}/trail', { key });
+  claimTrail(key, parameters) {
+    return this.#caller.json('GET', 'claim/{key}/trail', { key, parameters });
   }
 
   claimWithdraw(key, fields, parameters, idempotencyKey) {
@@ -566,12 +578,12 @@ export class Routes {
     return this.#caller.json('POST', 'fund', { file, parameters, idempotencyKey, once: true });
   }
 
-  fundListBank(key) {
-    return this.#caller.json('GET', 'lists/fund.bank/{key}', { key });
+  fundListBank(key, parameters) {
+    return this.#caller.json('GET', 'lists/fund.bank/{key}', { key, parameters });
   }
 
-  fundListPerson(key) {
-    return this.#caller.json('GET', 'lists/fund.person/{key}', { key });
+  fundListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/fund.person/{key}', { key, parameters });
   }
 
   fundOpen(key, fields, idempotencyKey) {
@@ -646,8 +658,8 @@ export class Routes {
     return this.#caller.json('POST', 'fund/{key}/setTerms', { key, fields, parameters, idempotencyKey, once: true });
   }
 
-  fundShow(key) {
-    return this.#caller.json('GET', 'fund/{key}', { key });
+  fundShow(key, parameters) {
+    return this.#caller.json('GET', 'fund/{key}', { key, parameters });
   }
 
   fundStop(key, fields, parameters, idempotencyKey) {
@@ -662,8 +674,8 @@ export class Routes {
     return this.#caller.json('GET', 'totals/fund', { parameters });
   }
 
-  fundTrail(key) {
-    return this.#caller.json('GET', 'fund/{key}/trail', { key });
+  fundTrail(key, parameters) {
+    return this.#caller.json('GET', 'fund/{key}/trail', { key, parameters });
   }
 
   importList(key) {
@@ -714,12 +726,12 @@ export class Routes {
     return this.#caller.file('POST', 'invoice/{key}/layout', { key, fields, idempotencyKey, once: true });
   }
 
-  invoiceListMatched(key) {
-    return this.#caller.json('GET', 'lists/invoice.matched/{key}', { key });
+  invoiceListMatched(key, parameters) {
+    return this.#caller.json('GET', 'lists/invoice.matched/{key}', { key, parameters });
   }
 
-  invoiceListPerson(key) {
-    return this.#caller.json('GET', 'lists/invoice.person/{key}', { key });
+  invoiceListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/invoice.person/{key}', { key, parameters });
   }
 
   invoiceLock(key, fields, parameters, idempotencyKey) {
@@ -754,16 +766,16 @@ export class Routes {
     return this.#caller.json('GET', 'invoice', { parameters });
   }
 
-  invoiceShow(key) {
-    return this.#caller.json('GET', 'invoice/{key}', { key });
+  invoiceShow(key, parameters) {
+    return this.#caller.json('GET', 'invoice/{key}', { key, parameters });
   }
 
   invoiceTotals(parameters) {
     return this.#caller.json('GET', 'totals/invoice', { parameters });
   }
 
-  invoiceTrail(key) {
-    return this.#caller.json('GET', 'invoice/{key}/trail', { key });
+  invoiceTrail(key, parameters) {
+    return this.#caller.json('GET', 'invoice/{key}/trail', { key, parameters });
   }
 
   invoiceUnlock(key, fields, parameters, idempotencyKey) {
@@ -788,6 +800,10 @@ export class Routes {
 
   logOut() {
     return this.#caller.json('DELETE', 'sessions', {  });
+  }
+
+  members() {
+    return this.#caller.json('GET', 'members', {  });
   }
 
   metrics() {
@@ -890,16 +906,16 @@ export class Routes {
     return this.#caller.file('GET', 'exports/payment', { parameters });
   }
 
-  paymentListBatch(key) {
-    return this.#caller.json('GET', 'lists/payment.batch/{key}', { key });
+  paymentListBatch(key, parameters) {
+    return this.#caller.json('GET', 'lists/payment.batch/{key}', { key, parameters });
   }
 
-  paymentListInstitution(key) {
-    return this.#caller.json('GET', 'lists/payment.institution/{key}', { key });
+  paymentListInstitution(key, parameters) {
+    return this.#caller.json('GET', 'lists/payment.institution/{key}', { key, parameters });
   }
 
-  paymentListPerson(key) {
-    return this.#caller.json('GET', 'lists/payment.person/{key}', { key });
+  paymentListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/payment.person/{key}', { key, parameters });
   }
 
   paymentOpen(key, fields, idempotencyKey) {
@@ -910,16 +926,16 @@ export class Routes {
     return this.#caller.json('GET', 'payment', { parameters });
   }
 
-  paymentShow(key) {
-    return this.#caller.json('GET', 'payment/{key}', { key });
+  paymentShow(key, parameters) {
+    return this.#caller.json('GET', 'payment/{key}', { key, parameters });
   }
 
   paymentTotals(parameters) {
     return this.#caller.json('GET', 'totals/payment', { parameters });
   }
 
-  paymentTrail(key) {
-    return this.#caller.json('GET', 'payment/{key}/trail', { key });
+  paymentTrail(key, parameters) {
+    return this.#caller.json('GET', 'payment/{key}/trail', { key, parameters });
   }
 
   performTodo(key) {
@@ -928,6 +944,10 @@ export class Routes {
 
   personYear(fields) {
     return this.#caller.json('POST', 'years', { fields });
+  }
+
+  planTemplate() {
+    return this.#caller.file('GET', 'templates/plan', {  });
   }
 
   policyTemplate() {
@@ -962,6 +982,10 @@ export class Routes {
     return this.#caller.file('GET', 'exports/publication', { parameters });
   }
 
+  publicationFigures(key) {
+    return this.#caller.json('GET', 'publication/{key}/figures', { key });
+  }
+
   publicationImport(file, parameters, idempotencyKey) {
     return this.#caller.json('POST', 'publication', { file, parameters, idempotencyKey, once: true });
   }
@@ -990,8 +1014,8 @@ export class Routes {
     return this.#caller.json('POST', 'publication/{key}/setItems', { key, fields, parameters, idempotencyKey, once: true });
   }
 
-  publicationShow(key) {
-    return this.#caller.json('GET', 'publication/{key}', { key });
+  publicationShow(key, parameters) {
+    return this.#caller.json('GET', 'publication/{key}', { key, parameters });
   }
 
   publicationTable(key) {
@@ -1002,8 +1026,8 @@ export class Routes {
     return this.#caller.json('GET', 'totals/publication', { parameters });
   }
 
-  publicationTrail(key) {
-    return this.#caller.json('GET', 'publication/{key}/trail', { key });
+  publicationTrail(key, parameters) {
+    return this.#caller.json('GET', 'publication/{key}/trail', { key, parameters });
   }
 
   publicationValue(key, fields, idempotencyKey) {
@@ -1086,20 +1110,20 @@ export class Routes {
     return this.#caller.json('POST', 'settlement/{key}/link', { key, fields, parameters, idempotencyKey, once: true });
   }
 
-  settlementListBetween(key) {
-    return this.#caller.json('GET', 'lists/settlement.between/{key}', { key });
+  settlementListBetween(key, parameters) {
+    return this.#caller.json('GET', 'lists/settlement.between/{key}', { key, parameters });
   }
 
-  settlementListHeld(key) {
-    return this.#caller.json('GET', 'lists/settlement.held/{key}', { key });
+  settlementListHeld(key, parameters) {
+    return this.#caller.json('GET', 'lists/settlement.held/{key}', { key, parameters });
   }
 
-  settlementListInstitution(key) {
-    return this.#caller.json('GET', 'lists/settlement.institution/{key}', { key });
+  settlementListInstitution(key, parameters) {
+    return this.#caller.json('GET', 'lists/settlement.institution/{key}', { key, parameters });
   }
 
-  settlementListPerson(key) {
-    return this.#caller.json('GET', 'lists/settlement.person/{key}', { key });
+  settlementListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/settlement.person/{key}', { key, parameters });
   }
 
   settlementOpen(key, fields, idempotencyKey) {
@@ -1130,16 +1154,16 @@ export class Routes {
     return this.#caller.json('GET', 'settlement', { parameters });
   }
 
-  settlementShow(key) {
-    return this.#caller.json('GET', 'settlement/{key}', { key });
+  settlementShow(key, parameters) {
+    return this.#caller.json('GET', 'settlement/{key}', { key, parameters });
   }
 
   settlementTotals(parameters) {
     return this.#caller.json('GET', 'totals/settlement', { parameters });
   }
 
-  settlementTrail(key) {
-    return this.#caller.json('GET', 'settlement/{key}/trail', { key });
+  settlementTrail(key, parameters) {
+    return this.#caller.json('GET', 'settlement/{key}/trail', { key, parameters });
   }
 
   settlementUpload(key, fields, idempotencyKey) {
@@ -1198,12 +1222,12 @@ export class Routes {
     return this.#caller.file('POST', 'statement/{key}/layout', { key, fields });
   }
 
-  statementListPerson(key) {
-    return this.#caller.json('GET', 'lists/statement.person/{key}', { key });
+  statementListPerson(key, parameters) {
+    return this.#caller.json('GET', 'lists/statement.person/{key}', { key, parameters });
   }
 
-  statementListRecipient(key) {
-    return this.#caller.json('GET', 'lists/statement.recipient/{key}', { key });
+  statementListRecipient(key, parameters) {
+    return this.#caller.json('GET', 'lists/statement.recipient/{key}', { key, parameters });
   }
 
   statementOpen(key, fields, idempotencyKey) {
@@ -1218,16 +1242,16 @@ export class Routes {
     return this.#caller.json('GET', 'statement', { parameters });
   }
 
-  statementShow(key) {
-    return this.#caller.json('GET', 'statement/{key}', { key });
+  statementShow(key, parameters) {
+    return this.#caller.json('GET', 'statement/{key}', { key, parameters });
   }
 
   statementTotals(parameters) {
     return this.#caller.json('GET', 'totals/statement', { parameters });
   }
 
-  statementTrail(key) {
-    return this.#caller.json('GET', 'statement/{key}/trail', { key });
+  statementTrail(key, parameters) {
+    return this.#caller.json('GET', 'statement/{key}/trail', { key, parameters });
   }
 
   statementUphold(key, fields, parameters, idempotencyKey) {

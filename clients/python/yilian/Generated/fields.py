@@ -47,6 +47,10 @@ AccountEndTag = TypedDict("AccountEndTag", {
     "tag": "AccountsTag",
 }, total=False)
 
+AccountExportNames = TypedDict("AccountExportNames", {
+    "purpose": "str",
+}, total=False)
+
 AccountListOpen = TypedDict("AccountListOpen", {
     "name": "str",
     "purpose": "str",
@@ -704,6 +708,7 @@ FundAddReader = TypedDict("FundAddReader", {
 }, total=False)
 
 FundApprove = TypedDict("FundApprove", {
+    "despiteSilence": "bool",
     "reason": "str",
     "version": "int",
 }, total=False)
@@ -730,6 +735,7 @@ FundOpen = TypedDict("FundOpen", {
 }, total=False)
 
 FundOrder = TypedDict("FundOrder", {
+    "despiteSilence": "bool",
     "despiteSuspensions": "bool",
     "reason": "str",
     "version": "int",
@@ -737,6 +743,7 @@ FundOrder = TypedDict("FundOrder", {
 
 FundOrderFile = TypedDict("FundOrderFile", {
     "account": "str",
+    "despiteSilence": "bool",
     "despiteSuspensions": "bool",
     "format": "Literal['icbc', 'cmb', 'text']",
     "profile": "dict[str, Any]",

@@ -72,14 +72,19 @@ class Routes:
         Cursor` names the next page."""
         return self._caller.file("GET", "exports/account", parameters=parameters)
 
+    def account_export_names(self, fields: typed.AccountExportNames | dict, parameters: dict | None = None) -> bytes:
+        """POST /v1/exports/account. The same export with names and numbers. It records an opening
+        of each account."""
+        return self._caller.file("POST", "exports/account", fields=fields, parameters=parameters)
+
     def account_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/account. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
         return self._caller.json("POST", "account", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_list_listed(self, key: str) -> dict:
+    def account_list_listed(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/account.listed/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/account.listed/{key}", key=key)
+        return self._caller.json("GET", "lists/account.listed/{key}", key=key, parameters=parameters)
 
     def account_list_open(self, key: str, fields: typed.AccountListOpen | dict) -> dict:
         """POST /v1/lists/account.listed/{key}/open. The entries in force of black:REGION or
@@ -116,9 +121,9 @@ class Routes:
         proven receipt."""
         return self._caller.json("POST", "account/{key}/setStanding", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def account_show(self, key: str) -> dict:
+    def account_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/account/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "account/{key}", key=key)
+        return self._caller.json("GET", "account/{key}", key=key, parameters=parameters)
 
     def account_template(self) -> bytes:
         """GET /v1/templates/account. An empty workbook with the columns that the import reads."""
@@ -129,10 +134,10 @@ class Routes:
         ignores the filter `status`. Without `complete`, only the newest hits were counted."""
         return self._caller.json("GET", "totals/account", parameters=parameters)
 
-    def account_trail(self, key: str) -> dict:
+    def account_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/account/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "account/{key}/trail", key=key)
+        return self._caller.json("GET", "account/{key}/trail", key=key, parameters=parameters)
 
     def aid_check(self, fields: typed.AidCheck | dict) -> dict:
         """POST /v1/aid. Lists the persons whose own share of a year is over their identity's line."""
@@ -192,10 +197,10 @@ class Routes:
         its originals inside."""
         return self._caller.file("POST", "archive/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def archive_list_person(self, key: str) -> dict:
+    def archive_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/archive.person/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/archive.person/{key}", key=key)
+        return self._caller.json("GET", "lists/archive.person/{key}", key=key, parameters=parameters)
 
     def archive_open(self, key: str, fields: typed.ArchiveOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/open. Opens the record's files, by the member's own right or
@@ -222,19 +227,19 @@ class Routes:
         may be missing."""
         return self._caller.json("GET", "archive", parameters=parameters)
 
-    def archive_show(self, key: str) -> dict:
+    def archive_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/archive/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "archive/{key}", key=key)
+        return self._caller.json("GET", "archive/{key}", key=key, parameters=parameters)
 
     def archive_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/archive. Counts and adds up the hits of a search. Not proven. `statuses`
         ignores the filter `status`. Without `complete`, only the newest hits were counted."""
         return self._caller.json("GET", "totals/archive", parameters=parameters)
 
-    def archive_trail(self, key: str) -> dict:
+    def archive_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/archive/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "archive/{key}/trail", key=key)
+        return self._caller.json("GET", "archive/{key}/trail", key=key, parameters=parameters)
 
     def archive_transfer(self, key: str, fields: typed.ArchiveTransfer | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/archive/{key}/transfer. Hands an archive over under a confirmed statement,
@@ -270,10 +275,10 @@ class Routes:
         proven receipt."""
         return self._caller.json("POST", "authorisation/{key}/grant", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def authorisation_list_person(self, key: str) -> dict:
+    def authorisation_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/authorisation.person/{key}. A list of the ledger with its sums, proven to
         be complete."""
-        return self._caller.json("GET", "lists/authorisation.person/{key}", key=key)
+        return self._caller.json("GET", "lists/authorisation.person/{key}", key=key, parameters=parameters)
 
     def authorisation_refuse(self, key: str, fields: typed.AuthorisationRefuse | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/authorisation/{key}/refuse. Calls `authorisation.refuse`, and answers with the
@@ -295,9 +300,9 @@ class Routes:
         some may be missing."""
         return self._caller.json("GET", "authorisation", parameters=parameters)
 
-    def authorisation_show(self, key: str) -> dict:
+    def authorisation_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/authorisation/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "authorisation/{key}", key=key)
+        return self._caller.json("GET", "authorisation/{key}", key=key, parameters=parameters)
 
     def authorisation_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/authorisation. Counts and adds up the hits of a search. Not proven.
@@ -305,10 +310,10 @@ class Routes:
         counted."""
         return self._caller.json("GET", "totals/authorisation", parameters=parameters)
 
-    def authorisation_trail(self, key: str) -> dict:
+    def authorisation_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/authorisation/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "authorisation/{key}/trail", key=key)
+        return self._caller.json("GET", "authorisation/{key}/trail", key=key, parameters=parameters)
 
     def bank_profiles(self) -> dict:
         """GET /v1/bankProfiles. The formats of bank files with their elements, and each bank's
@@ -319,6 +324,11 @@ class Routes:
         """GET /v1/blocks/{key}. The header of a height, and its first events of records. Each is
         proven."""
         return self._caller.json("GET", "blocks/{key}", key=key)
+
+    def blocks(self) -> dict:
+        """GET /v1/blocks. The newest blocks, and the newest transactions that changed records. Not
+        proven."""
+        return self._caller.json("GET", "blocks")
 
     def budget_certificate(self, key: str) -> bytes:
         """GET /v1/budget/{key}/certificate. The record's facts and trail as PDF, with their proof
@@ -345,19 +355,19 @@ class Routes:
         be missing."""
         return self._caller.json("GET", "budget", parameters=parameters)
 
-    def budget_show(self, key: str) -> dict:
+    def budget_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/budget/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "budget/{key}", key=key)
+        return self._caller.json("GET", "budget/{key}", key=key, parameters=parameters)
 
     def budget_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/budget. Counts and adds up the hits of a search. Not proven. `statuses`
         ignores the filter `status`. Without `complete`, only the newest hits were counted."""
         return self._caller.json("GET", "totals/budget", parameters=parameters)
 
-    def budget_trail(self, key: str) -> dict:
+    def budget_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/budget/{key}/trail. The record with its history, proven. `earlier` counts events
         that are left out."""
-        return self._caller.json("GET", "budget/{key}/trail", key=key)
+        return self._caller.json("GET", "budget/{key}/trail", key=key, parameters=parameters)
 
     def change_password(self, fields: typed.ChangePassword | dict) -> dict:
         """POST /v1/password. Draws a new password for the person who gives the present one, and
@@ -373,6 +383,11 @@ class Routes:
         """GET /v1/changes. Searches the trails of records, the newest event first. Each hit is
         proven."""
         return self._caller.json("GET", "changes", parameters=parameters)
+
+    def channels(self) -> dict:
+        """GET /v1/channels. The chain's channels, with the states and ages that its routers
+        report. Not proven."""
+        return self._caller.json("GET", "channels")
 
     def check_person(self, fields: typed.CheckPerson | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/identity/checks. Has the provider check a person, and records its signed
@@ -469,20 +484,20 @@ class Routes:
         """POST /v1/claim. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
         return self._caller.json("POST", "claim", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def claim_list_agency(self, key: str) -> dict:
+    def claim_list_agency(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/claim.agency/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/claim.agency/{key}", key=key)
+        return self._caller.json("GET", "lists/claim.agency/{key}", key=key, parameters=parameters)
 
-    def claim_list_institution(self, key: str) -> dict:
+    def claim_list_institution(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/claim.institution/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/claim.institution/{key}", key=key)
+        return self._caller.json("GET", "lists/claim.institution/{key}", key=key, parameters=parameters)
 
-    def claim_list_person(self, key: str) -> dict:
+    def claim_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/claim.person/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/claim.person/{key}", key=key)
+        return self._caller.json("GET", "lists/claim.person/{key}", key=key, parameters=parameters)
 
     def claim_make(self, key: str, fields: typed.ClaimMake | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/make. Makes the calculated claim, or with `version` corrects a
@@ -541,9 +556,9 @@ class Routes:
         be missing."""
         return self._caller.json("GET", "claim", parameters=parameters)
 
-    def claim_show(self, key: str) -> dict:
+    def claim_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/claim/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "claim/{key}", key=key)
+        return self._caller.json("GET", "claim/{key}", key=key, parameters=parameters)
 
     def claim_template(self) -> bytes:
         """GET /v1/templates/claim. An empty workbook with the columns that the import reads."""
@@ -554,10 +569,10 @@ class Routes:
         ignores the filter `status`. Without `complete`, only the newest hits were counted."""
         return self._caller.json("GET", "totals/claim", parameters=parameters)
 
-    def claim_trail(self, key: str) -> dict:
+    def claim_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/claim/{key}/trail. The record with its history, proven. `earlier` counts events
         that are left out."""
-        return self._caller.json("GET", "claim/{key}/trail", key=key)
+        return self._caller.json("GET", "claim/{key}/trail", key=key, parameters=parameters)
 
     def claim_withdraw(self, key: str, fields: typed.ClaimWithdraw | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/claim/{key}/withdraw. Calls `claim.withdraw`, and answers with the proven
@@ -678,15 +693,15 @@ class Routes:
         """POST /v1/fund. Records a file as it is, or those in a ZIP archive. Repeating is safe."""
         return self._caller.json("POST", "fund", file=file, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_list_bank(self, key: str) -> dict:
+    def fund_list_bank(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/fund.bank/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/fund.bank/{key}", key=key)
+        return self._caller.json("GET", "lists/fund.bank/{key}", key=key, parameters=parameters)
 
-    def fund_list_person(self, key: str) -> dict:
+    def fund_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/fund.person/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/fund.person/{key}", key=key)
+        return self._caller.json("GET", "lists/fund.person/{key}", key=key, parameters=parameters)
 
     def fund_open(self, key: str, fields: typed.FundOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/open. Opens the record's files, by the member's own right or under
@@ -770,9 +785,9 @@ class Routes:
         receipt."""
         return self._caller.json("POST", "fund/{key}/setTerms", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def fund_show(self, key: str) -> dict:
+    def fund_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/fund/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "fund/{key}", key=key)
+        return self._caller.json("GET", "fund/{key}", key=key, parameters=parameters)
 
     def fund_stop(self, key: str, fields: typed.FundStop | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/fund/{key}/stop. Calls `fund.stop`, and answers with the proven receipt."""
@@ -787,10 +802,10 @@ class Routes:
         ignores the filter `status`. Without `complete`, only the newest hits were counted."""
         return self._caller.json("GET", "totals/fund", parameters=parameters)
 
-    def fund_trail(self, key: str) -> dict:
+    def fund_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/fund/{key}/trail. The record with its history, proven. `earlier` counts events
         that are left out."""
-        return self._caller.json("GET", "fund/{key}/trail", key=key)
+        return self._caller.json("GET", "fund/{key}/trail", key=key, parameters=parameters)
 
     def import_list(self, key: str) -> dict:
         """GET /v1/imports/{key}. One of the operator's own lists, with its rows. Not proven."""
@@ -850,15 +865,15 @@ class Routes:
         its originals inside."""
         return self._caller.file("POST", "invoice/{key}/layout", key=key, fields=fields, idempotency_key=idempotency_key, once=True)
 
-    def invoice_list_matched(self, key: str) -> dict:
+    def invoice_list_matched(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/invoice.matched/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/invoice.matched/{key}", key=key)
+        return self._caller.json("GET", "lists/invoice.matched/{key}", key=key, parameters=parameters)
 
-    def invoice_list_person(self, key: str) -> dict:
+    def invoice_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/invoice.person/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/invoice.person/{key}", key=key)
+        return self._caller.json("GET", "lists/invoice.person/{key}", key=key, parameters=parameters)
 
     def invoice_lock(self, key: str, fields: typed.InvoiceLock | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/lock. Calls `invoice.lock`, and answers with the proven receipt."""
@@ -898,19 +913,19 @@ class Routes:
         may be missing."""
         return self._caller.json("GET", "invoice", parameters=parameters)
 
-    def invoice_show(self, key: str) -> dict:
+    def invoice_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/invoice/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "invoice/{key}", key=key)
+        return self._caller.json("GET", "invoice/{key}", key=key, parameters=parameters)
 
     def invoice_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/invoice. Counts and adds up the hits of a search. Not proven. `statuses`
         ignores the filter `status`. Without `complete`, only the newest hits were counted."""
         return self._caller.json("GET", "totals/invoice", parameters=parameters)
 
-    def invoice_trail(self, key: str) -> dict:
+    def invoice_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/invoice/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "invoice/{key}/trail", key=key)
+        return self._caller.json("GET", "invoice/{key}/trail", key=key, parameters=parameters)
 
     def invoice_unlock(self, key: str, fields: typed.InvoiceUnlock | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/invoice/{key}/unlock. Calls `invoice.unlock`, and answers with the proven
@@ -939,6 +954,10 @@ class Routes:
     def log_out(self) -> dict:
         """DELETE /v1/sessions. Ends the session."""
         return self._caller.json("DELETE", "sessions")
+
+    def members(self) -> dict:
+        """GET /v1/members. The chain's organisations, members, settings and safeguards."""
+        return self._caller.json("GET", "members")
 
     def metrics(self) -> bytes:
         """GET /v1/metrics. Metrics of all posts, in the text format of Prometheus."""
@@ -1059,20 +1078,20 @@ class Routes:
         Cursor` names the next page."""
         return self._caller.file("GET", "exports/payment", parameters=parameters)
 
-    def payment_list_batch(self, key: str) -> dict:
+    def payment_list_batch(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/payment.batch/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/payment.batch/{key}", key=key)
+        return self._caller.json("GET", "lists/payment.batch/{key}", key=key, parameters=parameters)
 
-    def payment_list_institution(self, key: str) -> dict:
+    def payment_list_institution(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/payment.institution/{key}. A list of the ledger with its sums, proven to
         be complete."""
-        return self._caller.json("GET", "lists/payment.institution/{key}", key=key)
+        return self._caller.json("GET", "lists/payment.institution/{key}", key=key, parameters=parameters)
 
-    def payment_list_person(self, key: str) -> dict:
+    def payment_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/payment.person/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/payment.person/{key}", key=key)
+        return self._caller.json("GET", "lists/payment.person/{key}", key=key, parameters=parameters)
 
     def payment_open(self, key: str, fields: typed.PaymentOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/payment/{key}/open. Opens the record's files, by the member's own right or
@@ -1084,19 +1103,19 @@ class Routes:
         may be missing."""
         return self._caller.json("GET", "payment", parameters=parameters)
 
-    def payment_show(self, key: str) -> dict:
+    def payment_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/payment/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "payment/{key}", key=key)
+        return self._caller.json("GET", "payment/{key}", key=key, parameters=parameters)
 
     def payment_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/payment. Counts and adds up the hits of a search. Not proven. `statuses`
         ignores the filter `status`. Without `complete`, only the newest hits were counted."""
         return self._caller.json("GET", "totals/payment", parameters=parameters)
 
-    def payment_trail(self, key: str) -> dict:
+    def payment_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/payment/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "payment/{key}/trail", key=key)
+        return self._caller.json("GET", "payment/{key}/trail", key=key, parameters=parameters)
 
     def perform_todo(self, key: str) -> dict:
         """POST /v1/todos/{key}/perform. Performs a to-do entry, or retries it."""
@@ -1106,6 +1125,10 @@ class Routes:
         """POST /v1/years. A person's visits of a year, and the deductibles and caps that are left.
         With `sealed` it opens no settlement."""
         return self._caller.json("POST", "years", fields=fields)
+
+    def plan_template(self) -> bytes:
+        """GET /v1/templates/plan. An empty workbook with the sheets of a plan."""
+        return self._caller.file("GET", "templates/plan")
 
     def policy_template(self) -> bytes:
         """GET /v1/templates/policy. An empty workbook with the columns of a policy's table."""
@@ -1146,6 +1169,11 @@ class Routes:
         Cursor` names the next page."""
         return self._caller.file("GET", "exports/publication", parameters=parameters)
 
+    def publication_figures(self, key: str) -> dict:
+        """GET /v1/publication/{key}/figures. The figures of a plan, of a point's value or of a
+        table of rights, as they are read."""
+        return self._caller.json("GET", "publication/{key}/figures", key=key)
+
     def publication_import(self, file: bytes, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication. Records a file as it is, or those in a ZIP archive. Repeating is
         safe."""
@@ -1182,9 +1210,9 @@ class Routes:
         proven receipt."""
         return self._caller.json("POST", "publication/{key}/setItems", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def publication_show(self, key: str) -> dict:
+    def publication_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/publication/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "publication/{key}", key=key)
+        return self._caller.json("GET", "publication/{key}", key=key, parameters=parameters)
 
     def publication_table(self, key: str) -> bytes:
         """GET /v1/publication/{key}/table. A policy's table as the workbook that the import of
@@ -1197,10 +1225,10 @@ class Routes:
         counted."""
         return self._caller.json("GET", "totals/publication", parameters=parameters)
 
-    def publication_trail(self, key: str) -> dict:
+    def publication_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/publication/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "publication/{key}/trail", key=key)
+        return self._caller.json("GET", "publication/{key}/trail", key=key, parameters=parameters)
 
     def publication_value(self, key: str, fields: typed.PublicationValue | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/publication/{key}/value. Calculates the value of a plan's points through a
@@ -1302,25 +1330,25 @@ class Routes:
         receipt."""
         return self._caller.json("POST", "settlement/{key}/link", key=key, fields=fields, parameters=parameters, idempotency_key=idempotency_key, once=True)
 
-    def settlement_list_between(self, key: str) -> dict:
+    def settlement_list_between(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/settlement.between/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/settlement.between/{key}", key=key)
+        return self._caller.json("GET", "lists/settlement.between/{key}", key=key, parameters=parameters)
 
-    def settlement_list_held(self, key: str) -> dict:
+    def settlement_list_held(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/settlement.held/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/settlement.held/{key}", key=key)
+        return self._caller.json("GET", "lists/settlement.held/{key}", key=key, parameters=parameters)
 
-    def settlement_list_institution(self, key: str) -> dict:
+    def settlement_list_institution(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/settlement.institution/{key}. A list of the ledger with its sums, proven
         to be complete."""
-        return self._caller.json("GET", "lists/settlement.institution/{key}", key=key)
+        return self._caller.json("GET", "lists/settlement.institution/{key}", key=key, parameters=parameters)
 
-    def settlement_list_person(self, key: str) -> dict:
+    def settlement_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/settlement.person/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/settlement.person/{key}", key=key)
+        return self._caller.json("GET", "lists/settlement.person/{key}", key=key, parameters=parameters)
 
     def settlement_open(self, key: str, fields: typed.SettlementOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/open. Opens the record's files, by the member's own right or
@@ -1357,9 +1385,9 @@ class Routes:
         may be missing."""
         return self._caller.json("GET", "settlement", parameters=parameters)
 
-    def settlement_show(self, key: str) -> dict:
+    def settlement_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/settlement/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "settlement/{key}", key=key)
+        return self._caller.json("GET", "settlement/{key}", key=key, parameters=parameters)
 
     def settlement_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/settlement. Counts and adds up the hits of a search. Not proven.
@@ -1367,10 +1395,10 @@ class Routes:
         counted."""
         return self._caller.json("GET", "totals/settlement", parameters=parameters)
 
-    def settlement_trail(self, key: str) -> dict:
+    def settlement_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/settlement/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "settlement/{key}/trail", key=key)
+        return self._caller.json("GET", "settlement/{key}/trail", key=key, parameters=parameters)
 
     def settlement_upload(self, key: str, fields: typed.SettlementUpload | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/settlement/{key}/upload. Reserves the fund's share on the chain that recorded
@@ -1440,15 +1468,15 @@ class Routes:
         """POST /v1/statement/{key}/layout. Answers with a layout file of the statement's lines."""
         return self._caller.file("POST", "statement/{key}/layout", key=key, fields=fields)
 
-    def statement_list_person(self, key: str) -> dict:
+    def statement_list_person(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/statement.person/{key}. A list of the ledger with its sums, proven to be
         complete."""
-        return self._caller.json("GET", "lists/statement.person/{key}", key=key)
+        return self._caller.json("GET", "lists/statement.person/{key}", key=key, parameters=parameters)
 
-    def statement_list_recipient(self, key: str) -> dict:
+    def statement_list_recipient(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/lists/statement.recipient/{key}. A list of the ledger with its sums, proven to
         be complete."""
-        return self._caller.json("GET", "lists/statement.recipient/{key}", key=key)
+        return self._caller.json("GET", "lists/statement.recipient/{key}", key=key, parameters=parameters)
 
     def statement_open(self, key: str, fields: typed.StatementOpen | dict, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/open. Opens the record's files, by the member's own right or
@@ -1465,9 +1493,9 @@ class Routes:
         may be missing."""
         return self._caller.json("GET", "statement", parameters=parameters)
 
-    def statement_show(self, key: str) -> dict:
+    def statement_show(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/statement/{key}. The record, proven. A 404 has the proof of its absence."""
-        return self._caller.json("GET", "statement/{key}", key=key)
+        return self._caller.json("GET", "statement/{key}", key=key, parameters=parameters)
 
     def statement_totals(self, parameters: dict | None = None) -> dict:
         """GET /v1/totals/statement. Counts and adds up the hits of a search. Not proven.
@@ -1475,10 +1503,10 @@ class Routes:
         counted."""
         return self._caller.json("GET", "totals/statement", parameters=parameters)
 
-    def statement_trail(self, key: str) -> dict:
+    def statement_trail(self, key: str, parameters: dict | None = None) -> dict:
         """GET /v1/statement/{key}/trail. The record with its history, proven. `earlier` counts
         events that are left out."""
-        return self._caller.json("GET", "statement/{key}/trail", key=key)
+        return self._caller.json("GET", "statement/{key}/trail", key=key, parameters=parameters)
 
     def statement_uphold(self, key: str, fields: typed.StatementUphold | dict, parameters: dict | None = None, idempotency_key: str | None = None) -> dict:
         """POST /v1/statement/{key}/uphold. Calls `statement.uphold`, and answers with the proven

@@ -15,7 +15,7 @@ import { counted, duration, t } from '../words.js';
  *   trouble?: string, detail?: string, routers: string[], linkedRouters?: number,
  *   heardAgoMs?: number, newsAgeMs?: number, behind: Origin[] }} Channel
  * @typedef {{ tone: string, brief: unknown, lines: unknown[] }} Trouble
- * @typedef {{ chain: string, isRead: boolean, routers: Router[], channels: Channel[], troubles: Trouble[] }} Links
+ * @typedef {{ chain: string, isRead: boolean, routers: Router[], channels: Channel[] }} Links
  */
 
 /** As in NetworkNews.swift. */
@@ -85,15 +85,24 @@ function farTrouble(hub) {
 
 /** @returns {Promise<Links>} */
 export async function readLinks() {
-  /** @type {Omit<Links, 'troubles'>} */
+  /** @type {Links} */
   const links = await call('GET', '/channels').catch(() => ({ chain: '', isRead: false, routers: [], channels: [] }));
   const rank = (/** @type {Channel} */ { state }) => Object.keys(STATES).indexOf(state);
-  const channels = links.channels.sort((a, b) => rank(a) - rank(b));
+  links.channels.sort((a, b) => rank(a) - rank(b));
+  return links;
+}
+
+/**
+ * The worst trouble comes first. Each call makes its own elements.
+ * @type {(links: Links) => Trouble[]}
+ */
+export function troublesOf(links) {
+  const { channels } = links;
   const troubled = channels.filter(({ trouble, state }) => trouble && state !== 'routerDown');
   const causes = [...new Set(troubled.map(({ trouble }) => trouble))];
   // A bureau has its routers' addresses before it has a channel.
   const needsRouters = !links.isRead || channels.some(({ state }) => state !== 'closed');
-  const troubles = [
+  return [
     ...links.routers.filter(({ isDown }) => isDown && needsRouters).map((router) => routerTrouble(router, channels)),
     ...causes.map((cause) => channelTrouble(troubled.filter(({ trouble }) => trouble === cause))),
     ...channels.filter(({ state, behind }) => state === 'good' && behind.some(isCutOff)).map(farTrouble),
@@ -102,11 +111,10 @@ export async function readLinks() {
       lines: [t('工作台还没能从节点读到本链的通道。', "The desk could not read this chain's channels from a node yet.")],
     }],
   ];
-  return { ...links, troubles };
 }
 
 /** @param {Links} links */
-export const troubleMessages = ({ troubles }) => troubles.map(({ tone, brief, lines }) =>
+export const troubleMessages = (links) => troublesOf(links).map(({ tone, brief, lines }) =>
   message(tone, h('strong', brief, t('。', '.')), lines.filter(Boolean).map((line) => h('p.remedy', line))));
 
 /** @type {(tone: string, name: unknown, ...lines: unknown[]) => unknown[]} */

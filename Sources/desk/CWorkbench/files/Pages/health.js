@@ -5,7 +5,7 @@ import { h, joined, svg } from '../dom.js';
 import { organisation } from '../kinds.js';
 import { badge, link, message, note, recorded, section, table } from '../parts.js';
 import { counted, DAY_MS, dayAt, duration, t, time } from '../words.js';
-import { readLinks } from './channels.js';
+import { readLinks, troublesOf } from './channels.js';
 
 /** A vote may come late for a few views without anything being wrong. */
 const VIEWS_BEHIND_MAX = 8;
@@ -49,9 +49,9 @@ export function nextStep(validator) {
 /** The state of the own chain, and of its links to others. The worse one stands in the header. */
 export async function readHealth() {
   const [own, links] = await Promise.all([readValidators(), readLinks()]);
-  const [first] = links.troubles;
+  const [first, ...further] = troublesOf(links);
   if (!first || own.tone === 'bad') return { ...own, links };
-  const others = links.troubles.length - 1 + own.absent.length;
+  const others = further.length + own.absent.length;
   const brief = [first.brief, others > 0 && t(`，另有 ${others} 项`, `, and ${others} more`)];
   return { ...own, links, brief, since: null, sign: first.tone };
 }

@@ -15,7 +15,7 @@ export async function networkPage({ every }) {
   /** @type {any} */
   const health = await readHealth();
   const { best, absent, voting, ageMs, tone, links } = health;
-  const isCut = tone !== 'bad' && links.troubles.length > 0;
+  const isCut = tone !== 'bad' && Boolean(health.sign);
   const own = best ? [t(`${best.validators} 家验证方中 ${voting} 家在投票`, `${voting} of ${best.validators} validators vote`),
     t(`最新区块：${duration(ageMs)}前`, `newest block: ${duration(ageMs)} ago`)] : [t('连不上节点', 'no node answers')];
   return [
