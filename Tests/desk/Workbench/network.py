@@ -157,7 +157,7 @@ def start_chains():
 
 
 def router_home(chain):
-    return next((CHAINS / chain).glob("*/router.json")).parent
+    return CHAINS / f"routers/{chain}-router"
 
 
 def send_notice(chain, sender, recipient, purpose):

@@ -422,7 +422,7 @@ class Stories(Story):
         """Programs of an earlier release can still propose that."""
         proposal = {"id": "lift", "organisation": "audit-office", "reason": "赶工", "ballots": [],
                     "changes": ["set heartbeat_ms=5000, payees=off"], "deadlineMs": 2 * 10**12}
-        votes = {"proposals": [proposal], "needed": 3}
+        votes = {"proposals": [proposal | {"lines": proposal["changes"]}], "needed": 3}
         clerk = self.clerk("finance")
         clerk.page.route("**/v1/votes", lambda route: route.fulfill(json=votes))
         clerk.logs_in("/votes").sees("turns a safeguard off, and cannot be approved")

@@ -182,6 +182,10 @@ export function watchFrame() {
     const files = [...event.dataTransfer.files];
     if (event.defaultPrevented || files.length === 0) return;
     event.preventDefault();
-    attempt(() => findFile(files));
+    const isSheet = ({ name }) => /\.(xlsx?|et|csv|tsv)$/i.test(name);
+    // A table cannot be checked, so it is meant for the list beside which it fell.
+    const list = files.every(isSheet) && $('main .list.takes');
+    if (list) list.dispatchEvent(new DragEvent('drop', { dataTransfer: event.dataTransfer, cancelable: true }));
+    else attempt(() => findFile(files));
   });
 }

@@ -47,7 +47,7 @@ function groups() {
     { title: t('系统', 'System'), jobs: [[
       ...page('network', t('网络', 'Network')), ...page('packets', t('跨链件', 'Packets'), ['clerk', 'keeper'].some(hasRole)),
       ...page('block', t('区块', 'Blocks')), ...page('members', t('成员与设置', 'Members and settings')), ...page('votes', t('表决', 'Votes')),
-    ], [...page('staff', t('人员与岗位', 'Staff'), hasRole('manager')), ...page('rules', t('规则', 'Automation'))], help] },
+    ], page('staff', t('人员与岗位', 'Staff'), hasRole('manager')), page('rules', t('规则', 'Automation')), help] },
   ];
 }
 

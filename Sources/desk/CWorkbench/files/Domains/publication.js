@@ -77,7 +77,8 @@ export const publication = {
   further: [],
   repeats: ['propose', 'setItems', 'backdate'],
   sections: (record) => [
-    record.value.status !== 'PROPOSED' && hasTable(record) && rowSection(record), historySection(record)],
+    record.value.status !== 'PROPOSED' && hasTable(record) && rowSection(record),
+    record.value.facts.sort !== 'PLAN' && historySection(record)],
   nameOf: ({ value }) => recorded(value.facts.title),
   isNamedInQueue: true,
   keys: { approve: 'A', discard: 'R', withdraw: 'W' },

@@ -52,7 +52,7 @@ export async function readHealth() {
   const [first, ...further] = troublesOf(links);
   if (!first || own.tone === 'bad') return { ...own, links };
   const others = further.length + own.absent.length;
-  const brief = [first.brief, others > 0 && t(`，另有 ${others} 项`, `, and ${others} more`)];
+  const brief = [first.brief, others > 0 && t(`，另有 ${others} 处异常`, ` (+${others})`)];
   return { ...own, links, brief, since: null, sign: first.tone };
 }
 

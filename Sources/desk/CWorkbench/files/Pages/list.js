@@ -54,7 +54,7 @@ export async function listPage(kind, { query }) {
     attempt(async () => record(await droppedFiles(event.dataTransfer)));
   }
   const isFiltered = Object.keys(asked).length > 0;
-  return h('div.list', takesFiles ? { ondrop } : {},
+  return h(takesFiles ? 'div.list.takes' : 'div.list', takesFiles ? { ondrop } : {},
     heading({
       title: pluralOf(kind),
       below: takesFiles
