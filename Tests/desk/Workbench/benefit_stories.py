@@ -87,7 +87,7 @@ class Benefits(Office):
 
     def types_paper(self, clerk):
         clerk.page.goto("/claim")
-        clerk.presses("纸质票据|Paper invoice")
+        clerk.goes_to("纸质票据|Paper invoice")
         clerk.fills(**PAPER)
         clerk.front.locator('[name="care"]').select_option("住院")
         clerk.presses("录入|Enter")
@@ -164,7 +164,7 @@ class Benefits(Office):
         (HOME / "s.jsonl").write_text(json.dumps({"name": "460100:S1", "facts": facts}))
         yilian(f"settlement import {HOME}/s.jsonl")
         handler = self.person("insurance", "zh", WIDE)
-        handler.presses("月结与清算")
+        handler.goes_to("月结与清算")
         handler.fills(period="202509")
         handler.presses("查看")
         for step, name in (

@@ -114,7 +114,7 @@ class Debts(Story):
         with self.assertRaises(HTTPError) as refused:
             network.ask("insurance", f"/v1/claim/{CLAIM}/writeOff", {"amountFen": 10000}, home=HOME)
         self.assertEqual(json.load(refused.exception)["code"], "claim.other_debt")
-        clerk.presses("欠款|Debts")
+        clerk.goes_to("欠款|Debts")
         clerk.sees("1 笔欠款未结，共 400.00 元。|1 open debt, ¥400.00 in all.", NUMBER)
         clerk.inspect("debts")
         clerk.front.get_by_role("link", name=CLAIM).click()

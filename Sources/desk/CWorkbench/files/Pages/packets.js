@@ -8,7 +8,7 @@ import { ageWarning, heading, note, recorded, section, table } from '../parts.js
 import { packets } from '../Proofs/ledger.js';
 import { redraw } from '../router.js';
 import { counted, duration, t, time } from '../words.js';
-import { readLinks, troubleMessages } from './channels.js';
+import { readLinks, troubleMessages, troublesOf } from './channels.js';
 import { eachProven } from './list.js';
 import { chainName, contentButton, journeyOf, packetPage, subjectOf } from './packet.js';
 
@@ -48,14 +48,14 @@ export async function packetsPage({ key, query, every }) {
   ];
 }
 
-function verdict(inGroup, nameOf, { troubles }) {
+function verdict(inGroup, nameOf, links) {
   const [held, moving, returned] = ['held', 'moving', 'returned'].map(inGroup);
   const waiting = held.length > 0 ? held : moving;
   const count = waiting.length;
   const back = returned.length > 0
     && t(`${returned.length} 件已退回。`, ` ${counted(returned.length, 'packet')} returned.`);
   // This chain knows nothing of the packets that wait at the other end.
-  if (count === 0 && troubles.length > 0) {
+  if (count === 0 && troublesOf(links).length > 0) {
     return { tone: 'wait', title: [t('对方可能有送不到的跨链件。', 'Packets may wait at the other end.'), back] };
   }
   if (count === 0) return { title: [t('没有发现在等的跨链件。', 'No packet was found waiting.'), back] };
