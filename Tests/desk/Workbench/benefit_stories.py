@@ -86,7 +86,6 @@ class Benefits(Office):
         super().setUpClass()
 
     def types_paper(self, clerk):
-        clerk.page.goto("/claim")
         clerk.goes_to("纸质票据|Paper invoice")
         clerk.fills(**PAPER)
         clerk.front.locator('[name="care"]').select_option("住院")

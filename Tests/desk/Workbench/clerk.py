@@ -151,6 +151,7 @@ class Clerk:
 
     def goes_to(self, name, tab=None):
         self.keeps_pace()
+        self.page.locator("nav.side").wait_for(state="attached")
         if self.page.locator("#more").is_visible():
             self.page.locator("#more").click()
         self.page.locator("nav.side").get_by_text(self.words(name), exact=True).click()

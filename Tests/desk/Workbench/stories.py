@@ -551,14 +551,20 @@ class Stories(Story):
         self.meets_silence(clerk)
 
     def meets_silence(self, clerk):
-        """The neighbour is stopped already. Then the own router dies too."""
+        """The neighbour's node is stopped already. Then its router dies, and then the own one."""
+        def kill_router(chain):
+            os.kill(int((network.router_home(chain) / "router.pid").read_text()), signal.SIGKILL)
+
         pulse = clerk.page.locator(".pulse")
         clerk.goes_to("To do")
-        expect(pulse).to_contain_text("government has not answered")
+        expect(pulse).to_contain_text("The channel to government is stalled")
         pulse.click()
+        clerk.sees("no node of government is ready")
+        clerk.inspect("network-stalled")
+        kill_router("government")
+        expect(pulse).to_contain_text("government has not answered")
         clerk.sees("no router of government is linked")
-        clerk.inspect("network-silent")
-        os.kill(int((network.router_home("hainan") / "router.pid").read_text()), signal.SIGKILL)
+        kill_router("hainan")
         expect(pulse).to_contain_text("Our router")
         clerk.sees("That cuts this chain off from government", "start it")
         self.shows(self.clerk("province", "zh").logs_in("/network"), "network")

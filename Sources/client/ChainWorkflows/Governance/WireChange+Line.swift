@@ -30,7 +30,7 @@ package struct ChainNames: Sendable {
 
   /// The change in one line. `words` has its keys and all further details.
   package func line(_ change: WireChange) -> String {
-    "\(brief(change))".replacing(/\b[0-9a-f]{64}\b/) { name(of: String($0.output)) }
+    "\(brief(change))".replacing(/\b[0-9a-f]{64,}\b/) { name(of: String($0.output)) }
   }
 
   private func name(of id: String) -> String { names[id] ?? "\(id.prefix(Self.digits))…" }
