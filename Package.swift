@@ -410,8 +410,8 @@ let bureau = area(
       name: "PaymentWorkflows",
       dependencies: [
         "ClaimWorkflows", "RecordWorkflows", "ChainWorkflows", "Clocks", "LedgerClient",
-        "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "Wording", "Wire",
-        "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+        "LightVerifier", "LedgerModel", "BuiltinContracts", "Documents", "NetworkLayout", "Wording",
+        "Wire", "Cryptography", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
       ]),
     .target(
       name: "Workflows",

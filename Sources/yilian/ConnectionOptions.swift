@@ -72,6 +72,9 @@ final class ConnectionOptions: ParsableArguments, @unchecked Sendable {
     guard nodes.isEmpty || genesis != nil else {
       throw ValidationError("--node needs --genesis FILE: answers are proven against it.")
     }
+    if let url = routers.first(where: { !HTTPAddress.isWellFormed($0) }) {
+      throw ValidationError("--router is '\(url)': write a status address as http://host:port.")
+    }
   }
 
   /// Opens the chain, through the first of its nodes that is ready.

@@ -123,12 +123,7 @@ public struct NodeConnection: Sendable {
   private static func checked(
     _ url: String, _ protected: ProtectedHosts
   ) throws(ClientFault) -> String {
-    let host = ["http://", "https://"].compactMap { scheme in
-      url.hasPrefix(scheme) ? url.dropFirst(scheme.count) : nil
-    }.first
-    guard let host, !host.isEmpty, !host.hasPrefix("/"), !host.hasSuffix("/"),
-      !host.contains(where: "?#".contains)
-    else {
+    guard HTTPAddress.isWellFormed(url) else {
       throw .unreachable(url: url, reason: "not of the form http://host:port or https://host:port")
     }
     guard protected.allow(url) else {

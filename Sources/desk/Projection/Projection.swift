@@ -96,12 +96,12 @@ public final class Projection: Sendable {
   public func search(
     _ table: String, filters: [Filter], text: String?, before: UInt64?, limit: Int
   ) throws(ProjectionFault) -> [Hit] {
-    try search(table, filters: filters, text: text, labels: nil, before: before, limit: limit)
+    try search(table, filters: filters, text: text, labels: [], before: before, limit: limit)
   }
 
-  /// The same among the rows that have one of some labels, unless those are `nil`.
+  /// The same among the rows that have a label of each list.
   package func search(
-    _ table: String, filters: [Filter], text: String?, labels: [String]?, before: UInt64?,
+    _ table: String, filters: [Filter], text: String?, labels: [[String]], before: UInt64?,
     limit: Int
   ) throws(ProjectionFault) -> [Hit] {
     let deadline = ContinuousClock.now + limits.searchTime

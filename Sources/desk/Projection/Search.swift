@@ -7,7 +7,7 @@ struct Search {
   let table: Projection.Table
   let filters: [Projection.Filter]
   let text: FullText
-  let labels: [String]?
+  let labels: [[String]]
   let limits: Limits
   let deadline: ContinuousClock.Instant
   let connection: any Connection
@@ -20,7 +20,7 @@ struct Search {
     let labelled = labels.map { Labels.keys(having: $0, dialect) }
     let hasLabel = labelled.map { "EXISTS (\($0) AND key = \(table.rows).key)" }
     let all =
-      try [hasLabel].compactMap(\.self) + table.conditions(of: filters, dialect)
+      try hasLabel + table.conditions(of: filters, dialect)
       + (text.terms.isEmpty ? [] : [table.condition(for: text, dialect)])
     var known = try positionsOfRareLabels()
     if known == nil { known = try positionsOfRareText() }
@@ -49,7 +49,7 @@ struct Search {
   }
 
   private func positionsOfRareLabels() throws(ProjectionFault) -> [Int64]? {
-    guard let labels else { return nil }
+    guard let labels = labels.first else { return nil }
     return try positions(ofFew: Labels.keys(having: labels, connection.dialect))
   }
 

@@ -123,6 +123,10 @@ public struct DeskConfiguration: Codable, Hashable, Sendable {
     let file = home.appending(path: Self.fileName).path
     let protected = ProtectedHosts(protectedHosts)
     try protected.check(nodes, field: "nodes", file: file)
+    if let url = routers?.first(where: { !HTTPAddress.isWellFormed($0) }) {
+      throw .malformed(
+        path: file, reason: "routers has '\(url)': write a status address as http://host:port")
+    }
     try protected.check(routers ?? [], field: "routers", file: file)
     try protected.check((webhooks ?? []).map(\.url), field: "webhooks", file: file)
   }

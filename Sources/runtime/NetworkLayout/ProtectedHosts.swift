@@ -47,6 +47,9 @@ package struct ProtectedHosts: Sendable {
 
   /// Refuses the first address in a field of a file to which no records may be sent.
   package func check(_ urls: [String], field: String, file: String) throws(LayoutFault) {
+    guard !urls.contains(where: HTTPAddress.hasImpossiblePort) else {
+      throw .malformed(path: file, reason: "\(field) names a port above 65535: correct it")
+    }
     guard let url = urls.first(where: { !allow($0) }) else { return }
     // The rest of an address may hold a secret.
     let host = Self.host(of: url)

@@ -28,9 +28,7 @@ struct ListChannels: LedgerCommand {
     for channel in map.channels {
       if let trouble = channel.trouble { Terminal.print("\(channel.id): \(trouble)") }
       if let detail = channel.detail { Terminal.print("\(channel.id): \(detail)") }
-      for origin in channel.behind where origin.isCutOff && channel.state == .good {
-        Terminal.print("\(channel.id): \(origin.words)")
-      }
+      for origin in channel.behind { Terminal.print("\(channel.id): \(origin.words)") }
     }
     Terminal.print("The counts are proven. The states and times are only reported by routers.")
   }

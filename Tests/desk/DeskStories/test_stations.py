@@ -121,7 +121,15 @@ class Stations(unittest.TestCase):
                 self.assertIn(code, ["station.no_right", "desk.not_permitted"], name)
                 refused += code == "station.no_right"
         self.assertGreater(refused, 200)
-        for path in "events", "todos", "staff", "changes", "totals/account", "settlement", "waiting":
+        for path in (
+            "events",
+            "todos",
+            "staff",
+            "changes",
+            "totals/account",
+            "settlement",
+            "waiting",
+        ):
             self.assertEqual(town.refusal(f"/v1/{path}"), NO_RIGHT)
 
     def test_a_station_reads_only_its_own_people(self):
@@ -164,10 +172,12 @@ class Stations(unittest.TestCase):
         eventually(lambda: listed(village) == {keys[OWN]})
         self.assertEqual(listed(town), {keys[OWN]})
         self.assertEqual(listed(bureau, "?community=V1"), {keys[OWN]})
-        self.assertEqual(listed(village, "?community=V2"), set())
+        eventually(lambda: listed(bureau, "?community=V2"))
+        foreign = village.done("/v1/account?community=V2&limit=1")
+        self.assertEqual((foreign["records"], foreign["cursor"]), ([], None))
         self.assertNotIn(OWN.encode(), village.ask("/v1/exports/account").body)
         self.assertEqual(openings(), before)
-        self.assertEqual(village.refusal("/v1/exports/account", {})[0], 400)
+        self.assertEqual(village.refusal("/v1/exports/account", {"purpose": " "})[0], 400)
         named = village.ask("/v1/exports/account", {"purpose": "核对名册"}).body
         self.assertEqual([one.encode() in named for one in (OWN, STRANGER)], [True, False])
         self.assertEqual(openings(), before + 1)

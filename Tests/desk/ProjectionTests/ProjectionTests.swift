@@ -63,7 +63,7 @@ private let invoices = Projection.Table(
   func labels(_ engine: TestDatabase.Engine) throws {
     try TestDatabase.with(engine) { database in
       let projection = try database.open(Limits(rowsPerSegment: 2, commonTextRows: 3))
-      func keys(_ labels: [String], before: UInt64? = nil) throws -> [String] {
+      func keys(_ labels: [String]..., before: UInt64? = nil) throws -> [String] {
         try projection.search(
           "invoice", filters: [], text: nil, labels: labels, before: before, limit: 9
         ).map(\.key)
@@ -74,6 +74,8 @@ private let invoices = Projection.Table(
       #expect(try keys(["村'1"]) == ["1"])
       #expect(try keys(["all", "村'1"], before: 4) == ["3", "2", "1", "0"])
       #expect(try keys([]).isEmpty)
+      #expect(try keys(["all"], ["村'1"]) == ["1"])
+      #expect(try keys(["村'1"], ["other"]).isEmpty)
       try projection.label([(key: "1", labels: ["other"])], from: 6, next: 7, history: "")
       #expect(try keys(["村'1"]).isEmpty)
       #expect(try projection.labelProgress().position == 7)

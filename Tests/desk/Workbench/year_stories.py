@@ -23,14 +23,19 @@ PLAN = {
 def workbook(sheets):
     """The least that a spreadsheet program would save."""
     schemas = "http://schemas.openxmlformats.org"
-    main, links = f"{schemas}/spreadsheetml/2006/main", f"{schemas}/officeDocument/2006/relationships"
+    main, links = (
+        f"{schemas}/spreadsheetml/2006/main",
+        f"{schemas}/officeDocument/2006/relationships",
+    )
 
     def relations(*targets):
         items = "".join(
             f'<Relationship Id="r{at}" Type="{links}/{kind}" Target="{target}"/>'
             for at, (kind, target) in enumerate(targets)
         )
-        return f'<Relationships xmlns="{schemas}/package/2006/relationships">{items}</Relationships>'
+        return (
+            f'<Relationships xmlns="{schemas}/package/2006/relationships">{items}</Relationships>'
+        )
 
     def row(line):
         cells = (f'<c t="inlineStr"><is><t>{cell}</t></is></c>' for cell in line.split(","))

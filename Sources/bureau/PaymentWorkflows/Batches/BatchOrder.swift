@@ -55,6 +55,11 @@ extension Session {
     }
     if try await orderAsMissing(batch, decision) { return }
     let earlierCopies = batch.state.status == .ordered ? try await copies(of: name) : nil
+    var decision = decision
+    // The money of a batch that was ordered without a file leaves only now.
+    if batch.state.status == .ordered, earlierCopies == nil, !order.payees.isEmpty {
+      decision = try await heedingSilence(decision, of: name, batch.state)
+    }
     var plans: [Plan] = []
     if batch.state.status == .approved {
       try await checkPayees(of: batch, decision, overrides: !checksPayees)

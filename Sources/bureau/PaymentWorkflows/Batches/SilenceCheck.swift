@@ -23,7 +23,7 @@ extension Session {
     // The bank has a missing order already, and the batch only puts it on record.
     guard !origins.isEmpty, try await comparison().missingOrder(like: batch, named: name) == nil
     else { return decision }
-    guard decision.despiteSilence, !decision.reason.allSatisfy(\.isWhitespace) else {
+    guard decision.despiteSilence, decision.reason.contains(where: \.isLetter) else {
       throw Self.refusal(for: origins)
     }
     var decision = decision
@@ -40,14 +40,16 @@ extension Session {
         code: "fund.origin_silent", field: "origins", value: named.joined(separator: ", "),
         remedy: "the named chain has been cut off, and may have reversed an invoice of this batch: "
           + "wait until its channel works again. To go on now, ask that chain's operators, and "
-          + "give their answer as the reason, with --despite-silence")
+          + "give their answer as the reason, with --despite-silence of 'fund approve' or "
+          + "'fund order'")
     }
     return .refused(
       code: "fund.origin_unknown", field: "origins", value: named.joined(separator: ", "),
       remedy: "no router reports when the named chain was last heard, and it may have reversed an "
         + "invoice of this batch: start this chain's router, and name its status address as "
-        + "'routers' in desk.json or with --router. To go on now, give a reason, with "
-        + "--despite-silence")
+        + "'routers' in desk.json or with --router. 'yilian channel list' says what is wrong with "
+        + "a named one. To go on now, give a reason, with --despite-silence of 'fund approve' or "
+        + "'fund order'")
   }
 
   /// While every origin is heard, this reads nothing of the batch.

@@ -2,6 +2,7 @@ internal import BuiltinContracts
 internal import Cryptography
 package import LedgerClient
 internal import LedgerModel
+internal import NetworkLayout
 package import Wire
 internal import Wording
 
@@ -13,7 +14,12 @@ package struct ChainNames: Sendable {
   /// By id, in hexadecimal digits.
   private var names: [String: String] = [:]
 
-  package init(in changes: [WireChange], on ledger: RemoteLedger) async throws {
+  /// - Parameter news: Only routers know the names of the chains behind a hub.
+  package init(in changes: [WireChange], on ledger: RemoteLedger, _ news: NetworkNews) async throws
+  {
+    for origin in news.originsBehindHubs where !origin.name.isEmpty {
+      names[origin.chain] = "\(origin.name) (\(origin.chain.prefix(Self.digits)))"
+    }
     let named = changes.flatMap { change in
       [change.setChannel.remoteChain, change.setRegister.chain, change.retireChain.chain]
     }
@@ -59,7 +65,7 @@ package struct ChainNames: Sendable {
     guard !terms.closed else { return "close channel \(terms.id) to \(other)" }
     let words: Words =
       "open channel \(terms.id) to \(other), for \(terms.messageTypes.count) types of messages"
-    let released = Set(terms.grounds.map(\.kind)).subtracting([OnApplication.kind]).sorted()
+    let released = Set(terms.grounds.filter { !$0.isOnApplication }.map(\.kind)).sorted()
     guard !released.isEmpty else { return words }
     return "\(words); it releases without their owners: \(released.joined(separator: ", "))"
   }

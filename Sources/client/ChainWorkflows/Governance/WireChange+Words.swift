@@ -159,10 +159,12 @@ extension WireChannelRecord {
 }
 
 extension WireGround {
+  var isOnApplication: Bool { kind == OnApplication.kind }
+
   package var words: Words {
-    kind == OnApplication.kind
- ? "invoice, \(region.asRegion), to \(recipient) only on its payer's application"
- : "\(kind), \(region.asRegion), to \(recipient) for the purpose \(purpose)"
+    isOnApplication
+      ? "invoice, \(region.asRegion), to \(recipient) only on its payer's application"
+      : "\(kind), \(region.asRegion), to \(recipient) for the purpose \(purpose)"
   }
 }
 

@@ -54,6 +54,10 @@ package struct NetworkNews: OriginNews {
 
   package init(_ routers: [Router] = []) { self.routers = routers }
 
+  var originsBehindHubs: [RouterReport.Origin] {
+    routers.compactMap(\.report).flatMap(\.channels).flatMap { $0.news?.behind ?? [] }
+  }
+
   package func origin(_ chain: [UInt8], through hub: [UInt8]) -> RouterReport.Origin {
     let reports = routers.compactMap(\.report)
     let channels = Set(reports.flatMap(\.channelIDs)).sorted()

@@ -67,7 +67,7 @@ extension Desk {
 
 extension Call {
   /// The operator's unit, or the one that a program without a unit names.
-  fileprivate func unit() throws(Problem) -> String? {
+  func unit() throws(Problem) -> String? {
     guard let named = request.header("yilian-unit") else { return user.unit }
     guard user.unit.map({ $0 == named }) ?? user.isProgram else {
       throw Problem(

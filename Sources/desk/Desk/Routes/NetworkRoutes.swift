@@ -40,7 +40,7 @@ extension Desk {
   ) { desk, call in
     let facts = await desk.channels.facts(in: desk.followersSession)
     let map = NetworkMap(facts ?? [], desk.routers.known)
-    let seesDetails = call.user.unit == nil && call.user.has([["clerk", "keeper", "manager"]])
+    let seesDetails = try call.unit() == nil && call.user.has([["clerk", "keeper", "manager"]])
     return try WebResponse(
       JSON(encoding: seesDetails ? map : map.withoutDetails)
         + ["chain": .text(desk.ledger.genesis.name), "isRead": .flag(facts != nil)])

@@ -42,6 +42,9 @@ extension Desk {
   /// The purpose that a request gives for an opening, which this logs.
   func reason(of call: Call, toOpen kind: String) throws(Problem) -> AuthorisationReason {
     let purpose = try call.text("purpose")
+    guard !purpose.allSatisfy(\.isWhitespace) else {
+      throw .invalid("purpose", "", remedy: "say why the record is opened")
+    }
     guard purpose.utf8.count <= 1_024 else {
       throw .invalid("purpose", "", remedy: "send at most \(1_024) bytes")
     }

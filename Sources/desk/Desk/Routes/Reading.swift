@@ -165,7 +165,8 @@ extension Desk {
     if residents != nil { progress = try await labelProgress(within: progress) }
     var hits = try await projection.reading {
       try $0.search(
-        kind.name, filters: filters, text: text?.text, labels: residents?.labels, before: cursor,
+        kind.name, filters: filters, text: text?.text, labels: residents?.labels ?? [],
+        before: cursor,
         limit: most)
     }
     var next = hits.count == most ? hits.last?.position : nil

@@ -68,7 +68,8 @@ extension Desk {
     // Expired ones stay listed until the next proposal or vote.
     let ids = all.filter { answer.header.timeMs < $0.deadlineMs }.map(\.proposal)
     let states = try await ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
-    let names = try await ChainNames(in: states.flatMap { $0?.changes ?? [] }, on: ledger)
+    let names = try await ChainNames(
+      in: states.flatMap { $0?.changes ?? [] }, on: ledger, routers.known)
     let proposals = zip(ids, states).compactMap { id, state -> JSON? in
       state.map { $0.json(names) + ["id": .text(id), "deadlineMs": .number($0.deadlineMs)] }
     }
@@ -88,7 +89,8 @@ extension Desk {
     }
     let states = try await ledger.messages(WireProposal.self, of: ids.map(Governance.proposal))
     let roster = try await ledger.roster()
-    let names = try await ChainNames(in: states.flatMap { $0?.changes ?? [] }, on: ledger)
+    let names = try await ChainNames(
+      in: states.flatMap { $0?.changes ?? [] }, on: ledger, routers.known)
     var decisions: [JSON] = []
     for (event, (id, state)) in zip(events, zip(ids, states)) {
       guard let state else { continue }

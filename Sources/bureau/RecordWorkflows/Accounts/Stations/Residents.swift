@@ -24,12 +24,14 @@ package struct Residents: Sendable {
     if scopes.isEmpty { return nil }
   }
 
-  /// Each of these persons has one of these labels.
-  package var labels: [String] {
-    guard let scope = scopes.first else { return [] }
-    return scope.reaches.map { reach in
-      reach == .unit ? Self.label(ofUnit: scope.unit) : Self.label(ofRegion: scope.region)
-    }.sorted()
+  /// Each of these persons has a label of each list. The index must apply them all, or its cursors
+  /// would tell of persons outside the scope.
+  package var labels: [[String]] {
+    scopes.map { scope in
+      scope.reaches.map { reach in
+        reach == .unit ? Self.label(ofUnit: scope.unit) : Self.label(ofRegion: scope.region)
+      }.sorted()
+    }
   }
 
   package func includes(_ value: ProvenValue) -> Bool {

@@ -226,7 +226,8 @@ const outcome = ({ title, changed, refused }) => message(refused > 0 ? 'wait' : 
 
 /** @param {string} period As yyyymm, or a year. */
 function periodWords(period) {
-  const [year, month] = [period.slice(0, 4), period.slice(4)];
+  const year = period.slice(0, 4);
+  const month = period.slice(4);
   if (!month) return t(`${year} 年度清算`, `Clearing of ${year}`);
   return t(`${year} 年 ${Number(month)} 月月结`, `Claims of ${year}-${month}`);
 }

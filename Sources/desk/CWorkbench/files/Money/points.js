@@ -25,7 +25,8 @@ const step = (title, state, actions) => h('li', h('strong', title), h('div', sta
 
 /** @param {string} year */
 export async function pointsSection(year) {
-  const [publications, statements] = [kindNamed('publication'), kindNamed('statement')];
+  const publications = kindNamed('publication');
+  const statements = kindNamed('statement');
   if (!publications || !statements) return null;
   const ofYear = { 'period.min': `${year}01`, 'period.max': `${year}12` };
   const [found, ...tables] = await Promise.all([
@@ -35,7 +36,8 @@ export async function pointsSection(year) {
   ]);
   /** @type {Publication[]} */
   const living = found.records.filter((/** @type {Publication} */ { value }) => ['PROPOSED', 'IN_FORCE'].includes(value.status));
-  const [plans, values] = [living.filter((one) => !isValue(one)), living.filter(isValue)];
+  const plans = living.filter((one) => !isValue(one));
+  const values = living.filter(isValue);
   const count = (/** @type {string[]} */ ...statuses) =>
     tables.flatMap((totals) => statuses.map((status) => totals.statuses?.[status] ?? 0)).reduce((sum, one) => sum + one, 0);
   /** @type {(status: string, text: string) => unknown} */

@@ -45,7 +45,7 @@ export async function membersPage() {
       const own = chain.members.filter((one) => one.organisation === id);
       return section([organisation(id), isSuspended && h('span.bad', t('（已暂停）', ' (suspended)'))], null,
         own.length === 0 ? note(t('没有成员。', 'No member.'))
-          : table([word('member'), t('角色', 'Roles'), t('区划', 'Region'), word('status')], own.map(cells)));
+          : table([word('member'), t('角色', 'Roles'), t('区划', 'Region'), { right: word('status') }], own.map(cells)));
     }), [
       section(t('保障措施', 'Safeguards'), null, pairs(Object.entries(chain.safeguards).map(([name, isOn]) =>
         [called(name), h(isOn ? 'span.ok' : 'span.wait', isOn ? t('开', 'on') : t('关', 'off'))]))),

@@ -18,7 +18,7 @@ import { fieldsOf, isEnum, isMessage } from '../Proofs/schemas.js';
 import { stepButtons } from '../steps.js';
 import { timeline } from '../timeline.js';
 import { counted, duration, listed, t, time, word } from '../words.js';
-import { CUT_OFF_MS } from './channels.js';
+import { CUT_OFF_MS, LATE_MS } from './channels.js';
 
 export async function recordPage(kind, { key, state }) {
   const record = await read(kind, key);
@@ -47,8 +47,9 @@ export function originNote({ news }) {
   const way = news.hub && t(['，经', chainInWords(news.hub), '转发'], [', passed on by ', chainInWords(news.hub)]);
   const start = [t(['这是', origin, '记录的副本'], ['This is a copy from ', origin]), way, t('。', '. ')];
   if (news.ageMs < CUT_OFF_MS) {
-    return note(start, t(`据路由报告，那里 ${duration(news.ageMs)}之前的变动都已送到。`,
-      `A router reports that its news is at most ${duration(news.ageMs)} old.`));
+    const age = t(`据路由报告，那里最近 ${duration(news.ageMs)}的变动可能还没有送到。`,
+      `A router reports that changes of the last ${duration(news.ageMs)} may not have arrived.`);
+    return news.ageMs < LATE_MS ? note(start, age) : message('wait', h('p', start, age));
   }
   return payNothing('wait', h('p', start, h('strong', news.ageMs === undefined
     ? t('不知道那里的消息有多旧，它可能已被更改。', 'The age of its news is unknown, so it may have changed there.')

@@ -91,7 +91,7 @@ const inWords = (change) => change
   .replace(/(\w+)=(on\b|off\b)?/g,
     (_, name, value) => `${settings()[name] ?? name} = ${state(value)}`);
 
-export const linesOf = ({ lines }) => lines.map((line) => h('p', recorded(inWords(line))));
+export const linesOf = ({ lines }) => h('ul.changes', lines.map((line) => h('li', recorded(inWords(line)))));
 
 /** One line for each change. Keys and further details are folded. */
 const changesOf = (proposal) => [linesOf(proposal),

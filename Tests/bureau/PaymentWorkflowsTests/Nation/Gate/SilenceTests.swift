@@ -1,4 +1,5 @@
 import BuiltinContracts
+import Documents
 import LedgerClient
 import LedgerModel
 import NetworkLayout
@@ -56,14 +57,15 @@ import Testing
     chain.news.value = SameNews(ageMs: Self.cutOffMs)
     try await bureau.review(batch, "review", as: "review-1")
     try await bureau.review(batch, "recheck", as: "review-2")
-    let (reviewer, treasurer) = (chain["review-3"], chain["treasurer"])
+    let reviewer = chain["review-3"]
+    let treasurer = chain["treasurer"]
     let steps: [(Session, (Decision) async throws -> Plan)] = [
       (reviewer, { try await reviewer.review(batch: batch, step: "approve", $0) }),
       (treasurer, { try await treasurer.order(batch: batch, $0) }),
     ]
     for (session, plan) in steps {
       var decision = Decision.of(session.identity.member)
-      for (insists, reason) in [(true, " "), (false, "called finance")] {
+      for (insists, reason) in [(true, " \u{200B}"), (false, "called finance")] {
         decision.despiteSilence = insists
         decision.reason = reason
         let fault = await #expect(throws: LedgerClientFault.self) { _ = try await plan(decision) }
@@ -76,6 +78,29 @@ import Testing
     let kept = Array("fund.origin_silent: called finance".utf8)
     let explained = try chain.events(of: Funds.asset(batch)).filter { $0.details.contains(kept) }
     #expect(explained.map(\.operation) == ["approve", "order"])
+  }
+
+  @Test("The first file of a batch that was ordered without one waits, and a copy does not")
+  func firstFile() async throws {
+    for _ in 1...3 { #expect(try await bureau.carryOn()) }
+    let treasurer = chain["treasurer"]
+    try await treasurer.submit(treasurer.order(batch: batch, .of("treasurer")))
+    var files = 0
+    func write() async throws {
+      try await treasurer.order(
+        batch: batch, as: .text, from: Bureau.fundAccount, over: nil, .of("treasurer"),
+        checksPayees: true
+      ) { _, _ in files += 1 }
+    }
+    chain.news.value = SameNews(ageMs: Self.cutOffMs)
+    let fault = await #expect(throws: LedgerClientFault.self) { try await write() }
+    #expect(fault?.refusalCode == "fund.origin_silent")
+    #expect(files == 0)
+    for ageMs in [0, Self.cutOffMs] {
+      chain.news.value = SameNews(ageMs: ageMs)
+      try await write()
+    }
+    #expect(files == 2)
   }
 
   private func state() throws -> FundState {
