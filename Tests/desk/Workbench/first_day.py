@@ -40,16 +40,26 @@ class FirstDay(Story):
         _, *middle, last = examples.commands(ROOT / "README.md")
         lines = shell.said["trial"].splitlines()
         self.assertEqual(
-            [line.split()[0] for line in lines], ["Ready,", "Open", "Patient", "Logins"]
+            [line.split()[0] for line in lines], ["Ready,", "Open", "Auditor", "Patient", "Logins"]
         )
+        self.auditor(*re.search(r"(http\S+) as (\S+), .* in (\S+)", lines[2]).groups())
         self.every_post_has_work()
         self.only_the_trial_has_a_tour()
         certificate = self.tour(re.search(r"http\S+", lines[1])[0])
-        self.patient(*re.search(r"(http\S+) as (\S+), (\w+), (\d+), code (\d+)", lines[2]).groups())
+        self.patient(*re.search(r"(http\S+) as (\S+), (\w+), (\d+), code (\d+)", lines[3]).groups())
         for command in middle:
             self.assertIsNone(examples.fault(shell, command))
         self.checker(certificate)
         self.assertIsNone(examples.fault(shell, last))
+
+    def auditor(self, url, login, file):
+        """Beijing is behind the hub, and so is drawn inside it."""
+        clerk = self.clerk(url, "zh", PHONE)
+        clerk.logs_in("/network", login, (network.FOLDER / file).read_text().strip())
+        expect(clerk.front.locator(".ends > li.ok")).to_have_count(2)
+        expect(clerk.front.locator(".behind")).to_contain_text("北京")
+        clerk.inspect("trial-network")
+        clerk.page.close()
 
     def every_post_has_work(self):
         for login, member, desk, task in [

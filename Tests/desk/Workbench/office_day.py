@@ -124,7 +124,7 @@ class Office(Story):
         self.first.presses("初审通过")
         if patient:
             self.first.fills(holder=patient.name, account=patient.account)
-            self.confirms(self.first)
+        self.confirms(self.first)
         self.opens(self.last, "终审", "报销单")
         self.last.presses("终审通过")
 
