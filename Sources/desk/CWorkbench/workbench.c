@@ -147,6 +147,9 @@ static const unsigned char file_static_Handbook_pictures_month_approval_png[] = 
 static const unsigned char file_static_Handbook_pictures_month_png[] = {
 #embed "../../../docs/zh/handbook/pictures/month.png"
 };
+static const unsigned char file_static_Handbook_pictures_network_png[] = {
+#embed "../../../docs/zh/handbook/pictures/network.png"
+};
 static const unsigned char file_static_Handbook_pictures_order_png[] = {
 #embed "../../../docs/zh/handbook/pictures/order.png"
 };
@@ -161,6 +164,9 @@ static const unsigned char file_static_Handbook_pictures_payable_png[] = {
 };
 static const unsigned char file_static_Handbook_pictures_person_png[] = {
 #embed "../../../docs/zh/handbook/pictures/person.png"
+};
+static const unsigned char file_static_Handbook_pictures_plan_png[] = {
+#embed "../../../docs/zh/handbook/pictures/plan.png"
 };
 static const unsigned char file_static_Handbook_pictures_policy_approval_png[] = {
 #embed "../../../docs/zh/handbook/pictures/policy-approval.png"
@@ -179,6 +185,9 @@ static const unsigned char file_static_Handbook_pictures_review_png[] = {
 };
 static const unsigned char file_static_Handbook_pictures_staff_png[] = {
 #embed "../../../docs/zh/handbook/pictures/staff.png"
+};
+static const unsigned char file_static_Handbook_pictures_year_png[] = {
+#embed "../../../docs/zh/handbook/pictures/year.png"
 };
 static const unsigned char file_static_Handbook_points_md[] = {
 #embed "../../../docs/zh/handbook/points.md"
@@ -638,17 +647,20 @@ static const struct {
     {"/static/Handbook/pictures/debts.png", file_static_Handbook_pictures_debts_png, sizeof file_static_Handbook_pictures_debts_png},
     {"/static/Handbook/pictures/month-approval.png", file_static_Handbook_pictures_month_approval_png, sizeof file_static_Handbook_pictures_month_approval_png},
     {"/static/Handbook/pictures/month.png", file_static_Handbook_pictures_month_png, sizeof file_static_Handbook_pictures_month_png},
+    {"/static/Handbook/pictures/network.png", file_static_Handbook_pictures_network_png, sizeof file_static_Handbook_pictures_network_png},
     {"/static/Handbook/pictures/order.png", file_static_Handbook_pictures_order_png, sizeof file_static_Handbook_pictures_order_png},
     {"/static/Handbook/pictures/paper.png", file_static_Handbook_pictures_paper_png, sizeof file_static_Handbook_pictures_paper_png},
     {"/static/Handbook/pictures/patient.png", file_static_Handbook_pictures_patient_png, sizeof file_static_Handbook_pictures_patient_png},
     {"/static/Handbook/pictures/payable.png", file_static_Handbook_pictures_payable_png, sizeof file_static_Handbook_pictures_payable_png},
     {"/static/Handbook/pictures/person.png", file_static_Handbook_pictures_person_png, sizeof file_static_Handbook_pictures_person_png},
+    {"/static/Handbook/pictures/plan.png", file_static_Handbook_pictures_plan_png, sizeof file_static_Handbook_pictures_plan_png},
     {"/static/Handbook/pictures/policy-approval.png", file_static_Handbook_pictures_policy_approval_png, sizeof file_static_Handbook_pictures_policy_approval_png},
     {"/static/Handbook/pictures/publish.png", file_static_Handbook_pictures_publish_png, sizeof file_static_Handbook_pictures_publish_png},
     {"/static/Handbook/pictures/reconcile.png", file_static_Handbook_pictures_reconcile_png, sizeof file_static_Handbook_pictures_reconcile_png},
     {"/static/Handbook/pictures/recovery.png", file_static_Handbook_pictures_recovery_png, sizeof file_static_Handbook_pictures_recovery_png},
     {"/static/Handbook/pictures/review.png", file_static_Handbook_pictures_review_png, sizeof file_static_Handbook_pictures_review_png},
     {"/static/Handbook/pictures/staff.png", file_static_Handbook_pictures_staff_png, sizeof file_static_Handbook_pictures_staff_png},
+    {"/static/Handbook/pictures/year.png", file_static_Handbook_pictures_year_png, sizeof file_static_Handbook_pictures_year_png},
     {"/static/Handbook/points.md", file_static_Handbook_points_md, sizeof file_static_Handbook_points_md},
     {"/static/Handbook/review.md", file_static_Handbook_review_md, sizeof file_static_Handbook_review_md},
     {"/static/Handbook/treasury.md", file_static_Handbook_treasury_md, sizeof file_static_Handbook_treasury_md},

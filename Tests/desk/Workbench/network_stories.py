@@ -79,6 +79,28 @@ class NetworkStories(Story):
         clerk.sees("This chain has no channel")
         self.assertEqual(asked - {"/v1/todos", "/v1/events"}, {"/v1/network", "/v1/channels"})
 
+    def test_a_step_that_must_wait_goes_on_only_with_a_tick_and_a_reason(self):
+        clerk = self.clerk("finance", "zh", PHONE).logs_in("/rules")
+        clerk.page.evaluate("""async () => {
+          const { askHeeding } = await import('/static/Money/silence.js');
+          window.sent = [];
+          askHeeding('复核通过', '1 笔，400.00 元？', async (values) => {
+            sent.push(values);
+            if (!values.despiteSilence) throw { code: 'fund.origin_unknown', value: 'finance' };
+          });
+        }""")
+        clerk.presses("确认")
+        clerk.sees("1 笔，400.00 元？", "不知道来源链 finance", "desk.json")
+        clerk.inspect("silence")
+        clerk.fills(reason="已电话核实")
+        clerk.presses("仍然办理")
+        self.assertEqual(clerk.page.evaluate("sent"), [{}])
+        clerk.front.get_by_label("已向来源链核实").check()
+        clerk.presses("仍然办理")
+        clerk.page.wait_for_function("() => sent.length === 2")
+        stated = {"despiteSilence": True, "reason": "已电话核实"}
+        self.assertEqual(clerk.page.evaluate("sent[1]"), stated)
+
     def test_latin_word_on_a_chinese_page_is_found(self):
         clerk = self.clerk("finance", "zh").logs_in("/rules")
         clerk.front.evaluate("""async (main) => {

@@ -56,7 +56,7 @@ function routerTrouble(router, channels) {
       ['Our router ', routerName(router), since ? ` has not answered for ${since}` : ' does not answer']),
     lines: [cut.length > 0 ? t(['与', names, '的跨链因此中断。'], ['That cuts this chain off from ', names, '.'])
       : t('其他路由仍在转交。', 'Other routers still carry the packets.'), withCode(router.trouble),
-    router.name && router.url && h('code', router.url), cut.length > 0 && effect()],
+    router.name && router.url && [t('地址：', 'Address: '), h('code', router.url)], cut.length > 0 && effect()],
   };
 }
 
@@ -73,7 +73,7 @@ function channelTrouble(alike) {
     late: t(['与', names, '的往来滞后'], ['The channel to ', names, ' is late']),
   };
   return {
-    tone: toneOf(first), lines: [withCode(first.trouble), first.detail && h('code', first.detail), toneOf(first) === 'bad' && effect()],
+    tone: toneOf(first), lines: [withCode(first.trouble), first.detail && [t('路由的原话：', 'The router says: '), h('code', first.detail)], toneOf(first) === 'bad' && effect()],
     brief: briefs[first.state] ?? t(['不知道与', names, '的跨链是否畅通'], ['The state of the channel to ', names, ' is unknown']),
   };
 }

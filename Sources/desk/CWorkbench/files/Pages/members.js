@@ -19,7 +19,7 @@ function cells(one) {
   const roles = one.roles.map((role) => (Object.keys(glossary).includes(role) ? word(role) : recorded(role)));
   return [[member(one.id), h('small', recorded(one.id))],
     [joined(roles, t('、', ', ')), one.hasIndexKey && h('small', t('持有索引密钥', 'holds the index key'))],
-    one.region || t('不限', 'any'),
+    one.region || t('不限区划', 'any region'),
     [one.isSuspended || hasEnded ? h('span.bad', one.isSuspended ? t('已暂停', 'suspended') : t('已到期', 'expired')) : t('有效', 'valid'),
       one.validUntilMs > 0 && h('small', t('至 ', 'until '), time(one.validUntilMs))]];
 }
