@@ -10,7 +10,7 @@ from functools import cache
 from pathlib import Path
 
 from answers import without_proofs
-from harness import fetch, must, output, program, read_json, web, yilian
+from harness import edit_json, fetch, must, output, program, read_json, web, yilian
 from waiting import tries
 
 PATIENCE = 180
@@ -92,8 +92,18 @@ def start_nodes():
         until(f"{home} is ready", is_ready)
 
 
+def name_routers():
+    """The checklist's step without which batches wait: each desk learns of its chain's routers."""
+    routers = [read_json(file) for file in sorted(Path("nation/routers").glob("*/router.json"))]
+    for chain in CHAINS:
+        own = [one for one in routers if one["name"].startswith(chain)]
+        for file in Path("nation", chain).glob("desk-*/desk.json"):
+            edit_json(file, routers=[f"http://127.0.0.1:{one['statusPort']}" for one in own])
+
+
 def start_desks():
     """Without routers, so that packets stay where they are."""
+    name_routers()
     launch("yilian-desk", "stand-in", "nation/providers/stand-in")
     each(lambda chain: on(chain, "network start"), CHAINS)
 
