@@ -76,7 +76,7 @@ public final class Desk: Service {
     try checkPosts()
   }
 
-  /// What a post shares with the desk in which it is one.
+  /// The parts that a post shares with its desk.
   private struct Shared {
     let logins: Logins
     let lease: Lease

@@ -10,7 +10,7 @@ internal import Wire
 ///
 /// - Source: docs/spec/21-routers.md, "News".
 final class NewsBook: Sendable {
-  /// What one router tells another.
+  /// One router's report to another.
   private struct Bulletin: Codable {
     /// How far its forwarding over the channel is behind; absent if it forwards nothing there.
     var lagMs: UInt64?

@@ -1,7 +1,7 @@
 internal import BuiltinContracts
 internal import Wire
 
-/// What a router has heard on one channel, by its steady clock.
+/// The times of a channel's last answers, by the router's steady clock.
 ///
 /// - Source: docs/spec/21-routers.md, "News".
 package struct ChannelHearing: Hashable, Sendable {

@@ -3,9 +3,9 @@ package import LedgerModel
 internal import RecordWorkflows
 internal import Wire
 
-/// What a record's own state adds to its contract's declaration of steps, for one viewer.
+/// One viewer's steps with a record, as far as its contract's declaration does not tell them.
 package struct Turn: Sendable {
-  /// What a claim lacks before a batch takes it.
+  /// An entry that a claim needs before a batch takes it.
   package enum Need: String, CaseIterable, Sendable { case entry, confirmation, basis }
 
   /// The viewer's next piece of work: a step, or a workflow of several.

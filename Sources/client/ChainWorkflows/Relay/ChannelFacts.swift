@@ -4,7 +4,7 @@ package import LedgerClient
 internal import LedgerModel
 internal import Wire
 
-/// What the ledger proves of one channel.
+/// The proven terms and counts of one channel.
 package struct ChannelFacts: Sendable {
   let terms: WireChannelRecord
   /// The name of the chain or system at the other end.

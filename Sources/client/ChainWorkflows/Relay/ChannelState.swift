@@ -26,7 +26,7 @@ package enum ChannelState: String, Encodable, Sendable, CaseIterable {
   }
 }
 
-/// What one router's report means for one channel.
+/// The state of one channel, by one router's report.
 struct ChannelFinding {
   /// An idle neighbour answers every two seconds.
   private static let silenceMs: UInt64 = 30_000

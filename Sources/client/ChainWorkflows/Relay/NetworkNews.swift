@@ -85,7 +85,7 @@ extension RouterReport.Origin {
   /// Its name, or else the beginning of its id.
   package var called: String { name.isEmpty ? String(chain.prefix(8)) : name }
 
-  /// What a copy from there says of itself.
+  /// The sentence that is shown with a copy from there.
   package var words: Words {
     guard let ageMs else {
       return "the age of the news from \(called) is unknown: no router has reported it"

@@ -51,13 +51,13 @@ package final class RouterWatcher: Sendable {
     state = Mutex(State(routers: urls.map(NetworkNews.Router.init)))
   }
 
-  /// What is known now. It asks nobody.
+  /// The last reports. It asks nobody.
   package var known: NetworkNews {
     let now = clock.steadyMs()
     return NetworkNews(state.withLock { $0.aged(toMs: now) })
   }
 
-  /// What is known after asking all routers.
+  /// The reports after asking all routers.
   package func ask() async -> NetworkNews {
     await withDiscardingTaskGroup { tasks in
       for (place, router) in known.routers.enumerated() {

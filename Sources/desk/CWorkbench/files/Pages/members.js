@@ -1,4 +1,4 @@
-// Who takes part in the chain, and under which settings and safeguards.
+// The chain's organisations and members, with its settings and safeguards.
 
 import { call } from '../api.js';
 import { h, joined } from '../dom.js';
