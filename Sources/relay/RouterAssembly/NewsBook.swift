@@ -63,7 +63,7 @@ final class NewsBook: Sendable {
     let isClosedThere = watch.neighbours.heard(on: view.id, atMs: now).contains {
       $0.kind == .closedThere
     }
-    // Of two routers that forward, the quicker one counts.
+    // If several routers forward, the smallest lag counts.
     let lagMs = entries.compactMap { $0.bulletin.lagMs.later(by: age($0)) }.min() ?? 0
     let ownMs = view.terms.closed || isClosedThere ? nil : channel.hearing.ageMs(atMs: now)
     // Each is the age of one stretch of the way, and both grow while the line is down.

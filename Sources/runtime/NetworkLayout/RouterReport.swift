@@ -60,7 +60,7 @@ package struct RouterReport: Codable, Sendable {
     package var codes: [String: Int] = [:]
     /// Whether the source has answered since the router started.
     package var reached: Bool?
-    /// Who is waited for, and why.
+    /// The party that the lane waits for, and the cause.
     package var why: String?
     package var sinceMs: UInt64?
     /// Documents that wait apart from the lane.
@@ -73,7 +73,7 @@ package struct RouterReport: Codable, Sendable {
     }
   }
 
-  /// What the router has heard from a channel's other end.
+  /// The ages of the router's news from a channel's other end.
   package struct News: Codable, Sendable {
     /// The other end, and the age of all that has come from it.
     package var origin: Origin
@@ -96,7 +96,7 @@ package struct RouterReport: Codable, Sendable {
     /// Its id, in hexadecimal digits.
     package var chain: String
     package var name: String
-    /// What happened there before this time has arrived. Absent if that is unknown.
+    /// All changes there that are older than this have arrived. Absent if that is unknown.
     package var ageMs: UInt64?
 
     package init(chain: String, name: String, ageMs: UInt64?) {
