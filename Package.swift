@@ -29,7 +29,7 @@ let foundation = area(
       dependencies: [
         "SM2Curve", "CSM3Lanes", "COpenSSL", "CGcrypt", "CSodium", "CP11Kit", "CGFShare", "Waiting",
       ]),
-    .target(name: "CChecksum", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
+    .target(name: "CChecksum", linkerSettings: [.linkedLibrary("isal")]),
     .target(name: "Storage", dependencies: ["CChecksum"]),
     .target(name: "RocksStorage", dependencies: ["Storage", "CRocksDB", "CFileIdentity"]),
     .target(
@@ -609,7 +609,7 @@ let ledgerTests = area(
     .testTarget(
       name: "PagedIndexTests",
       dependencies: [
-        "TestSupport", "PagedIndex", "Merkle", "Storage", "CChecksum", "Cryptography",
+        "TestSupport", "PagedIndex", "Merkle", "Storage", "Cryptography",
       ]),
     .testTarget(
       name: "LedgerStoreTests",
