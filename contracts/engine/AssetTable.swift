@@ -51,7 +51,7 @@ package struct AssetTable: Sendable {
   package var logSize: UInt64
   /// The position in `assets` for each name that is loaded, and for each index key.
   private var named: [Int] = []
-  private var positions: [Digest: Int] = [:]
+  private var positions: [HashedKey: Int] = [:]
   private var waiting: [(name: Range<Int>, isPublic: Bool)] = []
 
   /// - Parameter calls: About how many will run. Most name three assets, and change two.
@@ -94,10 +94,10 @@ package struct AssetTable: Sendable {
     for (asset, digest) in zip(waiting, names.digests(suite)) {
       let key = digest.beginning(withBit: !asset.isPublic)
       // Most assets are new to the block, and take one lookup.
-      let known = positions.updateValue(assets.count, forKey: key)
+      let known = positions.updateValue(assets.count, forKey: HashedKey(key: key))
       named.append(known ?? assets.count)
       if let known {
-        positions[key] = known
+        positions[HashedKey(key: key)] = known
       } else {
         assets.append(Asset(name: asset.name, indexKey: key))
       }
@@ -179,6 +179,14 @@ package struct AssetTable: Sendable {
       logSize -= 1
     }
   }
+}
+
+/// An index key that the table has computed itself. Nobody can find many names whose keys end
+/// alike, so the dictionary's keyed hash needs only one word of it.
+private struct HashedKey: Hashable {
+  let key: Digest
+
+  func hash(into hasher: inout Hasher) { hasher.combine(key.lastWord) }
 }
 
 /// A namespace, ready for naming many assets.

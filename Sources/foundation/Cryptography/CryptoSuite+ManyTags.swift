@@ -17,7 +17,7 @@ extension CryptoSuite {
 extension SM3Lanes {
   fileprivate static let blockBytes: Int = 64
   /// Well above the stack on which the lanes leave their blocks.
-  fileprivate static let stackBytes: Int = 16 << 10
+  fileprivate static let stackBytes: Int = 32 << 10
 
   /// One pass of HMAC (RFC 2104), through a buffer that is wiped.
   @inline(never)

@@ -1,4 +1,4 @@
-// SM3 (GB/T 32905) of many independent messages, eight at a time.
+// SM3 (GB/T 32905) of many independent messages, eight at a time, or sixteen with AVX-512.
 // Why this is C: docs/internals/decisions.md.
 #pragma once
 
