@@ -138,6 +138,11 @@ public final class Ledger: Sendable {
     index.kept.withLock { $0.newest }?.version.index.used ?? (0, 0)
   }
 
+  /// The memory that the index takes, as far as it grows with the assets.
+  package var indexMemoryBytes: Int {
+    index.kept.withLock { $0.newest }?.version.index.memoryBytes ?? 0
+  }
+
   /// Writes a checkpoint of the index, so that the next start is quick. Call it before a stop.
   public func saveIndex() { index.save() }
 

@@ -4,18 +4,29 @@ internal import Synchronization
 
 /// The file from which a start gets the trie of one version.
 ///
-///     "YLINDEX2" ‖ length 1 ‖ label ‖ branch ‖ … ‖ CRC-32C of all that 4
-///     branch   depth 1 ‖ count of entries 1 ‖ page 4 ‖ checksum 4 ‖ hash 32 ‖ filter 32
+///     "YLINDEX2" ‖ part ‖ …
+///     part     length 1 ‖ label ‖ branch ‖ … ‖ CRC-32C of all bytes before it 4
 ///
-/// The branches are those without a node, from left to right. An empty one has no entries.
+/// The first part has a whole trie. Each later one has the branches that changed since the part
+/// before. When those parts are as large as the first, a new file replaces this one.
 package enum Checkpoint {
+  /// The version that the file ends with. It holds its pages but not its nodes.
+  struct Saved {
+    let version: UInt64
+    /// The end of the first part.
+    let wholeBytes: Int
+    let end: CheckpointEnd
+
+    var hasRoom: Bool { end.offset < 2 * wholeBytes }
+  }
+
   private static let fileName: String = "index.checkpoint"
   private static let draftName: String = "index.checkpoint.new"
   private static let magic: [UInt8] = Array("YLINDEX2".utf8)
-  private static let filterStart: Int = 42
-  private static let branchBytes: Int = filterStart + KeyFilter.byteCount
   /// Bytes that are read or written in one call.
-  fileprivate static let portionBytes: Int = 64 << 10
+  static let portionBytes: Int = 64 << 10
+  static let malformed: PagedIndexFault =
+    .damaged(reason: "the file \(fileName) is incomplete or damaged")
 
   /// Makes a version the one that `load` finds, also after a power cut. One call at a time.
   /// - Parameter label: Tells the caller which state this is; at most 255 bytes.
@@ -23,68 +34,58 @@ package enum Checkpoint {
     defer { withExtendedLifetime(version) {} }
     let index = version.index
     try index.pages.sync()
-    let file = try index.folder.create(draftName)
-    var bytes = magic + [UInt8(label.count)] + label
-    var (written, checksum): (Int, UInt32) = (0, 0)
-    var walk = Walk(from: version.top, in: index)
-    while let (branch, depth) = walk.next() {
-      write(branch, depth: depth, of: index, to: &bytes)
-      guard bytes.count >= portionBytes else { continue }
-      try file.write(bytes, at: written)
-      checksum = bytes.checksum(of: bytes.indices, after: checksum)
-      written += bytes.count
-      bytes.removeAll(keepingCapacity: true)
-    }
-    bytes.append(bigEndian: bytes.checksum(of: bytes.indices, after: checksum))
-    try file.write(bytes, at: written)
-    try file.sync()
-    try index.folder.rename(draftName, to: fileName)
+    let appended = try appendChanges(of: version, label)
+    let saved = if let appended { appended } else { try writeWhole(version, label) }
     index.memory.withLock { memory in
       memory.pages.hold(version.number)
-      if let former = memory.saved { memory.pages.release(former) }
-      memory.saved = version.number
+      if let former = memory.saved { memory.pages.release(former.version) }
+      memory.saved = saved
     }
   }
 
+  /// - Returns: `nil` if a whole checkpoint is due.
+  private static func appendChanges(
+    of version: PagedIndex.Version, _ label: [UInt8]
+  ) throws(StorageFault) -> Saved? {
+    let index = version.index
+    guard let former = index.memory.withLock({ $0.saved }), former.hasRoom,
+      former.version <= version.number, let file = try index.folder.open(fileName),
+      former.end.isThat(of: file)
+    else { return nil }
+    var writer = CheckpointWriter(to: file, after: former.end)
+    let end = try writer.write(version, since: former.version, label: label)
+    return Saved(version: version.number, wholeBytes: former.wholeBytes, end: end)
+  }
+
+  private static func writeWhole(
+    _ version: PagedIndex.Version, _ label: [UInt8]
+  ) throws(StorageFault) -> Saved {
+    let folder = version.index.folder
+    var writer = CheckpointWriter(to: try folder.create(draftName), beginningWith: magic)
+    let end = try writer.write(version, since: nil, label: label)
+    try folder.rename(draftName, to: fileName)
+    return Saved(version: version.number, wholeBytes: end.offset, end: end)
+  }
+
   /// Opens the folder's index as of its checkpoint. Later writes to its pages count for nothing.
+  ///
+  /// A later part that is incomplete ends the file, as after a power cut. If it was damaged
+  /// instead, pages of the version before it may be in other use, and their checksums tell that.
   package static func load(
     from folder: any StoreFolder, suite: any CryptoSuite, cachedPages: Int
   ) throws(PagedIndexFault) -> (version: PagedIndex.Version, label: [UInt8]) {
-    var reader = Reader(file: try open(fileName, in: folder))
+    var reader = CheckpointReader(file: try open(fileName, in: folder))
     let pages = PageFile(try open(PagedIndex.fileName, in: folder), cachedPages: cachedPages)
-    guard try reader.take(magic.count) == magic else { throw malformed }
-    let label = try reader.take(Int(try reader.take(1)[0]))
-    var memory = PagedIndex.Memory(saved: 0)
-    var (used, filters): ([UInt32], [KeyFilter]) = ([], [])
-    // Left branches that wait for their siblings.
-    var open: [(branch: Branch, depth: Int)] = []
-    while open.last?.depth != 0 {
-      let bytes = try reader.take(branchBytes)
-      var (branch, depth) = read(bytes)
-      guard depth >= open.last?.depth ?? 0 else { throw malformed }
-      if case .page(let link) = branch.link {
-        used.append(link.number)
-        filters.append(KeyFilter(reading: bytes, at: filterStart))
-      }
-      while open.last?.depth == depth {
-        let left = open.removeLast().branch
-        branch = Branch(
-          hash: suite.hash(domain: HashPlan.nodeDomain, left.hash, branch.hash),
-          link: memory.add(Trie.Node(left: left, right: branch)))
-        depth -= 1
-      }
-      open.append((branch, depth))
-    }
-    let checksum = reader.checksum
-    guard try reader.take(4).integer(at: 0) == checksum else { throw malformed }
-    memory.pages = Slots(used: used)
-    memory.pages.hold(0)
-    for number in 0..<(used.max().map { $0 + 1 } ?? 0) {
-      memory.filters.put(KeyFilter(), at: number)
-    }
-    for (number, filter) in zip(used, filters) { memory.filters.put(filter, at: number) }
-    let index = PagedIndex(suite: suite, folder: folder, pages: pages, memory: memory)
-    return (PagedIndex.Version(of: index, number: 0, top: open[0].branch), label)
+    guard try reader.bytes(magic.count) == magic, reader.hasSoundPart else { throw malformed }
+    var trie = LoadedTrie()
+    var label = try trie.takePart(from: &reader)
+    let wholeBytes = reader.end.offset
+    while reader.hasSoundPart { label = try trie.takePart(from: &reader) }
+    let top = trie.finish(suite)
+    trie.memory.saved = Saved(version: 0, wholeBytes: wholeBytes, end: reader.end)
+    trie.memory.pages.hold(0)
+    let index = PagedIndex(suite: suite, folder: folder, pages: pages, memory: trie.memory)
+    return (PagedIndex.Version(of: index, number: 0, top: top), label)
   }
 
   /// Empties the file, before the pages that it names are replaced.
@@ -94,62 +95,60 @@ package enum Checkpoint {
     try folder.rename(draftName, to: fileName)
   }
 
-  fileprivate static let malformed: PagedIndexFault =
-    .damaged(reason: "the file \(fileName) is incomplete or damaged")
-
   private static func open(
     _ name: String, in folder: any StoreFolder
   ) throws(PagedIndexFault) -> any RandomAccessFile {
     do { if let file = try folder.open(name) { return file } } catch { throw .storage(error) }
     throw .damaged(reason: "the file \(name) is missing")
   }
+}
 
-  private static func write(
-    _ branch: Branch, depth: Int, of index: PagedIndex, to bytes: inout [UInt8]
-  ) {
-    var (link, filter) = (PageLink(number: 0, checksum: 0, count: 0), KeyFilter())
-    if case .page(let page) = branch.link {
-      (link, filter) = (page, index.memory.withLock { $0.filters[page.number] })
-    }
+/// The place behind a part of a checkpoint.
+struct CheckpointEnd {
+  var offset: Int = 0
+  /// Of all bytes before the offset.
+  var checksum: UInt32 = 0
+  /// The last four bytes.
+  var seal: UInt32 = 0
+
+  /// Whether nobody has emptied or replaced the file.
+  func isThat(of file: any RandomAccessFile) -> Bool {
+    var last = [UInt8](repeating: 0, count: 4)
+    guard (try? file.read(into: &last, at: offset - last.count)) != nil else { return false }
+    return last.count == 4 && last.integer(at: 0) == seal
+  }
+}
+
+/// A branch as a part lists it. A part lists those without a node, from left to right.
+///
+///     depth 1 ‖ count of entries 1 ‖ page 4 ‖ checksum 4 ‖ hash 32 ‖ filter 32
+///     depth 1 ‖ ff
+///
+/// An empty branch has no entries. The short form stands for a whole subtree that has not changed.
+enum ListedBranch {
+  case kept
+  case set(Branch, KeyFilter)
+
+  static let keptMark: UInt8 = 0xff
+  /// Those behind the count.
+  static let detailBytes: Int = 40 + KeyFilter.byteCount
+
+  init(count: UInt8, reading bytes: [UInt8], at offset: Int) {
+    let page = PageLink(
+      number: bytes.integer(at: offset), checksum: bytes.integer(at: offset + 4), count: count)
+    let branch = Branch(hash: bytes.digest(at: offset + 8), link: count == 0 ? .empty : .page(page))
+    self = .set(branch, KeyFilter(reading: bytes, at: offset + 40))
+  }
+
+  func write(depth: Int, to bytes: inout [UInt8]) {
     bytes.append(UInt8(depth))
+    guard case .set(let branch, let filter) = self else { return bytes.append(Self.keptMark) }
+    var link = PageLink(number: 0, checksum: 0, count: 0)
+    if case .page(let page) = branch.link { link = page }
     bytes.append(link.count)
     bytes.append(bigEndian: link.number)
     bytes.append(bigEndian: link.checksum)
     bytes.append(digest: branch.hash)
     filter.write(to: &bytes)
-  }
-
-  private static func read(_ bytes: [UInt8]) -> (branch: Branch, depth: Int) {
-    let page = PageLink(
-      number: bytes.integer(at: 2), checksum: bytes.integer(at: 6), count: bytes[1])
-    let link: Link = page.count == 0 ? .empty : .page(page)
-    return (Branch(hash: bytes.digest(at: 10), link: link), Int(bytes[0]))
-  }
-}
-
-/// Reads a file from its start, and keeps the checksum of the bytes that were taken.
-private struct Reader {
-  let file: any RandomAccessFile
-  private(set) var checksum: UInt32 = 0
-  private var offset: Int = 0
-  private var unread: ArraySlice<UInt8> = []
-
-  init(file: any RandomAccessFile) {
-    self.file = file
-  }
-
-  mutating func take(_ count: Int) throws(PagedIndexFault) -> [UInt8] {
-    if unread.count < count {
-      var portion = [UInt8](repeating: 0, count: Checkpoint.portionBytes)
-      guard (try? file.read(into: &portion, at: offset)) != nil, portion.count >= count else {
-        throw Checkpoint.malformed
-      }
-      unread = portion[...]
-    }
-    let bytes = Array(unread.prefix(count))
-    unread = unread.dropFirst(count)
-    offset += count
-    checksum = bytes.checksum(of: bytes.indices, after: checksum)
-    return bytes
   }
 }

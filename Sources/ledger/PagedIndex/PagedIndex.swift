@@ -42,13 +42,14 @@ package final class PagedIndex: Sendable {
     var pages: Slots = Slots()
     /// By page number.
     var filters: Chunks<KeyFilter> = Chunks()
-    /// The version of the checkpoint, which holds its pages but not its nodes.
-    var saved: UInt64?
+    /// By page number: the newest version that wrote to the page.
+    var lastWrites: Chunks<UInt64> = Chunks()
+    var saved: Checkpoint.Saved?
 
-    mutating func add(_ node: Trie.Node) -> Link {
+    mutating func add(_ node: Trie.Node) -> UInt32 {
       let number = nodes.take()
       trie.nodes.put(node, at: number)
-      return .node(number)
+      return number
     }
   }
 
@@ -79,6 +80,15 @@ package final class PagedIndex: Sendable {
     memory.withLock { ($0.nodes.usedCount, $0.pages.usedCount) }
   }
 
+  /// The memory that grows with the keys. The cache of pages does not.
+  package var memoryBytes: Int {
+    let slotBytes = MemoryLayout<UInt64>.stride
+    let nodeBytes = MemoryLayout<Trie.Node>.stride + slotBytes
+    // A page also has its last write, and a place in the cache.
+    let pageBytes = MemoryLayout<KeyFilter>.stride + 2 * slotBytes + MemoryLayout<UInt32>.stride
+    return memory.withLock { $0.nodes.count * nodeBytes + $0.pages.count * pageBytes }
+  }
+
   /// For the writer alone: a copy that outlived the next write would make that copy the nodes.
   var trie: Trie { memory.withLock { $0.trie } }
 }
@@ -107,6 +117,7 @@ extension IndexChange {
         var filter = page.filter
         if page.base != nil { filter.add(allOf: memory.filters[number]) }
         memory.filters.put(filter, at: number)
+        memory.lastWrites.put(base.number + 1, at: number)
       }
       return addNodes(over: links, to: &memory)
     }
@@ -127,7 +138,7 @@ extension IndexChange {
     added.reserveCapacity(nodes.count)
     memory.nodes.beginVersion(replacing: replaced.nodes)
     for (left, right) in nodes {
-      added.append(memory.add(Trie.Node(left: branch(left), right: branch(right))))
+      added.append(.node(memory.add(Trie.Node(left: branch(left), right: branch(right)))))
     }
     return branch(top)
   }

@@ -26,7 +26,11 @@ struct Slots {
     free = isFree.indices.reversed().filter { isFree[$0] }.map { UInt32($0) }
   }
 
+  /// Free slots included.
+  var count: Int { births.count }
   var usedCount: Int { births.count - free.count }
+
+  func birth(of slot: UInt32) -> UInt64 { births[Int(slot)] }
 
   /// Begins the next version, held once.
   /// - Parameter replaced: The slots of the newest version that the next one lacks.

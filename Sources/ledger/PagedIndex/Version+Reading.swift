@@ -63,7 +63,7 @@ extension PagedIndex.Version {
     let (branch, depth) = descend(to: prefix, bits: bits)
     var entries: [IndexEntry] = []
     var walk = Walk(from: branch, in: index)
-    while let (branch, _) = walk.next() {
+    while let branch = walk.next() {
       guard case .page(let link) = branch.link else { continue }
       entries += try index.pages.page(link).living.filter { entry in
         (depth..<bits).allSatisfy { entry.key.bit($0) == prefix.bit($0) }
@@ -91,20 +91,20 @@ extension PagedIndex.Version {
 }
 
 /// The branches without a node below a branch, from left to right. The caller holds their version.
-struct Walk: IteratorProtocol {
+private struct Walk: IteratorProtocol {
   private let index: PagedIndex
-  private var open: [(branch: Branch, depth: Int)]
+  private var open: [Branch]
 
   init(from branch: Branch, in index: PagedIndex) {
-    (self.index, open) = (index, [(branch, 0)])
+    self.index = index
+    open = [branch]
   }
 
-  mutating func next() -> (branch: Branch, depth: Int)? {
-    while let (branch, depth) = open.popLast() {
-      guard case .node(let number) = branch.link else { return (branch, depth) }
+  mutating func next() -> Branch? {
+    while let branch = open.popLast() {
+      guard case .node(let number) = branch.link else { return branch }
       let node = index.memory.withLock { $0.trie[number] }
-      open.append((node.right, depth + 1))
-      open.append((node.left, depth + 1))
+      open += [node.right, node.left]
     }
     return nil
   }

@@ -1,4 +1,3 @@
-import CChecksum
 import Cryptography
 import Merkle
 import PagedIndex
@@ -185,15 +184,19 @@ struct PagedIndexTests {
     try expect(try load(), is: plain, at: (59_990..<60_010).map(key))
   }
 
-  @Test("CRC-32C has its check value, and is the same without the processor's instruction")
+  @Test("CRC-32C has its check value, and is that of its definition from any offset")
   func checksum() {
     #expect(Array("123456789".utf8).checksum(of: 0..<9) == 0xe306_9283)
     var random = SeededGenerator(seed: 6)
-    for count in 0..<80 {
+    for count in Array(0..<80) + [255, 1_025, 4_096, 33_000] {
       let bytes = random.bytes(count)
+      var rest = UInt32.max
+      for byte in bytes {
+        rest ^= UInt32(byte)
+        for _ in 0..<8 { rest = rest >> 1 ^ (rest & 1 == 1 ? 0x82f6_3b78 : 0) }
+      }
       let first = bytes.checksum(of: 0..<count / 3)
-      #expect(
-        bytes.checksum(of: count / 3..<count, after: first) == yilian_crc32c_plain(0, bytes, count))
+      #expect(bytes.checksum(of: count / 3..<count, after: first) == ~rest, "\(count) bytes")
     }
   }
 }

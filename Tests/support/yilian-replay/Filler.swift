@@ -1,4 +1,5 @@
 internal import Cryptography
+internal import Foundation
 internal import LedgerModel
 internal import LedgerStore
 internal import TestLedger
@@ -27,6 +28,31 @@ struct Filler {
     // The checkpoint is of the state that the newest header commits to.
     try commit([])
     chain.ledger.saveIndex()
+  }
+
+  /// Sets keys all over the index, and makes a checkpoint after each interval.
+  /// - Returns: The bytes written to the file for each key, from one whole checkpoint to the next.
+  mutating func checkpointBytes(every interval: Int, in file: String) throws -> Int {
+    var written = 0
+    var keys = 0
+    var wholes = 0
+    while wholes < 2 {
+      let before = try Self.size(of: file)
+      try sweep(interval)
+      try commit([])
+      chain.ledger.saveIndex()
+      let after = try Self.size(of: file)
+      if wholes == 1 {
+        written += after > before ? after - before : after
+        keys += interval
+      }
+      if after <= before { wholes += 1 }
+    }
+    return written / keys
+  }
+
+  private static func size(of file: String) throws -> Int {
+    try FileManager.default.attributesOfItem(atPath: file)[.size] as? Int ?? 0
   }
 
   /// Goes through the keys of private assets in order, so that each page is written once.

@@ -9,9 +9,11 @@ internal import TestLedger
 let usage = """
   usage: yilian-replay FOLDER light|real|single BLOCKS COUNTED
          yilian-replay FOLDER fill ASSETS
+         yilian-replay FOLDER checkpoints LEAVES
   Adds BLOCKS of 1,024 records to the ledger in FOLDER, and then COUNTED more. Prints the
   microseconds of CPU for each record of the former, with checkpoints and merging.
   'fill' adds ASSETS keys without records to its index; a million take 0.2 GB of disk.
+  'checkpoints' adds such keys with a checkpoint after each LEAVES, and prints its bytes for each.
   """
 
 func microseconds(_ clock: clockid_t) -> Int {
@@ -32,6 +34,14 @@ func fill(_ arguments: [String]) throws {
   }
   var filler = Filler(try Follower(folder: arguments[1], isReal: false).chain)
   try filler.add(assets: assets)
+}
+
+func checkpoints(_ arguments: [String]) throws {
+  guard arguments.count == 4, let leaves = Int(arguments[3]), 1...1 << 24 ~= leaves else {
+    throw ReplayFault(description: "LEAVES is one number from 1 to 16777216\n\(usage)")
+  }
+  var filler = Filler(try Follower(folder: arguments[1], isReal: false).chain)
+  print("bytes", try filler.checkpointBytes(every: leaves, in: "\(arguments[1])/index.checkpoint"))
 }
 
 func replay(_ arguments: [String]) throws {
@@ -66,7 +76,11 @@ yilian_keep_freed_memory()
 SM2Verification.tables.adopt()
 do {
   let arguments = CommandLine.arguments
-  try arguments.dropFirst(2).first == "fill" ? fill(arguments) : replay(arguments)
+  switch arguments.dropFirst(2).first {
+  case "fill": try fill(arguments)
+  case "checkpoints": try checkpoints(arguments)
+  default: try replay(arguments)
+  }
 } catch {
   FileHandle.standardError.write(Data("\(error)\n".utf8))
   exit(1)
