@@ -112,6 +112,22 @@ groups:
           (yilian_disk_free_bytes - 2 ^ 30) / (-deriv(yilian_disk_free_bytes[1d]) > 0) / 86400
           and yilian_disk_free_bytes offset 3h
 
+      # Buying a disk takes months. A week's trend evens out the days of the week.
+      - alert: YilianDiskOutgrown
+        expr: >-
+          (yilian_disk_free_bytes - 2 ^ 30) / (-deriv(yilian_disk_free_bytes[7d]) > 0) / 86400 < 120
+          and yilian_disk_free_bytes offset 2d
+          unless instance:yilian_disk_left:days < 14
+        for: 6h
+        labels: {severity: warning}
+        annotations:
+          summary: "the ledger outgrows the disk of {{ $labels.instance }} in {{ $value | printf \"%.0f\" }} days"
+          summary_zh: "{{ $labels.instance }} 的磁盘将在 {{ $value | printf \"%.0f\" }} 天后容纳不下账本"
+          description: "At the pace of the last week, the disk will be too full to write within 120 days. The trend needs 2 days of samples."
+          description_zh: "按最近一周的增速，120 天内将无法写入。预测需要 2 天的采样。"
+          remedy: "Order a larger disk for every node, or move old blocks with `yilian node archive`."
+          remedy_zh: "为每个节点采购更大的磁盘，或用 `yilian node archive` 迁出旧区块。"
+
       - alert: YilianDiskFills
         expr: instance:yilian_disk_left:days < 14
         for: 1h
@@ -205,6 +221,22 @@ groups:
           description_zh: "程序的标准错误输出无人读取。程序继续运行，但日志会丢失。"
           remedy: "Restart the log's reader, such as `systemd-journald`, or check the disk that it writes to."
           remedy_zh: "重启日志采集程序（如 `systemd-journald`），或检查它写入的磁盘。"
+
+      # The index is the only part of a node's memory that grows with the ledger.
+      - alert: YilianMemoryOutgrown
+        expr: >-
+          (0.8 * yilian_memory_limit_bytes - process_resident_memory_bytes)
+          / (deriv(yilian_index_memory_bytes[7d]) > 0) / 86400 < 120
+          and yilian_index_memory_bytes offset 2d
+        for: 6h
+        labels: {severity: warning}
+        annotations:
+          summary: "the ledger outgrows the memory of {{ $labels.instance }} in {{ $value | printf \"%.0f\" }} days"
+          summary_zh: "{{ $labels.instance }} 的内存将在 {{ $value | printf \"%.0f\" }} 天后容纳不下账本"
+          description: "At the pace of the last week, the index will take the node to 80% of its memory within 120 days. The trend needs 2 days of samples."
+          description_zh: "按最近一周的增速，索引将在 120 天内使节点的内存占用达到 80%。预测需要 2 天的采样。"
+          remedy: "Order more memory for every node. The index never shrinks, and an archive frees none of it."
+          remedy_zh: "为每个节点采购更多内存。索引不会缩小，归档也不能释放这部分内存。"
 
       - alert: YilianMemoryHigh
         expr: process_resident_memory_bytes / yilian_memory_limit_bytes > 0.8

@@ -2,6 +2,7 @@ internal import BucketArchives
 internal import Buckets
 internal import HTTPServer
 internal import LedgerModel
+internal import LedgerStore
 internal import NetworkLayout
 internal import NodeCore
 internal import Synchronization
@@ -104,6 +105,9 @@ extension LedgerService {
     page.gauge(
       "yilian_disk_free_bytes", "Bytes free on the database's device; below 1 GiB writing ends.",
       status.diskFreeBytes)
+    page.gauge(
+      "yilian_index_memory_bytes", "Memory of the index, which grows with the assets.",
+      ledger.indexMemoryBytes)
     page.gauge(
       "yilian_held_from_height", "Oldest block whose content is here; above 1, history is missing.",
       status.heldFrom)

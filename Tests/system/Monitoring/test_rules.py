@@ -13,6 +13,8 @@ GIB, DAY = 2**30, 86_400
 FULL = 'yilian_api_refusals_total{code="pool.full"}'
 # Minutes before a fault: longer than most rules wait, or long enough for a trend.
 CALM, TREND = 20, 240
+# Two days of samples, and six hours of waiting.
+LONG_TREND = 54 * 60
 
 
 def votes(*silent):
@@ -23,6 +25,13 @@ def latency(within_5_s):
     """Of 100 submissions a minute, so many take up to 5 s, and the others up to 10 s."""
     name = 'yilian_api_request_duration_seconds_bucket{route="POST /v1/transactions",le="%s"}'
     return {name % "5": f"+{within_5_s}", name % "10": "+100", name % "+Inf": "+100"}
+
+
+def index(days):
+    """It grows by a byte a minute."""
+    return {
+        "yilian_index_memory_bytes": (0, 1), "yilian_memory_limit_bytes": 1_000_000,
+        "process_resident_memory_bytes": 800_000 - days * 1440}
 
 
 def flows(desk):
@@ -80,6 +89,12 @@ STORIES = {
     "a disk has 13 days left": Story(
         {}, {"DiskFills": 0}, {"yilian_disk_free_bytes": (14 * GIB, -GIB // 1440)}, calm=TREND),
     "a disk has 15 days left": Story({}, {}, {"yilian_disk_free_bytes": (16 * GIB, -GIB // 1440)}, calm=TREND),
+    "a disk has 110 days left": Story(
+        {}, {"DiskOutgrown": 0}, {"yilian_disk_free_bytes": (113 * GIB, -GIB // 1440)}, calm=LONG_TREND),
+    "a disk has 130 days left": Story(
+        {}, {}, {"yilian_disk_free_bytes": (133 * GIB, -GIB // 1440)}, calm=LONG_TREND),
+    "the index fills the memory in 110 days": Story({}, {"MemoryOutgrown": 0}, index(110), calm=LONG_TREND),
+    "the index fills the memory in 130 days": Story({}, {}, index(130), calm=LONG_TREND),
     "a disk is nearly full": Story({"yilian_disk_free_bytes": 5 * GIB - 1}, {"DiskLow": 2}),
     "damage is not repaired": Story({"yilian_damaged": 1}, {"DataDamaged": 5}),
     "a node began from a snapshot": Story({"yilian_held_from_height": 2}, {"HistoryMissing": 0}),
