@@ -195,7 +195,12 @@ public struct BlockExecutor: Sendable {
     var named = Set(call.touches)
     // What was loaded may name further assets.
     for _ in 0..<Limits.derivations {
-      let next = call.derived { named.contains($0) ? assets.state($0) : nil }
+      var unseen: [AssetID] = []
+      let next = call.derived { asset in
+        if named.contains(asset) { return assets.state(asset) }
+        unseen.append(asset)
+        return nil
+      }
       guard next != derived else { break }
       guard budget.take(assets: next.count, after: derived.count, by: caller.organisation) else {
         permitted = .failure(Refusal(.assetsUsed, field: "assets", value: "\(next.count)"))
@@ -203,9 +208,9 @@ public struct BlockExecutor: Sendable {
       }
       try assets.load(next, from: state)
       derived = next
-      // Absent assets look as they did before they were named, so they name nothing further.
-      guard next.contains(where: { !named.contains($0) && assets.state($0) != nil }) else { break }
       named.formUnion(next)
+      // A further round gives another list only if it finds a value where this one found none.
+      guard unseen.contains(where: { named.contains($0) && assets.state($0) != nil }) else { break }
     }
     return call.touches + derived
   }
