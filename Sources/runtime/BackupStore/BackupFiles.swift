@@ -81,7 +81,9 @@ package struct DiskFiles: BackupFiles {
     try FolderLock.holding(url) { _ in try body() }
   }
 
-  package func read(_ name: String) throws -> [UInt8] { try Files.read(url.appending(path: name)) }
+  package func read(_ name: String) throws -> [UInt8] {
+    try Files.read(url.appending(path: name), atMost: .max)
+  }
 
   package func replace(_ name: String, with bytes: [UInt8]) throws {
     try Files.replace(key: bytes, at: url.appending(path: name))

@@ -62,7 +62,9 @@ enum Destination: Equatable {
 }
 
 extension Files {
-  static func write(_ bytes: [UInt8], toStream file: URL) throws(LayoutFault) {
+  static func write(_ next: () throws(LayoutFault) -> [UInt8], toStream file: URL)
+    throws(LayoutFault)
+  {
     // Without the flag, opening a pipe would wait for a reader for ever.
     let descriptor = unsafe open(file.path, O_WRONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC)
     guard descriptor >= 0 else {
@@ -70,11 +72,11 @@ extension Files {
       throw .unwritable(path: file.path, reason: "nothing reads from it: start the reader first")
     }
     defer { close(descriptor) }
-    try send(bytes, to: descriptor, named: file)
+    try send(next, to: descriptor, named: file)
   }
 
   static func write(
-    _ bytes: [UInt8], toInherited descriptor: Int32, named file: URL
+    _ next: () throws(LayoutFault) -> [UInt8], toInherited descriptor: Int32, named file: URL
   ) throws(LayoutFault) {
     // The program's own files have `FD_CLOEXEC`, but its sockets and event queues may not.
     var status = stat()
@@ -83,7 +85,15 @@ extension Files {
     else {
       throw .unwritable(path: file.path, reason: "the caller has not opened it: name a file")
     }
-    try send(bytes, to: descriptor, named: file)
+    try send(next, to: descriptor, named: file)
+  }
+
+  static func send(
+    _ next: () throws(LayoutFault) -> [UInt8], to descriptor: Int32, named file: URL
+  ) throws(LayoutFault) {
+    while case let piece = try next(), !piece.isEmpty {
+      try send(piece, to: descriptor, named: file)
+    }
   }
 
   private static func send(
@@ -104,7 +114,7 @@ extension Files {
     }
   }
 
-  private static func lastFailure(writing file: URL) -> LayoutFault {
+  static func lastFailure(writing file: URL) -> LayoutFault {
     let reason = unsafe String(cString: strerror(errno))
     return .unwritable(path: file.path, reason: reason)
   }

@@ -9,6 +9,7 @@ public enum LayoutFault: Error, Hashable, Sendable {
   case exists(path: String)
   case unreadable(path: String, reason: String)
   case unwritable(path: String, reason: String)
+  case tooLarge(path: String, bytes: Int, limit: Int)
   case malformed(path: String, reason: String)
 }
 
@@ -23,6 +24,8 @@ extension LayoutFault: CustomStringConvertible {
     case .exists(let path): "\(path) exists already: keep it, and choose another path"
     case .unreadable(let path, let reason): "cannot read \(path): \(reason)"
     case .unwritable(let path, let reason): "cannot write \(path): \(reason)"
+    case .tooLarge(let path, let bytes, let limit):
+      "\(path) has \(bytes) bytes, and such a file has at most \(limit): name another file"
     case .malformed(let path, let reason): "\(path) is malformed: \(reason)"
     }
   }
@@ -30,11 +33,22 @@ extension LayoutFault: CustomStringConvertible {
 
 /// Reading and writing the files of a folder.
 public enum Files {
-  public static func read(_ file: URL) throws(LayoutFault) -> [UInt8] {
+  /// Bytes of a file with settings, keys or certificates.
+  public static let settingsBytesMax: Int = 16 << 20
+  /// Bytes of a table, a document or evidence that is read whole.
+  public static let dataBytesMax: Int = 256 << 20
+
+  /// - Parameter limit: A larger file is refused before any of it is read.
+  public static func read(
+    _ file: URL, atMost limit: Int = settingsBytesMax
+  ) throws(LayoutFault) -> [UInt8] {
     var status = stat()
     // Foundation reads regular files only, and would blame the permissions.
     if unsafe stat(file.path, &status) == 0, Destination(mode: status.st_mode) == .stream {
       throw .unreadable(path: file.path, reason: "it is not a regular file: name a file")
+    }
+    guard status.st_size <= limit else {
+      throw .tooLarge(path: file.path, bytes: status.st_size, limit: limit)
     }
     do {
       return [UInt8](try Data(contentsOf: file))
@@ -60,8 +74,9 @@ public enum Files {
     try createFolder(for: file)
     switch Destination(file) {
     case .file: break
-    case .descriptor(let number): return try write(bytes, toInherited: number, named: file)
-    case .stream: return try write(bytes, toStream: file)
+    case .descriptor(let number):
+      return try write(pieces(of: bytes), toInherited: number, named: file)
+    case .stream: return try write(pieces(of: bytes), toStream: file)
     case .refused(let reason): throw .unwritable(path: file.path, reason: reason)
     }
     // Foundation would set the permissions only after it has written the bytes.
@@ -97,6 +112,10 @@ public enum Files {
     // Left by one that was broken off.
     unsafe unlink(new.path)
     try create(key: bytes, at: new)
+    try put(new, inPlaceOf: file)
+  }
+
+  static func put(_ new: URL, inPlaceOf file: URL) throws(LayoutFault) {
     guard unsafe rename(new.path, file.path) == 0 else {
       let reason = unsafe String(cString: strerror(errno))
       unsafe unlink(new.path)

@@ -15,6 +15,8 @@ package struct RouterReport: Codable, Sendable {
     package var why: String
     /// Set if the channel stands for another cause than the other end's silence.
     package var stall: String?
+    /// Changes of records that the other chain has not acknowledged, sent or not.
+    package var waiting: UInt64?
     /// Changes of records that the other chain has refused, and that are tried again.
     package var failing: UInt64?
     package var news: News?

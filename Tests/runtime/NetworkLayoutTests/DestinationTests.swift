@@ -139,6 +139,6 @@ import Testing
   func linkToFile() throws {
     try Files.write([1], to: out)
     try Files.write([2], to: link, isSecret: true)
-    #expect(try [out, link].map(Files.read) == [[1], [2]])
+    #expect(try [out, link].map { try Files.read($0) } == [[1], [2]])
   }
 }

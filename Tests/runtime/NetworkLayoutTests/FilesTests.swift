@@ -13,7 +13,7 @@ import Testing
 
     try Files.write([3], to: key, isSecret: true)
 
-    #expect(try [key, next].map(Files.read) == [[3], [2]])
+    #expect(try [key, next].map { try Files.read($0) } == [[3], [2]])
     #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path).count == 2)
     let mode = try FileManager.default.attributesOfItem(atPath: key.path)[.posixPermissions]
     #expect(mode as? Int == 0o600)
