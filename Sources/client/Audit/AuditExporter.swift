@@ -13,22 +13,28 @@ public struct AuditExporter {
   /// Most assets that a node proves in one answer.
   private static let assetsAtOnce = 1_024
 
+  private static let portionBytes: Int = 4 << 20
+
   private let source: any AuditSource
   private var body: AuditBody
   private var evidence: Evidence
   private var bundles: [WireProofBundle] = []
+  private var affected: AffectedCount
 
-  /// Makes the file of an export for the newest state.
+  /// Makes the file of an export for the newest state. Verify it before anybody gets it.
   /// - Parameters:
   ///   - question: Signer, purpose and scope, and for an incident file the declarations.
+  ///   - portionRecords: The most records of the log that are in memory at once.
+  ///   - spill: Keeps the next bytes of the file's end, which only a long period has.
   ///   - sign: Signs a digest with the signer's key.
+  /// - Returns: The beginning of the file.
   /// - Throws: `AuditFault`, and what the source throws.
   public static func export(
     _ question: AuditBody, from source: any AuditSource, genesis: Genesis,
-    sign: (Digest) throws -> Signature
+    portionRecords: Int = 8_192, spill: ([UInt8]) throws -> Void, sign: (Digest) throws -> Signature
   ) async throws -> [UInt8] {
     var exporter = try await AuditExporter(question, source, genesis)
-    try await exporter.collect()
+    try await exporter.collect(portionRecords, spill)
     var export = AuditExport()
     let body = exporter.body.encoded
     export.body = body.data
@@ -38,6 +44,7 @@ public struct AuditExporter {
 
   private init(_ question: AuditBody, _ source: any AuditSource, _ genesis: Genesis) async throws {
     self.source = source
+    affected = AffectedCount(genesis.suite)
     body = question
     body.format = 1
     try body.check()
@@ -46,15 +53,15 @@ public struct AuditExporter {
     keep(first)
   }
 
-  private mutating func collect() async throws {
+  private mutating func collect(_ portionRecords: Int, _ spill: ([UInt8]) throws -> Void)
+    async throws
+  {
     try await collectValues(of: body.scope.namedMembers)
     for member in body.scope.namedMembers { try evidence.requireValue(of: member) }
-    if body.scope.isOfLog {
-      body.log = try await segment()
-    } else {
-      try await collectTrails()
-    }
-    if body.hasIncident { try await collectValues(of: evidence.timeLine(of: body).records) }
+    let entries =
+      body.scope.isOfLog
+      ? try await collectPeriod(portionRecords, spill) : try await collectTrails()
+    if body.hasIncident { try await collectValues(of: affected.newRecords(in: entries)) }
     body.epochs = evidence.links.map(\.encoded.data)
     body.bundles = bundles.map(\.encoded.data)
   }
@@ -73,20 +80,23 @@ public struct AuditExporter {
 
   // MARK: Records and persons
 
-  private mutating func collectTrails() async throws {
+  /// - Returns: The entries of the time line.
+  private mutating func collectTrails() async throws -> [AuditEntry] {
     let lists = body.scope.lists.map(\.list)
     // Most years have no list, and one answer proves that of all.
     try await collectValues(of: lists) { !$0.absence.key.isEmpty }
-    for list in lists { try await collectTrail(of: list) }
-    for record in try evidence.records(of: body.scope) { try await collectTrail(of: record) }
+    try await collectTrails(of: lists)
+    try await collectTrails(of: evidence.records(of: body.scope))
+    return try evidence.trails(of: body.scope)
   }
 
-  private mutating func collectTrail(of asset: AssetID) async throws {
-    guard !evidence.hasHistory(of: asset) else { return }
-    let bundle = try await source.proveTrail(of: asset)
-    try evidence.add(bundle)
-    // AU8. The closed part would tell the file's readers whom else the record concerns.
-    keep(bundle.withoutClosedParts(evidence.suite))
+  private mutating func collectTrails(of assets: [AssetID]) async throws {
+    let missing = assets.distinct.filter { !evidence.hasHistory(of: $0) }
+    for bundle in try await source.proveTrails(of: missing) {
+      try evidence.add(bundle)
+      // AU8. The closed part would tell the file's readers whom else the record concerns.
+      keep(bundle.withoutClosedParts(evidence.suite))
+    }
   }
 
   private mutating func collectValues(
@@ -105,29 +115,77 @@ public struct AuditExporter {
   // MARK: Periods
 
   /// AU5. The records of the period, with the one before it and the one after it.
-  private mutating func segment() async throws -> AuditSegment {
+  /// - Returns: The entries among the records that the body has.
+  private mutating func collectPeriod(_ portionRecords: Int, _ spill: ([UInt8]) throws -> Void)
+    async throws -> [AuditEntry]
+  {
+    let positions = try await positionsOfPeriod()
+    let first = try await logRecord(at: positions.lowerBound)
+    body.log.peaks = first.frontier.peaks.map(\.bytes.data)
+    var timeline = Timeline(from: positions.lowerBound)
+    var records: [LogRecord] = []
+    var bytes = 0
+    let source = source
+    try await source.readLog(positions.lowerBound..<positions.upperBound) { record in
+      if records.count == portionRecords || bytes >= Self.portionBytes {
+        var end = AuditExport()
+        end.portions = [try await portion(of: records, &timeline)]
+        try spill(end.encoded)
+        records.removeAll(keepingCapacity: true)
+        bytes = 0
+      }
+      records.append(record)
+      bytes += record.bytes.count
+    }
+    var proof = try await source.proveLogRecord(at: positions.upperBound)
+    let last = try evidence.logRecord(proof)
+    proof.epochs = []
+    body.log.last = proof.encoded.data
+    body.log.records = records.map(\.exported)
+    let dated = try await date(records.facts() + [last.fact], &timeline)
+    body.log.headers = dated.headers
+    return dated.entries
+  }
+
+  private mutating func portion(of records: [LogRecord], _ timeline: inout Timeline) async throws
+    -> AuditPortion
+  {
+    var portion = AuditPortion()
+    portion.records = records.map(\.exported)
+    let dated = try await date(records.facts(), &timeline)
+    portion.headers = dated.headers
+    if body.hasIncident {
+      // A copy collects the values, so that none of them stays in memory.
+      let new = affected.newRecords(in: dated.entries)
+      var values = self
+      values.bundles = []
+      try await values.collectValues(of: new)
+      try evidence.follow(values.evidence.links)
+      portion.bundles = values.bundles.map(\.encoded.data)
+    }
+    body.format = 2
+    body.log.earlier += UInt64(records.count)
+    body.log.seal = portion.seal(after: body.log.seal.octets, evidence.suite).data
+    return portion
+  }
+
+  /// - Returns: The entries that the scope asks for, and the headers that the records' times need.
+  private func date(_ facts: [AuditEntry.Fact], _ timeline: inout Timeline) async throws
+    -> (entries: [AuditEntry], headers: [Data])
+  {
+    let proofs = try await source.proveHeaders(at: timeline.undatedHeights(of: facts))
+    let headers = proofs.map(\.encoded.data)
+    let entries = try timeline.entries(of: facts, headers: headers, by: evidence)
+    return (entries.filter(body.scope.includes), headers)
+  }
+
+  private mutating func positionsOfPeriod() async throws -> ClosedRange<UInt64> {
     let scope = body.scope
     let start = try await firstPosition { !scope.isBeforePeriod($0) }
     let first = try await dated(atOrBefore: max(start, 1) - 1).position
     let last = min(try await firstPosition(where: scope.isAfterPeriod), evidence.logSize - 1)
     guard first <= last else { throw AuditFault.brokenLog }
-    guard last - first <= AuditLimits.logRecords else { throw AuditFault.tooLarge }
-
-    var segment = AuditSegment()
-    segment.peaks = try await logRecord(at: first).frontier.peaks.map(\.bytes.data)
-    segment.records = try await source.logRecords(first..<last).map { ([$0.kind] + $0.bytes).data }
-    var proof = try await source.proveLogRecord(at: last)
-    try evidence.add(proof)
-    proof.epochs = []
-    segment.last = proof.encoded.data
-
-    let facts = try evidence.facts(of: segment).facts
-    var timed: Set<UInt64> = []
-    for case .event(let event) in facts { timed.insert(event.height) }
-    for fact in facts where timed.insert(fact.height).inserted {
-      segment.headers.append(try await source.proveHeader(at: fact.height).encoded.data)
-    }
-    return segment
+    return first...last
   }
 
   /// The position from which on the times of all records meet a condition; the log's size if the
@@ -153,7 +211,7 @@ public struct AuditExporter {
     switch try await dated(atOrBefore: position).fact {
     case .event(let event): event.timeMs
     case .receipt(let receipt):
-      try evidence.header(await source.proveHeader(at: receipt.height)).timeMs
+      try evidence.header(await source.proveHeaders(at: [receipt.height])[0]).timeMs
     }
   }
 
@@ -175,5 +233,15 @@ public struct AuditExporter {
     let record = try evidence.logRecord(bundle)
     guard record.frontier.size == position else { throw AuditFault.brokenLog }
     return record
+  }
+}
+
+extension LogRecord {
+  fileprivate var exported: Data { ([kind] + bytes).data }
+}
+
+extension [LogRecord] {
+  fileprivate func facts() throws(AuditFault) -> [AuditEntry.Fact] {
+    do { return try map(AuditEntry.Fact.init) } catch { throw .brokenLog }
   }
 }

@@ -19,8 +19,12 @@ public enum AuditFault: Error, Hashable, Sendable {
   case periodNotCovered
   /// Nothing proves the time of this block.
   case missingTime(height: UInt64)
-  /// The export would exceed `AuditLimits`.
+  /// The body, or a portion, has more bytes than `AuditLimits` allows.
   case tooLarge
+  /// A list is longer than `AuditLimits` allows.
+  case tooMany(field: String, limit: Int)
+  /// A text is longer than `AuditLimits` allows.
+  case tooLong(field: String)
 }
 
 extension AuditFault: CustomStringConvertible {
@@ -36,7 +40,11 @@ extension AuditFault: CustomStringConvertible {
     case .missingTime(let height):
       "the export is incomplete: it lacks the header of block \(height)"
     case .tooLarge:
-      "an export holds at most \(AuditLimits.logRecords) log records and 1 GiB: split the period"
+      "the proofs of an export's records have at most 1 GiB: name fewer records"
+    case .tooMany(let field, let limit):
+      "an audit export has at most \(limit) entries in \(field): divide them among several exports"
+    case .tooLong(let field):
+      "an audit export has at most \(AuditLimits.textBytes) bytes in \(field): shorten the text"
     }
   }
 }

@@ -19,9 +19,10 @@ extension AuditScope {
 
   /// Refuses a scope that asks for nothing where it seems to ask, or for too much.
   func check() throws(AuditFault) {
-    guard records.count <= AuditLimits.records, namedRecords.count == records.count else {
-      throw .malformed(field: "scope.records")
+    guard records.count <= AuditLimits.records else {
+      throw .tooMany(field: "scope.records", limit: AuditLimits.records)
     }
+    guard namedRecords.count == records.count else { throw .malformed(field: "scope.records") }
     guard untilMs == 0 || fromMs < untilMs else { throw .malformed(field: "scope.until_ms") }
     guard !tags.isEmpty else { return }
     guard tags.allSatisfy({ $0.count == Digest.byteCount }) else {
@@ -30,9 +31,12 @@ extension AuditScope {
     guard !kinds.isEmpty, kinds.allSatisfy({ AssetID(named: "\($0)/-")?.namespace == $0 }) else {
       throw .malformed(field: "scope.kinds")
     }
-    guard fromYear <= untilYear, untilYear <= 9_999,
-      tags.count * kinds.count * Int(untilYear - fromYear + 1) <= AuditLimits.lists
-    else { throw .malformed(field: "scope.until_year") }
+    guard fromYear <= untilYear, untilYear <= 9_999 else {
+      throw .malformed(field: "scope.until_year")
+    }
+    guard tags.count * kinds.count * Int(untilYear - fromYear + 1) <= AuditLimits.lists else {
+      throw .tooMany(field: "scope.tags × scope.kinds × years", limit: AuditLimits.lists)
+    }
   }
 
   var namedRecords: [AssetID] { records.compactMap { AssetID(named: $0) } }

@@ -7,14 +7,14 @@ public import Wire
 public protocol AuditSource {
   /// Values or absences of the first so many assets under one header, at least of one.
   func proveValues(of assets: [AssetID]) async throws -> WireProofBundle
-  /// The whole trail of an asset, or its absence.
-  func proveTrail(of asset: AssetID) async throws -> WireProofBundle
+  /// The whole trail of each asset, or its absence.
+  func proveTrails(of assets: [AssetID]) async throws -> [WireProofBundle]
   /// One record of the operation log.
   func proveLogRecord(at position: UInt64) async throws -> WireProofBundle
-  /// The header of a block.
-  func proveHeader(at height: UInt64) async throws -> WireHeaderProof
-  /// Consecutive records of the operation log, without proofs.
-  func logRecords(_ positions: Range<UInt64>) async throws -> [LogRecord]
+  /// The headers of some blocks.
+  func proveHeaders(at heights: [UInt64]) async throws -> [WireHeaderProof]
+  /// Consecutive records of the operation log, without proofs, and one at a time.
+  func readLog(_ positions: Range<UInt64>, take: (LogRecord) async throws -> Void) async throws
 }
 
 extension RemoteLedger: AuditSource {
@@ -22,8 +22,8 @@ extension RemoteLedger: AuditSource {
     try await values(of: assets).bundle
   }
 
-  public func proveTrail(of asset: AssetID) async throws -> WireProofBundle {
-    try await trail(of: asset).bundle
+  public func proveTrails(of assets: [AssetID]) async throws -> [WireProofBundle] {
+    try await each(of: assets) { try await $0.trail(of: $1).bundle }
   }
 
   public func proveLogRecord(at position: UInt64) async throws -> WireProofBundle {
@@ -32,23 +32,28 @@ extension RemoteLedger: AuditSource {
     }
   }
 
-  public func proveHeader(at height: UInt64) async throws -> WireHeaderProof {
-    try await headerProof(at: height).proof
+  public func proveHeaders(at heights: [UInt64]) async throws -> [WireHeaderProof] {
+    try await each(of: heights) { try await $0.headerProof(at: $1).proof }
   }
 
-  public func logRecords(_ positions: Range<UInt64>) async throws -> [LogRecord] {
-    guard !positions.isEmpty else { return [] }
-    var (records, size) = ([LogRecord](), 0)
-    for try await item in try await feed(from: positions.lowerBound) {
-      // A node leaves out what the asker may not see.
-      guard item.position == positions.lowerBound + UInt64(records.count),
-        let record = LogRecord(kind: UInt8(clamping: item.kind.rawValue), bytes: item.record.octets)
-      else { throw AuditFault.brokenLog }
-      size += record.bytes.count
-      guard size <= AuditLimits.fileBytes else { throw AuditFault.tooLarge }
-      records.append(record)
-      if records.count == positions.count { return records }
+  public func readLog(_ positions: Range<UInt64>, take: (LogRecord) async throws -> Void)
+    async throws
+  {
+    var rest = positions
+    while !rest.isEmpty {
+      let before = rest
+      for try await item in try await feed(from: rest.lowerBound) {
+        // A node leaves out what the asker may not see.
+        guard item.position == rest.popFirst(),
+          let record = LogRecord(
+            kind: UInt8(clamping: item.kind.rawValue), bytes: item.record.octets)
+        else { throw AuditFault.brokenLog }
+        try await take(record)
+        if rest.isEmpty { break }
+      }
+      guard rest != before else {
+        throw ClientFault.unreachable(url: connection.url, reason: "the node ended its events")
+      }
     }
-    throw ClientFault.unreachable(url: connection.url, reason: "the node ended its events")
   }
 }

@@ -47,10 +47,7 @@ struct Evidence {
   /// Verifies a bundle and keeps its facts.
   @discardableResult
   mutating func add(_ bundle: WireProofBundle) throws(AuditFault) -> VerifiedBundle {
-    for link in bundle.epochs.dropFirst(links.count) {
-      try proving { () throws(ProofFault) in try verifier.follow(link) }
-      links.append(link)
-    }
+    try follow(bundle.epochs)
     let verified = try proving { () throws(ProofFault) in try verifier.verify(bundle) }
     verifier.remember(bundle.header, verified)
     let state = verified.header.executed
@@ -59,6 +56,14 @@ struct Evidence {
     }
     take(verified.facts)
     return verified
+  }
+
+  /// - Parameter all: The links from the first epoch on.
+  mutating func follow(_ all: [WireEpochLink]) throws(AuditFault) {
+    for link in all.dropFirst(links.count) {
+      try proving { () throws(ProofFault) in try verifier.follow(link) }
+      links.append(link)
+    }
   }
 
   private mutating func take(_ facts: [ProvenFact]) {

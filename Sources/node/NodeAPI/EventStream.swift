@@ -50,7 +50,9 @@ struct EventStream: Sendable {
     var written = ContinuousClock.now
     while connection.isActive && !Task.isShuttingDownGracefully && !Task.isCancelled {
       if let last = items.last {
-        for item in items { try await writer.write(frame(item)) }
+        var frames = ByteBuffer()
+        for item in items { frames.writeImmutableBuffer(try frame(item)) }
+        try await writer.write(frames)
         next = last.position + 1
         written = .now
       } else if ContinuousClock.now - written >= heartbeat {

@@ -21,6 +21,7 @@ final class AuditedChain: AuditSource {
   var meanwhile: (AuditedChain) throws -> Void = { _ in }
   /// Records before this position are refused, as by a node that began with a snapshot.
   var heldFrom: UInt64 = 0
+  var portionRecords = 8_192
   private var uses = 0
 
   var genesis: Genesis { chain.world.genesis }
@@ -120,12 +121,14 @@ final class AuditedChain: AuditSource {
     var question = AuditBody()
     (question.signer, question.purpose, question.scope) = (TestWorld.member, "test", scope)
     if let incident { question.incident = incident }
-    return try await AuditExporter.export(question, from: self, genesis: genesis) { try sign($0) }
+    var end: [UInt8] = []
+    let beginning = try await AuditExporter.export(
+      question, from: self, genesis: genesis, portionRecords: portionRecords,
+      spill: { end += $0 }, sign: { try sign($0) })
+    return beginning + end
   }
 
-  func verify(_ file: [UInt8]) throws(AuditFault) -> AuditFindings {
-    try AuditFindings(verifying: file, genesis: genesis)
-  }
+  func verify(_ file: [UInt8]) throws -> Verified { try Verified(file, genesis: genesis) }
 
   /// The file as a dishonest signer would make it: changed, and signed again.
   /// - Parameter key: The byte that the secret repeats; the member's is 100.
@@ -163,6 +166,8 @@ final class AuditedChain: AuditSource {
     try bundle { [try ledger.proveTrail(asset, at: $0, showsClosed: true)] }
   }
 
+  func proveTrails(of assets: [AssetID]) throws -> [WireProofBundle] { try assets.map(proveTrail) }
+
   func proveLogRecord(at position: UInt64) throws -> WireProofBundle {
     guard position >= heldFrom else {
       let report = ProblemReport(
@@ -173,16 +178,37 @@ final class AuditedChain: AuditSource {
     return try bundle { [try ledger.proveRecord(at: position, at: $0)] }
   }
 
-  func proveHeader(at height: UInt64) throws -> WireHeaderProof {
-    try .with { $0.headers = try ledger.headers(from: height, limit: 1).map(\.wire) }
+  func proveHeaders(at heights: [UInt64]) throws -> [WireHeaderProof] {
+    try heights.map { height in
+      try .with { $0.headers = try ledger.headers(from: height, limit: 1).map(\.wire) }
+    }
   }
 
-  func logRecords(_ positions: Range<UInt64>) throws -> [LogRecord] {
-    try ledger.records(positions)
+  func readLog(_ positions: Range<UInt64>, take: (LogRecord) async throws -> Void) async throws {
+    for record in try ledger.records(positions) { try await take(record) }
   }
 }
 
-extension AuditFindings {
+/// The findings of an export, with all its entries.
+@dynamicMemberLookup struct Verified {
+  let findings: AuditFindings
+  let entries: [AuditEntry]
+
+  init(_ file: [UInt8], genesis: Genesis) throws {
+    var rest = file[...]
+    var entries: [AuditEntry] = []
+    func next() -> [UInt8] {
+      defer { rest = rest.dropFirst(700) }
+      return Array(rest.prefix(700))
+    }
+    findings = try AuditFindings(reading: next, genesis: genesis) { entries += $0 }
+    self.entries = entries
+  }
+
+  subscript<Value>(dynamicMember path: KeyPath<AuditFindings, Value>) -> Value {
+    findings[keyPath: path]
+  }
+
   /// Each entry as `HEIGHT OPERATION KEY`; of a use only its records' events.
   var lines: [String] {
     entries.compactMap { entry in

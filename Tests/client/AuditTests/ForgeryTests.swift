@@ -20,7 +20,7 @@ import Wire
     of file: [UInt8], key: UInt8 = 100, after change: (inout AuditBody) throws -> Void
   ) throws -> AuditFault? {
     let forged = try story.forge(file, key: key, change)
-    do throws(AuditFault) { _ = try story.verify(forged) } catch { return error }
+    do { _ = try story.verify(forged) } catch let fault as AuditFault { return fault }
     return nil
   }
 
@@ -46,7 +46,7 @@ import Wire
     #expect(try fault(of: file) { $0.signer = "other" } == .signerNotActive(member: "other"))
     #expect(try fault(of: file) { $0.epochs = [] } == .notProven(.unknownEpoch(1, newest: 0)))
     #expect(throws: AuditFault.self) {
-      try AuditFindings(verifying: file, genesis: TestWorld(name: "other").genesis)
+      try Verified(file, genesis: TestWorld(name: "other").genesis)
     }
   }
 

@@ -8,11 +8,13 @@ extension AuditExport: WireMessage {
   public mutating func read(from reader: inout WireReader) {
     if let value = reader.data(1) { self.body = value }
     if let value = reader.data(2) { self.signature = value }
+    while let value = reader.message(3, AuditPortion.self) { self.portions.append(value) }
   }
 
   public func write(to writer: inout WireWriter) {
     writer.data(1, self.body)
     writer.data(2, self.signature)
+    for value in self.portions { writer.message(3, value) }
   }
 }
 
@@ -70,6 +72,8 @@ extension AuditSegment: WireMessage {
     while let value = reader.data(2, evenEmpty: true) { self.records.append(value) }
     if let value = reader.data(3) { self.last = value }
     while let value = reader.data(4, evenEmpty: true) { self.headers.append(value) }
+    if let value = reader.uint64(5) { self.earlier = value }
+    if let value = reader.data(6) { self.seal = value }
   }
 
   public func write(to writer: inout WireWriter) {
@@ -77,6 +81,22 @@ extension AuditSegment: WireMessage {
     for value in self.records { writer.data(2, value, evenEmpty: true) }
     writer.data(3, self.last)
     for value in self.headers { writer.data(4, value, evenEmpty: true) }
+    writer.uint64(5, self.earlier)
+    writer.data(6, self.seal)
+  }
+}
+
+extension AuditPortion: WireMessage {
+  public mutating func read(from reader: inout WireReader) {
+    while let value = reader.data(1, evenEmpty: true) { self.records.append(value) }
+    while let value = reader.data(2, evenEmpty: true) { self.headers.append(value) }
+    while let value = reader.data(3, evenEmpty: true) { self.bundles.append(value) }
+  }
+
+  public func write(to writer: inout WireWriter) {
+    for value in self.records { writer.data(1, value, evenEmpty: true) }
+    for value in self.headers { writer.data(2, value, evenEmpty: true) }
+    for value in self.bundles { writer.data(3, value, evenEmpty: true) }
   }
 }
 

@@ -38,6 +38,9 @@ public nonisolated struct AuditExport: Sendable {
   /// of the signer, 64 bytes
   public var signature: Data = Data()
 
+  /// the records of a long period before those in the body
+  public var portions: [AuditPortion] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -49,7 +52,7 @@ public nonisolated struct AuditBody: @unchecked Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1
+  /// 2 if the export has portions, else 1
   public var format: UInt32 {
     get {_storage._format}
     set {_uniqueStorage()._format = newValue}
@@ -168,6 +171,32 @@ public nonisolated struct AuditSegment: Sendable {
   /// HeaderProof of each block that has receipts here but no event
   public var headers: [Data] = []
 
+  /// the number of records in the export's portions
+  public var earlier: UInt64 = 0
+
+  /// binds the rest of those portions to the signature
+  public var seal: Data = Data()
+
+  public var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  public init() {}
+}
+
+/// Consecutive records that are verified together, and then forgotten.
+public nonisolated struct AuditPortion: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// as in a segment
+  public var records: [Data] = []
+
+  /// as in a segment
+  public var headers: [Data] = []
+
+  /// ProofBundle; an incident's records that first appear here
+  public var bundles: [Data] = []
+
   public var unknownFields = SwiftProtobuf.UnknownStorage()
 
   public init() {}
@@ -196,7 +225,7 @@ fileprivate nonisolated let _protobuf_package = "yilian.audit.v1"
 
 nonisolated extension AuditExport: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Export"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}body\0\u{1}signature\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}body\0\u{1}signature\0\u{1}portions\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -206,6 +235,7 @@ nonisolated extension AuditExport: SwiftProtobuf.Message, SwiftProtobuf._Message
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularBytesField(value: &self.body) }()
       case 2: try { try decoder.decodeSingularBytesField(value: &self.signature) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.portions) }()
       default: break
       }
     }
@@ -218,12 +248,16 @@ nonisolated extension AuditExport: SwiftProtobuf.Message, SwiftProtobuf._Message
     if !self.signature.isEmpty {
       try visitor.visitSingularBytesField(value: self.signature, fieldNumber: 2)
     }
+    if !self.portions.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.portions, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   public static func ==(lhs: AuditExport, rhs: AuditExport) -> Bool {
     if lhs.body != rhs.body {return false}
     if lhs.signature != rhs.signature {return false}
+    if lhs.portions != rhs.portions {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -415,7 +449,7 @@ nonisolated extension AuditScope: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension AuditSegment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   public static let protoMessageName: String = _protobuf_package + ".Segment"
-  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}peaks\0\u{1}records\0\u{1}last\0\u{1}headers\0")
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}peaks\0\u{1}records\0\u{1}last\0\u{1}headers\0\u{1}earlier\0\u{1}seal\0")
 
   public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -427,6 +461,8 @@ nonisolated extension AuditSegment: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 2: try { try decoder.decodeRepeatedBytesField(value: &self.records) }()
       case 3: try { try decoder.decodeSingularBytesField(value: &self.last) }()
       case 4: try { try decoder.decodeRepeatedBytesField(value: &self.headers) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.earlier) }()
+      case 6: try { try decoder.decodeSingularBytesField(value: &self.seal) }()
       default: break
       }
     }
@@ -445,6 +481,12 @@ nonisolated extension AuditSegment: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if !self.headers.isEmpty {
       try visitor.visitRepeatedBytesField(value: self.headers, fieldNumber: 4)
     }
+    if self.earlier != 0 {
+      try visitor.visitSingularUInt64Field(value: self.earlier, fieldNumber: 5)
+    }
+    if !self.seal.isEmpty {
+      try visitor.visitSingularBytesField(value: self.seal, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -453,6 +495,48 @@ nonisolated extension AuditSegment: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.records != rhs.records {return false}
     if lhs.last != rhs.last {return false}
     if lhs.headers != rhs.headers {return false}
+    if lhs.earlier != rhs.earlier {return false}
+    if lhs.seal != rhs.seal {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension AuditPortion: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  public static let protoMessageName: String = _protobuf_package + ".Portion"
+  public static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}records\0\u{1}headers\0\u{1}bundles\0")
+
+  public mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedBytesField(value: &self.records) }()
+      case 2: try { try decoder.decodeRepeatedBytesField(value: &self.headers) }()
+      case 3: try { try decoder.decodeRepeatedBytesField(value: &self.bundles) }()
+      default: break
+      }
+    }
+  }
+
+  public func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.records.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.records, fieldNumber: 1)
+    }
+    if !self.headers.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.headers, fieldNumber: 2)
+    }
+    if !self.bundles.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.bundles, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  public static func ==(lhs: AuditPortion, rhs: AuditPortion) -> Bool {
+    if lhs.records != rhs.records {return false}
+    if lhs.headers != rhs.headers {return false}
+    if lhs.bundles != rhs.bundles {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

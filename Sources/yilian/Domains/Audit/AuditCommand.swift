@@ -134,22 +134,8 @@ struct VerifyAudit: ParsableCommand {
 
   func run() throws {
     let genesis = try Genesis(file: URL(filePath: genesis))
-    try output.show(AuditView(verifying: ProofFile.bytes(at: file), genesis: genesis))
-  }
-}
-
-/// How findings are shown.
-struct AuditOutput: ParsableArguments {
-  @Option(help: "Also write the report here: FILE.pdf, FILE.xlsx, or else as Markdown.")
-  var report: String?
-  @Flag(help: .json) var json = false
-
-  func show(_ view: AuditView) throws {
-    if let report {
-      let written = URL(filePath: report).namesWorkbook ? view.longReport : view.report
-      try written.write(to: report, isSecret: true)
-    }
-    if json { try Terminal.json(view) } else { view.show() }
+    let export = ExportSource(genesis: genesis) { try Files.pieces(of: URL(filePath: file)) }
+    try output.show(output.view(of: export), of: export)
   }
 }
 
@@ -193,13 +179,16 @@ struct ExportOptions: ParsableArguments {
       question.scope.untilMs = until?.endMs ?? 0
       try await complete(&question, identity, ledger)
       try await check(question, on: ledger)
-      let file = try await AuditExporter.export(question, from: ledger, genesis: ledger.genesis) {
-        try identity.sign(export: $0, suite: ledger.suite)
-      }
-      let view = try AuditView(verifying: file, genesis: ledger.genesis)
-      try Files.write(file, to: URL(filePath: out), isSecret: true)
-      try output.show(view)
-      Terminal.error("wrote \(out), \(file.count) bytes: check it with 'yilian audit verify'")
+      let end = Spool(endOf: URL(filePath: out))
+      let beginning = try await AuditExporter.export(
+        question, from: ledger, genesis: ledger.genesis, spill: end.append,
+        sign: { try identity.sign(export: $0, suite: ledger.suite) })
+      let export = ExportSource(genesis: ledger.genesis) { end.pieces(after: beginning) }
+      let view = try output.view(of: export)
+      try end.write(after: beginning)
+      try output.show(view, of: export)
+      let size = beginning.count + end.byteCount
+      Terminal.error("wrote \(out), \(size) bytes: check it with 'yilian audit verify'")
     }
   }
 

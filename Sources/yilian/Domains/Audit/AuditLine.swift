@@ -47,7 +47,7 @@ struct AuditLine: Encodable {
   /// The consent under which a record was read, if the export has it.
   private(set) var authorisation: String?
 
-  /// The lines of a time line.
+  /// The lines of a part of a time line, which has each of its calls whole.
   static func lines(of entries: [AuditEntry]) -> [AuditLine] {
     // A record's event does not name the authorisation; another event of the same call does.
     var consents: [Call: String] = [:]
@@ -62,7 +62,7 @@ struct AuditLine: Encodable {
     }
   }
 
-  private struct Call: Hashable {
+  fileprivate struct Call: Hashable {
     let transaction: Digest
     let index: Int
 
@@ -147,4 +147,26 @@ extension BuiltinContracts {
   private static let keepers = Dictionary(
     uniqueKeysWithValues: all.flatMap { contract in contract.assets.map { ($0.namespace, contract) }
     })
+}
+
+extension AuditFindings {
+  /// Verifies an export, and hands its lines over in portions, each with its entry.
+  init(
+    reading next: @escaping () throws -> [UInt8], genesis: Genesis,
+    lines take: ([(entry: AuditEntry, line: AuditLine)]) throws -> Void
+  ) throws {
+    var waiting: [AuditEntry] = []
+    try self.init(
+      reading: next, genesis: genesis,
+      take: { portion in
+        waiting += portion
+        // The last call may go on in the next portion.
+        let open = waiting.last?.event.map(AuditLine.Call.init)
+        let end = waiting.lastIndex { open == nil || $0.event.map(AuditLine.Call.init) != open }
+        let whole = Array(waiting.prefix(end.map { $0 + 1 } ?? 0))
+        waiting.removeFirst(whole.count)
+        try take(zip(whole, AuditLine.lines(of: whole)).map { ($0, $1) })
+      })
+    try take(zip(waiting, AuditLine.lines(of: waiting)).map { ($0, $1) })
+  }
 }

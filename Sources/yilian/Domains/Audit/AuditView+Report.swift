@@ -7,6 +7,11 @@ extension AuditView {
   /// Entries that a workbook lists: with the longest reasons they fit its limit.
   private static let workbookEntriesMax: Int = 40_000
 
+  /// The entries that a report needs.
+  static func entriesListed(inWorkbook: Bool) -> Int {
+    inWorkbook ? workbookEntriesMax : entriesMax
+  }
+
   var report: Report { report(listing: Self.entriesMax) }
 
   /// The report with the longer time line that a workbook holds.
@@ -50,7 +55,7 @@ extension AuditView {
 
   private var facts: [[Words]] {
     [
-      ["PROVEN", "\(entries.count) entries; within the scope none is missing, added or altered"],
+      ["PROVEN", "\(entryCount) entries; within the scope none is missing, added or altered"],
       ["up to", state.words], ["chain", "\(chainName), \(chain)"],
       ["signed by", "\(signer) (\(organisation))"], ["purpose", "\(purpose)"],
       ["digest", "\(export)"],
@@ -85,7 +90,7 @@ extension AuditView {
   }
 
   private func timeLine(listing most: Int) -> Report.Section {
-    let rows = entries.prefix(most).map { line -> [Words] in
+    let rows = (entries ?? []).prefix(most).map { line -> [Words] in
       let who = line.operator.map { "\(line.member) (\($0))" } ?? line.member
       let stated = line.reason ?? ""
       let cut = stated.unicodeScalars.count > Self.reasonMax
@@ -98,7 +103,7 @@ extension AuditView {
       ]
     }
     return Report.Section(
-      heading: rows.count == entries.count
+      heading: rows.count == entryCount
         ? "Time line" : "Time line: the first \(rows.count) entries; --json shows all",
       heads: ["TIME", "MEMBER", "ACTION", "ASSET", "OPERATION", "WHY"], rows: rows)
   }

@@ -50,46 +50,51 @@ struct AuditView: Encodable {
   let members: [Tally]
   /// Different records by kind.
   let kinds: [Tally]
-  let entries: [AuditLine]
+  /// The first entries, as many as the caller lists; `nil` while they are written separately.
+  var entries: [AuditLine]?
+  let entryCount: Int
   /// What the export does not show.
   let caveats: [Words]
 
-  init(verifying file: [UInt8], genesis: Genesis) throws {
-    let findings: AuditFindings
-    do { findings = try AuditFindings(verifying: file, genesis: genesis) } catch {
-      throw Failure.refused("NOT PROVEN: \(error)")
-    }
-    self.init(findings, genesis)
-  }
-
-  init(_ findings: AuditFindings, _ genesis: Genesis) {
+  /// Verifies an export.
+  /// - Parameters:
+  ///   - next: Gives the next piece of the file, and an empty one at its end.
+  ///   - most: So many entries are kept. The totals count all.
+  init(reading next: @escaping () throws -> [UInt8], genesis: Genesis, listing most: Int) throws {
+    var listed: [AuditLine] = []
+    var count = 0
+    var byMember: [String: [String: Int]] = [:]
+    var byKind: [String: [String: Int]] = [:]
+    var counted = DistinctTexts(genesis.suite)
+    let findings = try AuditFindings(
+      reading: next, genesis: genesis,
+      lines: { portion in
+        listed += portion.prefix(most - listed.count).map(\.line)
+        count += portion.count
+        for (entry, line) in portion {
+          let action = line.action.rawValue
+          byMember[line.member, default: [:]][action, default: 0] += 1
+          guard let asset = entry.event?.asset, asset.isRestrictedRecord,
+            counted.insert("\(action) \(asset)")
+          else { continue }
+          byKind[asset.namespace, default: [:]][action, default: 0] += 1
+        }
+      })
     (export, chain, chainName) = (findings.digest.hex, genesis.chainID.hex, genesis.name)
     (signer, organisation) = (findings.signer.id, findings.signer.organisation)
     (purpose, state) = (findings.purpose, ProvenState(findings.header))
     scope = Scope(findings.scope)
     incident = Incident(findings)
     absent = findings.absent.map(\.description)
-    entries = AuditLine.lines(of: findings.entries)
-    members = Self.tallies(entries.map { ($0.member, $0.action, "\($0.position)") })
-    kinds = Self.tallies(
-      zip(findings.entries, entries).compactMap { entry, line in
-        guard let asset = entry.event?.asset, asset.isRestrictedRecord else { return nil }
-        return (asset.namespace, line.action, asset.key)
-      })
+    entries = listed
+    entryCount = count
+    members = Self.tallies(byMember)
+    kinds = Self.tallies(byKind)
     caveats = Self.caveats(findings)
   }
 
-  /// Counts the different things under each name and action.
-  private static func tallies(
-    _ items: [(name: String, action: AuditLine.Action, thing: String)]
-  ) -> [Tally] {
-    var things: [String: [String: Set<String>]] = [:]
-    for item in items {
-      things[item.name, default: [:]][item.action.rawValue, default: []].insert(item.thing)
-    }
-    return things.map { Tally(name: $0, counts: $1.mapValues(\.count)) }.sorted {
-      $0.name < $1.name
-    }
+  private static func tallies(_ counts: [String: [String: Int]]) -> [Tally] {
+    counts.map { Tally(name: $0, counts: $1) }.sorted { $0.name < $1.name }
   }
 
   private static func caveats(_ findings: AuditFindings) -> [Words] {
@@ -135,7 +140,7 @@ struct AuditView: Encodable {
 
 extension AuditView: ProofView {
   var summary: Words {
-    "an audit export by \(signer) for \(purpose.quoted), with \(entries.count) entries; as of "
+    "an audit export by \(signer) for \(purpose.quoted), with \(entryCount) entries; as of "
       + "\(state.time) on \(chainName.quoted)"
   }
 
