@@ -42,7 +42,7 @@ public struct EventFeed: AsyncSequence, Sendable {
           throw connection.fault(error)
         }
         guard let chunk else { return nil }
-        pending = try parser.read(chunk.readableBytesView)[...]
+        pending = try parser.read([UInt8](buffer: chunk))[...]
       }
     }
 

@@ -57,7 +57,7 @@ public struct NodeConnection: Sendable {
   ///   `ClientFault.refused` if records would travel in the clear.
   public init(
     url: String, trustRoots: String? = nil, ownCertificates: [String] = [],
-    protectedHosts: [String] = [], timeout: Duration = .seconds(30), connections: Int = 8
+    protectedHosts: [String] = [], timeout: Duration = .seconds(30), connections: Int = 32
   ) throws(ClientFault) {
     var trust: ServerTrust
     do throws(ServerTrust.Unreadable) {

@@ -15,9 +15,13 @@ extension RemoteLedger {
       [Channel.asset(asset.key), Member.asset(asset.key)].contains(asset)
       || asset.namespace == TrustedChain.asset([]).namespace
     let answer = isRegistered ? try await registered(asset) : try await value(of: asset)
-    guard let value = answer.fact else { return (nil, answer) }
+    return (try message(type, in: answer.fact), answer)
+  }
+
+  func message<M: Message>(_ type: M.Type, in value: ProvenValue?) throws(LedgerClientFault) -> M? {
+    guard let value else { return nil }
     do {
-      return (try M(strict: value.value, limit: Limits.valueBytes), answer)
+      return try M(strict: value.value, limit: Limits.valueBytes)
     } catch {
       throw .notProven(.malformed(.wire(error)))
     }
@@ -28,28 +32,16 @@ extension RemoteLedger {
     _ type: M.Type, of assets: [AssetID]
   ) async throws(LedgerClientFault) -> [M?] {
     var messages: [M?] = []
-    for value in try await allValues(of: assets) {
-      guard let value else {
-        messages.append(nil)
-        continue
-      }
-      do {
-        messages.append(try M(strict: value.value, limit: Limits.valueBytes))
-      } catch {
-        throw .notProven(.malformed(.wire(error)))
-      }
-    }
+    for value in try await allValues(of: assets) { messages.append(try message(type, in: value)) }
     return messages
   }
 
   /// The values of any number of assets, in order; `nil`: proven not to exist.
   public func allValues(of assets: [AssetID]) async throws(LedgerClientFault) -> [ProvenValue?] {
-    if assets == [ChainSettings.asset] { return try await registered(assets).values }
-    var all: [ProvenValue?] = []
-    while all.count < assets.count {
-      all += try await values(of: Array(assets[all.count...].prefix(Self.assetsAtOnce))).values
+    if assets == [ChainSettings.asset] { return try await registeredValues(of: assets) }
+    return try await values(of: assets, knowing: remembered(among: assets)) {
+      (missing) async throws(LedgerClientFault) in try await values(of: missing)
     }
-    return all
   }
 
   /// Most assets that one question is about.
@@ -112,11 +104,11 @@ extension WireChainRecord {
 extension RemoteLedger {
   /// The receipt at a position of the operation log, proven.
   public func receipt(at position: UInt64) async throws(LedgerClientFault) -> Receipt {
-    let seen = seenState
+    let start = queryStart
     var bundle = try await asking { () async throws(ClientFault) in
       try await prover.logRecord(at: position)
     }
-    let facts = try checked(&bundle, since: seen).facts
+    let facts = try checked(&bundle, since: start).facts
     guard case .receipt(let receipt, position)? = facts.first else {
       throw .notProven(
         .otherAnswer(expected: "receipt at \(position)", found: "something else"))

@@ -9,7 +9,7 @@ public import Wire
 extension RemoteLedger {
   /// The settings, the organisations and their registers that are in force.
   public func standing() async throws(LedgerClientFault) -> Standing {
-    let values = try await registered(Standing.assets).values
+    let values = try await registeredValues(of: Standing.assets)
     do {
       return try Standing { asset in values.first { $0?.asset == asset }??.value }
     } catch {
@@ -122,13 +122,13 @@ extension RemoteLedger {
   /// Every member with its organisation, proven: all there are.
   public func members() async throws(LedgerClientFault) -> [Member] {
     let roster = try await roster()
-    let organisations = try await messages(
+    let organisations = try await registered(
       WireOrganisationRecord.self,
       of: (roster.active + roster.suspended).map { Registry.organisation($0) })
-    let ids = organisations.compactMap(\.self).flatMap(\.members)
-    let records = try await messages(WireMemberRecord.self, of: ids.map { Member.asset($0) })
+    let ids = organisations.flatMap(\.members)
+    let records = try await registered(WireMemberRecord.self, of: ids.map { Member.asset($0) })
     do {
-      return try records.compactMap(\.self).map { (record) throws(ModelFault) in
+      return try records.map { (record) throws(ModelFault) in
         try Member(record)
       }
     } catch {
@@ -148,6 +148,17 @@ extension RemoteLedger {
       call: Transaction.Call(
         contract: GovernanceContract.name, method: method, arguments: arguments.encoded),
       attachments: [])
+  }
+
+  /// Those records of the registry that exist.
+  private func registered<Record: Message>(_ type: Record.Type, of assets: [AssetID])
+    async throws(LedgerClientFault) -> [Record]
+  {
+    var records: [Record?] = []
+    for value in try await registeredValues(of: assets) {
+      records.append(try message(type, in: value))
+    }
+    return records.compactMap(\.self)
   }
 
   /// An asset that every chain has from its genesis on.

@@ -73,12 +73,14 @@ extension RemoteLedger {
   ) async throws(LedgerClientFault) -> [[UInt8]: UInt64] {
     var times = Dictionary(uniqueKeysWithValues: genesis.keys.map { ($0, genesis.timeMs) })
     var read: Set<AssetID> = []
-    for holder in holders where read.insert(holder.asset).inserted {
-      for event in try await trail(of: holder.asset).fact?.events ?? [] {
-        // The other events of these trails bring no key.
-        let applied = try? WireAppliedChange(strict: event.details, limit: event.details.count)
-        times.merge((applied?.change.keys ?? []).map { ($0, event.timeMs) }, uniquingKeysWith: min)
-      }
+    let assets = holders.map(\.asset).filter { read.insert($0).inserted }
+    let trails = try await each(of: assets) { (ledger, asset) async throws(LedgerClientFault) in
+      try await ledger.trail(of: asset).fact?.events ?? []
+    }
+    for event in trails.joined() {
+      // The other events of these trails bring no key.
+      let applied = try? WireAppliedChange(strict: event.details, limit: event.details.count)
+      times.merge((applied?.change.keys ?? []).map { ($0, event.timeMs) }, uniquingKeysWith: min)
     }
     return times
   }

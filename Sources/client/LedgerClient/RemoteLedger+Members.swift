@@ -61,7 +61,9 @@ extension RemoteLedger {
   /// The blind index under each key that the chain had, the newest first: what was recorded before
   /// a key was replaced is found under that one.
   public func blindIndexes(for identity: Identity) async throws(LedgerClientFault) -> [BlindIndex] {
-    let values = try await registered([Member.asset(identity.member), BlindIndexKey.asset]).values
+    let values = try await registeredValues(of: [
+      Member.asset(identity.member), BlindIndexKey.asset,
+    ])
     let newest = try await blindIndex(of: member(identity.member, in: values[0]), identity)
     let record = try indexKey(in: values[1])
     guard record.generation == newest.generation else {

@@ -152,10 +152,15 @@ extension RemoteLedger {
   {
     let answer = try await value(of: asset)
     guard let value = answer.fact else { return (nil, answer) }
-    guard let record = BuiltinContracts.record(value.value, in: asset.namespace) else {
-      throw .notProven(.malformedPart("\(asset) is not a record"))
+    return (try record(in: value), answer)
+  }
+
+  /// `nil` for an annulled record.
+  func record(in value: ProvenValue) throws(LedgerClientFault) -> (any Recorded)? {
+    guard let record = BuiltinContracts.record(value.value, in: value.asset.namespace) else {
+      throw .notProven(.malformedPart("\(value.asset) is not a record"))
     }
-    return (record.isAnnulled ? nil : record, answer)
+    return record.isAnnulled ? nil : record
   }
 
   /// Records of a kind that concern a person or unit, of one year, and the sums of those in force.
@@ -175,18 +180,19 @@ extension RemoteLedger {
   public func records(
     of kinds: [String], in years: ClosedRange<UInt32>, concerning tags: [Digest]
   ) async throws(LedgerClientFault) -> [ProvenValue] {
-    var (found, known) = ([ProvenValue](), Set<AssetID>())
-    for kind in kinds {
-      let lists = years.flatMap { year in
-        tags.map { Records.list(of: kind, tag: $0.bytes, year: year) }
-      }.filter { BuiltinContracts.assets(in: $0.namespace) != nil }
-      // Most years have no list, and one answer proves that of all.
-      let present = try await allValues(of: lists).compactMap { $0?.asset }
-      found += try await records(of: kind, in: present).records.filter {
-        $0.concerns(tags) && known.insert($0.asset).inserted
-      }
+    let lists = kinds.map { kind in
+      years.flatMap { year in tags.map { Records.list(of: kind, tag: $0.bytes, year: year) } }
+        .filter { BuiltinContracts.assets(in: $0.namespace) != nil }
     }
-    return found
+    // Most years have no list, and one answer proves that of all.
+    let present = Set(try await allValues(of: lists.flatMap(\.self)).compactMap { $0?.asset })
+    let listed = zip(kinds, lists).map { (kind: $0, lists: $1.filter(present.contains)) }
+    let found = try await each(of: listed.filter { !$0.lists.isEmpty }) {
+      (ledger, one) async throws(LedgerClientFault) in
+      try await ledger.records(of: one.kind, in: one.lists).records
+    }
+    var known: Set<AssetID> = []
+    return found.joined().filter { $0.concerns(tags) && known.insert($0.asset).inserted }
   }
 
   /// Records of a kind that are in these lists, each once, and the sums of those in force.

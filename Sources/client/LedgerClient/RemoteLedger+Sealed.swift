@@ -42,18 +42,33 @@ extension RemoteLedger {
     async throws(LedgerClientFault) -> ProvenSealed
   {
     if let known = fetched[name] { return known }
+    return try await remembered(.sealed(name)) { () async throws(LedgerClientFault) in
+      let (sealed, header) = try await ask(sealed: name, by: identity, timeMs: timeMs)
+      return (sealed, header, sealed.bundle.memoryBytes + sealed.ciphertext.count)
+    }
+  }
+
+  /// The record as it was when its main content came in a batch.
+  func fetchedValue(of record: AssetID, under use: AssetID) -> ProvenValue? {
+    fetched[SealedName(record: record, attachment: nil, use: use)]?.value
+  }
+
+  private func ask(sealed name: SealedName, by identity: Identity, timeMs: UInt64)
+    async throws(LedgerClientFault) -> (ProvenSealed, BlockHeader)
+  {
     var body = question(under: name.use, by: identity, timeMs: timeMs)
     (body.namespace, body.key) = (name.record.namespace, name.record.key)
     body.attachment = (name.attachment ?? []).data
-    let seen = seenState
+    let start = queryStart
     var response: WireSealedResponse = try await ask("/v1/sealed", by: identity, timeMs: timeMs) {
       body.timeMs = $0
       return body
     }
-    let facts = try checked(&response.bundle, since: seen).facts
-    return try ProvenSealed(
-      name.record, facts: facts[...], bundle: response.bundle,
+    let verified = try checked(&response.bundle, since: start)
+    let sealed = try ProvenSealed(
+      name.record, facts: verified.facts[...], bundle: response.bundle,
       ciphertext: response.ciphertext.octets)
+    return (sealed, verified.header)
   }
 
   /// Asks for the contents of the first of these records in two requests at most.
@@ -70,11 +85,18 @@ extension RemoteLedger {
     copy.fetched = [:]
     let mains = records.map { SealedName(record: $0, attachment: nil, use: use) }
     let count = try await copy.fetch(mains, by: identity, timeMs: timeMs)
-    let further = mains.prefix(count).flatMap { name in
-      let head = copy.fetched[name].flatMap { Records.head(of: $0.value.value) }
-      return (head?.contents(readableBy: identity.member) ?? []).dropFirst()
-        .filter { isWanted($0.content.schema) }
-        .map { SealedName(record: name.record, attachment: $0.content.attachment.octets, use: use) }
+    var further: [SealedName] = []
+    for name in mains.prefix(count) {
+      guard let sealed = copy.fetched[name], let head = Records.head(of: sealed.value.value) else {
+        continue
+      }
+      let contents = head.contents(readableBy: identity.member).map(\.content)
+      func named(_ content: RecordContent) -> SealedName {
+        SealedName(record: name.record, attachment: content.attachment.octets, use: use)
+      }
+      // Callers may also name the main content by its digest.
+      if let main = contents.first { copy.fetched[named(main)] = sealed }
+      further += contents.dropFirst().filter { isWanted($0.schema) }.map(named)
     }
     _ = try await copy.fetch(further, by: identity, timeMs: timeMs)
     return (copy, count)
@@ -93,7 +115,7 @@ extension RemoteLedger {
         $0.attachment = (name.attachment ?? []).data
       }
     }
-    let seen = seenState
+    let start = queryStart
     var response: WireContentsResponse
     do {
       response = try await ask("/v1/contents", by: identity, timeMs: timeMs) {
@@ -105,14 +127,16 @@ extension RemoteLedger {
       return names.count
     }
     let items = response.bundle.items
-    let facts = items.isEmpty ? [] : try checked(&response.bundle, since: seen).facts
+    let facts = items.isEmpty ? [] : try checked(&response.bundle, since: start).facts
     guard 1...names.count ~= response.answers.count, facts.count == items.count,
       response.answers.reduce(0, { $0 + Int($1.items) }) == items.count
     else { throw .notProven(.otherAnswer(expected: "contents", found: "something else")) }
-    var (bundle, start) = (response.bundle, 0)
+    var bundle = response.bundle
+    var first = 0
     for (name, answer) in zip(names, response.answers) where answer.items > 0 {
-      let own = start..<start + Int(answer.items)
-      (bundle.items, start) = (Array(items[own]), own.upperBound)
+      let own = first..<first + Int(answer.items)
+      bundle.items = Array(items[own])
+      first = own.upperBound
       fetched[name] = try ProvenSealed(
         name.record, facts: facts[own], bundle: bundle, ciphertext: answer.ciphertext.octets)
     }

@@ -21,8 +21,10 @@ extension RemoteLedger {
         code: "relay.unknown_channel", field: "channel", value: channel,
         remedy: BuiltinContracts.code("relay.unknown_channel")?.remedy ?? "")
     }
-    var carriers: [Member] = []
-    for carrier in terms.carriers { carriers.append(try await member(carrier)) }
+    let carriers = try await each(of: terms.carriers) {
+      (ledger, id) async throws(LedgerClientFault) in
+      try await ledger.member(id)
+    }
     return PacketWay(terms: terms, carriers: carriers)
   }
 

@@ -51,20 +51,30 @@ extension RemoteLedger {
   private func submitAndProve(
     _ transaction: Transaction, _ signer: Identity?
   ) async throws(LedgerClientFault) -> [Receipt] {
-    defer { memory?.forgetState() }
-    return try await submitting(transaction) { () async throws(LedgerClientFault) in
-      let response = try await submitUnderRightKey(transaction, signer)
-      guard response.transactionID.octets == transaction.id.bytes else {
-        throw .notProven(
-          .otherAnswer(
-            expected: "transaction \(transaction.id)", found: response.transactionID.octets.hex))
-      }
+    try await submitting(transaction) { () async throws(LedgerClientFault) in
       do throws(LedgerClientFault) {
-        return try await receipts(of: transaction)
-      } catch .node(.refused(let report)) where report.code == "ledger.not_available" {
-        // It is executed, but by none of those that can be asked now.
-        throw .notProven(.tooOld(wanted: response.height, proven: seenState.height))
+        return try await receipts(of: transaction, after: submitUnderRightKey(transaction, signer))
+      } catch {
+        // It may have had effect although no receipt shows the state after it.
+        lookAgain()
+        throw error
       }
+    }
+  }
+
+  private func receipts(of transaction: Transaction, after response: WireSubmitResponse)
+    async throws(LedgerClientFault) -> [Receipt]
+  {
+    guard response.transactionID.octets == transaction.id.bytes else {
+      throw .notProven(
+        .otherAnswer(
+          expected: "transaction \(transaction.id)", found: response.transactionID.octets.hex))
+    }
+    do throws(LedgerClientFault) {
+      return try await receipts(of: transaction)
+    } catch .node(.refused(let report)) where report.code == "ledger.not_available" {
+      // It is executed, but by none of those that can be asked now.
+      throw .notProven(.tooOld(wanted: response.height, proven: seenState.height))
     }
   }
 

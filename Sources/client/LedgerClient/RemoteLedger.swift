@@ -66,6 +66,8 @@ public struct RemoteLedger: Sendable {
   public func asked(by asker: Asker) -> RemoteLedger {
     var copy = self
     (copy.nodes, copy.group) = (nodes.asked(by: asker, on: genesis), nil)
+    // Members are shown different things.
+    copy.memory = memory.flatMap { $0.feed == nil ? ValueMemory($0.witness) : nil }
     return copy
   }
 
@@ -109,18 +111,13 @@ public struct RemoteLedger: Sendable {
   public func values(
     of assets: [AssetID], atLeast told: UInt64 = 0
   ) async throws(LedgerClientFault) -> ProvenAnswers {
-    func ask() async throws(LedgerClientFault) -> ProvenAnswers {
-      try await items(AssetQuery(assets: assets, height: told)).values
-    }
-    // A task of a group waits for nothing but that group.
-    guard let memory, group == nil else { return try await ask() }
-    return try await memory.values(of: assets, atLeast: told, ask: ask)
+    try await remembered(AssetQuery(assets: assets, height: told))
   }
 
   /// The answer to a query: about its first so many assets, and at least about one.
   func items(_ query: AssetQuery) async throws(LedgerClientFault) -> ProvenItems {
     if let group, !query.assets.isEmpty { return try await group.answer(query).get() }
-    let (bundle, verified) = try await proven(atLeast: query.height) {
+    let (bundle, verified) = try await proven(atLeast: query.height, keepsValues: true) {
       (height) async throws(ClientFault) in
       let request = query.request(atLeast: height)
       return query.withTrails ? try await prover.trails(request) : try await prover.assets(request)
@@ -136,7 +133,18 @@ public struct RemoteLedger: Sendable {
   public func trail(
     of asset: AssetID, most: Int = .max
   ) async throws(LedgerClientFault) -> ProvenAnswer<ProvenTrail> {
-    try await items(AssetQuery(assets: [asset], withTrails: true, events: most)).trail
+    try await remembered(.trail(asset, events: most)) { () async throws(LedgerClientFault) in
+      let trail = try await items(AssetQuery(assets: [asset], withTrails: true, events: most)).trail
+      return (trail, trail.header, trail.bundle.memoryBytes)
+    }
+  }
+
+  /// The newest events of the first so many assets that fit one answer, each with its own proof.
+  package func newestEvents(of assets: [AssetID]) async throws(LedgerClientFault)
+    -> [ProvenAnswer<ProvenTrail>]
+  {
+    let all = try await items(AssetQuery(assets: assets, withTrails: true))
+    return all.facts.indices.map { all.only([$0]).trail }
   }
 
   /// The history of a list, and those of its records that came in the same answer.
@@ -144,7 +152,18 @@ public struct RemoteLedger: Sendable {
     in list: AssetID
   ) async throws(LedgerClientFault) -> (ProvenAnswer<ProvenTrail>, records: [ProvenValue]) {
     if group != nil { return (try await trail(of: list), []) }
-    let (bundle, verified) = try await proven { (height) async throws(ClientFault) in
+    return try await remembered(.listed(list)) { () async throws(LedgerClientFault) in
+      let (trail, records) = try await ask(listed: list)
+      let recordBytes = records.reduce(0) { $0 + $1.value.count }
+      return ((trail, records), trail.header, trail.bundle.memoryBytes + recordBytes)
+    }
+  }
+
+  private func ask(
+    listed list: AssetID
+  ) async throws(LedgerClientFault) -> (ProvenAnswer<ProvenTrail>, records: [ProvenValue]) {
+    let (bundle, verified) = try await proven(keepsValues: true) {
+      (height) async throws(ClientFault) in
       try await prover.listed(namespace: list.namespace, key: list.key, atLeast: height)
     }
     let all = ProvenItems(facts: verified.facts, header: verified.header, bundle: bundle)
@@ -324,6 +343,15 @@ public struct RemoteLedger: Sendable {
   public func provenReceipts(
     of id: Digest
   ) async throws(LedgerClientFault) -> (receipts: [Receipt], bundle: WireProofBundle) {
+    try await remembered(.receipts(id)) { () async throws(LedgerClientFault) in
+      let (receipts, bundle, header) = try await ask(receiptsOf: id)
+      return ((receipts, bundle), header, bundle.memoryBytes)
+    }
+  }
+
+  private func ask(
+    receiptsOf id: Digest
+  ) async throws(LedgerClientFault) -> ([Receipt], WireProofBundle, BlockHeader) {
     let (bundle, verified) = try await proven { (_) async throws(ClientFault) in
       try await prover.receipts(of: id).bundle
     }
@@ -336,24 +364,25 @@ public struct RemoteLedger: Sendable {
       }
       receipts.append(receipt)
     }
-    return (receipts, bundle)
+    return (receipts, bundle, verified.header)
   }
 
   /// Asks for a proof until a node has one that is new enough, each node once.
   /// - Parameter told: A height at which something was recorded, as a node tells.
   private func proven(
-    atLeast told: UInt64 = 0,
+    atLeast told: UInt64 = 0, keepsValues: Bool = false,
     _ ask: (_ height: UInt64) async throws(ClientFault) -> WireProofBundle
   ) async throws(LedgerClientFault) -> (bundle: WireProofBundle, verified: VerifiedBundle) {
     try await withNodes { () async throws(LedgerClientFault) in
-      let seen = seen.mark
+      let start = queryStart
+      let seen = start.seen
       var bundle: WireProofBundle
       do throws(ClientFault) {
         bundle = try await ask(max(seen.height, told))
       } catch {
         throw .node(error)
       }
-      let verified = try checked(&bundle, since: seen)
+      let verified = try checked(&bundle, since: start, keepsValues: keepsValues)
       let height = verified.header.executed.height
       guard height >= told || told <= seen.height else {
         throw .notProven(.tooOld(wanted: told, proven: height))
@@ -364,6 +393,14 @@ public struct RemoteLedger: Sendable {
 
   /// The newest state that this client has seen proven.
   var seenState: SeenState.Mark { seen.mark }
+
+  /// The client's knowledge before it sends a query. Others may see more before the answer comes.
+  struct QueryStart {
+    let seen: SeenState.Mark
+    let ticket: ValueMemory.Ticket?
+  }
+
+  var queryStart: QueryStart { QueryStart(seen: seen.mark, ticket: memory?.ticket) }
 
   /// The log from a position on, as the first node that has that position tells it.
   package func feed(from position: UInt64) async throws(LedgerClientFault) -> EventFeed {
@@ -398,11 +435,10 @@ public struct RemoteLedger: Sendable {
   }
 
   /// Checks a bundle, gives it all its links, and takes note of its state.
-  /// - Parameter seen: The state that had been seen when the question was asked; others may have
-  ///   seen more since.
   func checked(
-    _ bundle: inout WireProofBundle, since seen: SeenState.Mark
+    _ bundle: inout WireProofBundle, since start: QueryStart, keepsValues: Bool = false
   ) throws(LedgerClientFault) -> VerifiedBundle {
+    let seen = start.seen
     guide.follow(bundle.epochs)
     let verified: VerifiedBundle
     do { verified = try guide.verifier.verify(bundle) } catch { throw .notProven(error) }
@@ -414,6 +450,9 @@ public struct RemoteLedger: Sendable {
     }
     try freshness?.check(verified.header, of: connection)
     self.seen.raise(to: verified.header)
+    if let ticket = start.ticket {
+      memory?.note(verified, in: bundle, keepsValues: keepsValues, ticket)
+    }
     return verified
   }
 }

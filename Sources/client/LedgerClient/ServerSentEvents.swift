@@ -22,14 +22,16 @@ struct ServerSentEvents {
   /// The events that `bytes` complete.
   mutating func read(_ bytes: some Sequence<UInt8>) throws(ClientFault) -> [Event] {
     var events: [Event] = []
-    for byte in bytes {
-      guard byte == UInt8(ascii: "\n") else {
-        guard line.count + event.data.count < bytesMax else {
-          throw .protocolViolation(reason: "an event has more than \(bytesMax) bytes")
-        }
-        line.append(byte)
-        continue
+    var rest = Array(bytes)[...]
+    while !rest.isEmpty {
+      let end = rest.firstIndex(of: UInt8(ascii: "\n")) ?? rest.endIndex
+      let piece = rest[..<end]
+      guard line.count + piece.count + event.data.count <= bytesMax else {
+        throw .protocolViolation(reason: "an event has more than \(bytesMax) bytes")
       }
+      line += piece
+      guard end < rest.endIndex else { break }
+      rest = rest[(end + 1)...]
       if line.isEmpty {
         if !event.data.isEmpty { events.append(event) }
         event = Event()

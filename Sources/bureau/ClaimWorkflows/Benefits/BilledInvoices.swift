@@ -49,17 +49,17 @@ struct BilledInvoices: Sendable {
   /// Opens the files that the member may read.
   /// - Parameter isNeeded: Opens all, and throws for one that cannot be read.
   mutating func open(by opening: Opening, _ parser: InvoiceParser, isNeeded: Bool) async throws {
-    let ledger = session.ledger
     let identity = session.identity
     let indices = bills.indices.filter {
       isNeeded || !bills[$0].invoice.head.contents(readableBy: identity.member).isEmpty
     }
     for part in indices.chunks(of: ClaimContract.Limit.records) {
-      let use = try await opening(part.map { bills[$0].invoice.asset })
-      for index in part {
+      let assets = part.map { bills[$0].invoice.asset }
+      let use = try await opening(assets)
+      var opened: [InvoiceFiles] = []
+      try await session.invoiceFiles(of: assets, under: use) { opened.append($1) }
+      for (index, sealed) in zip(part, opened) {
         let asset = bills[index].invoice.asset
-        let sealed = try await ledger.invoiceFiles(
-          of: asset, under: use, by: identity, timeMs: session.clock.nowMs())
         if bills[index].invoice.hasTyped {
           try await session.check(typed: sealed.original, of: asset)
         }

@@ -87,8 +87,8 @@ package struct StatedReasons {
   package init(in claims: [String], _ session: Session) async throws {
     let isKeeper = try await session.member().isKeeper
     indexes = try await isKeeper ? session.ledger.blindIndexes(for: session.identity) : []
-    for claim in claims {
-      reasons.append((claim, try await session.ledger.reason(ofAssessment: claim)))
+    reasons = try await session.ledger.each(of: claims) {
+      (claim: $1, text: try await $0.reason(ofAssessment: $1))
     }
   }
 

@@ -198,17 +198,13 @@ package struct PersonRecords {
 
   /// The files that the member may open. One person's looks on one day are one reading.
   private func files(of invoices: [InvoiceState]) async throws -> [AssetID: InvoiceFiles] {
-    let ledger = session.ledger
     let identity = session.identity
     let readable = invoices.filter { !$0.head.contents(readableBy: identity.member).isEmpty }
     let assets = Set(readable.filter { !$0.isAnnulled }.map(\.asset)).sorted { $0.key < $1.key }
     var files: [AssetID: InvoiceFiles] = [:]
     for part in assets.chunks(of: ClaimContract.Limit.records) {
       let use = try await session.openForToday(part, for: purpose, by: person)
-      for asset in part {
-        files[asset] = try await ledger.invoiceFiles(
-          of: asset, under: use, by: identity, timeMs: session.clock.nowMs())
-      }
+      try await session.invoiceFiles(of: part, under: use) { files[$0] = $1 }
     }
     return files
   }

@@ -137,12 +137,13 @@ package struct ClearedMonth: Sendable {
     async throws -> [String: [(operation: String, at: Moment)]]
   {
     var byRecord: [String: [(operation: String, at: Moment)]] = [:]
-    for list in lists {
-      for event in try await ledger.events(of: list, since: start.height) {
-        let moment = Moment(event)
-        let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
-        if moment >= start { byRecord[name, default: []].append((event.operation, moment)) }
-      }
+    let trails = try await ledger.each(of: lists) {
+      try await $0.events(of: $1, since: start.height)
+    }
+    for event in trails.joined() {
+      let moment = Moment(event)
+      let name = try RecordListed(strict: event.details, limit: Limits.valueBytes).record
+      if moment >= start { byRecord[name, default: []].append((event.operation, moment)) }
     }
     return byRecord
   }

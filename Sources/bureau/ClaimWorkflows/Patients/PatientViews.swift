@@ -129,25 +129,31 @@ extension Session {
     let records = try await newest(Self.readableKinds, of: patient)
     view.isComplete = max(consents.count, records.count) <= Self.trailsMax
     var useOfTransaction: [Digest: (consent: String, use: String)] = [:]
+    var used: [AssetID] = []
     for (index, value) in consents.enumerated() {
       // All consents are shown, since each can be revoked.
       let state = try AuthorisationState(strict: value.value, limit: Limits.valueBytes)
       view.consents.append(names.consent(value.asset.key, state, atMs: now))
-      guard state.used > 0, index < Self.trailsMax else { continue }
-      for event in try await events(of: value.asset) where event.operation == "use" {
-        let use = try AuthorisationUse(strict: event.details, limit: Limits.valueBytes)
-        useOfTransaction[event.transactionID] = (value.asset.key, use.name)
-      }
+      if state.used > 0, index < Self.trailsMax { used.append(value.asset) }
+    }
+    for event in try await each(of: used, { try await $0.events(of: $1) }).joined()
+    where event.operation == "use" {
+      let use = try AuthorisationUse(strict: event.details, limit: Limits.valueBytes)
+      useOfTransaction[event.transactionID] = (event.asset.key, use.name)
     }
     view.consents += try await authorisations(of: patient, among: declined).map {
       names.consent($0.number, $0.state, atMs: now)
     }
-    for record in records.prefix(Self.trailsMax) {
-      let events = try await events(of: record.asset)
-      if events.first?.sequence != 0 { view.isComplete = false }
+    let shown = Array(records.prefix(Self.trailsMax))
+    let trails = try await each(of: shown) { [useOfTransaction] session, record in
+      let events = try await session.events(of: record.asset)
       let uses = events.filter { $0.operation == "use" }
-      let denied = try await denied(
+      let denied = try await session.denied(
         uses.compactMap { useOfTransaction[$0.transactionID]?.use }, of: record)
+      return (isWhole: events.first?.sequence == 0, uses: uses, denied: denied)
+    }
+    for (record, (isWhole, uses, denied)) in zip(shown, trails) {
+      if !isWhole { view.isComplete = false }
       view.readings += try uses.map { event in
         let reason = try AuthorisationReason(strict: event.details, limit: Limits.valueBytes)
         let use = useOfTransaction[event.transactionID]

@@ -60,14 +60,14 @@ package struct PublicationHistory: Encodable, Sendable {
         || events.first?.sequence != 0
     }
     var seen: Set<String> = []
-    for code in codes.filter({ seen.insert($0).inserted }).prefix(Self.codesMax) {
-      for step in try await ledger.steps(ofCode: code, in: name, state) {
-        let call = calls.first { event, _ in
-          (event.transactionID, event.callIndex) == (step.event.transactionID, step.event.callIndex)
-        }
-        let rows = ChangedRow.rows(from: step.old, to: step.new)
-        add(rows, step.event, by: call?.change.operator ?? "", state.outcome(of: step.proposal))
+    let shown = Array(codes.filter { seen.insert($0).inserted }.prefix(Self.codesMax))
+    let steps = try await ledger.each(of: shown) { try await $0.steps(ofCode: $1, in: name, state) }
+    for step in steps.joined() {
+      let call = calls.first { event, _ in
+        (event.transactionID, event.callIndex) == (step.event.transactionID, step.event.callIndex)
       }
+      let rows = ChangedRow.rows(from: step.old, to: step.new)
+      add(rows, step.event, by: call?.change.operator ?? "", state.outcome(of: step.proposal))
     }
     partial = partial || seen.count > Self.codesMax || entries.count > Self.entriesMax
     entries = entries.sorted { $0.timeMs < $1.timeMs }.suffix(Self.entriesMax).reversed()

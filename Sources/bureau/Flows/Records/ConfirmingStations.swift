@@ -15,9 +15,11 @@ extension FlowContext {
   /// Keeps one to-do for each such station.
   var confirmingStations: Follower {
     follower("stations", of: [Accounts.name]) { events in
-      for account in events.filter(\.event.changesStation).assets {
+      let accounts = events.filter(\.event.changesStation).assets
+      let causes = try await session.each(of: accounts) { try await $0.unconfirmedStation(in: $1) }
+      for (account, cause) in zip(accounts, causes) {
         let job = Job(.confirmStation, [account])
-        if let cause = try await session.unconfirmedStation(in: account) {
+        if let cause {
           try await leave(job, because: Obstacle(fault: cause))
         } else {
           try await todos.remove(job)

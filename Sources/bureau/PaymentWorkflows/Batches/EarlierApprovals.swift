@@ -73,8 +73,10 @@ struct EarlierApprovals {
     var stopped: [String] = []
     for part in claims.chunks(of: Plan.claimsAtOnce) where stopped.count < Self.namedMax {
       let refusals = try await ClaimGate.refusals(ofApproved: part, by: person, in: session)
-      for (name, claim) in part {
-        let selfReview = try await session.ledger.selfReview(of: name)
+      let selfReviews = try await session.ledger.each(of: part.map(\.0)) {
+        try await $0.selfReview(of: $1)
+      }
+      for ((name, claim), selfReview) in zip(part, selfReviews) {
         guard let cause = refusals[name] ?? claim.gapInPayee(named: name) ?? selfReview else {
           continue
         }

@@ -19,6 +19,7 @@ extension Session {
 
   /// Refuses a batch with a payment that a later fact forbids.
   func checkClaims(of batch: WholeBatch) async throws {
+    ledger.lookAgain()
     try batch.checkNotRecalled()
     let causes: [String: String]
     do {
@@ -51,6 +52,7 @@ extension Session {
 
   /// Refuses, as the bank, an order that repeats a payment which was made after all.
   func checkReplaced(in batch: WholeBatch) async throws {
+    ledger.lookAgain()
     try batch.checkNotRecalled()
     var earlier: [ProvenValue] = []
     var payments = batch.ordered.map(\.state)

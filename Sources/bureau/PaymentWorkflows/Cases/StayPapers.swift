@@ -53,12 +53,10 @@ struct StayPapers: Sendable {
     }
     for part in readable.chunks(of: AuthorisationContract.Limit.records) {
       let use = try await session.open(part, for: Self.purpose, by: person)
-      for invoice in part {
-        let files = try await session.ledger.invoiceFiles(
-          of: invoice, under: use, by: session.identity, timeMs: session.clock.nowMs())
+      try await session.invoiceFiles(of: part, under: use) { invoice, files in
         let visit = await onThread { InvoiceVisit(of: files.original) }
         guard let first = visit.admitted, let last = visit.discharged, first <= last else {
-          continue
+          return
         }
         periods[names[invoice] ?? ""] = first...last
       }

@@ -44,6 +44,7 @@ struct ClaimGate {
     self.step = step
     self.decision = decision
     isWholeMonth = true
+    session.ledger.lookAgain()
     for row in monthRows where row.calculated == nil { months[row.month.facts] = row }
     try await readBankStops(of: monthRows.compactMap(\.open))
     let due = monthRows.compactMap(\.open).filter { step.isDue(for: $1) }
@@ -68,6 +69,7 @@ struct ClaimGate {
     self.step = step
     self.decision = decision
     isWholeMonth = false
+    session.ledger.lookAgain()
     let due = claims.filter { $1.facts.isMonthly && step != .complete && step.isDue(for: $1) }
     for (period, claims) in Dictionary(grouping: due, by: \.value.facts.periodMonth) {
       guard let first = period.firstDate else { continue }

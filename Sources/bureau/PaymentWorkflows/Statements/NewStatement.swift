@@ -45,8 +45,10 @@ extension Session {
     _ statements: [(name: String, facts: StatementFacts)], updates: Bool, by person: String
   ) async throws -> Plan {
     var plans: [(plan: Plan, isKnown: Bool)] = []
-    for (name, facts) in statements {
-      let stored = try await ledger.record(Statements.asset(name)).record as? StatementState
+    let allStored = try await ledger.each(of: statements.map(\.name)) {
+      try await $0.record(Statements.asset($1)).record as? StatementState
+    }
+    for ((name, facts), stored) in zip(statements, allStored) {
       let known = stored?.isAnnulled == true ? nil : stored
       var call = StatementIssue()
       call.draft.name = name

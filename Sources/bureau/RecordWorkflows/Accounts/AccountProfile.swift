@@ -77,17 +77,7 @@ extension Session {
     var profiles: [String: AccountProfile] = [:]
     for assets in readable.map(\.asset).chunks(of: AuthorisationContract.Limit.records) {
       let use = try await ledger.open(assets, because: reason, by: identity)
-      var unread = assets[...]
-      while !unread.isEmpty {
-        let (fetched, count) = try await ledger.fetching(
-          Array(unread), under: use, by: identity, timeMs: clock.nowMs())
-        for asset in unread.prefix(count) {
-          profiles[asset.key] = AccountProfile(
-            files: try await fetched.files(
-              of: asset, under: use, by: identity, timeMs: clock.nowMs()))
-        }
-        unread.removeFirst(count)
-      }
+      try await files(of: assets, under: use) { profiles[$0.key] = AccountProfile(files: $1) }
     }
     return profiles
   }

@@ -100,9 +100,10 @@ extension Session {
     }
     let years = (year ?? currentYear - Self.pastYearsSearched)...(year ?? currentYear)
     var accesses: [RecordAccess] = []
-    for record in try await ledger.records(of: kinds, in: years, concerning: tags(of: owner)) {
-      for event in try await ledger.trail(of: record.asset).fact?.events ?? []
-      where event.operation == "use" {
+    let records = try await ledger.records(of: kinds, in: years, concerning: tags(of: owner))
+    let trails = try await ledger.each(of: records) { try await $0.trail(of: $1.asset).fact }
+    for (record, trail) in zip(records, trails) {
+      for event in trail?.events ?? [] where event.operation == "use" {
         let reason = try AuthorisationReason(strict: event.details, limit: Limits.valueBytes)
         accesses.append(
           RecordAccess(

@@ -75,7 +75,8 @@ package struct FileList {
           + "or put JSON into the line as its 'content'")
     }
     let folder = URL(filePath: lines.name).deletingLastPathComponent()
-    do { return try Files.read(URL(filePath: path, relativeTo: folder)) } catch {
+    let file = URL(filePath: path, relativeTo: folder)
+    do { return try Files.read(file, atMost: Files.dataBytesMax) } catch {
       throw RecordFault(reason: "\(path) cannot be read: \(error)")
     }
   }

@@ -190,9 +190,9 @@ extension Session {
     let waiting = invoices.filter(registers.awaitsNumber).map(\.asset.key)
     guard !waiting.isEmpty else { return nil }
     var plans: [Plan] = []
-    for name in waiting {
-      let entry = try await ledger.message(InvoicePaperState.self, of: InvoiceContract.paper(name))
-        .message
+    let entries = try await ledger.messages(
+      InvoicePaperState.self, of: waiting.map(InvoiceContract.paper))
+    for (name, entry) in zip(waiting, entries) {
       guard let entry, !entry.hasPassage, let reserver = registers.reserver(ofPaper: name) else {
         continue
       }

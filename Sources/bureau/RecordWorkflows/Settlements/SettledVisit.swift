@@ -79,16 +79,8 @@ extension Session {
     let assets = Set(readable.map(\.name)).sorted().map(Settlements.asset)
     for part in assets.chunks(of: AuthorisationContract.Limit.records) {
       let use = try await open(part, for: purpose, by: person)
-      var unread = part[...]
-      while !unread.isEmpty {
-        let (fetched, count) = try await ledger.fetching(
-          Array(unread), under: use, by: identity, timeMs: clock.nowMs())
-        for asset in unread.prefix(count) {
-          let files = try await fetched.files(
-            of: asset, under: use, by: identity, timeMs: clock.nowMs())
-          visits[asset.key] = await onThread { SettledVisit(files: files) }
-        }
-        unread.removeFirst(count)
+      try await files(of: part, under: use) { asset, files in
+        visits[asset.key] = await onThread { SettledVisit(files: files) }
       }
     }
     return visits

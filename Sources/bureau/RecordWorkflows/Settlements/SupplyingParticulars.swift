@@ -18,11 +18,10 @@ extension Session {
       !$0.state.head.contents(readableBy: identity.member).isEmpty
     }
     for part in readable.chunks(of: AuthorisationContract.Limit.records) {
-      let use = try await open(part.map { Settlements.asset($0.name) }, for: purpose, by: nil)
-      for settlement in part {
-        let files = try await ledger.files(
-          of: Settlements.asset(settlement.name), under: use, by: identity, timeMs: clock.nowMs())
-        messages[settlement.name] = await onThread { files.compactMap(Settlement.init(file:)) }
+      let assets = part.map { Settlements.asset($0.name) }
+      let use = try await open(assets, for: purpose, by: nil)
+      try await files(of: assets, under: use) { asset, files in
+        messages[asset.key] = await onThread { files.compactMap(Settlement.init(file:)) }
       }
     }
     return messages
@@ -122,9 +121,7 @@ extension Session {
     var updates: [String: SettlementParticulars] = [:]
     for part in readable.map(\.asset).chunks(of: AuthorisationContract.Limit.records) {
       let use = try await open(part, for: purpose, by: nil)
-      for invoice in part {
-        let files = try await ledger.invoiceFiles(
-          of: invoice, under: use, by: identity, timeMs: clock.nowMs())
+      try await invoiceFiles(of: part, under: use) { invoice, files in
         let visit = await onThread { InvoiceVisit(of: files.original) }
         for stay in stays where stay.state.paidInvoice == invoice.key {
           let careYear = stay.careDay.year

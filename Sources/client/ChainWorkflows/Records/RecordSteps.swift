@@ -149,23 +149,6 @@ extension Session {
   package func content(of record: AssetID, under use: AssetID) async throws -> [UInt8] {
     try await ledger.content(of: record, under: use, by: identity, timeMs: clock.nowMs()).content
   }
-
-  /// Hands over the main file of each of several opened records, which are fetched in batches.
-  package func contents(
-    of records: [AssetID], under use: AssetID, take: (AssetID, [UInt8]) async throws -> Void
-  ) async throws {
-    var unread = records[...]
-    var session = self
-    while !unread.isEmpty {
-      let count: Int
-      (session.ledger, count) = try await ledger.fetching(
-        Array(unread), under: use, by: identity, timeMs: clock.nowMs(), further: { _ in false })
-      for record in unread.prefix(count) {
-        try await take(record, session.content(of: record, under: use))
-      }
-      unread.removeFirst(count)
-    }
-  }
 }
 
 extension RecordSubjects {

@@ -54,6 +54,12 @@ package struct NetworkNews: OriginNews {
 
   package init(_ routers: [Router] = []) { self.routers = routers }
 
+  /// The most changes that any router reports to wait for a channel; `nil` if none forwards there.
+  package func backlog(on channel: String) -> UInt64? {
+    routers.compactMap(\.report).flatMap(\.channels).filter { $0.channel == channel }
+      .compactMap(\.waiting).max()
+  }
+
   var originsBehindHubs: [RouterReport.Origin] {
     routers.compactMap(\.report).flatMap(\.channels).flatMap { $0.news?.behind ?? [] }
   }

@@ -83,9 +83,8 @@ extension Forwarder {
         ) { $0.contains { $0 != nil } }
         guard mayBeShared else { return changes.map { _ in .done } }
         let shares = try await fates(of: packets)
-        var dispatches: [Dispatch?] = []
-        for (change, share) in zip(changes, shares) {
-          dispatches.append(try await status(after: change, sharedBy: share))
+        let dispatches = try await ledger.each(of: Array(zip(changes, shares))) { ledger, one in
+          try await reading(ledger).status(after: one.0, sharedBy: one.1)
         }
         return try await deliver(dispatches)
       })
@@ -106,7 +105,8 @@ extension Forwarder {
     }
   }
 
-  private func share(of invoice: AssetID) -> RelayPacket {
+  /// A packet with the same business key as the invoice's first share.
+  func share(of invoice: AssetID) -> RelayPacket {
     let name = invoice.key.split(separator: ":").map(String.init)
     let share = InvoiceShare.with {
       ($0.facts.code, $0.facts.number) = (name.first ?? "", name.last ?? "")

@@ -7,8 +7,10 @@ internal import Wire
 
 extension Forwarder {
   private static let shareType: String = "invoice.share"
-  /// Invoices that one round shares, under one signature for each use.
-  private static let sharedAtOnce: Int = 256
+  /// Invoices that one round shares.
+  private static let sharedAtOnce: Int = RemoteLedger.assetsAtOnce
+  /// Many invoices may be for other channels, so a little room must not mean many requests.
+  private static let readAtLeast: Int = 256
   /// Refusals of the other chain that say that it has an invoice of this name.
   private static let knownThere: [[UInt8]] = ["record.duplicate", "record.conflict"].map {
     Array($0.utf8)
@@ -33,30 +35,39 @@ extension Forwarder {
 
   private func share(_ changes: [LogChange], on grounds: [WireGround]) async throws -> [Outcome] {
     var outcomes = changes.map { _ in Outcome.done }
-    let values = try await ledger.allValues(of: changes.map { $0.assets[0] })
-    var (wanted, closed): ([Shared], Set<Int>) = ([], [])
-    for case (let place, let value?) in values.enumerated() {
-      let invoice = try ledger.invoiceState(value.value)
-      guard let packet = packet(sharing: invoice, at: changes[place].position, on: grounds) else {
-        continue
-      }
-      wanted.append((place, value.asset, packet))
-      if lacksKey(for: invoice.head) { closed.insert(place) }
-    }
-    var unsent: [Shared] = []
-    for (shared, fate) in zip(wanted, try await fates(of: wanted.map(\.packet))) {
+    let (fates, room) = try await fatesAndRoom(of: changes.map { share(of: $0.assets[0]) })
+    var due: [Int] = []
+    for (place, fate) in fates.enumerated() {
       switch fate?.status {
       case .delivered: break
-      case .underWay, .UNRECOGNIZED: outcomes[shared.place] = .waiting
+      case .underWay, .UNRECOGNIZED: outcomes[place] = .waiting
       case .undelivered where Self.knownThere.contains(fate?.result.octets ?? []): break
-      case _ where closed.contains(shared.place): outcomes[shared.place] = lackOfKey
-      case .undelivered, nil:
-        outcomes[shared.place] = fate.map { .failed(reason: $0.reason) } ?? .waiting
-        unsent.append(shared)
+      case .undelivered, nil: due.append(place)
       }
     }
+    var unsent: [Shared] = []
+    var rest = due[...]
+    // Once the room is taken, an invoice need not be read to know that it waits.
+    while !rest.isEmpty, unsent.count < room || way.terms.closed {
+      let next = rest.prefix(max(room - unsent.count, Self.readAtLeast))
+      rest = rest.dropFirst(next.count)
+      let values = try await ledger.allValues(of: next.map { changes[$0].assets[0] })
+      for case (let place, let value?) in zip(next, values) {
+        let invoice = try ledger.invoiceState(value.value)
+        guard let packet = packet(sharing: invoice, at: changes[place].position, on: grounds) else {
+          continue
+        }
+        guard !lacksKey(for: invoice.head) else {
+          outcomes[place] = lackOfKey
+          continue
+        }
+        outcomes[place] = fates[place].map { .failed(reason: $0.reason) } ?? .waiting
+        unsent.append((place, value.asset, packet))
+      }
+    }
+    for place in rest { outcomes[place] = .waiting }
     guard !unsent.isEmpty else { return outcomes }
-    for (place, reason) in try await send(Array(unsent.prefix(room()))) {
+    for (place, reason) in try await send(Array(unsent.prefix(room))) {
       outcomes[place] = .failed(reason: reason)
     }
     return outcomes

@@ -25,6 +25,11 @@ package struct MainFile: Sendable {
 extension RemoteLedger {
   /// Files that are in memory together: each may have 2 MiB.
   private static let filesAtOnce: Int = 16
+  /// Uses whose files are asked for side by side: each answer may have 8 MiB.
+  private static let usesAtOnce: Int = 8
+
+  /// A client that has the contents of so many records.
+  private typealias Batch = (ledger: RemoteLedger, count: Int)
 
   /// Opens the main files of many records: one use and one request for 64 of them.
   /// - Parameters:
@@ -43,13 +48,19 @@ extension RemoteLedger {
     var rest = Array(zip(records, uses))[...]
     var suites: [[UInt8]: any CryptoSuite] = [:]
     var checked: [CheckedEvidence] = []
-    var batch = (ledger: self, count: 0)
+    var batch: Batch = (ledger: self, count: 0)
+    var ahead: [AssetID: Batch] = [:]
+    var asked: Set<AssetID> = []
     while let first = rest.first {
       if batch.count == 0, case .success(let use) = first.1 {
-        batch = try await fetching(
-          rest.prefix { (try? $0.1.get()) == use }.map(\.0), under: use, by: identity,
-          timeMs: nowMs()
-        ) { $0 == SealedContent.standardForm }
+        if ahead[use] == nil {
+          // The rest of a use whose files filled an answer comes alone.
+          let uses = asked.contains(use) ? 1 : Self.usesAtOnce
+          let new = try await batches(of: rest, uses: uses, by: identity, timeMs: nowMs())
+          asked.formUnion(new.keys)
+          ahead.merge(new) { $1 }
+        }
+        batch = ahead.removeValue(forKey: use) ?? batch
       }
       // The first file of a chain's records finds that chain's suite for the others.
       let count = rest.count == records.count ? 1 : min(max(1, batch.count), Self.filesAtOnce)
@@ -72,6 +83,28 @@ extension RemoteLedger {
       try await take(files)
     }
     await confirm(checked, by: identity)
+  }
+
+  /// The first files of each of the first uses.
+  private func batches(
+    of records: ArraySlice<(AssetID, Result<AssetID, LedgerClientFault>)>, uses most: Int,
+    by identity: Identity, timeMs: UInt64
+  ) async throws -> [AssetID: Batch] {
+    var groups: [(use: AssetID, records: [AssetID])] = []
+    for (record, opening) in records {
+      guard case .success(let use) = opening else { break }
+      if groups.last?.use != use {
+        guard groups.count < most, !groups.contains(where: { $0.use == use }) else { break }
+        groups.append((use, []))
+      }
+      groups[groups.count - 1].records.append(record)
+    }
+    let batches = try await groups.mapTogether { group in
+      try await fetching(group.records, under: group.use, by: identity, timeMs: timeMs) {
+        $0 == SealedContent.standardForm
+      }
+    }
+    return Dictionary(zip(groups.map(\.use), batches)) { $1 }
   }
 
   /// The use of each record. One that was closed to the member has a whole use refused.
@@ -106,7 +139,7 @@ extension RecordOrigin {
 
 extension Array where Element: Sendable {
   /// Transforms all elements at the same time, and keeps their order.
-  func mapTogether<Value: Sendable>(
+  package func mapTogether<Value: Sendable>(
     _ transform: @escaping @Sendable (Element) async throws -> Value
   ) async throws -> [Value] {
     try await withThrowingTaskGroup(of: (Int, Value).self) { tasks in

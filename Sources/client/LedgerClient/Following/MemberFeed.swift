@@ -14,7 +14,7 @@ package final class MemberFeed: Sendable {
 
   package init(of asker: Asker, in feed: LogFeed, namespaces: Set<String>) {
     (self.feed, self.asker, self.namespaces) = (feed, asker, namespaces)
-    memory = ValueMemory(feed)
+    memory = ValueMemory(.feed(feed))
   }
 
   /// The log of the feed's present run.

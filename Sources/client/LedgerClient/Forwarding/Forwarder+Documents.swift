@@ -56,25 +56,21 @@ extension Forwarder {
 
   private func dispatches(of keys: [String], _ kind: PassedDocument) async throws -> [Dispatch?] {
     let documents = try await ledger.messages(RelayReceivedDocument.self, of: keys.map(kind.asset))
-    var dispatches: [Dispatch?] = []
-    for (key, document) in zip(keys, documents) {
+    return try await ledger.each(of: Array(zip(keys, documents))) { ledger, one -> Dispatch? in
+      let (key, document) = one
       guard let document, document.recipient == identity.member,
         let ground = try await ledger.grounds(
           forPassing: document, key: key, kind, in: way.terms, registers
         ).first
-      else {
-        dispatches.append(nil)
-        continue
-      }
+      else { return nil }
       var body = RelayDocument()
       body.key = key
       body.version = document.version
       body.answers = document.answers
       var packet = packet(kind.messageType, body, to: ground.recipient, for: ground.purpose)
       packet.policy = PassedDocument.policy
-      dispatches.append(Dispatch(packet: packet, document: document))
+      return Dispatch(packet: packet, document: document)
     }
-    return dispatches
   }
 
   /// Says on the ledger that the member opens the packets of documents.

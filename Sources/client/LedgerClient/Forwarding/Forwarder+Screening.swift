@@ -13,10 +13,8 @@ extension Forwarder {
     _ changes: [LogChange], judging assets: [AssetID], with others: [AssetID] = [],
     _ needsWork: ([ProvenValue?]) -> Bool
   ) async throws -> Bool {
-    guard registers.isHub, let earlier = ledger.memory?.earlier,
-      let position = changes.map(\.position).max()
+    guard registers.isHub, ledger.followed != nil, let position = changes.map(\.position).max()
     else { return true }
-    return needsWork(
-      try await earlier.values(of: assets, after: position, with: others, from: ledger))
+    return needsWork(try await ledger.values(of: assets, after: position, with: others))
   }
 }

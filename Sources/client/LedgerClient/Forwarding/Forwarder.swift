@@ -44,8 +44,10 @@ public struct Forwarder: Sendable {
 
   /// Bytes of contents under one signature.
   static let contentBytes = 8 << 20
+  /// Contents that are in memory together: each may have 2 MiB.
+  private static let packedAtOnce: Int = 16
 
-  let ledger: RemoteLedger
+  private(set) var ledger: RemoteLedger
   let identity: Identity
   let member: Member
   let way: PacketWay
@@ -99,30 +101,37 @@ public struct Forwarder: Sendable {
     let wanted = dispatches.enumerated().compactMap { place, one in one.map { (place, $0) } }
     var unsent: [(place: Int, dispatch: Dispatch)] = []
     let closed = try await withoutKeys(wanted.compactMap(\.1.contents?.record))
-    for ((place, dispatch), fate) in zip(wanted, try await fates(of: wanted.map(\.1.packet))) {
+    let (fates, room) = try await fatesAndRoom(of: wanted.map(\.1.packet))
+    // The facts alone matter where the contents have failed, or must fail.
+    let doubtful = zip(wanted, fates).compactMap { wanted, fate -> RelayPacket? in
+      guard let (record, facts) = wanted.1.contents else { return nil }
+      return fate?.status == .undelivered || fate == nil && closed.contains(record) ? facts : nil
+    }
+    let doubtfulFates = try await self.fates(of: doubtful)
+    let fatesOfFacts = Dictionary(zip(doubtful.map(\.body), doubtfulFates)) { $1 }
+    for ((place, dispatch), fate) in zip(wanted, fates) {
       // Several changes of one record need one packet.
       guard !unsent.contains(where: { $0.dispatch.packet.body == dispatch.packet.body }) else {
         continue
       }
+      let fateOfFacts = dispatch.contents.flatMap { fatesOfFacts[$0.without.body] ?? nil }
       switch fate?.status {
       case .delivered: outcomes[place] = .done
       case .undelivered:
         outcomes[place] = .failed(reason: fate?.reason ?? "")
-        if let retry = try await retry(dispatch) { unsent.append((place, retry)) }
+        if let retry = retry(dispatch, after: fateOfFacts) { unsent.append((place, retry)) }
       case nil:
         guard let (record, facts) = dispatch.contents, closed.contains(record) else {
           unsent.append((place, dispatch))
           continue
         }
         outcomes[place] = lackOfKey
-        if try await fates(of: [facts])[0] == nil {
-          unsent.append((place, Dispatch(packet: facts)))
-        }
+        if fateOfFacts == nil { unsent.append((place, Dispatch(packet: facts))) }
       case .underWay, .UNRECOGNIZED: break
       }
     }
     guard !unsent.isEmpty else { return outcomes }
-    let sent = try await send(unsent.prefix(room()).map(\.dispatch))
+    let sent = try await send(unsent.prefix(room).map(\.dispatch))
     for ((place, _), outcome) in zip(unsent, sent) {
       outcomes[place] = outcome == .done ? .done : max(outcomes[place], outcome)
     }
@@ -130,20 +139,34 @@ public struct Forwarder: Sendable {
   }
 
   /// A patient's file is opened again only once the facts alone have got through.
-  private func retry(_ dispatch: Dispatch) async throws -> Dispatch? {
+  private func retry(_ dispatch: Dispatch, after fateOfFacts: RelaySentMessage?) -> Dispatch? {
     guard let facts = dispatch.contents?.without else { return dispatch }
-    return switch try await fates(of: [facts])[0]?.status {
+    return switch fateOfFacts?.status {
     case .delivered: dispatch
     case .undelivered, nil: Dispatch(packet: facts)
     case .underWay, .UNRECOGNIZED: nil
     }
   }
 
+  /// The fates, and in the same request the room of the channel.
+  func fatesAndRoom(of packets: [RelayPacket]) async throws -> ([RelaySentMessage?], room: Int) {
+    guard !packets.isEmpty else { return ([], 0) }
+    let channel = RelayContract.channel(way.terms.id)
+    let values = try await ledger.allValues(of: [channel] + packets.map(fate))
+    let state = try ledger.message(RelayChannelState.self, in: values[0])
+    let fates = try values.dropFirst().map { try ledger.message(RelaySentMessage.self, in: $0) }
+    return (fates, room(in: state))
+  }
+
   /// What the organisation may send now, less a reserve for what its people send.
   func room() async throws -> Int {
     guard !way.terms.closed else { return 0 }
     let asset = RelayContract.channel(way.terms.id)
-    let state = try await ledger.message(RelayChannelState.self, of: asset).message
+    return room(in: try await ledger.message(RelayChannelState.self, of: asset).message)
+  }
+
+  private func room(in state: RelayChannelState?) -> Int {
+    guard !way.terms.closed else { return 0 }
     let room = (state ?? RelayChannelState()).room(for: organisation, window: way.terms.window)
     return max(0, room - Int(way.terms.window) / 8)
   }
@@ -160,38 +183,23 @@ public struct Forwarder: Sendable {
       let records = dispatches.compactMap(\.contents?.record).filter { !$0.isPublic }
       ledger = try await ledger.fetching(records, under: use, by: identity, timeMs: nowMs()).ledger
     }
-    for dispatch in dispatches where bytes < Self.contentBytes {
-      var (packet, content, outcome) = (dispatch.packet, [UInt8]?.none, Outcome.waiting)
-      if let document = dispatch.document {
-        do throws(LedgerClientFault) {
-          content = try await self.content(of: document, for: &packet)
-        } catch {
-          guard error.isOfOneRecord else { throw error }
-          outcomes.append(.failed(reason: "\(error)"))
-          continue
-        }
+    // Without a common use, each record is opened by itself.
+    let isOpen = use != nil || dispatches.allSatisfy { $0.contents?.record.isPublic ?? true }
+    var rest = dispatches[...]
+    while !rest.isEmpty, bytes < Self.contentBytes {
+      let next = Array(rest.prefix(isOpen ? Self.packedAtOnce : 1))
+      rest = rest.dropFirst(next.count)
+      let packed = try await ledger.each(of: next) { ledger, dispatch in
+        try await reading(ledger).pack(dispatch, under: use)
       }
-      if let (record, facts) = dispatch.contents {
-        do throws(LedgerClientFault) {
-          let shared: AssetID? =
-            if let use { use } else { try await open([record], for: packet.purpose) }
-          content = try await ledger.pack(
-            record, into: &packet, under: shared, by: identity, timeMs: nowMs())
-        } catch {
-          guard error.isOfOneRecord else { throw error }
-          (packet, outcome) = (facts, .failed(reason: "\(error)"))
-          // Contents that fit no packet never will: the facts are all that can go.
-          if case .refused("contract.too_large", _, _, _) = error,
-            try await fates(of: [facts])[0]?.status == .delivered
-          {
-            outcome = .done
-          }
+      for one in packed where bytes < Self.contentBytes {
+        if let call = one.call {
+          calls.append(call)
+          places.append(outcomes.count)
         }
+        outcomes.append(one.outcome)
+        bytes += one.contentBytes
       }
-      calls.append(try ledger.prepareSend(packet, content: content, over: way, by: identity))
-      places.append(outcomes.count)
-      outcomes.append(outcome)
-      bytes += content?.count ?? 0
     }
     guard !calls.isEmpty else { return outcomes }
     let receipts = try await ledger.submitInParts(
@@ -205,6 +213,50 @@ public struct Forwarder: Sendable {
         ?? .failed(reason: "\(LedgerClientFault(refused))")
     }
     return outcomes
+  }
+
+  /// - Returns: No call if nothing can be sent.
+  private func pack(_ dispatch: Dispatch, under use: AssetID?) async throws
+    -> (call: PreparedCall?, outcome: Outcome, contentBytes: Int)
+  {
+    var packet = dispatch.packet
+    var content: [UInt8]?
+    var outcome = Outcome.waiting
+    if let document = dispatch.document {
+      do throws(LedgerClientFault) {
+        content = try await self.content(of: document, for: &packet)
+      } catch {
+        guard error.isOfOneRecord else { throw error }
+        return (nil, .failed(reason: "\(error)"), 0)
+      }
+    }
+    if let (record, facts) = dispatch.contents {
+      do throws(LedgerClientFault) {
+        let shared: AssetID? =
+          if let use { use } else { try await open([record], for: packet.purpose) }
+        content = try await ledger.pack(
+          record, into: &packet, under: shared, by: identity, timeMs: nowMs())
+      } catch {
+        guard error.isOfOneRecord else { throw error }
+        packet = facts
+        outcome = .failed(reason: "\(error)")
+        // Contents that fit no packet never will: the facts are all that can go.
+        if case .refused("contract.too_large", _, _, _) = error,
+          try await fates(of: [facts])[0]?.status == .delivered
+        {
+          outcome = .done
+        }
+      }
+    }
+    let call = try ledger.prepareSend(packet, content: content, over: way, by: identity)
+    return (call, outcome, content?.count ?? 0)
+  }
+
+  /// The same forwarder with another client of its chain.
+  func reading(_ ledger: RemoteLedger) -> Forwarder {
+    var copy = self
+    copy.ledger = ledger
+    return copy
   }
 
   /// Refusals that say only that somebody else was quicker.

@@ -37,7 +37,11 @@ extension RemoteLedger {
     timeMs: UInt64
   ) async throws(LedgerClientFault) -> [UInt8] {
     var contents: [PlainContent] = []
-    let head = try await record(asset).record?.head
+    let record =
+      if let value = use.flatMap({ fetchedValue(of: asset, under: $0) }) {
+        try self.record(in: value)
+      } else { try await self.record(asset).record }
+    let head = record?.head
     for content in head?.contents ?? [] {
       let bytes =
         if let use {
